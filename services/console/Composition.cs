@@ -1,12 +1,11 @@
-using Ecom.Console.Endpoints;
-using Ecom.Console.Jobs;
 using Ecom.Console.Layout;
 using Ecom.Console.Live;
+using Ecom.Console.Otlp;
 using Ecom.Console.Sessions;
-using Ecom.Console.Storage;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Console.Traces;
+using Ecom.Hosting;
+using Ecom.Hosting.Keys;
+using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Components.Authorization;
@@ -32,7 +31,7 @@ internal static class Composition
         builder.Services.AddSingleton<TraceReader>();
         builder.Services.AddHosted<TelemetryWriter>();
         builder.Services.AddHostedService<Pruning>();
-        builder.Services.PostConfigure<AspNetCoreTraceInstrumentationOptions>(TraceTheApiOnly);
+        builder.Services.PostConfigure<AspNetCoreTraceInstrumentationOptions>(TraceApiOnly);
 
         builder.Services.AddHttpClient<LiveSources>(http => http.Timeout = TimeSpan.FromSeconds(2));
         builder.Services.AddHttpClient<ServiceSource>(http => http.Timeout = TimeSpan.FromSeconds(5));
@@ -64,7 +63,7 @@ internal static class Composition
     private static void AddSessions(this WebApplicationBuilder builder)
     {
         builder.Services.AddAuthentication()
-            .AddPolicyScheme(KeyOrSession, null, scheme => scheme.ForwardDefaultSelector = SchemeOf)
+            .AddPolicyScheme(KeyOrSession, null, scheme => scheme.ForwardDefaultSelector = SelectScheme)
             .AddCookie(Session.Scheme, cookie =>
             {
                 cookie.Cookie.Name = "ecom-console";
@@ -104,11 +103,11 @@ internal static class Composition
     }
 
     // The API accepts only keys, so a browser's cookie can never be used against it. Pages accept only sessions.
-    private static string SchemeOf(HttpContext context) =>
+    private static string SelectScheme(HttpContext context) =>
         context.Request.Path.StartsWithSegments("/v1") ? ApiKeys.Scheme : Session.Scheme;
 
     // Tracing exports would create an endless loop of telemetry, and page views would bury the shop's traces.
-    private static void TraceTheApiOnly(AspNetCoreTraceInstrumentationOptions web)
+    private static void TraceApiOnly(AspNetCoreTraceInstrumentationOptions web)
     {
         web.Filter = context =>
             context.Request.Path.StartsWithSegments("/v1") && !OtlpEndpoints.IsExport(context.Request);

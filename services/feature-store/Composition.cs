@@ -1,15 +1,19 @@
 using System.Text.Json.Serialization;
-using Ecom.FeatureStore.Definitions;
-using Ecom.FeatureStore.Endpoints;
-using Ecom.FeatureStore.Jobs;
-using Ecom.FeatureStore.Storage;
 using Ecom.Features;
 using Ecom.Features.Online;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Http;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.FeatureStore.Customers;
+using Ecom.FeatureStore.Events;
+using Ecom.FeatureStore.Features;
+using Ecom.FeatureStore.Recovery;
+using Ecom.FeatureStore.TrainingSets;
+using Ecom.Hosting;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Settings;
+using Ecom.Messaging;
+using Ecom.OnlineState;
+using Ecom.Shops;
+using Ecom.Storage.Postgres;
+using Ecom.Storage.Redis;
 using StackExchange.Redis;
 
 namespace Ecom.FeatureStore;
@@ -29,17 +33,17 @@ internal static class Composition
             .ValidateOnStart();
         builder.Services.ConfigureHttpJsonOptions(
             json => json.SerializerOptions.Converters.Add(new JsonStringEnumConverter()));
-        builder.Services.AddSingleton<Months>();
-        builder.Services.AddSingleton(OnlineOf);
-        builder.Services.AddSingleton<EventRecorder>();
-        builder.Services.AddSingleton<EventHistory>();
+        builder.Services.AddSingleton<PartitionStore>();
+        builder.Services.AddSingleton(CreateOnlineFeatures);
+        builder.Services.AddSingleton<EventWriter>();
+        builder.Services.AddSingleton<EventHistoryReader>();
         builder.Services.AddSingleton<GenerationWriter>();
-        builder.Services.AddSingleton<InteractionHistory>();
-        builder.Services.AddSingleton<VisitHistory>();
-        builder.Services.AddSingleton<TrainingLabels>();
-        builder.Services.AddSingleton<Erasure>();
+        builder.Services.AddSingleton<InteractionReader>();
+        builder.Services.AddSingleton<VisitReader>();
+        builder.Services.AddSingleton<TrainingLabelReader>();
+        builder.Services.AddSingleton<ErasureStore>();
         builder.Services.AddSingleton<ObjectionStore>();
-        builder.Services.AddSingleton<LogFills>();
+        builder.Services.AddSingleton<LogFillStore>();
         builder.AddServiceClient<MessageLog>("Ingestion");
 
         // Registered before messaging, so that the generations are loaded before the first message.
@@ -64,10 +68,10 @@ internal static class Composition
         return app;
     }
 
-    private static OnlineFeatures OnlineOf(IServiceProvider services)
+    private static OnlineFeatures CreateOnlineFeatures(IServiceProvider services)
     {
         var generations = services.GetRequiredService<Generations>();
-        var pace = services.GetRequiredService<RebuildPace>();
+        var throttle = services.GetRequiredService<RebuildThrottle>();
         return new OnlineFeatures(
             services.GetRequiredService<IConnectionMultiplexer>(),
             services.GetRequiredService<BulkRedis>().GetDatabase,
@@ -76,10 +80,10 @@ internal static class Composition
             () =>
             {
                 // Every live read and write calls this. A rebuild addresses its generation directly.
-                pace.NoteLiveWork();
+                throttle.RecordLiveWork();
                 return generations.Written;
             },
-            generations.RefreshIfOldAsync,
+            generations.RefreshIfStaleAsync,
             services.GetRequiredService<TimeProvider>());
     }
 }

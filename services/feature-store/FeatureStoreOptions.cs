@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using Ecom.Features;
-using Ecom.ServiceDefaults;
+using Ecom.Hosting.Settings;
 
 namespace Ecom.FeatureStore;
 

@@ -1,5 +1,5 @@
 using Ecom.FeatureStore;
-using Ecom.ServiceDefaults.Http;
+using Ecom.Hosting.Http;
 
 var builder = WebApplication.CreateBuilder(args);
 builder.AddFeatureStore();

@@ -13,7 +13,7 @@ internal static class Telemetry
     public static readonly Counter<long> Events = _meter.CreateCounter<long>(
         "ecom.feature_store.events", "{event}", "Shop events taken into history and online state, by kind.");
 
-    public static readonly Counter<long> Refused = _meter.CreateCounter<long>(
+    public static readonly Counter<long> Rejected = _meter.CreateCounter<long>(
         "ecom.feature_store.events.refused", "{event}", "Events left out because their customer was erased.");
 
     public static readonly Histogram<double> Lag = _meter.CreateHistogram<double>(

@@ -1,11 +1,14 @@
 using Ecom.Algorithms.Trees;
 using Ecom.Forecasting.Demand;
-using Ecom.Forecasting.Endpoints;
-using Ecom.Forecasting.Jobs;
-using Ecom.Forecasting.Storage;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Forecasting.Events;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.PlanFiles;
+using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Reorders;
+using Ecom.Forecasting.Sales;
+using Ecom.Hosting;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Ecom.Forecasting;
@@ -31,10 +34,10 @@ internal static class Composition
 
         builder.Services.AddSingleton<SalesStore>();
         builder.Services.AddSingleton<ForecastStore>();
-        builder.Services.AddSingleton<ForecastRecords>();
-        builder.Services.AddSingleton<ForecastWeeks>();
-        builder.Services.AddSingleton<AccuracyFalls>();
-        builder.Services.AddSingleton<DemandTotals>();
+        builder.Services.AddSingleton<ForecastRecordStore>();
+        builder.Services.AddSingleton<ForecastWeekStore>();
+        builder.Services.AddSingleton<AccuracyDropStore>();
+        builder.Services.AddSingleton<DemandTotalReader>();
         builder.Services.AddSingleton<PromotionStore>();
         builder.Services.AddSingleton<PriceStore>();
         builder.Services.AddSingleton<MarketPriceStore>();
@@ -44,7 +47,7 @@ internal static class Composition
         builder.Services.AddSingleton<DemandForecaster>();
         builder.Services.AddSingleton<DemandReader>();
         builder.Services.AddSingleton<ShopModel>();
-        builder.Services.AddSingleton<LatestLearning>();
+        builder.Services.AddSingleton<ShopModelCache>();
         builder.Services.AddSingleton<MethodComparison>();
         builder.Services.AddSingleton<ForecastUpdates>();
         builder.Services.AddHostedService<ForecastJob>();

@@ -3,19 +3,32 @@ using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Features.Payments;
 using Ecom.Fraud.Alerts;
-using Ecom.Fraud.Endpoints;
-using Ecom.Fraud.Jobs;
+using Ecom.Fraud.Api;
+using Ecom.Fraud.Cases;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Imports;
+using Ecom.Fraud.Labels;
+using Ecom.Fraud.Lists;
 using Ecom.Fraud.Payments;
+using Ecom.Fraud.Privacy;
+using Ecom.Fraud.Recovery;
+using Ecom.Fraud.Replay;
+using Ecom.Fraud.Rings;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Http;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Storage;
-using Ecom.ServiceDefaults.Webhooks;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.Settings;
+using Ecom.Messaging;
+using Ecom.OnlineState;
+using Ecom.Shops;
+using Ecom.Storage.Artefacts;
+using Ecom.Storage.Postgres;
+using Ecom.Storage.Redis;
+using Ecom.Webhooks;
 using Microsoft.Extensions.Options;
 using StackExchange.Redis;
 
@@ -35,7 +48,7 @@ internal static class Composition
             // Reject unknown settings: a misspelt one would look like a rule that is in effect.
             .BindSettings(FraudOptions.Section, binder => binder.ErrorOnUnknownConfiguration = true)
             .ValidateDataAnnotations().ValidateOnStart();
-        builder.Services.AddSingleton<IValidateOptions<FraudOptions>, FraudOptionsCheck>();
+        builder.Services.AddSingleton<IValidateOptions<FraudOptions>, FraudOptionsValidator>();
         builder.Services.ConfigureHttpJsonOptions(json =>
         {
             json.SerializerOptions.Converters.Add(new JsonStringEnumConverter());
@@ -91,7 +104,7 @@ internal static class Composition
 
     private static void AddRules(IServiceCollection services)
     {
-        services.AddSingleton<RuleChanges>();
+        services.AddSingleton<ChangeLogStore>();
         services.AddSingleton<RuleStore>();
         services.AddSingleton<RuleSetStore>();
         services.AddSingleton<ListStore>();
@@ -105,7 +118,7 @@ internal static class Composition
         services.AddSingleton<ModelStore>();
         services.AddSingleton<PolicyStore>();
         services.AddHosted<CurrentModels>();
-        services.AddSingleton<RecentDecisions>();
+        services.AddSingleton<RecentDecisionReader>();
         services.AddSingleton<QualityStore>();
         services.AddSingleton<ChallengeStore>();
         services.AddHostedService<ModelJob>();
@@ -113,13 +126,13 @@ internal static class Composition
 
     private static void AddDecisions(IServiceCollection services)
     {
-        services.AddSingleton(OnlineOf);
+        services.AddSingleton(CreateOnlineFeatures);
         services.AddSingleton(provider => CountryTable.Read(
             provider.GetRequiredService<IOptions<FraudOptions>>().Value.Countries is { } file
                 ? File.ReadLines(file)
                 : []));
         services.AddSingleton<RingStore>();
-        services.AddSingleton<RingExpiry>();
+        services.AddSingleton<RingExpiryStore>();
         services.AddSingleton<RingReader>();
         services.AddHostedService<RingJob>();
         services.AddSingleton<VectorStore>();
@@ -127,12 +140,12 @@ internal static class Composition
         services.AddSingleton<DecisionStore>();
         services.AddSingleton<FeatureReader>();
         services.AddSingleton<FraudEngine>();
-        services.AddSingleton<DecisionVerification>();
+        services.AddSingleton<VerificationReader>();
         services.AddSingleton<FeatureWriter>();
-        services.AddSingleton<RecentChanges>();
-        services.AddSingleton<Erasure>();
-        services.AddSingleton<PaymentLedger>();
-        services.AddSingleton<PaymentHistory>();
+        services.AddSingleton<RecentChangeStore>();
+        services.AddSingleton<ErasureStore>();
+        services.AddSingleton<PaymentReader>();
+        services.AddSingleton<PaymentHistoryReader>();
         services.AddSingleton<GenerationWriter>();
         services.AddHostedService<CountJob>();
         services.AddHostedService<StateRebuild>();
@@ -140,16 +153,16 @@ internal static class Composition
 
     private static void AddImports(IServiceCollection services)
     {
-        services.AddSingleton<ImportQueue>();
+        services.AddSingleton<ImportQueueStore>();
         services.AddSingleton(provider =>
-            new TableQueue("fraud-imports", provider.GetRequiredService<ImportQueue>().CountAsync));
+            new TableQueue("fraud-imports", provider.GetRequiredService<ImportQueueStore>().CountAsync));
         services.AddHostedService<ImportJob>();
     }
 
     private static void AddLabels(IServiceCollection services)
     {
         services.AddSingleton<LabelStore>();
-        services.AddSingleton<LabelState>();
+        services.AddSingleton<LabelFeatureWriter>();
         services.AddHostedService<LabelJob>();
         services.AddHostedService<MaturityJob>();
     }
@@ -157,18 +170,18 @@ internal static class Composition
     private static void AddAlerts(IServiceCollection services)
     {
         services.AddSingleton<AlertWriter>();
-        services.AddSingleton<EventLog>();
+        services.AddSingleton<EventLogStore>();
         services.AddSingleton<AlertStore>();
         services.AddSingleton<CaseStore>();
         services.AddSingleton<StreamSlots>();
         services.AddHosted<EventFeed>();
-        services.AddHostedService<AlertRelay>();
+        services.AddHostedService<AlertRelayJob>();
     }
 
-    private static OnlineFeatures OnlineOf(IServiceProvider services)
+    private static OnlineFeatures CreateOnlineFeatures(IServiceProvider services)
     {
         var generations = services.GetRequiredService<Generations>();
-        var pace = services.GetRequiredService<RebuildPace>();
+        var throttle = services.GetRequiredService<RebuildThrottle>();
         return new OnlineFeatures(
             services.GetRequiredService<IConnectionMultiplexer>(),
             services.GetRequiredService<BulkRedis>().GetDatabase,
@@ -177,10 +190,10 @@ internal static class Composition
             () =>
             {
                 // Called for every live read and write. A rebuild specifies its generation explicitly.
-                pace.NoteLiveWork();
+                throttle.RecordLiveWork();
                 return generations.Written;
             },
-            generations.RefreshIfOldAsync,
+            generations.RefreshIfStaleAsync,
             services.GetRequiredService<TimeProvider>());
     }
 }

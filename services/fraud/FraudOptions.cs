@@ -4,7 +4,7 @@ using Ecom.Fraud.Cases;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
-using Ecom.ServiceDefaults.Webhooks;
+using Ecom.Webhooks;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Fraud;
@@ -19,7 +19,7 @@ internal sealed class FraudOptions
     /// <c>Fraud:Rules:device_ring:When</c> changes a condition, and <c>Fraud:Rules:device_ring:Enabled</c> turns a rule
     /// off. A rule that the fraud team has activated or retired is not changed.
     /// </summary>
-    public Dictionary<string, RuleOptions> Rules { get; init; } = DefaultRules.Make();
+    public Dictionary<string, RuleOptions> Rules { get; init; } = DefaultRules.Create();
 
     /// <summary>The minimum score at which a payment is sent to review. The default is 0.5.</summary>
     public double ReviewAt { get; init; } = 0.5;

@@ -1,7 +1,7 @@
 using Ecom.Fraud;
-using Ecom.Fraud.Payments;
 using Ecom.Fraud.Replay;
-using Ecom.ServiceDefaults.Http;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Http;
 
 if (args is [ReplayProcess.Command, .. var files])
 {
@@ -13,6 +13,6 @@ builder.AddFraud();
 
 var app = builder.Build();
 app.MapFraud();
-app.WarmUpAtStart("/health/live", Rehearsal.RunAsync);
+app.WarmUpAtStart("/health/live", AssessmentWarmUp.RunAsync);
 await app.RunAsync();
 return 0;

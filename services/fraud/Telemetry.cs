@@ -57,7 +57,7 @@ internal static class Telemetry
     public static readonly Counter<long> AlertsMerged = _meter.CreateCounter<long>(
         "ecom.fraud.alerts.merged", "{alert}", "Open alerts of single customers that were merged into their ring's.");
 
-    public static readonly Counter<long> Refused = _meter.CreateCounter<long>(
+    public static readonly Counter<long> ErasedEvents = _meter.CreateCounter<long>(
         "ecom.fraud.events.refused", "{event}", "Events left out because their customer was erased.");
 
     /// <summary>Records the metrics for a payment's changes to the rings.</summary>

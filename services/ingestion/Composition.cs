@@ -1,17 +1,19 @@
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
+using Ecom.Hosting;
 using Ecom.Ingestion.Cleaning;
-using Ecom.Ingestion.Endpoints;
-using Ecom.Ingestion.Envelopes;
+using Ecom.Ingestion.Customers;
+using Ecom.Ingestion.Events;
 using Ecom.Ingestion.Formats;
-using Ecom.Ingestion.Jobs;
-using Ecom.Ingestion.Storage;
+using Ecom.Ingestion.Operations;
+using Ecom.Ingestion.Products;
+using Ecom.Ingestion.RawLog;
 using Ecom.Ingestion.Vocabulary;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Privacy;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Messaging;
+using Ecom.Shops;
+using Ecom.Shops.Privacy;
+using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Ingestion;
@@ -41,24 +43,24 @@ internal static class Composition
 
         var services = builder.Services;
         services.AddReaders();
-        services.AddHostedService<LogContinuation>();
+        services.AddHostedService<LogOffsetWriter>();
         services.AddHosted<CurrencyCheck>().AddHealthChecks().AddCheck<CurrencyCheck>("currency", tags: ["ready"]);
-        services.AddSingleton<EventPartitions>();
-        services.AddSingleton<Counters>();
+        services.AddSingleton<EventPartitionStore>();
+        services.AddSingleton<CounterStore>();
         services.AddSingleton<RejectionStore>();
         services.AddSingleton<LogReader>();
-        services.AddSingleton<RecentEvents>();
-        services.AddSingleton<CustomerData>();
+        services.AddSingleton<RecentEventReader>();
+        services.AddSingleton<CustomerDataStore>();
         services.AddSingleton<ConsentStore>();
-        services.AddSingleton<SharedBrowsers>();
+        services.AddSingleton<SharedBrowserStore>();
         services.AddHostedService<SharedBrowserJob>();
-        services.AddSingleton<GroupTransaction>();
+        services.AddSingleton<EventGroupWriter>();
         services.AddHosted<EventWriter>();
         services.AddHostedService<PartitionJob>();
         services.AddHostedService<ConsentRepairJob>();
-        services.AddSingleton<LogRetention>();
+        services.AddSingleton<RetentionStore>();
         services.AddHosted<RetentionJob>();
-        builder.AddDoor();
+        builder.AddIntake();
     }
 
     public static void MapIngestion(this WebApplication app)
@@ -73,40 +75,40 @@ internal static class Composition
         app.MapPrivacy();
     }
 
-    private static MoneyConverter MoneyOfShop(IServiceProvider provider)
+    private static MoneyConverter CreateMoneyConverter(IServiceProvider provider)
     {
         var shop = provider.GetRequiredService<Shop>();
-        var money = new MoneyConverter(shop.BaseCurrency, RatesOf(shop.Description));
-        shop.Changing += next => money.Change(next.BaseCurrency, RatesOf(next));
+        var money = new MoneyConverter(shop.BaseCurrency, GetRates(shop.Description));
+        shop.Changing += next => money.Change(next.BaseCurrency, GetRates(next));
         return money;
 
-        IReadOnlyList<CurrencyRate> RatesOf(ShopOptions described) =>
-            OptionsOf(provider).Rates is { Count: > 0 } own ? own : described.Rates;
+        IReadOnlyList<CurrencyRate> GetRates(ShopOptions settings) =>
+            GetOptions(provider).Rates is { Count: > 0 } own ? own : settings.Rates;
     }
 
     // Registers the readers that turn event JSON into messages.
     private static void AddReaders(this IServiceCollection services)
     {
-        services.AddSingleton(MoneyOfShop);
+        services.AddSingleton(CreateMoneyConverter);
         services.AddSingleton(provider => new EventVocabulary(
             provider.GetRequiredService<MoneyConverter>(),
             provider.GetRequiredService<PersonalData>(),
-            OptionsOf(provider).MaxOrderLines,
-            OptionsOf(provider).Traits));
+            GetOptions(provider).MaxOrderLines,
+            GetOptions(provider).Traits));
         services.AddSingleton(provider => new EventReader(
             provider.GetRequiredService<EventVocabulary>(),
             provider.GetRequiredService<PersonalData>(),
-            OptionsOf(provider).MaxEventBytes,
-            OptionsOf(provider).MaxDepth));
+            GetOptions(provider).MaxEventBytes,
+            GetOptions(provider).MaxDepth));
         services.AddSingleton(provider => new ProductReader(
             provider.GetRequiredService<MoneyConverter>(),
             provider.GetRequiredService<PersonalData>(),
-            OptionsOf(provider).MaxEventBytes,
-            OptionsOf(provider).MaxDepth));
+            GetOptions(provider).MaxEventBytes,
+            GetOptions(provider).MaxDepth));
     }
 
     // Registers the HTTP intake, which reads request bodies and turns results into responses.
-    private static void AddDoor(this WebApplicationBuilder builder)
+    private static void AddIntake(this WebApplicationBuilder builder)
     {
         var services = builder.Services;
         services.AddSingleton<Admission>();
@@ -115,15 +117,15 @@ internal static class Composition
         services.AddSingleton<Intake>();
         services.AddSingleton<CloudEvents>();
         services.PostConfigure<ProblemDetailsOptions>(problems =>
-            problems.CustomizeProblemDetails += EventDoor.Explain);
+            problems.CustomizeProblemDetails += EventRoute.AddLibraryFields);
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
             // This limits the memory of a connection whose request is not admitted or not being read.
             kestrel.Limits.MaxRequestBufferSize = ConnectionBytes;
-            kestrel.Limits.MaxConcurrentConnections = OptionsOf(kestrel.ApplicationServices).MaxConnections;
+            kestrel.Limits.MaxConcurrentConnections = GetOptions(kestrel.ApplicationServices).MaxConnections;
         });
     }
 
-    private static IngestionOptions OptionsOf(IServiceProvider provider) =>
+    private static IngestionOptions GetOptions(IServiceProvider provider) =>
         provider.GetRequiredService<IOptions<IngestionOptions>>().Value;
 }

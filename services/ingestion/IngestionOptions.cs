@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.RegularExpressions;
 using Ecom.Ingestion.Vocabulary;
-using Ecom.ServiceDefaults;
+using Ecom.Shops;
 
 namespace Ecom.Ingestion;
 
@@ -10,7 +10,7 @@ internal sealed partial class IngestionOptions
 {
     public const string Section = "Ingestion";
 
-    private const int MostTraits = 50;
+    private const int MaxTraits = 50;
 
     /// <summary>The maximum size of an event's JSON in bytes. The default is 128 KB.</summary>
     [Range(1_024, 16 * 1024 * 1024)]
@@ -118,7 +118,7 @@ internal sealed partial class IngestionOptions
     /// <summary>
     /// Whether <see cref="Traits"/> lists only traits that may be stored and that conditions can refer to.
     /// </summary>
-    public bool KeepsFitTraits => Traits.Count <= MostTraits
+    public bool KeepsFitTraits => Traits.Count <= MaxTraits
         && Traits.All(name => TraitName().IsMatch(name) && TraitReader.MayKeep(name));
 
     /// <summary>Whether the log is retained at least as long as the data that refers to it.</summary>

@@ -1,10 +1,10 @@
+using Ecom.Hosting.Http;
 using Ecom.Ingestion;
-using Ecom.Ingestion.Envelopes;
-using Ecom.ServiceDefaults.Http;
+using Ecom.Ingestion.Events;
 
 var builder = WebApplication.CreateBuilder(args);
 builder.AddIngestion();
 var app = builder.Build();
 app.MapIngestion();
-app.WarmUpAtStart("/v1/shop", Rehearsal.RunAsync);
+app.WarmUpAtStart("/v1/shop", ReaderWarmUp.RunAsync);
 await app.RunAsync();

@@ -1,5 +1,5 @@
 using System.Diagnostics.Metrics;
-using Ecom.Ingestion.Storage;
+using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion;
 
@@ -20,9 +20,9 @@ internal static class IngestionTelemetry
     private static readonly Histogram<double> _commit = _meter.CreateHistogram<double>(
         "ecom.ingestion.commit.duration", "s", "Time to write one transaction.");
 
-    public static void Received(IReadOnlyList<Verdict> verdicts)
+    public static void Received(IReadOnlyList<EventOutcome> outcomes)
     {
-        foreach (var outcome in verdicts.GroupBy(verdict => (verdict.Status, verdict.Rejection?.Reason)))
+        foreach (var outcome in outcomes.GroupBy(one => (one.Status, one.Rejection?.Reason)))
         {
             _events.Add(
                 outcome.Count(),

@@ -1,18 +1,22 @@
+using Ecom.Hosting;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.Settings;
+using Ecom.Messaging;
+using Ecom.OnlineState;
 using Ecom.Profiling.Audiences;
-using Ecom.Profiling.Endpoints;
-using Ecom.Profiling.Jobs;
+using Ecom.Profiling.Behaviour;
 using Ecom.Profiling.Predictions;
+using Ecom.Profiling.Privacy;
+using Ecom.Profiling.Profiles;
+using Ecom.Profiling.Reports;
 using Ecom.Profiling.Rules;
 using Ecom.Profiling.Segments;
-using Ecom.Profiling.Storage;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Http;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Privacy;
-using Ecom.ServiceDefaults.Storage;
-using Ecom.ServiceDefaults.Webhooks;
+using Ecom.Storage.Artefacts;
+using Ecom.Storage.Erasure;
+using Ecom.Storage.Postgres;
+using Ecom.Storage.Redis;
+using Ecom.Webhooks;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling;
@@ -30,7 +34,7 @@ internal static class Composition
         builder.AddRedis(hasFallback: true);
         builder.AddRefillCheck("profiles");
         builder.AddServiceClient<ArtefactCache>("Training");
-        builder.Services.AddHostedService<ModelSweep>();
+        builder.Services.AddHostedService<ModelCopyStore>();
         builder.AddServiceClient(NextProducts.Service);
         builder.Services.AddOptions<ProfilingOptions>()
             .BindSettings(ProfilingOptions.Section).ValidateDataAnnotations().ValidateOnStart();
@@ -38,8 +42,8 @@ internal static class Composition
         builder.AddWebhooks(
             new WebhookFeed
             {
-                Events = AudienceEvents.Table,
-                Kinds = AudienceEvents.Kinds,
+                Events = AudienceEventWriter.Table,
+                Kinds = AudienceEventWriter.Kinds,
                 Subject = new WebhookSubject("audience_id", "audiences"),
                 Scope = Scopes.Ops,
                 Count = result => Telemetry.WebhookAttempts.Add(
@@ -49,7 +53,7 @@ internal static class Composition
         AddStores(builder);
         AddModels(builder);
         builder.AddMessaging(typeof(Composition).Assembly);
-        builder.Services.AddHostedService<RefillWatch>();
+        builder.Services.AddHostedService<RefillProgressReader>();
         builder.Services.AddHostedService<ProfileJob>();
         builder.Services.AddHostedService<RuleJob>();
     }
@@ -71,32 +75,32 @@ internal static class Composition
     private static void AddStores(WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<NextProducts>();
-        builder.Services.AddSingleton<CustomerHistory>();
-        builder.Services.AddSingleton<ChangedCustomers>();
-        builder.Services.AddSingleton<Erasure>();
-        builder.Services.AddSingleton<ReturnedIds>();
+        builder.Services.AddSingleton<CustomerHistoryWriter>();
+        builder.Services.AddSingleton<ChangedCustomerStore>();
+        builder.Services.AddSingleton<ErasureStore>();
+        builder.Services.AddSingleton<ReappearedIds>();
         builder.Services.AddSingleton<ProfileStore>();
         builder.Services.AddSingleton<ProfileCache>();
-        builder.Services.AddSingleton<ProfileRepair>();
+        builder.Services.AddSingleton<ProfileRepairStore>();
         builder.Services.AddSingleton<SegmentStore>();
         builder.Services.AddSingleton<InterestStore>();
-        builder.Services.AddSingleton<AudienceMembers>();
-        builder.Services.AddSingleton<AudienceScan>();
-        builder.Services.AddSingleton<ControlGroups>();
-        builder.Services.AddSingleton<CustomerHoldings>();
+        builder.Services.AddSingleton<AudienceMemberStore>();
+        builder.Services.AddSingleton<AudienceScanStore>();
+        builder.Services.AddSingleton<ControlGroupReader>();
+        builder.Services.AddSingleton<CustomerExportStore>();
         builder.Services.AddSingleton<AudienceStore>();
-        builder.Services.AddSingleton<AudienceClock>();
+        builder.Services.AddSingleton<AudienceClockStore>();
         builder.Services.AddSingleton<RuleStore>();
         builder.Services.AddSingleton<ReportStore>();
         builder.Services.AddSingleton<GroupStore>();
         builder.Services.AddSingleton<MovementStore>();
         builder.Services.AddSingleton<PredictionStore>();
-        builder.Services.AddSingleton<ScoredCustomers>();
+        builder.Services.AddSingleton<ScoredCustomerStore>();
     }
 
     private static void AddModels(WebApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<CustomerScores>();
+        builder.Services.AddSingleton<CustomerScoreWriter>();
         builder.Services.AddSingleton<ScoringPass>();
         builder.Services.AddHosted<CurrentLifetimes>();
         builder.Services.AddHosted<CurrentPurchases>();

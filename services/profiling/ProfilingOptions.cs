@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Webhooks;
+using Ecom.Hosting.Settings;
+using Ecom.Webhooks;
 
 namespace Ecom.Profiling;
 

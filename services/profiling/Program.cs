@@ -1,5 +1,5 @@
+using Ecom.Hosting.Http;
 using Ecom.Profiling;
-using Ecom.ServiceDefaults.Http;
 
 var builder = WebApplication.CreateBuilder(args);
 builder.AddProfiling();

@@ -1,16 +1,24 @@
-using Ecom.Recommendation.Endpoints;
-using Ecom.Recommendation.Jobs;
+using Ecom.Hosting;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Settings;
+using Ecom.Messaging;
+using Ecom.OnlineState;
+using Ecom.Recommendation.Behaviour;
+using Ecom.Recommendation.Experiments;
 using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Placements;
-using Ecom.Recommendation.Settings;
-using Ecom.Recommendation.Storage;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Http;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Privacy;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Recommendation.Privacy;
+using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Ratings;
+using Ecom.Recommendation.Rules;
+using Ecom.Recommendation.Serving;
+using Ecom.Recommendation.Visitors;
+using Ecom.Storage.Artefacts;
+using Ecom.Storage.Erasure;
+using Ecom.Storage.Postgres;
+using Ecom.Storage.Redis;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 
 namespace Ecom.Recommendation;
@@ -31,17 +39,17 @@ internal static class Composition
         builder.AddRedis(hasFallback: true);
         builder.AddRefillCheck("visitors");
         builder.AddServiceClient<ArtefactCache>("Training");
-        builder.Services.AddHostedService<ModelSweep>();
+        builder.Services.AddHostedService<ModelCopyStore>();
 
         // Handlers never block, so they can run on the thread that read the request without a thread switch.
         builder.Services.Configure<SocketTransportOptions>(sockets => sockets.UnsafePreferInlineScheduling = true);
         builder.Services.AddOptions<RecommendationOptions>()
             .BindSettings(RecommendationOptions.Section).ValidateDataAnnotations().ValidateOnStart();
 
-        AddAnswering(builder);
-        AddFollowers(builder);
+        AddServing(builder);
+        AddPollingCaches(builder);
         builder.AddMessaging(typeof(Composition).Assembly);
-        AddMeasuringAndJobs(builder);
+        AddMetricsAndJobs(builder);
     }
 
     public static void MapRecommendation(this WebApplication app)
@@ -58,11 +66,11 @@ internal static class Composition
         app.MapGenerations();
     }
 
-    private static void AddAnswering(WebApplicationBuilder builder)
+    private static void AddServing(WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<VisitorStore>();
-        builder.Services.AddSingleton<BrowserLinks>();
-        builder.Services.AddSingleton<SharedBrowserErasure>();
+        builder.Services.AddSingleton<BrowserLinkStore>();
+        builder.Services.AddSingleton<SharedBrowserErasureStore>();
         builder.Services.AddSingleton<CatalogueStore>();
         builder.Services.AddSingleton<PopularityStore>();
         builder.Services.AddSingleton<SegmentStore>();
@@ -71,23 +79,23 @@ internal static class Composition
         builder.Services.AddSingleton<GenerationStore>();
         builder.Services.AddSingleton<RatingStore>();
         builder.Services.AddSingleton<ObjectionStore>();
-        builder.Services.AddSingleton<AnswerStore>();
+        builder.Services.AddSingleton<ResponseStore>();
         builder.Services.AddSingleton<ListStore>();
-        builder.Services.AddSingleton<RecentWrites>();
-        builder.Services.AddSingleton<ImportedVisitors>();
-        builder.Services.AddSingleton<RedisErasure>();
-        builder.Services.AddSingleton<ReturnedIds>();
-        builder.Services.AddSingleton<ListMaker>();
-        builder.Services.AddSingleton(new ListPace(Environment.ProcessorCount));
+        builder.Services.AddSingleton<RecentWriteStore>();
+        builder.Services.AddSingleton<ImportedVisitorStore>();
+        builder.Services.AddSingleton<RedisErasureStore>();
+        builder.Services.AddSingleton<ReappearedIds>();
+        builder.Services.AddSingleton<ListBuilder>();
+        builder.Services.AddSingleton(new ListThrottle(Environment.ProcessorCount));
         builder.Services.AddSingleton<RecentlyShown>();
         builder.Services.AddSingleton<Recommendations>();
         builder.Services.AddSingleton<ChangeStore>();
         builder.Services.AddSingleton<PlacementStore>();
-        builder.Services.AddSingleton<AlikeLists>();
+        builder.Services.AddSingleton<AttributeSimilarity>();
     }
 
     // The start order matters: rules select their products from the catalogue by popularity.
-    private static void AddFollowers(WebApplicationBuilder builder)
+    private static void AddPollingCaches(WebApplicationBuilder builder)
     {
         builder.Services.AddHosted<Catalogue>();
         builder.Services.AddHosted<Objections>();
@@ -95,27 +103,27 @@ internal static class Composition
         builder.Services.AddHosted<CurrentRatings>();
         builder.Services.AddHosted<PopularLists>();
         builder.Services.AddHostedService<PopularProducts>();
-        builder.Services.AddHosted<TogetherLists>();
+        builder.Services.AddHosted<CoPurchaseLists>();
         builder.Services.AddHosted<CurrentSettings>();
     }
 
-    private static void AddMeasuringAndJobs(WebApplicationBuilder builder)
+    private static void AddMetricsAndJobs(WebApplicationBuilder builder)
     {
-        builder.Services.AddHosted<Reactions>();
-        builder.Services.AddHosted<ServedAnswers>();
+        builder.Services.AddHosted<ListUpdater>();
+        builder.Services.AddHosted<ResponsePublisher>();
         builder.Services.AddSingleton<OutcomeStore>();
         builder.Services.AddSingleton<ExperimentStore>();
         builder.Services.AddSingleton<ExposureStore>();
         builder.Services.AddSingleton<RuleStore>();
         builder.Services.AddSingleton<SampleStore>();
-        builder.Services.AddSingleton<AnswerSampling>();
+        builder.Services.AddSingleton<ResponseSampling>();
         builder.Services.AddHostedService<GuardRailJob>();
         builder.Services.AddSingleton<MetricStore>();
-        builder.Services.AddSingleton<OutcomeRetention>();
+        builder.Services.AddSingleton<OutcomeRetentionStore>();
         builder.Services.AddHostedService<OutcomeJob>();
         builder.Services.AddHostedService<PopularJob>();
         builder.Services.AddHostedService<SegmentJob>();
-        builder.Services.AddHostedService<TogetherJob>();
+        builder.Services.AddHostedService<CoPurchaseJob>();
         builder.Services.AddSingleton<ListRepair>();
         builder.Services.AddHostedService<RefreshJob>();
         builder.Services.AddHostedService<ImportJob>();

@@ -1,11 +1,11 @@
+using Ecom.Hosting.Http;
 using Ecom.Recommendation;
-using Ecom.Recommendation.Placements;
-using Ecom.ServiceDefaults.Http;
+using Ecom.Recommendation.Serving;
 
 var builder = WebApplication.CreateBuilder(args);
 builder.AddRecommendation();
 
 var app = builder.Build();
 app.MapRecommendation();
-app.WarmUpAtStart("/v1/recommendations?preview=true", Rehearsal.RunAsync);
+app.WarmUpAtStart("/v1/recommendations?preview=true", RecommendationWarmUp.RunAsync);
 await app.RunAsync();

@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
-using Ecom.Recommendation.Storage;
-using Ecom.ServiceDefaults;
+using Ecom.Hosting.Settings;
+using Ecom.Recommendation.Visitors;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation;
@@ -151,7 +151,7 @@ internal sealed class InterestWeights
     [Range(0.001, 1_000)]
     public float Bought { get; init; } = 5;
 
-    public float Of(Interest interest) => interest switch
+    public float GetWeight(Interest interest) => interest switch
     {
         Interest.Bought => Bought,
         Interest.Rated => Rated,

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
-using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Serving;
 
 namespace Ecom.Recommendation;
 

@@ -1,14 +1,15 @@
 using Ecom.Algorithms.Trees;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Http;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Hosting;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Settings;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
 using Ecom.Training.Data;
-using Ecom.Training.Endpoints;
-using Ecom.Training.Jobs;
-using Ecom.Training.Registry;
+using Ecom.Training.Models;
+using Ecom.Training.Monitoring;
+using Ecom.Training.Products;
 using Ecom.Training.Runs;
-using Ecom.Training.Storage;
+using Ecom.Training.Trainers;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Ecom.Training;
@@ -30,10 +31,10 @@ internal static class Composition
         builder.Services.AddSingleton<QualityStore>();
         builder.Services.AddSingleton<CatalogueStore>();
         builder.Services.AddSingleton<ArtefactStore>();
-        builder.Services.AddSingleton<ModelRegistry>();
-        builder.Services.AddSingleton<Champions>();
-        builder.Services.AddSingleton<Registration>();
-        builder.Services.AddSingleton<Retraining>();
+        builder.Services.AddSingleton<ModelStore>();
+        builder.Services.AddSingleton<ChampionStore>();
+        builder.Services.AddSingleton<VersionWriter>();
+        builder.Services.AddSingleton<RetrainingStore>();
         builder.Services.AddSingleton<TrainingProcess>();
         builder.Services.AddSingleton<RunExecution>();
         builder.Services.AddHostedService<RunQueue>();

@@ -39,7 +39,7 @@ internal sealed class Adam(IEnumerable<Parameter> parameters, double learningRat
             using var gradient = state.Parameter.grad?.contiguous();
             if (gradient is not null)
             {
-                state.Move(Floats(gradient), Floats(state.Parameter), length, epsilon);
+                state.Update(Floats(gradient), Floats(state.Parameter), length, epsilon);
             }
         }
     }
@@ -49,19 +49,19 @@ internal sealed class Adam(IEnumerable<Parameter> parameters, double learningRat
     private sealed class State(Parameter parameter)
     {
         // A chunk of this size fits in the L1 cache.
-        private const int Part = 1024;
+        private const int ChunkSize = 1024;
 
         private readonly float[] _means = new float[parameter.numel()];
         private readonly float[] _squares = new float[parameter.numel()];
 
         public Parameter Parameter => parameter;
 
-        public void Move(ReadOnlySpan<float> gradient, Span<float> weights, float length, float epsilon)
+        public void Update(ReadOnlySpan<float> gradient, Span<float> weights, float length, float epsilon)
         {
-            Span<float> space = stackalloc float[Part];
-            for (var from = 0; from < weights.Length; from += Part)
+            Span<float> space = stackalloc float[ChunkSize];
+            for (var from = 0; from < weights.Length; from += ChunkSize)
             {
-                var count = Math.Min(Part, weights.Length - from);
+                var count = Math.Min(ChunkSize, weights.Length - from);
                 var g = gradient.Slice(from, count);
                 var w = weights.Slice(from, count);
                 var step = space[..count];

@@ -19,10 +19,10 @@ internal sealed class AutoencoderNetwork : Network
     private readonly Interactions _data;
     private readonly VariationalAutoencoderOptions _options;
     private readonly VariationalEncoder _encoder;
-    private readonly VariationalEncoder _before;
+    private readonly VariationalEncoder _previousEncoder;
     private readonly Linear _decoder;
-    private readonly Adam _encoderSteps;
-    private readonly Adam _decoderSteps;
+    private readonly Adam _encoderOptimiser;
+    private readonly Adam _decoderOptimiser;
     private readonly Random _random;
     private readonly Tensor _zero = zeros(1);
     private readonly Tensor _wide = tensor(new[] { (float)WideLogVariance });
@@ -37,12 +37,12 @@ internal sealed class AutoencoderNetwork : Network
         _options = options;
         _random = new Random(options.Seed);
         _encoder = new VariationalEncoder(data.ItemCount, options);
-        _before = new VariationalEncoder(data.ItemCount, options);
-        _before.eval();
-        _before.load_state_dict(_encoder.state_dict());
+        _previousEncoder = new VariationalEncoder(data.ItemCount, options);
+        _previousEncoder.eval();
+        _previousEncoder.load_state_dict(_encoder.state_dict());
         _decoder = nn.Linear(options.Latent, data.ItemCount);
-        _encoderSteps = new Adam(_encoder.parameters(), options.LearningRate);
-        _decoderSteps = new Adam(_decoder.parameters(), options.LearningRate);
+        _encoderOptimiser = new Adam(_encoder.parameters(), options.LearningRate);
+        _decoderOptimiser = new Adam(_decoder.parameters(), options.LearningRate);
         _gamma = options.Gamma;
         _standardShare = Math.Log(1 - WideShare - options.OldPosteriorShare);
         _oldShare = Math.Log(Math.Max(options.OldPosteriorShare, double.Epsilon));
@@ -54,19 +54,19 @@ internal sealed class AutoencoderNetwork : Network
         _encoder.train();
         for (var pass = 0; pass < _options.EncoderPasses; pass++)
         {
-            ForEachBatch(_encoderSteps, EncoderLoss, cancellation);
+            ForEachBatch(_encoderOptimiser, EncoderLoss, cancellation);
         }
 
         _encoder.eval();
-        _before.load_state_dict(_encoder.state_dict());
-        ForEachBatch(_decoderSteps, DecoderLoss, cancellation);
+        _previousEncoder.load_state_dict(_encoder.state_dict());
+        ForEachBatch(_decoderOptimiser, DecoderLoss, cancellation);
     }
 
     /// <inheritdoc/>
     public override Tensor Scores(ReadOnlySpan<int> users)
     {
         _encoder.eval();
-        return _decoder.forward(_encoder.forward(DenseRows.Normalised(DenseRows.Of(_data, users))).Mean);
+        return _decoder.forward(_encoder.forward(DenseRows.Normalised(DenseRows.ToTensor(_data, users))).Mean);
     }
 
     /// <inheritdoc/>
@@ -91,7 +91,7 @@ internal sealed class AutoencoderNetwork : Network
     public override void Dispose()
     {
         _encoder.Dispose();
-        _before.Dispose();
+        _previousEncoder.Dispose();
         _decoder.Dispose();
         _zero.Dispose();
         _wide.Dispose();
@@ -104,7 +104,7 @@ internal sealed class AutoencoderNetwork : Network
             cancellation.ThrowIfCancellationRequested();
             using var scope = NewDisposeScope();
             steps.ZeroGradients();
-            loss(DenseRows.Of(_data, users)).backward();
+            loss(DenseRows.ToTensor(_data, users)).backward();
             steps.Step();
         }
     }
@@ -149,7 +149,7 @@ internal sealed class AutoencoderNetwork : Network
         Tensor mean, logVariance;
         using (no_grad())
         {
-            (mean, logVariance) = _before.forward(input);
+            (mean, logVariance) = _previousEncoder.forward(input);
         }
 
         Tensor[] parts =

@@ -7,26 +7,26 @@ namespace Ecom.Algorithms.Deep;
 internal sealed class HeldOut
 {
     /// <summary>The rank cutoff of NDCG.</summary>
-    public const int Places = 20;
+    public const int Cutoff = 20;
 
     /// <summary>No items are held out from shorter histories.</summary>
-    private const int ShortestHistory = 5;
+    private const int MinHistoryLength = 5;
 
     // A field, since a temporary scalar may be freed while libtorch reads it.
-    private static readonly TorchSharp.Scalar _far = 1e9f;
+    private static readonly TorchSharp.Scalar _maskPenalty = 1e9f;
 
     private HeldOut(Interactions known, int[][] wanted)
     {
-        Known = known;
-        Wanted = wanted;
+        Training = known;
+        Targets = wanted;
         Users = [.. Enumerable.Range(0, wanted.Length).Where(user => wanted[user].Length > 0)];
     }
 
     /// <summary>The remaining training data, with unchanged user and item indices.</summary>
-    public Interactions Known { get; }
+    public Interactions Training { get; }
 
     /// <summary>The held-out items of each user.</summary>
-    public int[][] Wanted { get; }
+    public int[][] Targets { get; }
 
     /// <summary>The users with held-out items, in ascending order.</summary>
     public int[] Users { get; }
@@ -34,16 +34,16 @@ internal sealed class HeldOut
     /// <param name="interactions">Users × items.</param>
     /// <param name="share">The fraction of each history to hold out, in (0, 1). At least one item is held out.</param>
     /// <param name="seed">The seed for selecting the items.</param>
-    public static HeldOut Of(Interactions interactions, double share, int seed)
+    public static HeldOut Split(Interactions interactions, double share, int seed)
     {
         var random = new Random(seed);
         var wanted = new int[interactions.UserCount][];
         var (users, items, weights) = (new List<int>(), new List<int>(), new List<float>());
         for (var user = 0; user < interactions.UserCount; user++)
         {
-            var history = interactions.ItemsOf(user).ToArray();
-            var values = interactions.WeightsOf(user);
-            var hidden = history.Length < ShortestHistory ? 0 : Math.Max(1, (int)(history.Length * share));
+            var history = interactions.GetItems(user).ToArray();
+            var values = interactions.GetWeights(user);
+            var hidden = history.Length < MinHistoryLength ? 0 : Math.Max(1, (int)(history.Length * share));
             var order = Enumerable.Range(0, history.Length).ToArray();
             random.Shuffle(order);
             wanted[user] = [.. order.Take(hidden).Select(at => history[at])];
@@ -61,12 +61,12 @@ internal sealed class HeldOut
     }
 
     /// <summary>Returns the mean NDCG@20 of the held-out items, excluding training items from the ranking.</summary>
-    /// <param name="network">Scores the histories of <see cref="Known"/>.</param>
+    /// <param name="network">Scores the histories of <see cref="Training"/>.</param>
     /// <param name="cancellation">Cancels the evaluation.</param>
     public double Ndcg(Network network, CancellationToken cancellation)
     {
         const int Batch = 256;
-        var places = Math.Min(Places, Known.ItemCount);
+        var places = Math.Min(Cutoff, Training.ItemCount);
         var sum = 0.0;
         for (var from = 0; from < Users.Length; from += Batch)
         {
@@ -74,12 +74,12 @@ internal sealed class HeldOut
             using var scope = NewDisposeScope();
             using var gradients = no_grad();
             var users = Users.AsSpan(from, Math.Min(Batch, Users.Length - from));
-            var seen = DenseRows.Of(Known, users, binary: true);
-            var (_, best) = (network.Scores(users) - (seen * _far)).topk(places, 1);
+            var seen = DenseRows.ToTensor(Training, users, binary: true);
+            var (_, best) = (network.Scores(users) - (seen * _maskPenalty)).topk(places, 1);
             var lists = best.data<long>().ToArray();
             for (var row = 0; row < users.Length; row++)
             {
-                sum += Ndcg(lists.AsSpan(row * places, places), Wanted[users[row]]);
+                sum += Ndcg(lists.AsSpan(row * places, places), Targets[users[row]]);
             }
         }
 

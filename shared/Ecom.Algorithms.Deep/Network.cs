@@ -13,7 +13,7 @@ internal abstract class Network : IDisposable
     public abstract Tensor Scores(ReadOnlySpan<int> users);
 
     /// <summary>Returns the scores as an array.</summary>
-    public float[] ScoresOf(ReadOnlySpan<int> users)
+    public float[] GetScores(ReadOnlySpan<int> users)
     {
         using var scope = NewDisposeScope();
         using var gradients = no_grad();
@@ -30,7 +30,7 @@ internal abstract class Network : IDisposable
     protected static IEnumerable<int[]> Batches(Interactions interactions, int size, Random random)
     {
         var users = Enumerable.Range(0, interactions.UserCount)
-            .Where(user => interactions.ItemsOf(user).Length > 0).ToArray();
+            .Where(user => interactions.GetItems(user).Length > 0).ToArray();
         random.Shuffle(users);
         return users.Chunk(size);
     }
@@ -43,7 +43,7 @@ internal abstract class Network : IDisposable
 /// </param>
 /// <param name="ValidationShare">The fraction of each history to hold out; 0 trains for all epochs.</param>
 /// <param name="Seed">The random seed.</param>
-internal sealed record Schedule(int Epochs, int Patience, double ValidationShare, int Seed)
+internal sealed record TrainingSchedule(int Epochs, int Patience, double ValidationShare, int Seed)
 {
     // libtorch's random generator is process-wide, so concurrent fits would interfere.
     private static readonly Lock _gate = new();
@@ -87,14 +87,14 @@ internal sealed record Schedule(int Epochs, int Patience, double ValidationShare
         Action<double, string>? progress,
         CancellationToken cancellation)
     {
-        var held = HeldOut.Of(interactions, ValidationShare, Seed);
+        var held = HeldOut.Split(interactions, ValidationShare, Seed);
         if (held.Users.Length == 0)
         {
             return Epochs;
         }
 
         random.manual_seed(Seed);
-        using var network = create(held.Known);
+        using var network = create(held.Training);
         var (best, bestEpoch) = (-1.0, 1);
         for (var epoch = 1; epoch <= Epochs && epoch - bestEpoch < Patience; epoch++)
         {
@@ -108,7 +108,7 @@ internal sealed record Schedule(int Epochs, int Patience, double ValidationShare
             progress?.Invoke(
                 0.5 * epoch / Epochs,
                 FormattableString.Invariant(
-                    $"epoch {epoch}: validation ndcg@{HeldOut.Places} {ndcg:F4}, best {best:F4} at {bestEpoch}"));
+                    $"epoch {epoch}: validation ndcg@{HeldOut.Cutoff} {ndcg:F4}, best {best:F4} at {bestEpoch}"));
         }
 
         return bestEpoch;

@@ -40,7 +40,7 @@ public sealed record NeuralCollaborativeFilteringOptions
     /// <summary>The directory of libtorch; see <see cref="TorchRuntime.Load"/>. Default null.</summary>
     public string? TorchDirectory { get; init; }
 
-    internal void Check()
+    internal void Validate()
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(Factors, 1);
         ArgumentOutOfRangeException.ThrowIfLessThan(Negatives, 1);
@@ -61,8 +61,8 @@ public sealed record NeuralCollaborativeFilteringOptions
 /// items, excluding the target item (Xue et al., TOIS 2019), so no user ids are needed.
 /// </para>
 /// <para>
-/// Cost of an epoch: O(entries · (1 + negatives) · factors²), see <see cref="Predict"/>. Deterministic for a seed on
-/// one thread.
+/// Cost of an epoch: O(entries · (1 + negatives) · factors²), see <see cref="EstimateCost"/>. Deterministic for a seed
+/// on one thread.
 /// </para>
 /// </remarks>
 public static class NeuralCollaborativeFiltering
@@ -84,9 +84,9 @@ public static class NeuralCollaborativeFiltering
         ArgumentNullException.ThrowIfNull(interactions);
         ArgumentNullException.ThrowIfNull(itemIds);
         ArgumentNullException.ThrowIfNull(options);
-        options.Check();
+        options.Validate();
         TorchRuntime.Load(options.TorchDirectory, options.Threads);
-        var schedule = new Schedule(options.Epochs, options.Patience, options.ValidationShare, options.Seed);
+        var schedule = new TrainingSchedule(options.Epochs, options.Patience, options.ValidationShare, options.Seed);
         return (NeuralFactors)schedule.Fit(
             data => new NeuralFactorsNetwork(data, options), interactions, itemIds, progress, cancellation);
     }
@@ -96,7 +96,7 @@ public static class NeuralCollaborativeFiltering
     /// <param name="items">Number of items.</param>
     /// <param name="entries">Entries of all histories.</param>
     /// <param name="options">Settings.</param>
-    public static TrainingCost Predict(int users, int items, long entries, NeuralCollaborativeFilteringOptions options)
+    public static TrainingCost EstimateCost(int users, int items, long entries, NeuralCollaborativeFilteringOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
         double factors = options.Factors;

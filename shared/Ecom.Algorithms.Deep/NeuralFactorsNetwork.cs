@@ -16,7 +16,7 @@ internal sealed class NeuralFactorsNetwork : Network
     private readonly Linear _first;
     private readonly Linear _second;
     private readonly Linear _output;
-    private readonly Adam _steps;
+    private readonly Adam _optimiser;
     private readonly Random _random;
 
     public NeuralFactorsNetwork(Interactions data, NeuralCollaborativeFilteringOptions options)
@@ -24,13 +24,13 @@ internal sealed class NeuralFactorsNetwork : Network
         _data = data;
         _options = options;
         _random = new Random(options.Seed);
-        _history = new Parameter(Start(data.ItemCount));
-        _items = new Parameter(Start(data.ItemCount));
+        _history = new Parameter(InitialEmbeddings(data.ItemCount));
+        _items = new Parameter(InitialEmbeddings(data.ItemCount));
         _first = nn.Linear(2 * options.Factors, 2 * options.Factors);
         _second = nn.Linear(2 * options.Factors, options.Factors);
         _output = nn.Linear(2 * options.Factors, 1);
         Parameter[] vectors = [_history, _items];
-        _steps = new Adam(
+        _optimiser = new Adam(
             [.. vectors, .. _first.parameters(), .. _second.parameters(), .. _output.parameters()],
             options.LearningRate);
     }
@@ -42,16 +42,16 @@ internal sealed class NeuralFactorsNetwork : Network
         {
             cancellation.ThrowIfCancellationRequested();
             using var scope = NewDisposeScope();
-            _steps.ZeroGradients();
+            _optimiser.ZeroGradients();
             Loss(users).backward();
-            _steps.Step();
+            _optimiser.Step();
         }
     }
 
     /// <inheritdoc/>
     public override Tensor Scores(ReadOnlySpan<int> users)
     {
-        var all = DenseRows.Normalised(DenseRows.Of(_data, users)).mm(_history);
+        var all = DenseRows.Normalised(DenseRows.ToTensor(_data, users)).mm(_history);
         var rows = new Tensor[users.Length];
         for (var row = 0; row < rows.Length; row++)
         {
@@ -86,7 +86,7 @@ internal sealed class NeuralFactorsNetwork : Network
     }
 
     // Uses our own random generator, because libtorch's normal_ creates temporary scalars.
-    private Tensor Start(int count)
+    private Tensor InitialEmbeddings(int count)
     {
         var values = new float[count * 2 * _options.Factors];
         for (var at = 0; at < values.Length; at++)
@@ -100,7 +100,7 @@ internal sealed class NeuralFactorsNetwork : Network
     private Tensor Loss(int[] users)
     {
         var pairs = new TrainingPairs(_data, users, _options.Negatives, _random);
-        var histories = DenseRows.Of(_data, users).mm(_history);
+        var histories = DenseRows.ToTensor(_data, users).mm(_history);
         var items = tensor(pairs.Items);
         // The target item is excluded from the history.
         var own = _history.index_select(0, items) * tensor(pairs.OwnWeights).unsqueeze(1);
@@ -124,14 +124,14 @@ internal sealed class TrainingPairs
 {
     public TrainingPairs(Interactions data, int[] users, int negatives, Random random)
     {
-        var count = users.Sum(user => data.ItemsOf(user).Length) * (1 + negatives);
+        var count = users.Sum(user => data.GetItems(user).Length) * (1 + negatives);
         (Rows, Items) = (new long[count], new long[count]);
         (OwnWeights, Scales, Labels) = (new float[count], new float[count], new float[count]);
         var at = 0;
         for (var row = 0; row < users.Length; row++)
         {
-            var items = data.ItemsOf(users[row]);
-            var weights = data.WeightsOf(users[row]);
+            var items = data.GetItems(users[row]);
+            var weights = data.GetWeights(users[row]);
             var squares = 0f;
             foreach (var weight in weights)
             {
@@ -144,7 +144,7 @@ internal sealed class TrainingPairs
                 Set(at++, row, items[place], weights[place], items.Length > 1 ? left : 0, label: 1);
                 for (var draw = 0; draw < negatives; draw++)
                 {
-                    Set(at++, row, Stranger(items, data.ItemCount, random), own: 0, squares, label: 0);
+                    Set(at++, row, SampleNegative(items, data.ItemCount, random), own: 0, squares, label: 0);
                 }
             }
         }
@@ -170,7 +170,7 @@ internal sealed class TrainingPairs
     }
 
     // At most ten draws, because a customer who interacted with every item has no negatives.
-    private static int Stranger(ReadOnlySpan<int> history, int items, Random random)
+    private static int SampleNegative(ReadOnlySpan<int> history, int items, Random random)
     {
         var item = random.Next(items);
         for (var draw = 1; draw < 10 && history.BinarySearch(item) >= 0; draw++)

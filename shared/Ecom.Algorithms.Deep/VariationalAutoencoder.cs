@@ -4,12 +4,16 @@ namespace Ecom.Algorithms.Deep;
 
 /// <summary>Trains a variational autoencoder on histories.</summary>
 /// <remarks>
-/// <para>Source: Liang, Krishnan, Hoffman and Jebara, "Variational autoencoders for collaborative filtering", WWW 2018
+/// <para>
+/// Source: Liang, Krishnan, Hoffman and Jebara, "Variational autoencoders for collaborative filtering", WWW 2018
 /// (multinomial likelihood, partial regularisation β), with the changes of Shenbin, Alekseev, Tutubalina, Malykh and
 /// Nikolenko, "RecVAE", WSDM 2020: composite prior, β by the length of a history, encoder and decoder in turn, the
-/// encoder with dropout and the decoder without.</para>
-/// <para>Cost of an epoch: O(passes · users · (items · (hidden + latent) + layers · hidden²)), see
-/// <see cref="Predict"/>. Deterministic for a seed on one thread; on more, sums may differ in the last bits.</para>
+/// encoder with dropout and the decoder without.
+/// </para>
+/// <para>
+/// Cost of an epoch: O(passes · users · (items · (hidden + latent) + layers · hidden²)), see
+/// <see cref="EstimateCost"/>. Deterministic for a seed on one thread; on more, sums may differ in the last bits.
+/// </para>
 /// </remarks>
 public static class VariationalAutoencoder
 {
@@ -34,9 +38,9 @@ public static class VariationalAutoencoder
         ArgumentNullException.ThrowIfNull(interactions);
         ArgumentNullException.ThrowIfNull(itemIds);
         ArgumentNullException.ThrowIfNull(options);
-        options.Check();
+        options.Validate();
         TorchRuntime.Load(options.TorchDirectory, options.Threads);
-        var schedule = new Schedule(options.Epochs, options.Patience, options.ValidationShare, options.Seed);
+        var schedule = new TrainingSchedule(options.Epochs, options.Patience, options.ValidationShare, options.Seed);
         return (AutoencoderRecommender)schedule.Fit(
             data => new AutoencoderNetwork(data, options), interactions, itemIds, progress, cancellation);
     }
@@ -45,7 +49,7 @@ public static class VariationalAutoencoder
     /// <param name="users">Number of histories.</param>
     /// <param name="items">Number of items.</param>
     /// <param name="options">Settings.</param>
-    public static TrainingCost Predict(int users, int items, VariationalAutoencoderOptions options)
+    public static TrainingCost EstimateCost(int users, int items, VariationalAutoencoderOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
         var deeper = (((options.HiddenLayers - 1.0) * options.Hidden) + (2.0 * options.Latent)) * options.Hidden;

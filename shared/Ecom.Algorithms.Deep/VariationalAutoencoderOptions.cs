@@ -56,7 +56,7 @@ public sealed record VariationalAutoencoderOptions
     /// <summary>The directory of libtorch; see <see cref="TorchRuntime.Load"/>. Default null.</summary>
     public string? TorchDirectory { get; init; }
 
-    internal void Check()
+    internal void Validate()
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(Hidden, 1);
         ArgumentOutOfRangeException.ThrowIfLessThan(HiddenLayers, 1);

@@ -20,6 +20,6 @@ internal sealed class BoostedMean(DemandHistory product, DemandRow rows, TreeEns
         var trees = history.Length < product.Units.Length ? before : all;
         Span<float> row = stackalloc float[trees.Features];
         var unit = rows.Fill(row, history.Length);
-        return DemandRecipe.Mean.InShape(unit > 0 ? unit * Math.Max(0, trees.Margin(row)) : 0, history, horizon);
+        return DemandPlanner.Mean.ApplySeason(unit > 0 ? unit * Math.Max(0, trees.Margin(row)) : 0, history, horizon);
     }
 }

@@ -13,7 +13,7 @@ internal sealed class CategoryDays
     /// <param name="product">A product with at least one day of offers.</param>
     public void Add(DemandHistory product)
     {
-        Cover(product.Offers[0].Day.DayNumber, product.Offers[^1].Day.DayNumber);
+        EnsureRange(product.Offers[0].Day.DayNumber, product.Offers[^1].Day.DayNumber);
         for (var day = 0; day < product.Offers.Length; day++)
         {
             var offer = product.Offers[day];
@@ -28,17 +28,17 @@ internal sealed class CategoryDays
     }
 
     /// <summary>Returns the exponentially decayed sum of orders up to a day; 0 for a day without data.</summary>
-    public double OrdersUntil(DateOnly day, FadingMemory memory) =>
-        PlaceOf(day) is { } at ? memory.Sum(_orders.AsSpan(0, at + 1)) : 0;
+    public double OrdersUntil(DateOnly day, ExponentialDecay memory) =>
+        IndexOf(day) is { } at ? memory.Sum(_orders.AsSpan(0, at + 1)) : 0;
 
     /// <summary>Geometric mean of the list prices of a day; 0 if none is known.</summary>
-    public float UsualPriceOn(DateOnly day) => PlaceOf(day) is { } at && _prices[at].Products > 0
+    public float MeanPriceOn(DateOnly day) => IndexOf(day) is { } at && _prices[at].Products > 0
         ? MathF.Exp(_prices[at].Logarithms / _prices[at].Products)
         : 0;
 
-    private int? PlaceOf(DateOnly day) => day.DayNumber - _first is >= 0 and var at && at < _orders.Length ? at : null;
+    private int? IndexOf(DateOnly day) => day.DayNumber - _first is >= 0 and var at && at < _orders.Length ? at : null;
 
-    private void Cover(int first, int last)
+    private void EnsureRange(int first, int last)
     {
         _first = _orders.Length == 0 ? first : _first;
         var (before, after) = (Math.Max(0, _first - first), Math.Max(0, last + 1 - _first - _orders.Length));

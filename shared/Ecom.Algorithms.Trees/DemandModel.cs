@@ -6,7 +6,7 @@ namespace Ecom.Algorithms.Trees;
 /// A demand model trained on all products of a shop. It forecasts new products from similar launches, and other
 /// products from their share of the shop's orders, corrected by trees if there is enough data.
 /// </summary>
-/// <remarks>Immutable and thread-safe. Made by <see cref="DemandLearning"/>.</remarks>
+/// <remarks>Immutable and thread-safe. Made by <see cref="DemandModelTrainer"/>.</remarks>
 public sealed class DemandModel
 {
     private readonly NewProducts _newProducts;
@@ -18,11 +18,11 @@ public sealed class DemandModel
         (_newProducts, _established) = (newProducts, established);
 
     /// <summary>Returns the forecaster for a product; null if none was trained for such a product.</summary>
-    public IForecaster? For(DemandHistory product)
+    public IForecaster? GetForecaster(DemandHistory product)
     {
         ArgumentNullException.ThrowIfNull(product);
-        return product.Units.Length < DemandExample.ShortestSeries
-            ? _newProducts.For(product.Kind)
+        return product.Units.Length < DemandExample.MinSeriesLength
+            ? _newProducts.GetForecaster(product.Kind)
             : _established(product);
     }
 }

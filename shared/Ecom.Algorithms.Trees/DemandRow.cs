@@ -10,18 +10,18 @@ namespace Ecom.Algorithms.Trees;
 internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes, OfferColumns offers)
 {
     /// <summary>The number of features.</summary>
-    public const int Width = OfSales + OfferColumns.Width;
+    public const int Width = SalesWidth + OfferColumns.Width;
 
     /// <summary>The number of leading features that are derived from sales alone.</summary>
-    public const int OfSales = 27;
+    public const int SalesWidth = 27;
 
     private const int Week = 7;
     private const int Month = 28;
     private const int Spread = 56;
-    private const int LongestAge = 182;
+    private const int MaxAge = 182;
 
     // Two units in four weeks. Ratios are meaningless below this level.
-    private const double LeastLevel = 2.0 / Month;
+    private const double MinLevel = 2.0 / Month;
 
     private static readonly RecentMean[] _levels =
     [
@@ -30,12 +30,12 @@ internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes, Offe
         new(Week, 7),
         new(Week, 14),
         new(Week, 112),
-        new(Week, 56) { OneUnusualIn = 8 },
-        new(Week, 112) { OneUnusualIn = 8 },
-        new(Week, 182) { OneUnusualIn = 8 },
+        new(Week, 56) { CapOneSeasonIn = 8 },
+        new(Week, 112) { CapOneSeasonIn = 8 },
+        new(Week, 182) { CapOneSeasonIn = 8 },
     ];
 
-    private static readonly FadingMemory[] _memories = [new(5), new(14), new(Month), new(56)];
+    private static readonly ExponentialDecay[] _memories = [new(5), new(14), new(Month), new(56)];
 
     private readonly ShopShare _share = new(product, sizes, _memories[2]);
 
@@ -43,7 +43,7 @@ internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes, Offe
     public static ReadOnlySpan<int> PlainMeans => [0, 1];
 
     /// <summary>Writes the row of one origin.</summary>
-    /// <param name="row">As long as <see cref="Width"/>, or as <see cref="OfSales"/>.</param>
+    /// <param name="row">As long as <see cref="Width"/>, or as <see cref="SalesWidth"/>.</param>
     /// <param name="days">Days of the history that are known; at least one.</param>
     /// <returns>
     /// The baseline forecast, raised to a small minimum; 0 if nothing sold recently, in which case no row is written.
@@ -56,7 +56,7 @@ internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes, Offe
             return 0;
         }
 
-        var unit = Math.Max(level, LeastLevel);
+        var unit = Math.Max(level, MinLevel);
         var units = product.Units.AsSpan(0, days);
         for (var at = 0; at < _levels.Length; at++)
         {
@@ -71,16 +71,16 @@ internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes, Offe
         rest[2] = (float)(TensorPrimitives.Max(late) / unit);
         rest[3] = (float)(TensorPrimitives.StdDev(late) / unit);
         rest[4] = (float)Math.Log(unit);
-        rest[5] = Math.Min(days, LongestAge);
+        rest[5] = Math.Min(days, MaxAge);
         rest[6] = days - 1 - units.LastIndexOfAnyExcept(0);
         rest[7] = rest[6] * rest[1];
         rest[8] = Growth(shop, Month, 2 * Month);
         rest[9] = Growth(shop, Month, 4 * Month);
         rest[10] = Growth(shop, Week, Month);
         FillOrders(rest[11..], days, level / unit);
-        if (row.Length > OfSales)
+        if (row.Length > SalesWidth)
         {
-            offers.Fill(row[OfSales..], product, days);
+            offers.Fill(row[SalesWidth..], product, days);
         }
 
         return unit;
@@ -96,8 +96,8 @@ internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes, Offe
         }
 
         var orders = product.Orders.AsSpan(0, days);
-        var size = TensorPrimitives.Sum(Last(product.Units.AsSpan(0, days), LongestAge))
-            / TensorPrimitives.Sum(Last(orders, LongestAge));
+        var size = TensorPrimitives.Sum(Last(product.Units.AsSpan(0, days), MaxAge))
+            / TensorPrimitives.Sum(Last(orders, MaxAge));
         row[0] = (float)(expected * shares[0] / shares[2]);
         row[1] = (float)(expected * shares[1] / shares[2]);
         row[2] = (float)(expected * shares[3] / shares[2]);

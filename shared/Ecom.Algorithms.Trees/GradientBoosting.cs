@@ -36,10 +36,10 @@ public static class GradientBoosting
         }
 
         var all = new TrainingTable(rows, features, row => labels[row] ? 1 : 0, labels.Length);
-        return MeanOf(options, one =>
+        return FitAveraged(options, one =>
         {
             var table = all.WithFewerNegatives(one.MostNegatives, one.Seed);
-            var chosen = Choose<LightGbmBinaryTrainer.Options, BinaryPredictionTransformer<BinaryModel>, BinaryModel>(
+            var chosen = CreateOptions<LightGbmBinaryTrainer.Options, BinaryPredictionTransformer<BinaryModel>, BinaryModel>(
                 one, table, TrainingTable.IsPositive);
             chosen.Sigmoid = 1;
             chosen.EvaluationMetric = LightGbmBinaryTrainer.Options.EvaluateMetricType.None;
@@ -74,9 +74,9 @@ public static class GradientBoosting
         }
 
         var table = new TrainingTable(rows, features, row => amounts[row], amounts.Length, weights);
-        return MeanOf(options, one =>
+        return FitAveraged(options, one =>
         {
-            var chosen = Choose<
+            var chosen = CreateOptions<
                 LightGbmRegressionTrainer.Options,
                 RegressionPredictionTransformer<LightGbmRegressionModelParameters>,
                 LightGbmRegressionModelParameters>(one, table, TrainingTable.Amount);
@@ -90,7 +90,7 @@ public static class GradientBoosting
         });
     }
 
-    private static TreeEnsemble MeanOf(GradientBoostingOptions options, Func<GradientBoostingOptions, TreeEnsemble> fit)
+    private static TreeEnsemble FitAveraged(GradientBoostingOptions options, Func<GradientBoostingOptions, TreeEnsemble> fit)
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(options.Models);
@@ -102,10 +102,10 @@ public static class GradientBoosting
         var seeds = Enumerable.Range(options.Seed, options.Models);
         return options.Models == 1
             ? fit(options)
-            : TreeEnsemble.MeanOf([.. seeds.Select(seed => fit(options with { Seed = seed }))]);
+            : TreeEnsemble.Average([.. seeds.Select(seed => fit(options with { Seed = seed }))]);
     }
 
-    private static TOptions Choose<TOptions, TTransformer, TModel>(
+    private static TOptions CreateOptions<TOptions, TTransformer, TModel>(
         GradientBoostingOptions options, TrainingTable table, string label)
         where TOptions : LightGbmTrainerBase<TOptions, float, TTransformer, TModel>.OptionsBase, new()
         where TTransformer : ISingleFeaturePredictionTransformer<TModel>

@@ -15,9 +15,9 @@ internal sealed class OfferColumns
 
     private const int Fortnight = 14;
     private const int Month = 28;
-    private const int LongestLook = 56;
+    private const int LookbackDays = 56;
 
-    private static readonly FadingMemory[] _memories = [new(7), new(Month), new(112)];
+    private static readonly ExponentialDecay[] _memories = [new(7), new(Month), new(112)];
 
     private readonly Dictionary<string, CategoryDays> _categories = [];
     private readonly CategoryDays _shop = new();
@@ -44,23 +44,23 @@ internal sealed class OfferColumns
     /// <param name="days">Days of the history that are known; at least one.</param>
     public void Fill(Span<float> row, DemandHistory product, int days)
     {
-        ReadOnlySpan<float> ordinary = [1, 1, 1, 1, 0, LongestLook, 0];
+        ReadOnlySpan<float> ordinary = [1, 1, 1, 1, 0, LookbackDays, 0];
         ordinary.CopyTo(row);
         if (product.Offers.Length == 0)
         {
             return;
         }
 
-        var late = product.Offers.AsSpan(Math.Max(0, days - LongestLook)..days);
+        var late = product.Offers.AsSpan(Math.Max(0, days - LookbackDays)..days);
         var today = late[^1];
         var category = product.Kind.Category is { } name ? _categories.GetValueOrDefault(name, _shop) : _shop;
-        double Share(FadingMemory memory) =>
+        double Share(ExponentialDecay memory) =>
             category.OrdersUntil(today.Day, memory) / _shop.OrdersUntil(today.Day, memory);
 
         var share = Share(_memories[1]);
         row[0] = Ratio(Share(_memories[0]), share);
         row[1] = Ratio(share, Share(_memories[2]));
-        row[2] = Ratio(today.ListPrice, category.UsualPriceOn(today.Day));
+        row[2] = Ratio(today.ListPrice, category.MeanPriceOn(today.Day));
         FillRecent(row[3..], late);
     }
 
@@ -73,7 +73,7 @@ internal sealed class OfferColumns
             var ago = late[^1].Day.DayNumber - offer.Day.DayNumber;
             (prices, priced) = (prices + offer.ListPrice, priced + (offer.ListPrice > 0 ? 1 : 0));
             row[1] += ago < Month ? offer.Discount / Month : 0;
-            row[2] = offer.Discount > 0 ? Math.Min(ago, LongestLook) : row[2];
+            row[2] = offer.Discount > 0 ? Math.Min(ago, LookbackDays) : row[2];
             row[3] += ago < Fortnight && offer.IsEvent ? 1 : 0;
         }
 

@@ -26,7 +26,7 @@ internal sealed class TrainingTable
     public const string Weight = nameof(Line.Weight);
 
     // The sample size for estimating inner node values and missing rates. More rows would change little.
-    private const int MostLookedAt = 50_000;
+    private const int MaxSampledRows = 50_000;
     private const double OftenMissing = 0.01;
 
     // LightGBM's thread count is process-wide. Concurrent fits with different counts overrun its buffers.
@@ -58,7 +58,7 @@ internal sealed class TrainingTable
 
         (_rows, _features, _amountOf, _count) = (rows, features, amountOf, count);
         _weightOf = row => weights?[row] ?? 1;
-        _step = Math.Max(1, count / MostLookedAt);
+        _step = Math.Max(1, count / MaxSampledRows);
         _repeated = [.. Enumerable.Range(0, features).Where(IsOftenMissing)];
     }
 
@@ -72,18 +72,18 @@ internal sealed class TrainingTable
     /// Returns all positive rows and a sample of the negative ones, or this table if it is within the limit.
     /// </summary>
     /// <remarks>Keeping a share of the negatives divides all odds by that share, which the margins undo.</remarks>
-    public TrainingTable WithFewerNegatives(int most, int seed)
+    public TrainingTable WithFewerNegatives(int max, int seed)
     {
-        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(most);
+        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(max);
         var isPositive = Enumerable.Range(0, _count).ToLookup(row => _amountOf(row) > 0);
         int[] negatives = [.. isPositive[false]];
-        if (negatives.Length <= most)
+        if (negatives.Length <= max)
         {
             return this;
         }
 
         new Random(seed).Shuffle(negatives);
-        int[] kept = [.. isPositive[true].Concat(negatives.Take(most)).Order()];
+        int[] kept = [.. isPositive[true].Concat(negatives.Take(max)).Order()];
         var rows = new float[kept.Length * _features];
         foreach (var (at, row) in kept.Index())
         {
@@ -92,7 +92,7 @@ internal sealed class TrainingTable
 
         return new TrainingTable(rows, _features, at => _amountOf(kept[at]), kept.Length)
         {
-            Correction = Math.Log((double)most / negatives.Length),
+            Correction = Math.Log((double)max / negatives.Length),
         };
     }
 
@@ -115,13 +115,13 @@ internal sealed class TrainingTable
         schema[Values].ColumnType = new VectorDataViewType(
             NumberDataViewType.Single, _features + _repeated.Length);
         var lines = context.Data.LoadFromEnumerable(Lines(cancellation), schema);
-        var grown = treesOf(FitAlone(trainer(context), lines));
-        var trees = grown.Trees.Zip(grown.TreeWeights, NodesOf).ToList();
-        Expect(trees);
+        var grown = treesOf(FitExclusively(trainer(context), lines));
+        var trees = grown.Trees.Zip(grown.TreeWeights, ConvertTree).ToList();
+        SetExpectedValues(trees);
         return new TreeEnsemble(_features, grown.Bias + Correction, trees);
     }
 
-    private static TFitted FitAlone<TFitted>(IEstimator<TFitted> trainer, IDataView lines)
+    private static TFitted FitExclusively<TFitted>(IEstimator<TFitted> trainer, IDataView lines)
         where TFitted : class, ITransformer
     {
         lock (_fitting)
@@ -168,7 +168,7 @@ internal sealed class TrainingTable
     }
 
     // Breadth-first order with adjacent siblings. A negative child index denotes the leaf ~child.
-    private TreeNode[] NodesOf(RegressionTree tree, double weight)
+    private TreeNode[] ConvertTree(RegressionTree tree, double weight)
     {
         var (nodes, waiting) = (new List<TreeNode>(), new Queue<int>([0]));
         while (waiting.TryDequeue(out var from))
@@ -194,7 +194,7 @@ internal sealed class TrainingTable
     }
 
     // A node's expected value is the mean of its leaves, weighted by the rows that reach them.
-    private void Expect(List<TreeNode[]> trees)
+    private void SetExpectedValues(List<TreeNode[]> trees)
     {
         foreach (var tree in trees)
         {

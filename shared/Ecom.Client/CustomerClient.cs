@@ -23,9 +23,9 @@ public sealed class CustomerClient(HttpClient http)
     public async Task<IReadOnlyList<OfferedProduct>?> GetNextProductsAsync(
         string customerId, int count = 3, CancellationToken cancellation = default)
     {
-        var answer = await _requests.SendAsync<Offers>(
+        var response = await _requests.SendAsync<Offers>(
             HttpMethod.Get, Path(customerId, $"profile?nextProducts={count}"), null, cancellation);
-        return answer.NextProducts;
+        return response.NextProducts;
     }
 
     /// <summary>

@@ -56,44 +56,44 @@ public static class EcomClientExtensions
                     && settings.FirstTimeout >= TimeSpan.Zero
                     && settings.TotalTimeout >= settings.AttemptTimeout,
                 "A setting is out of range, or TotalTimeout is shorter than AttemptTimeout.");
-        var first = new FirstAnswer();
+        var first = new FirstRequestTracker();
         var pages = Add(
             services,
             PageClient,
             settings => settings.RecommendationAddress,
             settings => settings.TotalTimeout + settings.FirstTimeout);
         pages.AddResilienceHandler(
-            "page", (pipeline, context) => Build(pipeline, SettingsOf(context.ServiceProvider), first));
-        pages.AddHttpMessageHandler(first.Watch);
+            "page", (pipeline, context) => BuildPagePipeline(pipeline, GetOptions(context.ServiceProvider), first));
+        pages.AddHttpMessageHandler(first.CreateHandler);
         Add(services, BackgroundClient, options => options.RecommendationAddress, options => options.BackgroundTimeout)
             .AddResilienceHandler("patient", (pipeline, context) =>
-                BuildPatient(pipeline, SettingsOf(context.ServiceProvider)));
+                BuildLongTimeoutPipeline(pipeline, GetOptions(context.ServiceProvider)));
 
         // This client has its own retries, which follow Retry-After and may take longer than a page can wait.
         Add(services, EventClient, settings => settings.IngestionAddress, _ => TimeSpan.FromSeconds(30));
         services.AddSingleton(provider => new RecommendationClient(
             provider.GetRequiredService<IHttpClientFactory>().CreateClient(PageClient),
             provider.GetRequiredService<IHttpClientFactory>().CreateClient(BackgroundClient),
-            SettingsOf(provider),
+            GetOptions(provider),
             provider.GetService<TimeProvider>()));
-        AddPatient(services, PlannerClient, settings => settings.ForecastingAddress, http => new PlanningClient(http));
-        AddPatient(services, ProfileClient, settings => settings.ProfilingAddress, http => new CustomerClient(http));
+        AddTypedClient(services, PlannerClient, settings => settings.ForecastingAddress, http => new PlanningClient(http));
+        AddTypedClient(services, ProfileClient, settings => settings.ProfilingAddress, http => new CustomerClient(http));
         services.AddSingleton(provider => new IngestionClient(
             provider.GetRequiredService<IHttpClientFactory>().CreateClient(EventClient),
             clock: provider.GetService<TimeProvider>()));
         return services;
     }
 
-    private static EcomClientOptions SettingsOf(IServiceProvider provider) =>
+    private static EcomClientOptions GetOptions(IServiceProvider provider) =>
         provider.GetRequiredService<IOptions<EcomClientOptions>>().Value;
 
-    private static void AddPatient<T>(
+    private static void AddTypedClient<T>(
         IServiceCollection services, string name, Func<EcomClientOptions, Uri?> address, Func<HttpClient, T> create)
         where T : class
     {
         Add(services, name, address, settings => settings.BackgroundTimeout)
             .AddResilienceHandler("patient", (pipeline, context) =>
-                BuildPatient(pipeline, SettingsOf(context.ServiceProvider)));
+                BuildLongTimeoutPipeline(pipeline, GetOptions(context.ServiceProvider)));
         services.AddSingleton(provider => create(
             provider.GetRequiredService<IHttpClientFactory>().CreateClient(name)));
     }
@@ -106,7 +106,7 @@ public static class EcomClientExtensions
     {
         var client = services.AddHttpClient(name, (provider, http) =>
         {
-            var settings = SettingsOf(provider);
+            var settings = GetOptions(provider);
             var where = address(settings)
                 ?? throw new InvalidOperationException($"The address for {name} is not configured.");
             http.BaseAddress = new Uri(where.ToString().TrimEnd('/') + "/");
@@ -123,8 +123,8 @@ public static class EcomClientExtensions
             .SetHandlerLifetime(Timeout.InfiniteTimeSpan);
     }
 
-    private static void Build(
-        ResiliencePipelineBuilder<HttpResponseMessage> pipeline, EcomClientOptions settings, FirstAnswer first)
+    private static void BuildPagePipeline(
+        ResiliencePipelineBuilder<HttpResponseMessage> pipeline, EcomClientOptions settings, FirstRequestTracker first)
     {
         pipeline.AddTimeout(Timeout(settings.TotalTimeout));
         AddRetry(pipeline, settings.Retries, settings.RetryDelay);
@@ -140,12 +140,12 @@ public static class EcomClientExtensions
 
         HttpTimeoutStrategyOptions Timeout(TimeSpan usual) => new()
         {
-            TimeoutGenerator = _ => ValueTask.FromResult(first.Limit(usual, settings.FirstTimeout)),
+            TimeoutGenerator = _ => ValueTask.FromResult(first.GetTimeout(usual, settings.FirstTimeout)),
         };
     }
 
     // Writes are idempotent and are retried like reads, unless they are marked as send-once.
-    private static void BuildPatient(
+    private static void BuildLongTimeoutPipeline(
         ResiliencePipelineBuilder<HttpResponseMessage> pipeline, EcomClientOptions settings)
     {
         pipeline.AddTimeout(settings.BackgroundTimeout);

@@ -19,7 +19,7 @@ public sealed class EcomRequestException : Exception
     public bool IsTransient => Status is 0 or 408 or 429 or >= 500;
 
     /// <summary>Creates the exception from an error response.</summary>
-    internal static async Task<EcomRequestException> OfAsync(
+    internal static async Task<EcomRequestException> FromResponseAsync(
         HttpResponseMessage response, CancellationToken cancellation)
     {
         var status = (int)response.StatusCode;
@@ -38,7 +38,7 @@ public sealed class EcomRequestException : Exception
     }
 
     /// <summary>Returns the response's Retry-After delay, capped at a maximum; null if there is none.</summary>
-    internal static TimeSpan? RetryAfter(HttpResponseMessage response, TimeProvider clock, TimeSpan longest)
+    internal static TimeSpan? RetryAfter(HttpResponseMessage response, TimeProvider clock, TimeSpan max)
     {
         var wait = response.Headers.RetryAfter switch
         {
@@ -46,7 +46,7 @@ public sealed class EcomRequestException : Exception
             { Date: { } date } => date - clock.GetUtcNow(),
             _ => (TimeSpan?)null,
         };
-        return wait is { } stated ? TimeSpan.FromTicks(Math.Clamp(stated.Ticks, 0, longest.Ticks)) : null;
+        return wait is { } delay ? TimeSpan.FromTicks(Math.Clamp(delay.Ticks, 0, max.Ticks)) : null;
     }
 
     private sealed record Problem(string? Title, string? Detail, Dictionary<string, string[]>? Errors);

@@ -12,11 +12,11 @@ namespace Ecom.Client;
 public sealed class EventBuffer : IAsyncDisposable
 {
     private readonly IngestionClient _client;
-    private readonly TimeSpan _longestWait;
-    private readonly int _batch;
-    private readonly Action<IReadOnlyList<EventVerdict>>? _onVerdicts;
+    private readonly TimeSpan _maxWait;
+    private readonly int _batchSize;
+    private readonly Action<IReadOnlyList<EventVerdict>>? _onResults;
     private readonly Action<IReadOnlyList<ShopEvent>, EcomRequestException>? _onFailure;
-    private readonly Channel<ShopEvent> _waiting;
+    private readonly Channel<ShopEvent> _queue;
     private readonly Task _sending;
 
     /// <summary>Starts sending.</summary>
@@ -39,35 +39,35 @@ public sealed class EventBuffer : IAsyncDisposable
         ArgumentOutOfRangeException.ThrowIfLessThan(batch, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(batch, IngestionClient.MaxBatchSize);
         _client = client;
-        _batch = batch;
-        _longestWait = longestWait ?? TimeSpan.FromSeconds(1);
-        _onVerdicts = onVerdicts;
+        _batchSize = batch;
+        _maxWait = longestWait ?? TimeSpan.FromSeconds(1);
+        _onResults = onVerdicts;
         _onFailure = onFailure;
-        _waiting = Channel.CreateBounded<ShopEvent>(new BoundedChannelOptions(capacity) { SingleReader = true });
+        _queue = Channel.CreateBounded<ShopEvent>(new BoundedChannelOptions(capacity) { SingleReader = true });
         _sending = Task.Run(SendAsync);
     }
 
     /// <summary>Adds an event without waiting.</summary>
     /// <returns>False if the event was not added because the buffer is full or disposed.</returns>
-    public bool TryAdd(ShopEvent shopEvent) => _waiting.Writer.TryWrite(shopEvent);
+    public bool TryAdd(ShopEvent shopEvent) => _queue.Writer.TryWrite(shopEvent);
 
     /// <summary>Sends the remaining events and stops.</summary>
     public async ValueTask DisposeAsync()
     {
-        _waiting.Writer.TryComplete();
+        _queue.Writer.TryComplete();
         await _sending;
     }
 
     private async Task SendAsync()
     {
-        var events = new List<ShopEvent>(_batch);
-        while (await _waiting.Reader.WaitToReadAsync())
+        var events = new List<ShopEvent>(_batchSize);
+        while (await _queue.Reader.WaitToReadAsync())
         {
-            await GatherAsync(events);
+            await FillBatchAsync(events);
             try
             {
-                var verdicts = await _client.SendBatchAsync(events);
-                _onVerdicts?.Invoke(verdicts);
+                var results = await _client.SendBatchAsync(events);
+                _onResults?.Invoke(results);
             }
             catch (EcomRequestException error)
             {
@@ -78,12 +78,12 @@ public sealed class EventBuffer : IAsyncDisposable
         }
     }
 
-    private async Task GatherAsync(List<ShopEvent> events)
+    private async Task FillBatchAsync(List<ShopEvent> events)
     {
-        using var timeout = new CancellationTokenSource(_longestWait);
-        while (events.Count < _batch)
+        using var timeout = new CancellationTokenSource(_maxWait);
+        while (events.Count < _batchSize)
         {
-            if (_waiting.Reader.TryRead(out var next))
+            if (_queue.Reader.TryRead(out var next))
             {
                 events.Add(next);
                 continue;
@@ -91,7 +91,7 @@ public sealed class EventBuffer : IAsyncDisposable
 
             try
             {
-                if (!await _waiting.Reader.WaitToReadAsync(timeout.Token))
+                if (!await _queue.Reader.WaitToReadAsync(timeout.Token))
                 {
                     return;
                 }

@@ -28,10 +28,10 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
     public const int MostEvents = MaxBatchSize;
 
     // The platform accepts 1 MB; the difference leaves room for the JSON envelope.
-    private const int MostBytes = 1_000_000;
+    private const int MaxBytes = 1_000_000;
 
-    private static readonly TimeSpan _firstWait = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan _longestWait = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan _initialDelay = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan _maxDelay = TimeSpan.FromSeconds(30);
 
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web)
     {
@@ -66,14 +66,14 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
     private async Task<IReadOnlyList<EventVerdict>> SendManyAsync<T>(
         HttpMethod method, string path, string arrayName, IReadOnlyCollection<T> items, CancellationToken cancellation)
     {
-        var verdicts = new List<EventVerdict>(items.Count);
+        var results = new List<EventVerdict>(items.Count);
         foreach (var body in Pack(items, arrayName))
         {
-            var answer = await SendWithRetryAsync(method, path, body, cancellation);
-            verdicts.AddRange(answer.Results);
+            var response = await SendWithRetryAsync(method, path, body, cancellation);
+            results.AddRange(response.Results);
         }
 
-        return verdicts;
+        return results;
     }
 
     private static IEnumerable<byte[]> Pack<T>(IReadOnlyCollection<T> items, string arrayName)
@@ -82,7 +82,7 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
         var bytes = 0;
         foreach (var item in items.Select(item => JsonSerializer.SerializeToUtf8Bytes(item, _json)))
         {
-            if (packed.Count == MaxBatchSize || (packed.Count > 0 && bytes + item.Length + 1 > MostBytes))
+            if (packed.Count == MaxBatchSize || (packed.Count > 0 && bytes + item.Length + 1 > MaxBytes))
             {
                 yield return Wrap(packed, arrayName);
                 packed.Clear();
@@ -116,12 +116,12 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
         return buffer.ToArray();
     }
 
-    private async Task<Answer> SendWithRetryAsync(
+    private async Task<BatchResponse> SendWithRetryAsync(
         HttpMethod method, string path, byte[] body, CancellationToken cancellation)
     {
         for (var attempt = 1; ; attempt++)
         {
-            TimeSpan? stated = null;
+            TimeSpan? retryAfter = null;
             try
             {
                 using var request = new HttpRequestMessage(method, path) { Content = new ByteArrayContent(body) };
@@ -129,44 +129,44 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
                 using var response = await http.SendAsync(request, cancellation);
                 if (response.IsSuccessStatusCode)
                 {
-                    return await response.Content.ReadFromJsonAsync<Answer>(_json, cancellation)
+                    return await response.Content.ReadFromJsonAsync<BatchResponse>(_json, cancellation)
                         ?? throw new EcomRequestException((int)response.StatusCode, "The response is empty", null);
                 }
 
-                if (attempt >= attempts || !PassesByItself(response.StatusCode))
+                if (attempt >= attempts || !IsTransient(response.StatusCode))
                 {
-                    throw await EcomRequestException.OfAsync(response, cancellation);
+                    throw await EcomRequestException.FromResponseAsync(response, cancellation);
                 }
 
-                stated = EcomRequestException.RetryAfter(response, _clock, _longestWait);
+                retryAfter = EcomRequestException.RetryAfter(response, _clock, _maxDelay);
             }
-            catch (Exception error) when (IsNoAnswer(error, cancellation) && attempt < attempts)
+            catch (Exception error) when (IsNetworkFailure(error, cancellation) && attempt < attempts)
             {
                 // The platform may have received the request, but message ids make the retry safe.
             }
-            catch (Exception error) when (IsNoAnswer(error, cancellation))
+            catch (Exception error) when (IsNetworkFailure(error, cancellation))
             {
                 throw new EcomRequestException(0, "The platform cannot be reached", error.Message, error);
             }
 
-            await Task.Delay(stated ?? GrowingWait(attempt), _clock, cancellation);
+            await Task.Delay(retryAfter ?? GetBackoff(attempt), _clock, cancellation);
         }
     }
 
     // An HttpClient timeout surfaces as a cancellation that the caller did not request.
-    private static bool IsNoAnswer(Exception error, CancellationToken cancellation) =>
+    private static bool IsNetworkFailure(Exception error, CancellationToken cancellation) =>
         error is HttpRequestException || (error is TaskCanceledException && !cancellation.IsCancellationRequested);
 
-    private static bool PassesByItself(HttpStatusCode status) => status is
+    private static bool IsTransient(HttpStatusCode status) => status is
         HttpStatusCode.TooManyRequests or HttpStatusCode.BadGateway or HttpStatusCode.ServiceUnavailable
         or HttpStatusCode.GatewayTimeout or HttpStatusCode.RequestTimeout;
 
     // Up to 25% jitter keeps clients that failed together from retrying together.
-    private static TimeSpan GrowingWait(int attempt)
+    private static TimeSpan GetBackoff(int attempt)
     {
-        var whole = Math.Min(_firstWait.TotalMilliseconds * Math.Pow(2, attempt - 1), _longestWait.TotalMilliseconds);
-        return TimeSpan.FromMilliseconds(whole * (1 - (RandomNumberGenerator.GetInt32(256) / 1024.0)));
+        var delay = Math.Min(_initialDelay.TotalMilliseconds * Math.Pow(2, attempt - 1), _maxDelay.TotalMilliseconds);
+        return TimeSpan.FromMilliseconds(delay * (1 - (RandomNumberGenerator.GetInt32(256) / 1024.0)));
     }
 
-    private sealed record Answer(IReadOnlyList<EventVerdict> Results);
+    private sealed record BatchResponse(IReadOnlyList<EventVerdict> Results);
 }

@@ -44,16 +44,16 @@ internal sealed class JsonRequests(HttpClient http)
         {
             response = await http.SendAsync(request, cancellation);
         }
-        catch (Exception away) when (!cancellation.IsCancellationRequested)
+        catch (Exception error) when (!cancellation.IsCancellationRequested)
         {
-            throw new EcomRequestException(0, "The platform does not answer", away.Message, away);
+            throw new EcomRequestException(0, "The platform does not answer", error.Message, error);
         }
 
         using (response)
         {
             return response.StatusCode == HttpStatusCode.NoContent ? default!
                 : response.IsSuccessStatusCode ? (await response.Content.ReadFromJsonAsync<T>(_json, cancellation))!
-                : throw await EcomRequestException.OfAsync(response, cancellation);
+                : throw await EcomRequestException.FromResponseAsync(response, cancellation);
         }
     }
 }

@@ -21,11 +21,11 @@ namespace Ecom.Client;
 /// </remarks>
 public sealed class RecommendationClient
 {
-    private static readonly TimeSpan _longestPause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan _maxPause = TimeSpan.FromMinutes(1);
 
     private readonly HttpClient _pages;
-    private readonly HttpClient _patient;
-    private readonly AnswerMemory _memory;
+    private readonly HttpClient _longTimeout;
+    private readonly FallbackCache _cache;
     private readonly TimeProvider _clock;
     private long _pausedUntil = long.MinValue;
 
@@ -43,9 +43,9 @@ public sealed class RecommendationClient
     {
         ArgumentNullException.ThrowIfNull(pages);
         _pages = pages;
-        _patient = patient ?? pages;
+        _longTimeout = patient ?? pages;
         _clock = clock ?? TimeProvider.System;
-        _memory = new AnswerMemory(settings ?? new EcomClientOptions(), _clock);
+        _cache = new FallbackCache(settings ?? new EcomClientOptions(), _clock);
     }
 
     /// <summary>Gets the products for a placement and a visitor, best first.</summary>
@@ -72,17 +72,17 @@ public sealed class RecommendationClient
         {
             try
             {
-                var answer = await ReadAsync<Recommendations>(_pages, path, cancellation);
-                _memory.Keep(path, question, answer);
-                return answer;
+                var response = await ReadAsync<Recommendations>(_pages, path, cancellation);
+                _cache.Add(path, question, response);
+                return response;
             }
-            catch (EcomRequestException away) when (away.IsTransient)
+            catch (EcomRequestException error) when (error.IsTransient)
             {
-                failure = away;
+                failure = error;
             }
         }
 
-        return _memory.Recall(path, question) ?? throw failure;
+        return _cache.GetFallback(path, question) ?? throw failure;
     }
 
     /// <summary>
@@ -120,10 +120,10 @@ public sealed class RecommendationClient
     public async Task SendFeedbackAsync(RecommendationFeedback feedback, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(feedback);
-        _memory.Forget(feedback.CustomerId, feedback.AnonymousId);
+        _cache.RemoveVisitor(feedback.CustomerId, feedback.AnonymousId);
         using var body = JsonContent.Create(feedback, options: JsonSerializerOptions.Web);
         using var request = new HttpRequestMessage(HttpMethod.Post, "v1/feedback") { Content = body };
-        using var answer = await SendAsync(_patient, request, cancellation);
+        using var response = await SendAsync(_longTimeout, request, cancellation);
     }
 
     /// <summary>Explains why a product is or is not recommended, stage by stage.</summary>
@@ -137,7 +137,7 @@ public sealed class RecommendationClient
         RecommendationQuestion question, string productId, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(question);
-        return ReadAsync<RecommendationExplanation>(_patient, question.ToExplainPath(productId), cancellation);
+        return ReadAsync<RecommendationExplanation>(_longTimeout, question.ToExplainPath(productId), cancellation);
     }
 
     private async Task<T> ReadAsync<T>(HttpClient http, string path, CancellationToken cancellation)
@@ -149,9 +149,9 @@ public sealed class RecommendationClient
             return await response.Content.ReadFromJsonAsync<T>(JsonSerializerOptions.Web, cancellation)
                 ?? throw new EcomRequestException(0, "The response is empty", null);
         }
-        catch (JsonException strange)
+        catch (JsonException error)
         {
-            throw new EcomRequestException(0, "The response has an unexpected format", strange.Message, strange);
+            throw new EcomRequestException(0, "The response has an unexpected format", error.Message, error);
         }
     }
 
@@ -163,10 +163,10 @@ public sealed class RecommendationClient
         {
             response = await http.SendAsync(request, cancellation);
         }
-        catch (Exception away) when (away is HttpRequestException or ExecutionRejectedException
-            || (away is OperationCanceledException && !cancellation.IsCancellationRequested))
+        catch (Exception error) when (error is HttpRequestException or ExecutionRejectedException
+            || (error is OperationCanceledException && !cancellation.IsCancellationRequested))
         {
-            throw new EcomRequestException(0, "The platform cannot be reached", away.Message, away);
+            throw new EcomRequestException(0, "The platform cannot be reached", error.Message, error);
         }
 
         if (response.IsSuccessStatusCode)
@@ -177,14 +177,14 @@ public sealed class RecommendationClient
         using (response)
         {
             if (response.StatusCode is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
-                && EcomRequestException.RetryAfter(response, _clock, _longestPause) is { } pause)
+                && EcomRequestException.RetryAfter(response, _clock, _maxPause) is { } pause)
             {
                 Volatile.Write(
                     ref _pausedUntil,
                     _clock.GetTimestamp() + (long)(pause.TotalSeconds * _clock.TimestampFrequency));
             }
 
-            throw await EcomRequestException.OfAsync(response, cancellation);
+            throw await EcomRequestException.FromResponseAsync(response, cancellation);
         }
     }
 }

@@ -14,12 +14,12 @@ public static class CountedEvents
     public static IReadOnlyList<int> Days { get; } = [1, 7, 30, 90, 365];
 
     /// <summary>Creates a definition for each name, such as <c>customer_event_newsletter_signed_up</c>.</summary>
-    public static IEnumerable<FeatureDefinition> Of(IEnumerable<string> names)
+    public static IEnumerable<FeatureDefinition> CreateDefinitions(IEnumerable<string> names)
     {
         ArgumentNullException.ThrowIfNull(names);
         return names.Select(name => new FeatureDefinition
         {
-            Name = $"customer_event_{WordsOf(name)}",
+            Name = $"customer_event_{ToSnakeCase(name)}",
             Entity = EntityKind.Customer,
             Events = StandardEvents.Find(name) is { Kind: var kind }
                 ? [.. _events.Union([Enum.Parse<ShopEventKind>(kind)])]
@@ -38,7 +38,7 @@ public static class CountedEvents
     /// <summary>
     /// Returns the name of the event that a definition counts, or null if it is not such a definition.
     /// </summary>
-    public static string? NameOf(FeatureDefinition definition)
+    public static string? GetEventName(FeatureDefinition definition)
     {
         ArgumentNullException.ThrowIfNull(definition);
         return definition.Filter is [{ Field: EventField.Name, Value: var name }] ? name : null;
@@ -52,11 +52,11 @@ public static class CountedEvents
             : shopEvent.Kind.ToString() == standard.Kind);
 
     // Feature names allow only ASCII letters and digits, so a name with other characters gets a hash to keep it unique.
-    private static string WordsOf(string name)
+    private static string ToSnakeCase(string name)
     {
-        var plain = string.Concat(name.ToLowerInvariant().Select(sign => char.IsAsciiLetterOrDigit(sign) ? sign : ' '));
+        var plain = string.Concat(name.ToLowerInvariant().Select(c => char.IsAsciiLetterOrDigit(c) ? c : ' '));
         var words = string.Join('_', plain.Split(' ', StringSplitOptions.RemoveEmptyEntries));
-        return name.All(sign => char.IsAsciiLetterOrDigit(sign) || sign == ' ') ? words : string.Create(
+        return name.All(c => char.IsAsciiLetterOrDigit(c) || c == ' ') ? words : string.Create(
             CultureInfo.InvariantCulture,
             $"{words}{(words.Length > 0 ? "_" : "")}{Convert.ToHexStringLower(
                 SHA256.HashData(Encoding.UTF8.GetBytes(name)))[..8]}");

@@ -29,10 +29,10 @@ public sealed class EntityDelta
     internal void Add(Guid message, ShopEvent shopEvent)
     {
         _events.Add((message, shopEvent));
-        Note(_messages, message);
+        AddOnce(_messages, message);
         if (Partial.Add(shopEvent, _readFromMs))
         {
-            Note(_counted, message);
+            AddOnce(_counted, message);
         }
     }
 
@@ -48,7 +48,7 @@ public sealed class EntityDelta
         return rest;
     }
 
-    private static void Note(List<Guid> messages, Guid message)
+    private static void AddOnce(List<Guid> messages, Guid message)
     {
         if (messages.Count == 0 || messages[^1] != message)
         {

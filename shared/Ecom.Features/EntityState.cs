@@ -12,7 +12,7 @@ namespace Ecom.Features;
 /// <param name="kind">The kind of entity.</param>
 public sealed class EntityState(FeatureSet set, EntityKind kind)
 {
-    private readonly Partial?[] _partials = new Partial?[set.DefinitionsOf(kind).Count];
+    private readonly PartialAggregate?[] _partials = new PartialAggregate?[set.GetDefinitions(kind).Count];
     private readonly Dictionary<string, long> _links = [];
     private HashSet<Guid>? _applied;
 
@@ -49,33 +49,33 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
             return false;
         }
 
-        SeeAt(shopEvent.AtMs);
+        AdvanceTo(shopEvent.AtMs);
         if (FeatureSet.Links(kind, shopEvent))
         {
             Link(shopEvent.Anonymous!, shopEvent.AtMs);
         }
 
         var isCounted = false;
-        foreach (var slot in set.SlotsOf(kind, shopEvent.Kind))
+        foreach (var slot in set.GetSlots(kind, shopEvent.Kind))
         {
-            var definition = set.DefinitionsOf(kind)[slot];
+            var definition = set.GetDefinitions(kind)[slot];
             if (!definition.Accepts(shopEvent))
             {
                 continue;
             }
 
-            ReadOnlySpan<TileLevel> levels = set.LevelsOf(kind, slot);
+            ReadOnlySpan<TileLevel> levels = set.GetLevels(kind, slot);
             if (readFromMs is { } fromMs)
             {
-                var retention = set.RetentionOf(kind, slot);
-                levels = retention.Reaching(levels, shopEvent.AtMs, fromMs);
+                var retention = set.GetRetention(kind, slot);
+                levels = retention.GetRetainingLevels(levels, shopEvent.AtMs, fromMs);
                 if (levels.IsEmpty && fromMs - shopEvent.AtMs > retention.MembersMs)
                 {
                     continue;
                 }
             }
 
-            isCounted |= Aggregating.Add(PartialOf(slot), definition, levels, shopEvent);
+            isCounted |= Aggregator.Add(GetOrAddPartial(slot), definition, levels, shopEvent);
         }
 
         return isCounted;
@@ -120,19 +120,19 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
             return;
         }
 
-        SeeAt(other.NewestMs);
+        AdvanceTo(other.NewestMs);
         for (var slot = 0; slot < _partials.Length; slot++)
         {
             if (other._partials[slot] is { } partial)
             {
-                PartialOf(slot).Merge(partial);
+                GetOrAddPartial(slot).Merge(partial);
             }
         }
     }
 
     /// <summary>Reads all features at an instant, in the order of their definitions.</summary>
     public IReadOnlyList<FeatureValue> Read(DateTimeOffset at) =>
-        [.. set.FeaturesOf(kind).Select(feature => Read(feature, at))];
+        [.. set.GetFeatures(kind).Select(feature => Read(feature, at))];
 
     /// <summary>Reads one feature at an instant.</summary>
     /// <param name="feature">A feature of this state's set and kind.</param>
@@ -143,7 +143,7 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
         var definition = feature.Definition;
         var atMs = at.ToUnixTimeMilliseconds();
         var (number, text, eventMs) = _partials[feature.Slot] is { } partial
-            ? FeatureReading.Read(partial, definition, feature.Window, atMs)
+            ? FeatureReader.Read(partial, definition, feature.Window, atMs)
             : default;
         return eventMs is null
             ? new FeatureValue { Name = feature.Name, Number = definition.Default, IsDefault = true }
@@ -170,7 +170,7 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
         ArgumentNullException.ThrowIfNull(feature);
         var definition = feature.Definition;
         return _partials[feature.Slot] is { } partial
-            && FeatureReading.Read(partial, definition, feature.Window, atMs) is { EventMs: not null } read
+            && FeatureReader.Read(partial, definition, feature.Window, atMs) is { EventMs: not null } read
                 ? read.Number
                 : definition.Default;
     }
@@ -184,7 +184,7 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
     {
         ArgumentNullException.ThrowIfNull(feature);
         ArgumentNullException.ThrowIfNull(shopEvent);
-        return FeatureReading.DistinctWith(_partials[feature.Slot], feature, shopEvent);
+        return FeatureReader.DistinctWith(_partials[feature.Slot], feature, shopEvent);
     }
 
     /// <summary>Returns whether the event's value already occurs in a distinct count's window.</summary>
@@ -220,19 +220,19 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
     /// </summary>
     public void AgeTo(DateTimeOffset now)
     {
-        SeeAt(now.ToUnixTimeMilliseconds());
+        AdvanceTo(now.ToUnixTimeMilliseconds());
         Prune();
         for (var slot = 0; slot < _partials.Length; slot++)
         {
-            _partials[slot]?.ForgetBefore(NewestMs - set.RetentionOf(kind, slot).MembersMs);
+            _partials[slot]?.DropBefore(NewestMs - set.GetRetention(kind, slot).MembersMs);
         }
     }
 
-    internal Partial? PartialAt(int slot) => _partials[slot];
+    internal PartialAggregate? PartialAt(int slot) => _partials[slot];
 
-    internal Partial PartialOf(int slot) => _partials[slot] ??= new Partial();
+    internal PartialAggregate GetOrAddPartial(int slot) => _partials[slot] ??= new PartialAggregate();
 
-    internal void SeeAt(long atMs) => NewestMs = Math.Max(NewestMs, atMs);
+    internal void AdvanceTo(long atMs) => NewestMs = Math.Max(NewestMs, atMs);
 
     internal void Link(string id, long atMs) => _links[id] = Math.Max(_links.GetValueOrDefault(id), atMs);
 
@@ -240,7 +240,7 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
     {
         for (var slot = 0; slot < _partials.Length; slot++)
         {
-            _partials[slot]?.Prune(NewestMs, set.RetentionOf(kind, slot));
+            _partials[slot]?.Prune(NewestMs, set.GetRetention(kind, slot));
         }
     }
 }

@@ -135,7 +135,7 @@ public sealed record FeatureDefinition
     }
 
     /// <summary>The level of tiles that serves one of its windows.</summary>
-    public TileLevel LevelOf(TimeSpan window) => Tiles.LevelOf(window, Tiling);
+    public TileLevel GetLevel(TimeSpan window) => Tiles.GetLevel(window, Tiling);
 
     private static string WindowName(TimeSpan window) =>
         window.Ticks % TimeSpan.TicksPerDay == 0 ? $"{window.Ticks / TimeSpan.TicksPerDay}d"

@@ -14,7 +14,7 @@ public sealed class FeatureMemory(FeatureSet set)
     /// <param name="shopEvent">The event. The caller must not add an event twice.</param>
     public void Add(ShopEvent shopEvent)
     {
-        foreach (var entity in set.Touched(shopEvent))
+        foreach (var entity in set.GetAffectedEntities(shopEvent))
         {
             Add(entity, shopEvent);
         }

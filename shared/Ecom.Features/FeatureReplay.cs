@@ -39,8 +39,8 @@ public sealed class FeatureReplay(FeatureSet set)
         ArgumentNullException.ThrowIfNull(events);
         ArgumentNullException.ThrowIfNull(requests);
         _states.Clear();
-        var asked = requests.Select(request => request.Entity).ToHashSet();
-        var needsVisitors = asked.Any(entity => entity.Kind == EntityKind.Customer);
+        var requested = requests.Select(request => request.Entity).ToHashSet();
+        var needsVisitors = requested.Any(entity => entity.Kind == EntityKind.Customer);
         var waiting = new Queue<(int Index, ReplayRequest Request)>(
             requests.Index().OrderBy(pair => pair.Item.At).ThenBy(pair => pair.Index));
         long reachedMs = 0;
@@ -62,7 +62,7 @@ public sealed class FeatureReplay(FeatureSet set)
                 yield break;
             }
 
-            Add(shopEvent, asked, needsVisitors);
+            Add(shopEvent, requested, needsVisitors);
         }
 
         while (waiting.Count > 0)
@@ -71,23 +71,23 @@ public sealed class FeatureReplay(FeatureSet set)
         }
     }
 
-    private void Add(ShopEvent shopEvent, HashSet<EntityKey> asked, bool needsVisitors)
+    private void Add(ShopEvent shopEvent, HashSet<EntityKey> requested, bool needsVisitors)
     {
-        foreach (var entity in set.Touched(shopEvent))
+        foreach (var entity in set.GetAffectedEntities(shopEvent))
         {
-            if (asked.Contains(entity) || (needsVisitors && entity.Kind == EntityKind.Visitor))
+            if (requested.Contains(entity) || (needsVisitors && entity.Kind == EntityKind.Visitor))
             {
                 _states.Add(entity, shopEvent);
             }
         }
     }
 
-    private ReplayRow Row((int Index, ReplayRequest Request) asked, IReadOnlySet<string>? names)
+    private ReplayRow Row((int Index, ReplayRequest Request) requested, IReadOnlySet<string>? names)
     {
-        var (entity, at) = asked.Request;
+        var (entity, at) = requested.Request;
         var state = WithVisitors(_states.Find(entity) ?? new EntityState(set, entity.Kind));
-        var features = set.FeaturesOf(entity.Kind).Where(feature => names is null || names.Contains(feature.Name));
-        return new ReplayRow(asked.Index, asked.Request, [.. features.Select(feature => state.Read(feature, at))]);
+        var features = set.GetFeatures(entity.Kind).Where(feature => names is null || names.Contains(feature.Name));
+        return new ReplayRow(requested.Index, requested.Request, [.. features.Select(feature => state.Read(feature, at))]);
     }
 
     private EntityState WithVisitors(EntityState customer)
@@ -97,16 +97,16 @@ public sealed class FeatureReplay(FeatureSet set)
             return customer;
         }
 
-        var whole = new EntityState(set, customer.Kind);
-        whole.Merge(customer);
+        var merged = new EntityState(set, customer.Kind);
+        merged.Merge(customer);
         foreach (var anonymous in customer.AnonymousIds)
         {
             if (_states.Find(new EntityKey(EntityKind.Visitor, anonymous)) is { } visitor)
             {
-                whole.Merge(visitor);
+                merged.Merge(visitor);
             }
         }
 
-        return whole;
+        return merged;
     }
 }

@@ -31,7 +31,7 @@ public sealed partial class FeatureSet
     private readonly long[] _reachesMs;
     private readonly string[] _retentionTexts;
     private readonly byte[][][] _names;
-    private readonly List<int>?[,] _slotsOf = new List<int>[_kinds.Length, Enum.GetValues<ShopEventKind>().Length];
+    private readonly List<int>?[,] _slots = new List<int>[_kinds.Length, Enum.GetValues<ShopEventKind>().Length];
 
     /// <summary>Validates the definitions and creates the set.</summary>
     /// <exception cref="ArgumentException">
@@ -43,17 +43,17 @@ public sealed partial class FeatureSet
         Definitions = [.. definitions];
         foreach (var definition in Definitions)
         {
-            Check(definition);
+            Validate(definition);
         }
 
-        _definitions = [.. _kinds.Select(kind => Definitions.Where(d => d.Entity == Defining(kind)).ToArray())];
-        _features = [.. _definitions.Select(FeaturesOf)];
-        _levels = [.. _definitions.Select(group => group.Select(LevelsOf).ToArray())];
-        _retentions = [.. _definitions.Select(group => group.Select(Retention.Of).ToArray())];
-        _reachesMs = [.. _retentions.Select(group => group.Select(kept => kept.ReachMs).DefaultIfEmpty().Max())];
+        _definitions = [.. _kinds.Select(kind => Definitions.Where(d => d.Entity == GetDefiningKind(kind)).ToArray())];
+        _features = [.. _definitions.Select(GetFeatures)];
+        _levels = [.. _definitions.Select(group => group.Select(GetLevels).ToArray())];
+        _retentions = [.. _definitions.Select(group => group.Select(Retention.From).ToArray())];
+        _reachesMs = [.. _retentions.Select(group => group.Select(retention => retention.ReachMs).DefaultIfEmpty().Max())];
         _retentionTexts = [.. _definitions.Zip(_retentions, Retention.Encode)];
         _names = [.. _definitions.Select(group => group.Select(d => Encoding.UTF8.GetBytes(d.Name)).ToArray())];
-        foreach (var name in _kinds.Where(kind => kind == Defining(kind)).SelectMany(kind => _features[(int)kind])
+        foreach (var name in _kinds.Where(kind => kind == GetDefiningKind(kind)).SelectMany(kind => _features[(int)kind])
             .GroupBy(feature => feature.Name).Where(group => group.Count() > 1).Select(group => group.Key))
         {
             throw new ArgumentException($"Two features are named '{name}'.", nameof(definitions));
@@ -83,10 +83,10 @@ public sealed partial class FeatureSet
     public TimeSpan Reach => TimeSpan.FromMilliseconds(_reachesMs.Max());
 
     /// <summary>Returns the definitions for an entity kind. Visitors share those of customers.</summary>
-    public IReadOnlyList<FeatureDefinition> DefinitionsOf(EntityKind kind) => _definitions[(int)kind];
+    public IReadOnlyList<FeatureDefinition> GetDefinitions(EntityKind kind) => _definitions[(int)kind];
 
     /// <summary>Returns the features of an entity kind. Visitors share those of customers.</summary>
-    public IReadOnlyList<Feature> FeaturesOf(EntityKind kind) => _features[(int)kind];
+    public IReadOnlyList<Feature> GetFeatures(EntityKind kind) => _features[(int)kind];
 
     /// <summary>The longest window of a kind; zero if it has no features.</summary>
     public TimeSpan LongestWindow(EntityKind kind) =>
@@ -118,7 +118,7 @@ public sealed partial class FeatureSet
         {
             foreach (var shopEvent in events)
             {
-                foreach (var entity in Touched(shopEvent))
+                foreach (var entity in GetAffectedEntities(shopEvent))
                 {
                     if (readFromMs - shopEvent.AtMs > _reachesMs[(int)entity.Kind] && !Links(entity.Kind, shopEvent))
                     {
@@ -142,13 +142,13 @@ public sealed partial class FeatureSet
     }
 
     /// <summary>The entities whose state an event changes.</summary>
-    public IEnumerable<EntityKey> Touched(ShopEvent shopEvent)
+    public IEnumerable<EntityKey> GetAffectedEntities(ShopEvent shopEvent)
     {
         ArgumentNullException.ThrowIfNull(shopEvent);
         foreach (var kind in _kinds)
         {
             if (shopEvent.EntityId(kind) is { } id
-                && (SlotsOf(kind, shopEvent.Kind).Length > 0 || Links(kind, shopEvent)))
+                && (GetSlots(kind, shopEvent.Kind).Length > 0 || Links(kind, shopEvent)))
             {
                 yield return new EntityKey(kind, id);
             }
@@ -160,20 +160,20 @@ public sealed partial class FeatureSet
         }
     }
 
-    internal ReadOnlySpan<int> SlotsOf(EntityKind kind, ShopEventKind shopEvent) =>
-        CollectionsMarshal.AsSpan(_slotsOf[(int)kind, (int)shopEvent]);
+    internal ReadOnlySpan<int> GetSlots(EntityKind kind, ShopEventKind shopEvent) =>
+        CollectionsMarshal.AsSpan(_slots[(int)kind, (int)shopEvent]);
 
-    internal TileLevel[] LevelsOf(EntityKind kind, int slot) => _levels[(int)kind][slot];
+    internal TileLevel[] GetLevels(EntityKind kind, int slot) => _levels[(int)kind][slot];
 
-    internal Retention RetentionOf(EntityKind kind, int slot) => _retentions[(int)kind][slot];
+    internal Retention GetRetention(EntityKind kind, int slot) => _retentions[(int)kind][slot];
 
     /// <summary>Returns the retention specification that the Redis script uses to drop expired fields.</summary>
-    internal string RetentionTextOf(EntityKind kind) => _retentionTexts[(int)kind];
+    internal string GetRetentionSpec(EntityKind kind) => _retentionTexts[(int)kind];
 
     /// <param name="kind">Kind of entity.</param>
     /// <param name="name">Name of a definition, as UTF-8.</param>
     /// <returns>-1 if the kind has no such definition.</returns>
-    internal int SlotNamed(EntityKind kind, ReadOnlySpan<byte> name)
+    internal int FindSlot(EntityKind kind, ReadOnlySpan<byte> name)
     {
         var names = _names[(int)kind];
         for (var slot = 0; slot < names.Length; slot++)
@@ -191,16 +191,16 @@ public sealed partial class FeatureSet
         kind is EntityKind.Customer or EntityKind.Visitor
         && shopEvent is { Kind: ShopEventKind.CustomerIdentified, Anonymous: not null, Customer: not null };
 
-    private static EntityKind Defining(EntityKind kind) => kind == EntityKind.Visitor ? EntityKind.Customer : kind;
+    private static EntityKind GetDefiningKind(EntityKind kind) => kind == EntityKind.Visitor ? EntityKind.Customer : kind;
 
-    private static Feature[] FeaturesOf(FeatureDefinition[] definitions) =>
+    private static Feature[] GetFeatures(FeatureDefinition[] definitions) =>
     [
         .. definitions.SelectMany((definition, slot) => definition.Windows.Select(
             window => new Feature(definition.FeatureName(window), definition, window, slot))),
     ];
 
-    private static TileLevel[] LevelsOf(FeatureDefinition definition) =>
-        [.. definition.Windows.Select(definition.LevelOf).Distinct().Order()];
+    private static TileLevel[] GetLevels(FeatureDefinition definition) =>
+        [.. definition.Windows.Select(definition.GetLevel).Distinct().Order()];
 
     private void FillSlots()
     {
@@ -210,13 +210,13 @@ public sealed partial class FeatureSet
             {
                 foreach (var shopEvent in definition.Events)
                 {
-                    (_slotsOf[(int)kind, (int)shopEvent] ??= []).Add(slot);
+                    (_slots[(int)kind, (int)shopEvent] ??= []).Add(slot);
                 }
             }
         }
     }
 
-    private static void Check(FeatureDefinition definition)
+    private static void Validate(FeatureDefinition definition)
     {
         var name = definition.Name;
         Require(SnakeCase().IsMatch(name), "a name is lower-case snake_case");

@@ -21,7 +21,7 @@ internal sealed record Retention(long[] TilesMs, long MembersMs)
     /// <summary>
     /// Returns those of the given levels, shortest first, that still retain an event's tile at the given instant.
     /// </summary>
-    public ReadOnlySpan<TileLevel> Reaching(ReadOnlySpan<TileLevel> levels, long eventMs, long nowMs)
+    public ReadOnlySpan<TileLevel> GetRetainingLevels(ReadOnlySpan<TileLevel> levels, long eventMs, long nowMs)
     {
         while (levels is [var level, .. var longer]
             && Tiles.IndexOf(level, eventMs) < Tiles.IndexOf(level, nowMs - TilesMs[(int)level]))
@@ -32,15 +32,15 @@ internal sealed record Retention(long[] TilesMs, long MembersMs)
         return levels;
     }
 
-    public static Retention Of(FeatureDefinition definition)
+    public static Retention From(FeatureDefinition definition)
     {
         var tiles = new long[Tiles.LevelCount];
-        foreach (var level in definition.Windows.GroupBy(definition.LevelOf))
+        foreach (var level in definition.Windows.GroupBy(definition.GetLevel))
         {
-            tiles[(int)level.Key] = Tiles.KeptMs(level.Key, level.Max());
+            tiles[(int)level.Key] = Tiles.RetentionMs(level.Key, level.Max());
         }
 
-        return new Retention(tiles, Tiles.MembersKeptMs(definition.Windows.Max()));
+        return new Retention(tiles, Tiles.MemberRetentionMs(definition.Windows.Max()));
     }
 
     /// <summary>
@@ -53,10 +53,10 @@ internal sealed record Retention(long[] TilesMs, long MembersMs)
         foreach (var (definition, retention) in definitions.Zip(retentions))
         {
             text.Append(definition.Name);
-            foreach (var (level, kept) in retention.TilesMs.Index().Where(pair => pair.Item > 0))
+            foreach (var (level, retentionMs) in retention.TilesMs.Index().Where(pair => pair.Item > 0))
             {
                 text.Append(
-                    CultureInfo.InvariantCulture, $" {Letters[level]}{Tiles.LengthMs((TileLevel)level)}:{kept}");
+                    CultureInfo.InvariantCulture, $" {Letters[level]}{Tiles.LengthMs((TileLevel)level)}:{retentionMs}");
             }
 
             text.Append(CultureInfo.InvariantCulture, $" s1:{retention.MembersMs};");

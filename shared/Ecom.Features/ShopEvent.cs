@@ -354,10 +354,10 @@ public sealed record ShopEvent
         EventField.Terminal => Terminal,
         EventField.BillingAddress => BillingAddress,
         EventField.ShippingAddress => ShippingAddress,
-        EventField.Succeeded => TextOf(Succeeded),
+        EventField.Succeeded => ToText(Succeeded),
         EventField.Coupon => Coupon,
         EventField.Name => Name,
-        EventField.IsSmall => Amount is { } amount ? TextOf(amount <= SmallAmount) : null,
+        EventField.IsSmall => Amount is { } amount ? ToText(amount <= SmallAmount) : null,
         _ => null,
     };
 
@@ -395,5 +395,5 @@ public sealed record ShopEvent
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 
-    private static string? TextOf(bool? value) => value switch { true => "true", false => "false", null => null };
+    private static string? ToText(bool? value) => value switch { true => "true", false => "false", null => null };
 }

@@ -11,7 +11,7 @@ namespace Ecom.Features;
 /// <remarks>Bot events produce no engine events, so they are excluded from training and counts.</remarks>
 public static class ShopEvents
 {
-    private const string WishWithdrawn = "Product Removed from Wishlist";
+    private const string WishRemoved = "Product Removed from Wishlist";
     private static readonly Source _noSource = new();
 
     /// <summary>Converts a message's interactions in order, skipping those of bots.</summary>
@@ -29,7 +29,7 @@ public static class ShopEvents
         return source.IsBot
             ? []
             : [
-                At(KindOf(interaction.Kind), interaction.EventId, interaction.OccurredAt, source) with
+                Create(ToEventKind(interaction.Kind), interaction.EventId, interaction.OccurredAt, source) with
                 {
                     Customer = interaction.CustomerId,
                     Anonymous = interaction.AnonymousId,
@@ -59,7 +59,7 @@ public static class ShopEvents
             return [];
         }
 
-        var whole = At(ShopEventKind.OrderPlaced, message.EventId, message.PlacedAt, message.Source) with
+        var header = Create(ShopEventKind.OrderPlaced, message.EventId, message.PlacedAt, message.Source) with
         {
             Customer = message.CustomerId,
             Anonymous = message.AnonymousId,
@@ -70,7 +70,7 @@ public static class ShopEvents
             Coupon = message.Coupons.Count == 0 ? null : string.Join(',', message.Coupons),
             Backfill = message.Backfill,
         };
-        return [whole, .. Lines(whole, ShopEventKind.ProductBought, message.Lines)];
+        return [header, .. Lines(header, ShopEventKind.ProductBought, message.Lines)];
     }
 
     /// <summary>Converts a cancellation to one event.</summary>
@@ -79,7 +79,7 @@ public static class ShopEvents
         ArgumentNullException.ThrowIfNull(message);
         return
         [
-            At(ShopEventKind.OrderCancelled, message.EventId, message.CancelledAt, _noSource) with
+            Create(ShopEventKind.OrderCancelled, message.EventId, message.CancelledAt, _noSource) with
             {
                 Customer = message.CustomerId,
                 Reference = message.OrderId,
@@ -92,7 +92,7 @@ public static class ShopEvents
     public static IReadOnlyList<ShopEvent> From(OrderRefunded message)
     {
         ArgumentNullException.ThrowIfNull(message);
-        var whole = At(ShopEventKind.OrderRefunded, message.EventId, message.RefundedAt, _noSource) with
+        var header = Create(ShopEventKind.OrderRefunded, message.EventId, message.RefundedAt, _noSource) with
         {
             Customer = message.CustomerId,
             Anonymous = message.AnonymousId,
@@ -102,7 +102,7 @@ public static class ShopEvents
             Quantity = message.Lines.Sum(line => (long)line.Quantity),
             Backfill = message.Backfill,
         };
-        return [whole, .. Lines(whole, ShopEventKind.ProductReturned, message.Lines)];
+        return [header, .. Lines(header, ShopEventKind.ProductReturned, message.Lines)];
     }
 
     /// <summary>
@@ -116,8 +116,8 @@ public static class ShopEvents
             return [];
         }
 
-        var whole = Payment(message);
-        return [whole, .. Lines(whole, ShopEventKind.ProductPaidFor, message.Goods)];
+        var header = Payment(message);
+        return [header, .. Lines(header, ShopEventKind.ProductPaidFor, message.Goods)];
     }
 
     /// <summary>Converts a dispute to an event that has the entities of the disputed payment.</summary>
@@ -149,7 +149,7 @@ public static class ShopEvents
         ArgumentNullException.ThrowIfNull(message);
         return
         [
-            At(ShopEventKind.CustomerIdentified, message.EventId, message.IdentifiedAt, message.Source) with
+            Create(ShopEventKind.CustomerIdentified, message.EventId, message.IdentifiedAt, message.Source) with
             {
                 Customer = message.CustomerId,
                 Anonymous = message.AnonymousId,
@@ -167,7 +167,7 @@ public static class ShopEvents
         ArgumentNullException.ThrowIfNull(message);
         return
         [
-            At(ShopEventKind.ProductChanged, message.EventId, message.ChangedAt, _noSource) with
+            Create(ShopEventKind.ProductChanged, message.EventId, message.ChangedAt, _noSource) with
             {
                 Product = message.ProductId,
                 Category = message.Category,
@@ -181,8 +181,8 @@ public static class ShopEvents
 
     private static ShopEvent From(CustomEvent custom)
     {
-        var isUnwish = custom.Name == WishWithdrawn;
-        return At(
+        var isUnwish = custom.Name == WishRemoved;
+        return Create(
             isUnwish ? ShopEventKind.ProductUnwished : ShopEventKind.CustomEvent,
             custom.EventId,
             custom.OccurredAt,
@@ -197,7 +197,7 @@ public static class ShopEvents
     }
 
     private static ShopEvent Payment(PaymentAttempted message) =>
-        At(ShopEventKind.PaymentAttempted, message.EventId, message.AttemptedAt, message.Source) with
+        Create(ShopEventKind.PaymentAttempted, message.EventId, message.AttemptedAt, message.Source) with
         {
             Customer = message.CustomerId,
             Anonymous = message.AnonymousId,
@@ -224,8 +224,8 @@ public static class ShopEvents
         };
 
     private static IEnumerable<ShopEvent> Lines(
-        ShopEvent whole, ShopEventKind kind, IReadOnlyList<OrderLine> lines) =>
-        lines.Select((line, index) => whole with
+        ShopEvent header, ShopEventKind kind, IReadOnlyList<OrderLine> lines) =>
+        lines.Select((line, index) => header with
         {
             Kind = kind,
             Line = index + 1,
@@ -237,7 +237,7 @@ public static class ShopEvents
             Quantity = line.Quantity,
         });
 
-    private static ShopEvent At(ShopEventKind kind, Guid id, DateTimeOffset at, Source source) => new()
+    private static ShopEvent Create(ShopEventKind kind, Guid id, DateTimeOffset at, Source source) => new()
     {
         Kind = kind,
         Id = id,
@@ -249,7 +249,7 @@ public static class ShopEvents
         IpCountry = source.IpCountry,
     };
 
-    private static ShopEventKind KindOf(InteractionKind kind) => kind switch
+    private static ShopEventKind ToEventKind(InteractionKind kind) => kind switch
     {
         InteractionKind.ProductViewed => ShopEventKind.ProductViewed,
         InteractionKind.ProductClicked => ShopEventKind.ProductClicked,

@@ -9,7 +9,7 @@ namespace Ecom.Features;
 public static class StandardEvents
 {
     /// <summary>Ignores case, spaces, underscores and hyphens.</summary>
-    public static IEqualityComparer<string> NameComparer => EventNames.Comparer;
+    public static IEqualityComparer<string> NameComparer => EventNameComparer.Comparer;
 
     /// <summary>Names of interactions. The first name of each kind is its standard name.</summary>
     public static IReadOnlyList<(string Name, InteractionKind Kind)> Interactions { get; } =

@@ -43,7 +43,7 @@ internal static class StateCodec
             yield return new StateField(LinkHead + anonymous, FieldMerge.Highest, Text(atMs));
         }
 
-        foreach (var (slot, definition) in state.Set.DefinitionsOf(state.Kind).Index())
+        foreach (var (slot, definition) in state.Set.GetDefinitions(state.Kind).Index())
         {
             if (state.PartialAt(slot) is { } partial)
             {
@@ -59,7 +59,7 @@ internal static class StateCodec
 
     public static string LinkField(string anonymous) => LinkHead + anonymous;
 
-    private static IEnumerable<StateField> Fields(string name, Partial partial)
+    private static IEnumerable<StateField> Fields(string name, PartialAggregate partial)
     {
         foreach (var (tile, count) in partial.Counts)
         {

@@ -17,7 +17,7 @@ internal static class StateDecoder
         {
             if (name.SequenceEqual("~newest"u8))
             {
-                state.SeeAt(Number(value));
+                state.AdvanceTo(Number(value));
             }
             else if (name.StartsWith("~link:m:"u8))
             {
@@ -42,40 +42,40 @@ internal static class StateDecoder
             throw NotAField(field);
         }
 
-        var slot = state.Set.SlotNamed(state.Kind, field[..colon]);
+        var slot = state.Set.FindSlot(state.Kind, field[..colon]);
         if (slot < 0)
         {
             return;
         }
 
-        var partial = state.PartialOf(slot);
+        var partial = state.GetOrAddPartial(slot);
         var rest = field[Math.Min(colon + 3, field.Length)..];
         switch (field[colon + 1])
         {
             case (byte)'n':
-                partial.AddCount(TileOf(rest), Number(value));
+                partial.AddCount(ParseTile(rest), Number(value));
                 break;
             case (byte)'s':
-                partial.AddSum(TileOf(rest), Number(value));
+                partial.AddSum(ParseTile(rest), Number(value));
                 break;
             case (byte)'x':
-                partial.Raise(TileOf(rest), Number(value));
+                partial.UpdateMax(ParseTile(rest), Number(value));
                 break;
             case (byte)'m':
-                partial.See(Encoding.UTF8.GetString(rest), Number(value));
+                partial.AddMember(Encoding.UTF8.GetString(rest), Number(value));
                 break;
             case (byte)'t':
-                partial.SeeAt(Number(value));
+                partial.AdvanceTo(Number(value));
                 break;
             case (byte)'z':
-                partial.Renew(Register.Decode(value));
+                partial.UpdateLast(Register.Decode(value));
                 break;
             default:
                 throw NotAField(field);
         }
     }
 
-    private static Tile TileOf(ReadOnlySpan<byte> text) =>
+    private static Tile ParseTile(ReadOnlySpan<byte> text) =>
         text.Length > 1 && Retention.Letters.IndexOf((char)text[0], StringComparison.Ordinal) is var level and >= 0
             ? new Tile((TileLevel)level, Number(text[1..]))
             : throw new FormatException($"Not a tile: '{Encoding.UTF8.GetString(text)}'.");

@@ -16,7 +16,7 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
     /// <summary>Returns a writable reference to a tile's value. It is valid until the map next changes.</summary>
     /// <param name="tile">The tile, which is created if it does not exist.</param>
     /// <param name="isNew">Whether the tile was created, with the default value.</param>
-    public ref T At(Tile tile, out bool isNew)
+    public ref T GetOrAdd(Tile tile, out bool isNew)
     {
         ref var level = ref _levels[(int)tile.Level];
         level.Indexes ??= new long[4];
@@ -37,7 +37,7 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
     }
 
     /// <summary>Returns the tiles of a level in an inclusive range of indexes.</summary>
-    public Stretch Within(TileLevel name, long first, long last)
+    public TileRange Within(TileLevel name, long first, long last)
     {
         ref var level = ref _levels[(int)name];
         if (level.Count == 0)
@@ -45,11 +45,11 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
             return default;
         }
 
-        var begin = FirstNotBefore(level, first);
-        var end = level.Indexes![level.Count - 1] <= last ? level.Count : FirstNotBefore(level, last + 1);
+        var begin = LowerBound(level, first);
+        var end = level.Indexes![level.Count - 1] <= last ? level.Count : LowerBound(level, last + 1);
         return begin >= end
             ? default
-            : new Stretch(level.Indexes.AsSpan(begin, end - begin), level.Values.AsSpan(begin, end - begin));
+            : new TileRange(level.Indexes.AsSpan(begin, end - begin), level.Values.AsSpan(begin, end - begin));
     }
 
     /// <summary>Drops the tiles of a level before the given index.</summary>
@@ -61,7 +61,7 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
             return;
         }
 
-        var dropped = FirstNotBefore(level, first);
+        var dropped = LowerBound(level, first);
         level.Count -= dropped;
         Array.Copy(level.Indexes, dropped, level.Indexes, 0, level.Count);
         Array.Copy(level.Values!, dropped, level.Values!, 0, level.Count);
@@ -83,7 +83,7 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    private static int FirstNotBefore(in Level level, long index)
+    private static int LowerBound(in Level level, long index)
     {
         var position = Array.BinarySearch(level.Indexes!, 0, level.Count, index);
         return position < 0 ? ~position : position;
@@ -103,7 +103,7 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
     }
 
     /// <summary>A range of tiles in time order, with their values.</summary>
-    public readonly ref struct Stretch(ReadOnlySpan<long> indexes, ReadOnlySpan<T> values)
+    public readonly ref struct TileRange(ReadOnlySpan<long> indexes, ReadOnlySpan<T> values)
     {
         /// <summary>Numbers of the tiles, ascending.</summary>
         public ReadOnlySpan<long> Indexes { get; } = indexes;

@@ -74,18 +74,18 @@ public static class Tiles
     /// <summary>Returns how long a tile is retained, in milliseconds before its entity's newest event.</summary>
     /// <param name="level">The tile's level.</param>
     /// <param name="window">The longest window that it serves.</param>
-    public static long KeptMs(TileLevel level, TimeSpan window) =>
+    public static long RetentionMs(TileLevel level, TimeSpan window) =>
         (long)window.TotalMilliseconds + _lengths[(int)level] + _margins[(int)level];
 
     /// <summary>
     /// Returns how long a member of a distinct count is retained, in milliseconds before its entity's newest event.
     /// </summary>
     /// <param name="window">The longest window of the count.</param>
-    public static long MembersKeptMs(TimeSpan window) =>
+    public static long MemberRetentionMs(TimeSpan window) =>
         (long)window.TotalMilliseconds + _margins[(int)TileLevel.Day];
 
     /// <summary>The level that serves a window.</summary>
-    public static TileLevel LevelOf(TimeSpan window, Tiling tiling) =>
+    public static TileLevel GetLevel(TimeSpan window, Tiling tiling) =>
         window <= TimeSpan.FromHours(1) ? TileLevel.Minute
         : window <= TimeSpan.FromDays(tiling == Tiling.Graded ? 7 : 2) ? TileLevel.Hour
         : tiling == Tiling.Graded && window > TimeSpan.FromDays(60) ? TileLevel.Month
@@ -93,7 +93,7 @@ public static class Tiles
 
     /// <summary>Returns the index of the tile that contains an instant. Tile 0 starts at the Unix epoch.</summary>
     public static long IndexOf(TileLevel level, long atMs) =>
-        Math.DivRem(atMs, _lengths[(int)level]) is var (whole, rest) && rest < 0 ? whole - 1 : whole;
+        Math.DivRem(atMs, _lengths[(int)level]) is var (quotient, remainder) && remainder < 0 ? quotient - 1 : quotient;
 }
 
 /// <summary>A fixed interval of event time over which events are aggregated.</summary>
@@ -102,5 +102,5 @@ public static class Tiles
 public readonly record struct Tile(TileLevel Level, long Index)
 {
     /// <summary>Returns the tile of a level that contains an instant.</summary>
-    public static Tile Holding(TileLevel level, long atMs) => new(level, Tiles.IndexOf(level, atMs));
+    public static Tile Containing(TileLevel level, long atMs) => new(level, Tiles.IndexOf(level, atMs));
 }

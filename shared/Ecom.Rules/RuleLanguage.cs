@@ -59,8 +59,8 @@ public sealed class RuleLanguage(FeatureSchema schema, RuleLimits? limits = null
     private bool TryCompile(
         Expression expression, out CompiledRule? rule, out IReadOnlyList<Diagnostic> diagnostics)
     {
-        var cost = RuleCost.Of(expression);
-        diagnostics = [.. cost.Excesses(_limits, expression.Span)];
+        var cost = RuleCost.Compute(expression);
+        diagnostics = [.. cost.CheckLimits(_limits, expression.Span)];
         rule = null;
         if (diagnostics.Count > 0)
         {

@@ -18,7 +18,7 @@ internal sealed class Catalogue
         _members = [.. groups.Select(group => group.Select(p => p.Index).ToArray())];
         _sums = [.. _members.Select(m => ShopCalendar.RunningSums(m.Select(i => products[i].Popularity)))];
         _categorySums = ShopCalendar.RunningSums(_sums.Select(sums => sums[^1]));
-        Dearest = [.. Enumerable.Range(0, products.Count)
+        MostExpensive = [.. Enumerable.Range(0, products.Count)
             .OrderByDescending(i => products[i].Price).ThenBy(i => i).Take(Math.Max(1, products.Count / 5))];
         foreach (var (first, second) in pairs)
         {
@@ -32,7 +32,7 @@ internal sealed class Catalogue
     public int Categories => _members.Length;
 
     /// <summary>The most expensive fifth of the products, which fraudsters target.</summary>
-    public IReadOnlyList<int> Dearest { get; }
+    public IReadOnlyList<int> MostExpensive { get; }
 
     public int CategorySize(int category) => _members[category].Length;
 
@@ -40,20 +40,20 @@ internal sealed class Catalogue
 
     public int? Partner(int product) => _partners.TryGetValue(product, out var partner) ? partner : null;
 
-    public int AnyCategory(Dice dice) => dice.Weighted(_categorySums);
+    public int RandomCategory(RandomStream random) => random.Weighted(_categorySums);
 
     /// <summary>Draws by popularity and season; a customer's favourite brand is preferred.</summary>
-    public int Draw(int category, DateOnly day, string? favouriteBrand, Dice dice)
+    public int Draw(int category, DateOnly day, string? favouriteBrand, RandomStream random)
     {
         var drawn = -1;
         for (var attempt = 0; attempt < 8; attempt++)
         {
-            var candidate = _members[category][dice.Weighted(_sums[category])];
+            var candidate = _members[category][random.Weighted(_sums[category])];
             drawn = drawn < 0 ? candidate : drawn;
             var product = Products[candidate];
             var wanted = product.Season(day) / 2;
             wanted *= favouriteBrand is null || product.Brand == favouriteBrand ? 1 : 0.5;
-            if (dice.Chance(wanted))
+            if (random.Chance(wanted))
             {
                 return candidate;
             }

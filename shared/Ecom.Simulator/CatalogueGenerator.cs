@@ -30,27 +30,27 @@ internal static class CatalogueGenerator
 
     public static ShopProduct[] Products(int seed, int count)
     {
-        var dice = new Dice(seed, "catalogue");
+        var random = new RandomStream(seed, "catalogue");
         var products = new ShopProduct[count];
         for (var i = 0; i < count; i++)
         {
             var category = i % _ranges.Length;
             var range = _ranges[category];
             // Five brands per category, so that brand and category are correlated but not identical.
-            var brand = _brands[((category * 3) + dice.Int(0, 5)) % _brands.Length];
-            var price = Math.Max(1, Math.Round(dice.LogNormal(range.Price, 0.5))) - 0.05;
+            var brand = _brands[((category * 3) + random.Int(0, 5)) % _brands.Length];
+            var price = Math.Max(1, Math.Round(random.LogNormal(range.Price, 0.5))) - 0.05;
             products[i] = new ShopProduct
             {
                 ProductId = $"p-{i + 1:0000}",
-                Name = $"{brand} {dice.Pick(_styles)} {dice.Pick(range.Nouns)}",
+                Name = $"{brand} {random.Pick(_styles)} {random.Pick(range.Nouns)}",
                 Brand = brand,
                 Category = range.Category,
                 Price = (decimal)price,
                 // Zipf within the category: few products sell most.
-                Popularity = Math.Pow((i / _ranges.Length) + 1, -0.9) * dice.Uniform(0.8, 1.25),
-                PeakDayOfYear = ((range.Peak + dice.Int(-15, 16) + 364) % 365) + 1,
-                SeasonStrength = Math.Clamp(range.Season + dice.Uniform(-0.1, 0.1), 0, 0.8),
-                Quality = Math.Clamp(3.9 + (0.6 * dice.Normal()), 1.5, 4.9),
+                Popularity = Math.Pow((i / _ranges.Length) + 1, -0.9) * random.Uniform(0.8, 1.25),
+                PeakDayOfYear = ((range.Peak + random.Int(-15, 16) + 364) % 365) + 1,
+                SeasonStrength = Math.Clamp(range.Season + random.Uniform(-0.1, 0.1), 0, 0.8),
+                Quality = Math.Clamp(3.9 + (0.6 * random.Normal()), 1.5, 4.9),
             };
         }
 
@@ -60,16 +60,16 @@ internal static class CatalogueGenerator
     /// <summary>Picks cross-category pairs of popular products. Each product is in at most one pair.</summary>
     public static (int First, int Second)[] Pairs(int seed, IReadOnlyList<ShopProduct> products, int count)
     {
-        var dice = new Dice(seed, "pairs");
+        var random = new RandomStream(seed, "pairs");
         var popular = Enumerable.Range(0, products.Count)
             .OrderByDescending(i => products[i].Popularity).ThenBy(i => i).Take(count * 4).ToList();
         var pairs = new List<(int, int)>();
         while (pairs.Count < count && popular.Count >= 2)
         {
-            var first = popular[dice.Int(0, popular.Count)];
+            var first = popular[random.Int(0, popular.Count)];
             popular.Remove(first);
             var others = popular.Where(i => products[i].Category != products[first].Category).ToList();
-            var second = dice.Pick(others.Count > 0 ? others : popular);
+            var second = random.Pick(others.Count > 0 ? others : popular);
             popular.Remove(second);
             pairs.Add((first, second));
         }

@@ -8,24 +8,24 @@ namespace Ecom.Simulator;
 internal sealed class Checkout(
     Catalogue catalogue, ShopCalendar calendar, EventLog log, TruthLedger truth, string currency)
 {
-    private static readonly string[] _friends = ["IE", "FR", "US", "DE", "AU"];
+    private static readonly string[] _giftCountries = ["IE", "FR", "US", "DE", "AU"];
     private int _orders;
     private int _payments;
 
     /// <summary>A genuine order of the session's cart.</summary>
     public void Buy(Session session)
     {
-        var (dice, customer) = (session.Dice, session.Customer);
-        var payer = new Payer(dice.Pick(customer.Cards), customer.Email, customer.Country,
-            dice.Chance(0.03) ? "GB" : customer.Country);
+        var (random, customer) = (session.Random, session.Customer);
+        var payer = new Payer(random.Pick(customer.Cards), customer.Email, customer.Country,
+            random.Chance(0.03) ? "GB" : customer.Country);
         var orderId = Begin(session);
-        var habits = new Dice(_orders, log.Tag + "order");
+        var habits = new RandomStream(_orders, log.Tag + "order");
         if (habits.Chance(0.02))
         {
-            payer = payer with { ShippingCountry = habits.Pick(_friends) };
+            payer = payer with { ShippingCountry = habits.Pick(_giftCountries) };
         }
 
-        var mistypes = !dice.Chance(0.04) ? 0 : habits.Chance(0.3) ? habits.Int(2, 4) : 1;
+        var mistypes = !random.Chance(0.04) ? 0 : habits.Chance(0.3) ? habits.Int(2, 4) : 1;
         for (; mistypes > 0; mistypes--)
         {
             Pay(session, orderId, payer, Total(session), succeeded: false);
@@ -35,13 +35,13 @@ internal sealed class Checkout(
         var paymentId = Pay(session, orderId, payer, Total(session), succeeded: true);
         Complete(session, orderId);
         truth.Ordered(session.Clock);
-        Follow(session, orderId, paymentId);
+        AddFollowUps(session, orderId, paymentId);
     }
 
     /// <summary>
     /// Simulates a fraudulent payment. If it succeeds, an order follows, and usually a dispute weeks later.
     /// </summary>
-    public void Steal(Session session, Payer payer, FraudKind kind, string? ring, bool succeeded)
+    public void BuyFraudulently(Session session, Payer payer, FraudKind kind, string? ring, bool succeeded)
     {
         var orderId = Begin(session);
         var at = session.Clock;
@@ -53,9 +53,9 @@ internal sealed class Checkout(
         }
 
         Complete(session, orderId);
-        if (session.Dice.Chance(0.85))
+        if (session.Random.Chance(0.85))
         {
-            Dispute(session, paymentId, session.Dice.Uniform(12, 50), "fraudulent");
+            Dispute(session, paymentId, session.Random.Uniform(12, 50), "fraudulent");
         }
     }
 
@@ -67,7 +67,7 @@ internal sealed class Checkout(
         truth.Fraud(at, paymentId, FraudKind.CardTesting, ring);
         if (succeeded)
         {
-            Dispute(session, paymentId, session.Dice.Uniform(10, 35), "fraudulent");
+            Dispute(session, paymentId, session.Random.Uniform(10, 35), "fraudulent");
         }
     }
 
@@ -172,12 +172,12 @@ internal sealed class Checkout(
         });
     }
 
-    private void Follow(Session session, string orderId, string paymentId)
+    private void AddFollowUps(Session session, string orderId, string paymentId)
     {
-        var (dice, visit, ordered) = (session.Dice, Later(session), session.Clock);
-        if (dice.Chance(0.015))
+        var (random, visit, ordered) = (session.Random, Later(session), session.Clock);
+        if (random.Chance(0.015))
         {
-            log.Track(visit, ordered.AddHours(dice.Uniform(0.2, 20)), "Order Cancelled", json =>
+            log.Track(visit, ordered.AddHours(random.Uniform(0.2, 20)), "Order Cancelled", json =>
             {
                 json.WriteString("order_id", orderId);
                 json.WriteString("reason", "changed_mind");
@@ -187,27 +187,27 @@ internal sealed class Checkout(
 
         foreach (var line in session.Cart)
         {
-            if (dice.Chance(0.1))
+            if (random.Chance(0.1))
             {
-                Review(session, line, ordered.AddDays(dice.Uniform(4, 20)));
+                Review(session, line, ordered.AddDays(random.Uniform(4, 20)));
             }
         }
 
-        if (dice.Chance(0.04))
+        if (random.Chance(0.04))
         {
-            Refund(session, orderId, dice.Pick(session.Cart), ordered.AddDays(dice.Uniform(3, 21)));
+            Refund(session, orderId, random.Pick(session.Cart), ordered.AddDays(random.Uniform(3, 21)));
         }
 
-        if (dice.Chance(0.002))
+        if (random.Chance(0.002))
         {
-            Dispute(session, paymentId, dice.Uniform(10, 40), "product_not_received");
+            Dispute(session, paymentId, random.Uniform(10, 40), "product_not_received");
         }
     }
 
     private void Review(Session session, CartLine line, DateTimeOffset at)
     {
         var listed = catalogue.Products[line.Product];
-        var rating = (int)Math.Clamp(Math.Round(listed.Quality + (0.8 * session.Dice.Normal())), 1, 5);
+        var rating = (int)Math.Clamp(Math.Round(listed.Quality + (0.8 * session.Random.Normal())), 1, 5);
         log.Track(Later(session), at, "Product Reviewed", json =>
         {
             json.WriteString("product_id", listed.ProductId);

@@ -34,8 +34,8 @@ internal sealed class CustomerGenerator(int seed, Catalogue catalogue, DateTimeO
 
     public Customer Registered(int index, string prefix)
     {
-        var dice = new Dice(seed, "customer", index);
-        var kind = dice.Uniform() switch
+        var random = new RandomStream(seed, "customer", index);
+        var kind = random.Uniform() switch
         {
             < 0.14 => CustomerKind.Loyal,
             < 0.50 => CustomerKind.Occasional,
@@ -43,30 +43,30 @@ internal sealed class CustomerGenerator(int seed, Catalogue catalogue, DateTimeO
             < 0.80 => CustomerKind.New,
             _ => CustomerKind.Churned,
         };
-        return Person(dice, $"{prefix}-{index + 1:00000}", kind, Rate(kind) * dice.LogNormal(1, 0.3));
+        return Person(random, $"{prefix}-{index + 1:00000}", kind, Rate(kind) * random.LogNormal(1, 0.3));
     }
 
     /// <summary>A customer of an imported shop: registered long ago, never churned.</summary>
     public Customer Known(int index, string id, double visitsPerDay)
     {
-        var dice = new Dice(seed, "known:" + id, index);
-        var kind = dice.Chance(0.3) ? CustomerKind.Loyal : CustomerKind.Occasional;
-        var customer = Person(dice, id, kind, visitsPerDay);
-        customer.RegisteredAt = start.AddDays(-dice.Int(30, 400));
+        var random = new RandomStream(seed, "known:" + id, index);
+        var kind = random.Chance(0.3) ? CustomerKind.Loyal : CustomerKind.Occasional;
+        var customer = Person(random, id, kind, visitsPerDay);
+        customer.RegisteredAt = start.AddDays(-random.Int(30, 400));
         return customer;
     }
 
     public Customer Anonymous(int index, double visitsPerDay) =>
-        Person(new Dice(seed, "anonymous", index), null, CustomerKind.Occasional, visitsPerDay);
+        Person(new RandomStream(seed, "anonymous", index), null, CustomerKind.Occasional, visitsPerDay);
 
-    public static Device NewDevice(Dice dice, string ipCountry) =>
-        new($"d-{dice.Hex(10)}", $"a-{dice.Hex(12)}", NewIp(dice), dice.Pick(_userAgents), ipCountry);
+    public static Device NewDevice(RandomStream random, string ipCountry) =>
+        new($"d-{random.Hex(10)}", $"a-{random.Hex(12)}", NewIp(random), random.Pick(_userAgents), ipCountry);
 
     // 198.18.0.0/15 is reserved for benchmarks, so these addresses belong to no one.
-    public static string NewIp(Dice dice) => $"198.{dice.Int(18, 20)}.{dice.Int(0, 256)}.{dice.Int(1, 255)}";
+    public static string NewIp(RandomStream random) => $"198.{random.Int(18, 20)}.{random.Int(0, 256)}.{random.Int(1, 255)}";
 
-    public static Card NewCard(Dice dice, string country) =>
-        new($"card-{dice.Hex(14)}", dice.Pick(_schemes), country);
+    public static Card NewCard(RandomStream random, string country) =>
+        new($"card-{random.Hex(14)}", random.Pick(_schemes), country);
 
     private static double Rate(CustomerKind kind) => kind switch
     {
@@ -78,32 +78,32 @@ internal sealed class CustomerGenerator(int seed, Catalogue catalogue, DateTimeO
     };
 
     // Uses a separate random stream, so that it does not affect purchases.
-    private SelfDescription Describe(Dice dice, string country) => new(
-        start.Year - Math.Clamp((int)(44 + (14 * dice.Normal())), 18, 85),
-        dice.Uniform() switch { < 0.55 => "female", < 0.98 => "male", _ => "other" },
-        dice.Pick(_cities[country]),
-        dice.Chance(0.6));
+    private RegistrationTraits Describe(RandomStream random, string country) => new(
+        start.Year - Math.Clamp((int)(44 + (14 * random.Normal())), 18, 85),
+        random.Uniform() switch { < 0.55 => "female", < 0.98 => "male", _ => "other" },
+        random.Pick(_cities[country]),
+        random.Chance(0.6));
 
-    private Customer Person(Dice dice, string? id, CustomerKind kind, double visitsPerDay)
+    private Customer Person(RandomStream random, string? id, CustomerKind kind, double visitsPerDay)
     {
-        var country = dice.Pick(_countries);
-        var first = dice.Int(0, catalogue.Categories);
-        var second = catalogue.AnyCategory(dice);
+        var country = random.Pick(_countries);
+        var first = random.Int(0, catalogue.Categories);
+        var second = catalogue.RandomCategory(random);
         var days = (end - start).TotalDays;
         return new Customer
         {
             Id = id,
             Kind = kind,
-            Email = $"{id ?? dice.Hex(8)}@{dice.Pick(_domains)}",
+            Email = $"{id ?? random.Hex(8)}@{random.Pick(_domains)}",
             Country = country,
-            Devices = [.. Enumerable.Range(0, dice.Int(1, 3)).Select(_ => NewDevice(dice, country))],
-            Cards = [.. Enumerable.Range(0, dice.Chance(0.2) ? 2 : 1).Select(_ => NewCard(dice, country))],
+            Devices = [.. Enumerable.Range(0, random.Int(1, 3)).Select(_ => NewDevice(random, country))],
+            Cards = [.. Enumerable.Range(0, random.Chance(0.2) ? 2 : 1).Select(_ => NewCard(random, country))],
             Favourites = [first, first, second],
-            FavouriteBrand = dice.Chance(0.6) ? dice.Pick(catalogue.Products).Brand : null,
+            FavouriteBrand = random.Chance(0.6) ? random.Pick(catalogue.Products).Brand : null,
             VisitsPerDay = visitsPerDay,
-            ActiveFrom = kind == CustomerKind.New ? end.AddDays(-dice.Uniform(1, Math.Min(40, days))) : start,
-            Unsaid = id is null ? null : Describe(new Dice(seed, "self:" + id), country),
-            ChurnedAt = kind == CustomerKind.Churned ? start.AddDays(days * dice.Uniform(0.25, 0.75)) : null,
+            ActiveFrom = kind == CustomerKind.New ? end.AddDays(-random.Uniform(1, Math.Min(40, days))) : start,
+            Unsaid = id is null ? null : Describe(new RandomStream(seed, "self:" + id), country),
+            ChurnedAt = kind == CustomerKind.Churned ? start.AddDays(days * random.Uniform(0.25, 0.75)) : null,
         };
     }
 }

@@ -45,7 +45,7 @@ internal sealed class EventLog(string tag, DateTimeOffset end, bool backfill)
         });
 
     public void Identify(
-        Visit visit, DateTimeOffset at, string email, DateTimeOffset createdAt, SelfDescription? self = null) =>
+        Visit visit, DateTimeOffset at, string email, DateTimeOffset createdAt, RegistrationTraits? self = null) =>
         Add("identify", "", visit, at, "traits", json =>
         {
             json.WriteString("email", email);

@@ -12,49 +12,49 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
     /// </summary>
     public void StolenCard(int index, DateTimeOffset at)
     {
-        var dice = new Dice(seed, "stolen", index);
-        var device = CustomerGenerator.NewDevice(dice, dice.Pick(_abroad));
-        var session = NewAccount(dice, device, at, "GB");
-        var card = CustomerGenerator.NewCard(dice, dice.Pick(_abroad));
-        FillCart(session, dice.Int(1, 4));
+        var random = new RandomStream(seed, "stolen", index);
+        var device = CustomerGenerator.NewDevice(random, random.Pick(_abroad));
+        var session = NewAccount(random, device, at, "GB");
+        var card = CustomerGenerator.NewCard(random, random.Pick(_abroad));
+        FillCart(session, random.Int(1, 4));
         var payer = new Payer(card, session.Customer.Email, card.Country, "GB");
-        if (dice.Chance(0.4))
+        if (random.Chance(0.4))
         {
-            checkout.Steal(session, payer with { Card = CustomerGenerator.NewCard(dice, dice.Pick(_abroad)) },
+            checkout.BuyFraudulently(session, payer with { Card = CustomerGenerator.NewCard(random, random.Pick(_abroad)) },
                 FraudKind.StolenCard, ring: null, succeeded: false);
             session.Wait(20, 90);
         }
 
-        checkout.Steal(session, payer, FraudKind.StolenCard, ring: null, succeeded: true);
+        checkout.BuyFraudulently(session, payer, FraudKind.StolenCard, ring: null, succeeded: true);
     }
 
     /// <summary>Simulates the use of an existing customer's account and card from a new device and country.</summary>
     public void AccountTakeover(int index, DateTimeOffset at, Customer victim)
     {
-        var dice = new Dice(seed, "takeover", index);
-        var device = CustomerGenerator.NewDevice(dice, dice.Pick(_abroad));
-        var session = NewSession(dice, victim, device, at);
+        var random = new RandomStream(seed, "takeover", index);
+        var device = CustomerGenerator.NewDevice(random, random.Pick(_abroad));
+        var session = NewSession(random, victim, device, at);
         session.Visit.CustomerId = victim.Id;
-        FillCart(session, dice.Int(1, 4));
-        var payer = new Payer(dice.Pick(victim.Cards), victim.Email, victim.Country, dice.Pick(_abroad));
-        checkout.Steal(session, payer, FraudKind.AccountTakeover, ring: null, succeeded: true);
+        FillCart(session, random.Int(1, 4));
+        var payer = new Payer(random.Pick(victim.Cards), victim.Email, victim.Country, random.Pick(_abroad));
+        checkout.BuyFraudulently(session, payer, FraudKind.AccountTakeover, ring: null, succeeded: true);
     }
 
     /// <summary>Twenty to fifty cards with small amounts from one device within minutes; most are declined.</summary>
     public void CardTesting(int index, DateTimeOffset at)
     {
-        var dice = new Dice(seed, "testing", index);
+        var random = new RandomStream(seed, "testing", index);
         var ring = $"burst-{log.Tag}-{index + 1}";
-        var device = CustomerGenerator.NewDevice(dice, dice.Pick(_abroad));
-        var session = NewSession(dice, Stranger(dice, device), device, at);
+        var device = CustomerGenerator.NewDevice(random, random.Pick(_abroad));
+        var session = NewSession(random, CreateFraudster(random, device), device, at);
         var from = session.Clock;
         var until = from;
-        for (var cards = dice.Int(20, 51); cards > 0; cards--)
+        for (var cards = random.Int(20, 51); cards > 0; cards--)
         {
             until = session.Clock;
-            var country = dice.Pick(_abroad);
-            var payer = new Payer(CustomerGenerator.NewCard(dice, country), session.Customer.Email, country, "GB");
-            checkout.TestCard(session, payer, dice.Int(50, 300) / 100m, ring, succeeded: dice.Chance(0.15));
+            var country = random.Pick(_abroad);
+            var payer = new Payer(CustomerGenerator.NewCard(random, country), session.Customer.Email, country, "GB");
+            checkout.TestCard(session, payer, random.Int(50, 300) / 100m, ring, succeeded: random.Chance(0.15));
             session.Wait(3, 20);
         }
 
@@ -64,23 +64,23 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
     /// <summary>Six to twelve new accounts on one device within hours, some sharing a card.</summary>
     public void Ring(int index, DateTimeOffset at)
     {
-        var dice = new Dice(seed, "ring", index);
+        var random = new RandomStream(seed, "ring", index);
         var ring = $"ring-{log.Tag}-{index + 1}";
-        var device = CustomerGenerator.NewDevice(dice, dice.Pick(_abroad));
+        var device = CustomerGenerator.NewDevice(random, random.Pick(_abroad));
         var accounts = new List<string>();
         var (clock, until) = (at, at);
         Card? shared = null;
-        for (var members = dice.Int(6, 13); members > 0; members--)
+        for (var members = random.Int(6, 13); members > 0; members--)
         {
             // Cookies are cleared between accounts; the device stays.
-            var session = NewAccount(dice, device with { AnonymousId = $"a-{dice.Hex(12)}" }, clock, "GB");
+            var session = NewAccount(random, device with { AnonymousId = $"a-{random.Hex(12)}" }, clock, "GB");
             accounts.Add(session.Customer.Id!);
-            shared = shared is null || dice.Chance(0.5) ? CustomerGenerator.NewCard(dice, "GB") : shared;
-            FillCart(session, dice.Int(1, 3));
+            shared = shared is null || random.Chance(0.5) ? CustomerGenerator.NewCard(random, "GB") : shared;
+            FillCart(session, random.Int(1, 3));
             var payer = new Payer(shared, session.Customer.Email, "GB", "GB");
-            checkout.Steal(session, payer, FraudKind.Ring, ring, succeeded: dice.Chance(0.85));
+            checkout.BuyFraudulently(session, payer, FraudKind.Ring, ring, succeeded: random.Chance(0.85));
             until = session.Clock;
-            clock = session.Clock.AddMinutes(dice.Uniform(2, 18));
+            clock = session.Clock.AddMinutes(random.Uniform(2, 18));
         }
 
         AddRing(ring, FraudKind.Ring, device.DeviceId, device.Ip, at, until, accounts);
@@ -89,21 +89,21 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
     /// <summary>Eight to fifteen new accounts, each on a device of its own, behind one address; few cards.</summary>
     public void DeviceFarm(int index, DateTimeOffset at)
     {
-        var dice = new Dice(seed, "farm", index);
+        var random = new RandomStream(seed, "farm", index);
         var ring = $"farm-{log.Tag}-{index + 1}";
-        var (country, ip) = (dice.Pick(_abroad), CustomerGenerator.NewIp(dice));
-        var cards = Enumerable.Range(0, 3).Select(_ => CustomerGenerator.NewCard(dice, "GB")).ToArray();
+        var (country, ip) = (random.Pick(_abroad), CustomerGenerator.NewIp(random));
+        var cards = Enumerable.Range(0, 3).Select(_ => CustomerGenerator.NewCard(random, "GB")).ToArray();
         var accounts = new List<string>();
         var (clock, until) = (at, at);
-        for (var members = dice.Int(8, 16); members > 0; members--)
+        for (var members = random.Int(8, 16); members > 0; members--)
         {
-            var session = NewAccount(dice, CustomerGenerator.NewDevice(dice, country) with { Ip = ip }, clock, "GB");
+            var session = NewAccount(random, CustomerGenerator.NewDevice(random, country) with { Ip = ip }, clock, "GB");
             accounts.Add(session.Customer.Id!);
-            FillCart(session, dice.Int(1, 3));
-            var payer = new Payer(dice.Pick(cards), session.Customer.Email, "GB", "GB");
-            checkout.Steal(session, payer, FraudKind.DeviceFarm, ring, succeeded: dice.Chance(0.85));
+            FillCart(session, random.Int(1, 3));
+            var payer = new Payer(random.Pick(cards), session.Customer.Email, "GB", "GB");
+            checkout.BuyFraudulently(session, payer, FraudKind.DeviceFarm, ring, succeeded: random.Chance(0.85));
             until = session.Clock;
-            clock = session.Clock.AddMinutes(dice.Uniform(1, 16));
+            clock = session.Clock.AddMinutes(random.Uniform(1, 16));
         }
 
         AddRing(ring, FraudKind.DeviceFarm, device: null, ip, at, until, accounts);
@@ -112,12 +112,12 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
     /// <summary>Simulates friendly fraud: a customer buys as usual and disputes the payment weeks later.</summary>
     public void Friendly(int index, DateTimeOffset at, Customer customer)
     {
-        var dice = new Dice(seed, "friendly", index);
-        var session = NewSession(dice, customer, dice.Pick(customer.Devices), at);
+        var random = new RandomStream(seed, "friendly", index);
+        var session = NewSession(random, customer, random.Pick(customer.Devices), at);
         session.Visit.CustomerId = customer.Id;
-        FillCart(session, dice.Int(1, 3));
-        var payer = new Payer(dice.Pick(customer.Cards), customer.Email, customer.Country, customer.Country);
-        checkout.Steal(session, payer, FraudKind.Friendly, ring: null, succeeded: true);
+        FillCart(session, random.Int(1, 3));
+        var payer = new Payer(random.Pick(customer.Cards), customer.Email, customer.Country, customer.Country);
+        checkout.BuyFraudulently(session, payer, FraudKind.Friendly, ring: null, succeeded: true);
     }
 
     private void AddRing(string ring, FraudKind kind, string? device, string ip, DateTimeOffset from,
@@ -133,33 +133,33 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
             Accounts = accounts,
         });
 
-    private Session NewAccount(Dice dice, Device device, DateTimeOffset at, string country)
+    private Session NewAccount(RandomStream random, Device device, DateTimeOffset at, string country)
     {
         var id = $"x-{log.Tag}-{++_accounts}";
-        var customer = Stranger(dice, device, id, country);
-        var session = NewSession(dice, customer, device, at);
+        var customer = CreateFraudster(random, device, id, country);
+        var session = NewSession(random, customer, device, at);
         session.Visit.CustomerId = id;
         log.Identify(session.Visit, session.Clock, customer.Email, session.Clock);
         session.Wait(5, 40);
         return session;
     }
 
-    private Session NewSession(Dice dice, Customer customer, Device device, DateTimeOffset at) =>
+    private Session NewSession(RandomStream random, Customer customer, Device device, DateTimeOffset at) =>
         new()
         {
             Customer = customer,
-            Dice = dice,
+            Random = random,
             Day = DateOnly.FromDateTime(at.UtcDateTime),
             Clock = at,
-            Visit = new Visit(device, $"s-{log.Tag}-x{dice.Hex(8)}", customer.Country),
+            Visit = new Visit(device, $"s-{log.Tag}-x{random.Hex(8)}", customer.Country),
         };
 
-    private static Customer Stranger(Dice dice, Device device, string? id = null, string country = "GB") =>
+    private static Customer CreateFraudster(RandomStream random, Device device, string? id = null, string country = "GB") =>
         new()
         {
             Id = id,
             Kind = CustomerKind.New,
-            Email = $"{dice.Hex(9)}@throwaway.example",
+            Email = $"{random.Hex(9)}@throwaway.example",
             Country = country,
             Devices = [device],
             Cards = [],
@@ -173,13 +173,13 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
     {
         for (var i = 0; i < lines; i++)
         {
-            var product = session.Dice.Pick(catalogue.Dearest);
+            var product = session.Random.Pick(catalogue.MostExpensive);
             if (session.Cart.Exists(line => line.Product == product))
             {
                 continue;
             }
 
-            var line = new CartLine(product, session.Dice.Int(1, 4), catalogue.Products[product].Price);
+            var line = new CartLine(product, session.Random.Int(1, 4), catalogue.Products[product].Price);
             session.Cart.Add(line);
             log.Track(session.Visit, session.Clock, "Product Viewed", json =>
                 checkout.WriteProduct(json, product, line.Price));

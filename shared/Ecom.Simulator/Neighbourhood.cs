@@ -14,30 +14,30 @@ internal static class Neighbourhood
     /// café.
     /// </summary>
     /// <returns>The places.</returns>
-    public static IReadOnlyList<SharedPlace> Settle(int seed, IReadOnlyList<Customer> customers)
+    public static IReadOnlyList<SharedPlace> AssignPlaces(int seed, IReadOnlyList<Customer> customers)
     {
         Customer[] known = [.. customers.Where(customer => customer.Id is not null)];
-        return [.. Homes(new Dice(seed, "homes"), known), .. Offices(new Dice(seed, "offices"), known)];
+        return [.. Homes(new RandomStream(seed, "homes"), known), .. Offices(new RandomStream(seed, "offices"), known)];
     }
 
-    private static IEnumerable<SharedPlace> Homes(Dice dice, Customer[] known)
+    private static IEnumerable<SharedPlace> Homes(RandomStream random, Customer[] known)
     {
         for (var at = 0; at < known.Length; at++)
         {
-            if (!dice.Chance(HomeChance))
+            if (!random.Chance(HomeChance))
             {
                 continue;
             }
 
-            Customer[] family = [.. known.Skip(at).Take(dice.Int(2, 5))];
-            var ip = CustomerGenerator.NewIp(dice);
+            Customer[] family = [.. known.Skip(at).Take(random.Int(2, 5))];
+            var ip = CustomerGenerator.NewIp(random);
             foreach (var member in family)
             {
                 member.Devices = [.. member.Devices.Select(device => device with { Ip = ip })];
             }
 
-            ShareDevice(dice, family);
-            if (family.Length > 1 && dice.Chance(SharedCardChance))
+            ShareDevice(random, family);
+            if (family.Length > 1 && random.Chance(SharedCardChance))
             {
                 family[1].Cards = [family[0].Cards[0], .. family[1].Cards.Skip(1)];
             }
@@ -48,14 +48,14 @@ internal static class Neighbourhood
     }
 
     // Each member uses their own browser.
-    private static void ShareDevice(Dice dice, Customer[] family)
+    private static void ShareDevice(RandomStream random, Customer[] family)
     {
-        if (!dice.Chance(SharedDeviceChance))
+        if (!random.Chance(SharedDeviceChance))
         {
             return;
         }
 
-        foreach (var member in family.Skip(1).Where((_, index) => index == 0 || dice.Chance(0.5)))
+        foreach (var member in family.Skip(1).Where((_, index) => index == 0 || random.Chance(0.5)))
         {
             var own = member.Devices[0];
             member.Devices =
@@ -65,12 +65,12 @@ internal static class Neighbourhood
         }
     }
 
-    private static IEnumerable<SharedPlace> Offices(Dice dice, Customer[] known)
+    private static IEnumerable<SharedPlace> Offices(RandomStream random, Customer[] known)
     {
         for (var office = 0; office < known.Length / CustomersPerOffice; office++)
         {
-            var ip = CustomerGenerator.NewIp(dice);
-            var staff = Enumerable.Range(0, dice.Int(5, 21)).Select(_ => dice.Pick(known)).Distinct().ToArray();
+            var ip = CustomerGenerator.NewIp(random);
+            var staff = Enumerable.Range(0, random.Int(5, 21)).Select(_ => random.Pick(known)).Distinct().ToArray();
             foreach (var customer in staff)
             {
                 customer.Devices = [.. customer.Devices.SkipLast(1), customer.Devices[^1] with { Ip = ip }];

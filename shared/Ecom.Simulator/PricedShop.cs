@@ -19,13 +19,13 @@ public static class PricedShop
     /// <param name="last">The last day.</param>
     public static PricedHistory Generate(PricedShopOptions options, DateOnly last)
     {
-        options.Check();
+        options.Validate();
         var first = last.AddDays(1 - options.Days);
         var products = CatalogueGenerator.Products(options.Seed, options.Products);
         var calendar = ShopCalendar.Plan(options.Seed, CatalogueGenerator.Categories, first, last);
         var usual = CatalogueGenerator.Categories.ToDictionary(
             category => category,
-            category => -2.2 + (0.4 * new Dice(options.Seed, "elasticity " + category).Normal()));
+            category => -2.2 + (0.4 * new RandomStream(options.Seed, "elasticity " + category).Normal()));
         var scale = options.UnitsPerDay / products.Sum(product => product.Popularity);
         return new PricedHistory(
             first,
@@ -37,7 +37,7 @@ public static class PricedShop
                     calendar,
                     first,
                     options,
-                    new Dice(options.Seed, "priced product", index))),
+                    new RandomStream(options.Seed, "priced product", index))),
             ],
             calendar.Promotions,
             options.Advertising);
@@ -50,35 +50,35 @@ public static class PricedShop
         ShopCalendar calendar,
         DateOnly first,
         PricedShopOptions options,
-        Dice dice)
+        RandomStream random)
     {
-        var elasticity = Math.Min(-0.3, usualElasticity + (0.4 * dice.Normal()));
-        var prices = ListPrices(options.Days, dice);
+        var elasticity = Math.Min(-0.3, usualElasticity + (0.4 * random.Normal()));
+        var prices = ListPrices(options.Days, random);
         var units = new double[options.Days];
         var fashion = 0.0;
         for (var at = 0; at < units.Length; at++)
         {
             var day = first.AddDays(at);
-            fashion += at % 7 == 0 ? Fashion * dice.Normal() : 0;
+            fashion += at % 7 == 0 ? Fashion * random.Normal() : 0;
             var expected = level * product.Season(day) * ShopCalendar.Arrival(day) * Math.Exp(fashion);
             var promotion = calendar.On(day, product.Category);
             var (price, advertising) = promotion is null
                 ? (prices[at], 1)
                 : (prices[at] * (1 - promotion.Discount), options.Advertising);
-            units[at] = Bought(expected * advertising * Math.Pow(price, elasticity), dice);
+            units[at] = Bought(expected * advertising * Math.Pow(price, elasticity), random);
         }
 
         return new PricedProduct(product, elasticity, prices, units);
     }
 
     // Each day's price relative to the last day's. The shop occasionally sets a new price near the usual one.
-    private static double[] ListPrices(int days, Dice dice)
+    private static double[] ListPrices(int days, RandomStream random)
     {
         var prices = new double[days];
-        var price = dice.Uniform(0.88, 1.12);
+        var price = random.Uniform(0.88, 1.12);
         for (var day = 0; day < days; day++)
         {
-            price = dice.Chance(1 / DaysBetweenChanges) ? dice.Uniform(0.88, 1.12) : price;
+            price = random.Chance(1 / DaysBetweenChanges) ? random.Uniform(0.88, 1.12) : price;
             prices[day] = price;
         }
 
@@ -86,16 +86,16 @@ public static class PricedShop
     }
 
     // Every fifth buyer takes two to four, as in the simulated shop.
-    private static double Bought(double expected, Dice dice)
+    private static double Bought(double expected, RandomStream random)
     {
         const double UnitsPerBuyer = 1.4;
 
         var units = 0;
         for (var mean = expected / UnitsPerBuyer; mean > 0; mean -= 10)
         {
-            for (var buyers = dice.Poisson(Math.Min(10, mean)); buyers > 0; buyers--)
+            for (var buyers = random.Poisson(Math.Min(10, mean)); buyers > 0; buyers--)
             {
-                units += dice.Chance(0.2) ? dice.Int(2, 5) : 1;
+                units += random.Chance(0.2) ? random.Int(2, 5) : 1;
             }
         }
 

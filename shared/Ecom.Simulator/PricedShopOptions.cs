@@ -18,7 +18,7 @@ public sealed record PricedShopOptions
     /// <summary>The demand multiplier of advertising on promotion days, at least 1. Default 1.3.</summary>
     public double Advertising { get; init; } = 1.3;
 
-    internal void Check()
+    internal void Validate()
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(Products, 20);
         ArgumentOutOfRangeException.ThrowIfLessThan(Days, 14);

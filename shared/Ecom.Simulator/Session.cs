@@ -5,7 +5,7 @@ internal sealed class Session
 {
     public required Customer Customer { get; init; }
 
-    public required Dice Dice { get; init; }
+    public required RandomStream Random { get; init; }
 
     public required DateOnly Day { get; init; }
 
@@ -16,7 +16,7 @@ internal sealed class Session
     public List<CartLine> Cart { get; } = [];
 
     public void Wait(double fromSeconds, double untilSeconds) =>
-        Clock = Clock.AddMilliseconds(Math.Round(1000 * Dice.Uniform(fromSeconds, untilSeconds)));
+        Clock = Clock.AddMilliseconds(Math.Round(1000 * Random.Uniform(fromSeconds, untilSeconds)));
 }
 
 /// <summary>A product in a cart, at the price of the day.</summary>

@@ -32,13 +32,13 @@ internal sealed class ShopCalendar
     /// <summary>One promotion about every three weeks, for a category at a time.</summary>
     public static ShopCalendar Plan(int seed, IReadOnlyList<string> categories, DateOnly first, DateOnly last)
     {
-        var dice = new Dice(seed, "promotions");
+        var random = new RandomStream(seed, "promotions");
         var promotions = new List<Promotion>();
-        for (var day = first.AddDays(dice.Int(5, 15)); day <= last; day = day.AddDays(dice.Int(14, 28)))
+        for (var day = first.AddDays(random.Int(5, 15)); day <= last; day = day.AddDays(random.Int(14, 28)))
         {
-            var discount = Math.Round(dice.Int(3, 9) * 0.05, 2);
+            var discount = Math.Round(random.Int(3, 9) * 0.05, 2);
             var code = $"SAVE{discount * 100:0}-{promotions.Count + 1}";
-            promotions.Add(new Promotion(code, dice.Pick(categories), day, day.AddDays(dice.Int(3, 7)), discount));
+            promotions.Add(new Promotion(code, random.Pick(categories), day, day.AddDays(random.Int(3, 7)), discount));
         }
 
         return new ShopCalendar(promotions);
@@ -52,9 +52,9 @@ internal sealed class ShopCalendar
         return yearly * beforeChristmas * _weekdays[((int)day.DayOfWeek + 6) % 7];
     }
 
-    public static DateTimeOffset At(DateOnly day, Dice dice) =>
+    public static DateTimeOffset At(DateOnly day, RandomStream random) =>
         new DateTimeOffset(day, TimeOnly.MinValue, TimeSpan.Zero)
-            .AddHours(dice.Weighted(_hours)).AddMilliseconds(dice.Int(0, 3_600_000));
+            .AddHours(random.Weighted(_hours)).AddMilliseconds(random.Int(0, 3_600_000));
 
     public Promotion? On(DateOnly day, string? category) =>
         category is null ? null : _byDay.GetValueOrDefault((category, day));

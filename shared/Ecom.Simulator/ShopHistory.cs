@@ -63,7 +63,7 @@ public sealed record OnTopOptions
     /// <summary>Whether events are marked as history. Default false: they raise alerts.</summary>
     public bool Backfill { get; init; }
 
-    internal void Check()
+    internal void Validate()
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(Days, 1);
         ArgumentOutOfRangeException.ThrowIfLessThan(VisitsPerDay, 1);

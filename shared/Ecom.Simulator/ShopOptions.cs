@@ -43,7 +43,7 @@ public sealed record ShopOptions
     /// </summary>
     public bool Backfill { get; init; } = true;
 
-    internal void Check()
+    internal void Validate()
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(Products, 20);
         ArgumentOutOfRangeException.ThrowIfLessThan(Customers, 10);

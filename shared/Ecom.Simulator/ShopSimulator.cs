@@ -24,7 +24,7 @@ public static class ShopSimulator
     /// <returns>About 60,000 events with the default options.</returns>
     public static ShopHistory Generate(ShopOptions options, DateTimeOffset end, string customerPrefix = "c")
     {
-        options.Check();
+        options.Validate();
         var start = end.AddDays(-options.Days);
         var products = CatalogueGenerator.Products(options.Seed, options.Products);
         var pairs = CatalogueGenerator.Pairs(options.Seed, products, options.Pairs);
@@ -35,17 +35,17 @@ public static class ShopSimulator
         var customers = new List<Customer>();
         for (var i = 0; i < options.Customers; i++)
         {
-            customers.Add(world.People.Registered(i, customerPrefix));
+            customers.Add(world.Customers.Registered(i, customerPrefix));
         }
 
         // One anonymous visitor for every two customers, who browses but never signs in.
         for (var i = 0; i < options.Customers / 2; i++)
         {
-            customers.Add(world.People.Anonymous(i, visitsPerDay: 0.02));
+            customers.Add(world.Customers.Anonymous(i, visitsPerDay: 0.02));
         }
 
-        world.Live(customers);
-        world.Steal(customers, new Crime
+        world.SimulateVisits(customers);
+        world.SimulateFraud(customers, new FraudCounts
         {
             Thefts = (int)Math.Round(world.Truth.Orders * options.StolenShare),
             Friendly = (int)Math.Round(world.Truth.Orders * options.FriendlyShare),
@@ -53,7 +53,7 @@ public static class ShopSimulator
             DeviceFarms = options.DeviceFarms,
             CardTestingBursts = options.CardTestingBursts,
         });
-        return world.Close(customers, pairs, catalogueAt: start);
+        return world.BuildHistory(customers, pairs, catalogueAt: start);
     }
 
     /// <summary>
@@ -65,7 +65,7 @@ public static class ShopSimulator
     /// <param name="end">The last instant: no event is later.</param>
     public static ShopHistory OnTop(ImportedShop shop, OnTopOptions options, DateTimeOffset end)
     {
-        options.Check();
+        options.Validate();
         if (shop.Products.Count == 0 || shop.CustomerIds.Count == 0)
         {
             throw new ArgumentException("A shop to simulate on top of needs products and customers.", nameof(shop));
@@ -76,15 +76,15 @@ public static class ShopSimulator
         var world = new World(options.Seed, $"t{Fingerprint(options)}", catalogue, new ShopCalendar([]),
             start, end, options.Currency, options.Backfill, recommendations: true);
         var rate = (double)options.VisitsPerDay / shop.CustomerIds.Count;
-        var customers = shop.CustomerIds.Select((id, index) => world.People.Known(index, id, rate)).ToList();
-        var strangers = Math.Max(1, options.VisitsPerDay / 4);
-        for (var i = 0; i < strangers; i++)
+        var customers = shop.CustomerIds.Select((id, index) => world.Customers.Known(index, id, rate)).ToList();
+        var anonymous = Math.Max(1, options.VisitsPerDay / 4);
+        for (var i = 0; i < anonymous; i++)
         {
-            customers.Add(world.People.Anonymous(i, visitsPerDay: 1));
+            customers.Add(world.Customers.Anonymous(i, visitsPerDay: 1));
         }
 
-        world.Live(customers);
-        world.Steal(customers, new Crime
+        world.SimulateVisits(customers);
+        world.SimulateFraud(customers, new FraudCounts
         {
             Thefts = options.SingleFrauds,
             Friendly = options.FriendlyFrauds,
@@ -92,18 +92,18 @@ public static class ShopSimulator
             DeviceFarms = options.DeviceFarms,
             CardTestingBursts = options.CardTestingBursts,
         });
-        return world.Close(customers, pairs: [], catalogueAt: end);
+        return world.BuildHistory(customers, pairs: [], catalogueAt: end);
     }
 
     // Runs that differ in size or seed must not produce the same event ids.
     private static string Fingerprint<T>(T options)
         where T : notnull =>
-        new Dice(0, options.ToString()!).Hex(5);
+        new RandomStream(0, options.ToString()!).Hex(5);
 
     private static DateOnly Day(DateTimeOffset at) => DateOnly.FromDateTime(at.UtcDateTime);
 
     /// <summary>The number of occurrences of each fraud pattern.</summary>
-    private sealed record Crime
+    private sealed record FraudCounts
     {
         public required int Thefts { get; init; }
 
@@ -135,7 +135,7 @@ public static class ShopSimulator
             (_seed, _catalogue, _calendar, _start, _currency) = (seed, catalogue, calendar, start, currency);
             _log = new EventLog($"{run}-{end.ToUnixTimeSeconds() / 60:x}", end, backfill);
             Truth = new TruthLedger(end);
-            People = new CustomerGenerator(seed, catalogue, start, end);
+            Customers = new CustomerGenerator(seed, catalogue, start, end);
             var checkout = new Checkout(catalogue, calendar, _log, Truth, currency);
             _shopping = new Shopping(catalogue, calendar, _log, Truth, checkout, recommendations);
             _fraud = new FraudScenarios(seed, catalogue, _log, Truth, checkout);
@@ -143,72 +143,72 @@ public static class ShopSimulator
 
         public TruthLedger Truth { get; }
 
-        public CustomerGenerator People { get; }
+        public CustomerGenerator Customers { get; }
 
-        public void Live(IReadOnlyList<Customer> customers)
+        public void SimulateVisits(IReadOnlyList<Customer> customers)
         {
-            _places = Neighbourhood.Settle(_seed, customers);
+            _places = Neighbourhood.AssignPlaces(_seed, customers);
             foreach (var (index, customer) in customers.Index())
             {
-                var dice = new Dice(_seed, "visits", index);
+                var random = new RandomStream(_seed, "visits", index);
                 for (var day = Day(_start); day <= Day(_log.End); day = day.AddDays(1))
                 {
                     var promoted = customer.Kind == CustomerKind.BargainHunter && _calendar.PromotedDays.Contains(day);
                     var rate = customer.VisitsPerDay * ShopCalendar.Arrival(day) * (promoted ? 3 : 1);
-                    for (var visits = dice.Poisson(rate); visits > 0; visits--)
+                    for (var visits = random.Poisson(rate); visits > 0; visits--)
                     {
-                        var at = ShopCalendar.At(day, dice);
+                        var at = ShopCalendar.At(day, random);
                         if (at >= _start && at >= customer.ActiveFrom && at < (customer.ChurnedAt ?? _log.End))
                         {
-                            _shopping.Run(customer, at, dice);
+                            _shopping.Run(customer, at, random);
                         }
                     }
                 }
             }
         }
 
-        public void Steal(IReadOnlyList<Customer> customers, Crime crime)
+        public void SimulateFraud(IReadOnlyList<Customer> customers, FraudCounts counts)
         {
-            var dice = new Dice(_seed, "crime");
+            var random = new RandomStream(_seed, "crime");
             var victims = customers.Where(customer => customer.RegisteredAt <= _start.AddDays(30)).ToArray();
-            for (var i = 0; i < crime.Thefts; i++)
+            for (var i = 0; i < counts.Thefts; i++)
             {
                 if (i % 2 == 0 || victims.Length == 0)
                 {
-                    _fraud.StolenCard(i, Instant(dice));
+                    _fraud.StolenCard(i, RandomTime(random));
                 }
                 else
                 {
-                    _fraud.AccountTakeover(i, Instant(dice), dice.Pick(victims));
+                    _fraud.AccountTakeover(i, RandomTime(random), random.Pick(victims));
                 }
             }
 
-            for (var i = 0; i < crime.Rings; i++)
+            for (var i = 0; i < counts.Rings; i++)
             {
-                _fraud.Ring(i, Instant(dice));
+                _fraud.Ring(i, RandomTime(random));
             }
 
-            for (var i = 0; i < crime.CardTestingBursts; i++)
+            for (var i = 0; i < counts.CardTestingBursts; i++)
             {
-                _fraud.CardTesting(i, Instant(dice));
+                _fraud.CardTesting(i, RandomTime(random));
             }
 
-            for (var i = 0; i < crime.DeviceFarms; i++)
+            for (var i = 0; i < counts.DeviceFarms; i++)
             {
-                _fraud.DeviceFarm(i, Instant(dice));
+                _fraud.DeviceFarm(i, RandomTime(random));
             }
 
-            for (var i = 0; i < crime.Friendly && victims.Length > 0; i++)
+            for (var i = 0; i < counts.Friendly && victims.Length > 0; i++)
             {
-                _fraud.Friendly(i, Instant(dice), dice.Pick(victims));
+                _fraud.Friendly(i, RandomTime(random), random.Pick(victims));
             }
         }
 
-        public ShopHistory Close(IReadOnlyList<Customer> customers, IReadOnlyList<(int First, int Second)> pairs,
+        public ShopHistory BuildHistory(IReadOnlyList<Customer> customers, IReadOnlyList<(int First, int Second)> pairs,
             DateTimeOffset catalogueAt)
         {
-            var truth = Truth.Close(customers, _catalogue, _calendar, pairs, _places);
-            var products = Stocked(truth);
+            var truth = Truth.Build(customers, _catalogue, _calendar, pairs, _places);
+            var products = AssignStock(truth);
             return new ShopHistory
             {
                 Products = products,
@@ -219,22 +219,22 @@ public static class ShopSimulator
         }
 
         // Not in the last six hours: a ring takes a while, and all of it must be before the end.
-        private DateTimeOffset Instant(Dice dice) =>
-            _start.AddHours(Math.Floor(60 * dice.Uniform(0.1, 1) * ((_log.End - _start).TotalHours - 6)) / 60);
+        private DateTimeOffset RandomTime(RandomStream random) =>
+            _start.AddHours(Math.Floor(60 * random.Uniform(0.1, 1) * ((_log.End - _start).TotalHours - 6)) / 60);
 
         // Stock covers between zero and two months of mean demand, so that some products need reordering.
-        private ShopProduct[] Stocked(ShopTruth truth)
+        private ShopProduct[] AssignStock(ShopTruth truth)
         {
-            var dice = new Dice(_seed, "stock");
+            var random = new RandomStream(_seed, "stock");
             var popularity = _catalogue.Products.Sum(product => product.Popularity);
             var dailyUnits = truth.WeeklyDemand.Values.Sum() / Math.Max(1, (_log.End - _start).TotalDays);
             return
             [
                 .. _catalogue.Products.Select(product => product with
                 {
-                    Stock = dice.Chance(0.04)
+                    Stock = random.Chance(0.04)
                         ? 0
-                        : (int)Math.Ceiling(dice.Uniform(2, 60) * dailyUnits * product.Popularity / popularity),
+                        : (int)Math.Ceiling(random.Uniform(2, 60) * dailyUnits * product.Popularity / popularity),
                 }),
             ];
         }

@@ -7,7 +7,7 @@ internal sealed class Shopping(
     Catalogue catalogue, ShopCalendar calendar, EventLog log, TruthLedger truth, Checkout checkout,
     bool recommendations)
 {
-    private static readonly string[] _holidays = ["ES", "FR", "IT", "GR", "PT", "US", "TH"];
+    private static readonly string[] _travelCountries = ["ES", "FR", "IT", "GR", "PT", "US", "TH"];
     private static readonly (string Path, string? Referrer)[] _landings =
     [
         ("/", null),
@@ -18,29 +18,29 @@ internal sealed class Shopping(
 
     private int _sessions;
 
-    public void Run(Customer customer, DateTimeOffset start, Dice dice)
+    public void Run(Customer customer, DateTimeOffset start, RandomStream random)
     {
         // A separate random stream, so that the other draws are unaffected.
-        var habits = new Dice(_sessions, log.Tag);
+        var habits = new RandomStream(_sessions, log.Tag);
         var session = new Session
         {
             Customer = customer,
-            Dice = dice,
+            Random = random,
             Day = DateOnly.FromDateTime(start.UtcDateTime),
             Clock = start,
             Visit = new Visit(
-                Carried(dice.Pick(customer.Devices), habits), $"s-{log.Tag}-{++_sessions}", customer.Country),
+                VaryDevice(random.Pick(customer.Devices), habits), $"s-{log.Tag}-{++_sessions}", customer.Country),
         };
-        if (customer.RegisteredAt <= start && dice.Chance(customer.Kind == CustomerKind.Loyal ? 0.8 : 0.4))
+        if (customer.RegisteredAt <= start && random.Chance(customer.Kind == CustomerKind.Loyal ? 0.8 : 0.4))
         {
             LogIn(session);
         }
 
         Arrive(session);
-        var views = dice.Geometric(2.6);
+        var views = random.Geometric(2.6);
         for (var i = 0; i < views; i++)
         {
-            Look(session, Choose(session), recommendation: null);
+            ViewProduct(session, Choose(session), recommendation: null);
         }
 
         if (recommendations)
@@ -50,12 +50,12 @@ internal sealed class Shopping(
 
         if (session.Cart.Count > 0)
         {
-            Decide(session, furnishes: habits.Chance(0.03));
+            Decide(session, isLarge: habits.Chance(0.03));
         }
     }
 
     // Genuine customers also travel, use proxies and change phones, which resembles fraud.
-    private static Device Carried(Device device, Dice habits)
+    private static Device VaryDevice(Device device, RandomStream habits)
     {
         if (habits.Chance(0.05))
         {
@@ -65,7 +65,7 @@ internal sealed class Shopping(
             return device with
             {
                 Ip = $"{network}.{1 + (hotel / 2)}",
-                IpCountry = _holidays[hotel % _holidays.Length],
+                IpCountry = _travelCountries[hotel % _travelCountries.Length],
             };
         }
 
@@ -76,8 +76,8 @@ internal sealed class Shopping(
 
     private void Arrive(Session session)
     {
-        var (dice, visit) = (session.Dice, session.Visit);
-        if (dice.Chance(0.5))
+        var (random, visit) = (session.Random, session.Visit);
+        if (random.Chance(0.5))
         {
             var (path, referrer) = _landings[_sessions % _landings.Length];
             log.Page(visit, session.Clock, "Home", path, referrer);
@@ -86,12 +86,12 @@ internal sealed class Shopping(
 
         var chosen = ChooseCategory(session);
         var category = catalogue.CategoryName(chosen);
-        if (category is null || !dice.Chance(0.35))
+        if (category is null || !random.Chance(0.35))
         {
             return;
         }
 
-        if (dice.Chance(0.4))
+        if (random.Chance(0.4))
         {
             log.Track(visit, session.Clock, "Products Searched", json =>
             {
@@ -109,8 +109,8 @@ internal sealed class Shopping(
 
     private int ChooseCategory(Session session)
     {
-        var (dice, customer) = (session.Dice, session.Customer);
-        if (customer.Kind == CustomerKind.BargainHunter && dice.Chance(0.7))
+        var (random, customer) = (session.Random, session.Customer);
+        if (customer.Kind == CustomerKind.BargainHunter && random.Chance(0.7))
         {
             // Pick the first category with a promotion.
             for (var category = 0; category < catalogue.Categories; category++)
@@ -122,21 +122,21 @@ internal sealed class Shopping(
             }
         }
 
-        return dice.Chance(0.75) ? dice.Pick(customer.Favourites) : catalogue.AnyCategory(dice);
+        return random.Chance(0.75) ? random.Pick(customer.Favourites) : catalogue.RandomCategory(random);
     }
 
     private int Choose(Session session)
     {
-        var (dice, bought) = (session.Dice, session.Customer.Bought);
-        return bought.Count > 0 && dice.Chance(0.12)
-            ? dice.Pick(bought)
-            : catalogue.Draw(ChooseCategory(session), session.Day, session.Customer.FavouriteBrand, dice);
+        var (random, bought) = (session.Random, session.Customer.Bought);
+        return bought.Count > 0 && random.Chance(0.12)
+            ? random.Pick(bought)
+            : catalogue.Draw(ChooseCategory(session), session.Day, session.Customer.FavouriteBrand, random);
     }
 
-    private void Look(Session session, int product, string? recommendation)
+    private void ViewProduct(Session session, int product, string? recommendation)
     {
-        var (dice, visit) = (session.Dice, session.Visit);
-        if (recommendation is null && dice.Chance(0.4))
+        var (random, visit) = (session.Random, session.Visit);
+        if (recommendation is null && random.Chance(0.4))
         {
             log.Track(visit, session.Clock, "Product Clicked", json => WriteProduct(json, session, product));
             session.Wait(1, 4);
@@ -151,16 +151,16 @@ internal sealed class Shopping(
             }
         });
         session.Wait(10, 90);
-        if (dice.Chance(0.03))
+        if (random.Chance(0.03))
         {
             log.Track(visit, session.Clock, "Product Added to Wishlist", json => WriteProduct(json, session, product));
             session.Wait(2, 10);
         }
 
-        if (dice.Chance(AddChance(session, product)))
+        if (random.Chance(AddChance(session, product)))
         {
             PutIntoCart(session, product);
-            if (catalogue.Partner(product) is { } partner && dice.Chance(0.5))
+            if (catalogue.Partner(product) is { } partner && random.Chance(0.5))
             {
                 log.Track(visit, session.Clock, "Product Viewed", json => WriteProduct(json, session, partner));
                 session.Wait(5, 40);
@@ -188,7 +188,7 @@ internal sealed class Shopping(
             return;
         }
 
-        var quantity = session.Dice.Chance(0.2) ? session.Dice.Int(2, 5) : 1;
+        var quantity = session.Random.Chance(0.2) ? session.Random.Int(2, 5) : 1;
         var line = new CartLine(product, quantity, Price(session, product));
         session.Cart.Add(line);
         log.Track(session.Visit, session.Clock, "Product Added", json =>
@@ -201,13 +201,13 @@ internal sealed class Shopping(
 
     private void SeeRecommendations(Session session)
     {
-        var (dice, visit) = (session.Dice, session.Visit);
-        if (!dice.Chance(0.4))
+        var (random, visit) = (session.Random, session.Visit);
+        if (!random.Chance(0.4))
         {
             return;
         }
 
-        var answer = $"r-{log.Tag}-{_sessions}";
+        var recommendationId = $"r-{log.Tag}-{_sessions}";
         var shown = Enumerable.Range(1, 4).Select(position => (Position: position, Product: Choose(session))).ToArray();
         foreach (var (position, product) in shown)
         {
@@ -217,32 +217,32 @@ internal sealed class Shopping(
         session.Wait(5, 25);
         foreach (var (position, product) in shown)
         {
-            if (dice.Chance(0.16 / position))
+            if (random.Chance(0.16 / position))
             {
                 log.Track(visit, session.Clock, "Recommendation Clicked", j => WriteFeedback(j, product, position));
                 session.Wait(1, 4);
-                Look(session, product, answer);
+                ViewProduct(session, product, recommendationId);
             }
         }
 
         void WriteFeedback(Utf8JsonWriter json, int product, int position)
         {
             json.WriteString("product_id", catalogue.Products[product].ProductId);
-            json.WriteString("recommendation_id", answer);
+            json.WriteString("recommendation_id", recommendationId);
             json.WriteNumber("position", position);
         }
     }
 
-    private void Decide(Session session, bool furnishes)
+    private void Decide(Session session, bool isLarge)
     {
-        var (dice, visit, customer) = (session.Dice, session.Visit, session.Customer);
-        if (dice.Chance(0.3))
+        var (random, visit, customer) = (session.Random, session.Visit, session.Customer);
+        if (random.Chance(0.3))
         {
             log.Track(visit, session.Clock, "Cart Viewed", json => checkout.WriteLines(json, session.Cart));
             session.Wait(5, 60);
         }
 
-        if (session.Cart.Count > 1 && dice.Chance(0.06))
+        if (session.Cart.Count > 1 && random.Chance(0.06))
         {
             var removed = session.Cart[^1];
             session.Cart.RemoveAt(session.Cart.Count - 1);
@@ -256,16 +256,16 @@ internal sealed class Shopping(
             CustomerKind.BargainHunter => calendar.PromotedDays.Contains(session.Day) ? 0.8 : 0.3,
             _ => 0.65,
         };
-        if (customer.Id is null || !dice.Chance(buys))
+        if (customer.Id is null || !random.Chance(buys))
         {
             return;
         }
 
         LogIn(session);
         customer.Bought.AddRange(session.Cart.Select(line => line.Product));
-        if (furnishes)
+        if (isLarge)
         {
-            Furnish(session);
+            AddLargePurchase(session);
         }
 
         foreach (var line in session.Cart)
@@ -277,12 +277,12 @@ internal sealed class Shopping(
     }
 
     // Once in a while somebody spends ten times as much as usual.
-    private void Furnish(Session session)
+    private void AddLargePurchase(Session session)
     {
-        var habits = new Dice(_sessions, log.Tag + "furnish");
+        var habits = new RandomStream(_sessions, log.Tag + "furnish");
         for (var pieces = habits.Int(3, 13); pieces > 0; pieces--)
         {
-            var piece = habits.Pick(catalogue.Dearest);
+            var piece = habits.Pick(catalogue.MostExpensive);
             if (!session.Cart.Exists(line => line.Product == piece))
             {
                 session.Cart.Add(new CartLine(piece, 1, Price(session, piece)));

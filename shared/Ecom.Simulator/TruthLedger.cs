@@ -33,7 +33,7 @@ internal sealed class TruthLedger(DateTimeOffset end)
 
     public void Ring(FraudRing ring) => _rings.Add(ring);
 
-    public ShopTruth Close(IEnumerable<Customer> customers, Catalogue catalogue, ShopCalendar calendar,
+    public ShopTruth Build(IEnumerable<Customer> customers, Catalogue catalogue, ShopCalendar calendar,
         IEnumerable<(int First, int Second)> pairs, IReadOnlyList<SharedPlace> places)
     {
         var registered = customers.Where(customer => customer.Id is not null && customer.RegisteredAt <= end).ToArray();

@@ -17,7 +17,7 @@ namespace Ecom.IntegrationTests;
 public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(diagnostics)
 {
     // Tests mostly wait for servers, so run more classes than there are cores, but not so many that the servers starve.
-    private const int ClassesAtOnce = 7;
+    private const int MaxParallelClasses = 7;
 
     private static readonly Type[] _longest =
     [
@@ -42,7 +42,7 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
         new Executor(assemblyName, SourceInformationProvider, DiagnosticMessageSink);
 
     // The others follow with the most tests first.
-    private static (int Place, int Tests) RankOf(IGrouping<ITestCollection, IXunitTestCase> tests) =>
+    private static (int Place, int Tests) GetRank(IGrouping<ITestCollection, IXunitTestCase> tests) =>
         (_longest.TakeWhile(type => type.FullName != tests.First().TestMethod.TestClass.Class.Name).Count(),
             -tests.Count());
 
@@ -74,10 +74,10 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
             var summary = new RunSummary();
             var collections = TestCases
                 .GroupBy(test => test.TestMethod.TestClass.TestCollection, TestCollectionComparer.Instance)
-                .OrderBy(RankOf);
+                .OrderBy(GetRank);
             await Parallel.ForEachAsync(
                 collections,
-                new ParallelOptions { MaxDegreeOfParallelism = ClassesAtOnce },
+                new ParallelOptions { MaxDegreeOfParallelism = MaxParallelClasses },
                 async (collection, _) =>
                 {
                     var ran = await RunTestCollectionAsync(

@@ -11,6 +11,6 @@ internal static class StartedPrograms
     /// optimised.
     /// </summary>
     [ModuleInitializer]
-    internal static void PutOffOptimising() =>
+    internal static void DelayTieredCompilation() =>
         Environment.SetEnvironmentVariable("DOTNET_TC_CallCountingDelayMs", "36EE80");
 }

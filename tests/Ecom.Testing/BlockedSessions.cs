@@ -1,4 +1,4 @@
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Testing;

@@ -6,7 +6,7 @@ namespace Ecom.Testing;
 /// <summary>A headless Chromium that opens one page and can reach only this machine.</summary>
 public sealed class Browser : IAsyncDisposable
 {
-    private const string Person =
+    private const string UserAgent =
         "Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Safari/537.36";
 
     private readonly string _profile = Directory.CreateTempSubdirectory("ecom-browser-").FullName;
@@ -19,7 +19,7 @@ public sealed class Browser : IAsyncDisposable
             "--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
             "--disable-component-update", "--disable-sync", "--remote-debugging-port=0",
             // With its default user agent it would be detected as a bot, whose events are not counted.
-            $"--user-agent={Person}",
+            $"--user-agent={UserAgent}",
             "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", $"--user-data-dir={_profile}",
             // Chromium refuses to start as root with its sandbox.
             .. Environment.IsPrivilegedProcess ? new[] { "--no-sandbox" } : [],

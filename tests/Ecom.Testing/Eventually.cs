@@ -6,7 +6,7 @@ namespace Ecom.Testing;
 public static class Eventually
 {
     // Long enough for a correct result on a busy two-core machine. A wrong result fails anyway.
-    private const int Patience = 120;
+    private const int TimeoutSeconds = 120;
     private const int ReadsPerSecond = 2;
 
     /// <summary>Reads until the value meets the condition. On timeout, fails with the last value.</summary>
@@ -14,7 +14,7 @@ public static class Eventually
     /// A missing key or element counts as a value that does not meet the condition yet. A minimum number of reads is
     /// made even if the machine stalled.
     /// </remarks>
-    public static async Task<T> ReadAsync<T>(Func<Task<T>> read, Func<T, bool> fits, int seconds = Patience)
+    public static async Task<T> ReadAsync<T>(Func<Task<T>> read, Func<T, bool> predicate, int seconds = TimeoutSeconds)
     {
         var watch = Stopwatch.StartNew();
         for (var reads = 1; ; reads++)
@@ -23,7 +23,7 @@ public static class Eventually
             try
             {
                 var value = await read();
-                if (fits(value))
+                if (predicate(value))
                 {
                     return value;
                 }
@@ -48,7 +48,7 @@ public static class Eventually
     }
 
     /// <summary>Waits until the condition holds, or fails on timeout.</summary>
-    public static Task BeTrueAsync(Func<Task<bool>> condition, int seconds = Patience) =>
+    public static Task BeTrueAsync(Func<Task<bool>> condition, int seconds = TimeoutSeconds) =>
         ReadAsync(condition, holds => holds, seconds);
 
     /// <summary>Waits until a synchronous condition holds, or fails on timeout.</summary>

@@ -18,11 +18,11 @@ public sealed class ExportedSpans : BaseExporter<Activity>
     /// Creates a caller's <c>traceparent</c>, whose sampling decision applies regardless of other services in the
     /// process.
     /// </summary>
-    public static string ParentIn(ActivityTraceId trace, bool sampled) =>
+    public static string CreateParent(ActivityTraceId trace, bool sampled) =>
         $"00-{trace}-{ActivitySpanId.CreateRandom()}-{(sampled ? "01" : "00")}";
 
     /// <summary>Returns the spans of a trace.</summary>
-    public Activity[] Of(ActivityTraceId trace) => [.. _spans.Where(span => span.TraceId == trace)];
+    public Activity[] Find(ActivityTraceId trace) => [.. _spans.Where(span => span.TraceId == trace)];
 
     /// <inheritdoc />
     public override ExportResult Export(in Batch<Activity> batch)

@@ -1,4 +1,5 @@
-using Ecom.ServiceDefaults.Jobs;
+using Ecom.Hosting.Jobs;
+using Ecom.Storage.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -8,7 +9,7 @@ namespace Ecom.Testing;
 public static class JobCycle
 {
     /// <summary>Waits until the job has completed, on each replica, a cycle that began after this call.</summary>
-    /// <typeparam name="TJob">A <see cref="LeasedJob"/> or a <see cref="Follower"/>.</typeparam>
+    /// <typeparam name="TJob">A <see cref="LeasedJob"/> or a <see cref="PollingCache"/>.</typeparam>
     public static Task WaitAsync<TJob>(params ServiceHost[] replicas)
         where TJob : BackgroundService => Task.WhenAll(replicas.Select(
             replica => WaitAsync(replica.Services.GetServices<IHostedService>().OfType<TJob>().Single())));
@@ -20,6 +21,6 @@ public static class JobCycle
         var target = Count() + 2;
         return Eventually.BeTrueAsync(() => Count() >= target);
 
-        long Count() => job is LeasedJob leased ? leased.Cycles : ((Follower)job).Cycles;
+        long Count() => job is LeasedJob leased ? leased.Cycles : ((PollingCache)job).Cycles;
     }
 }

@@ -1,5 +1,5 @@
-using Ecom.ServiceDefaults.Jobs;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Storage.Jobs;
+using Ecom.Storage.Postgres;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 

@@ -28,12 +28,12 @@ public sealed class PlanLog : ILoggerFactory, ILogger
     /// <summary>
     /// Runs an action and returns each node of its statements' plans with its row count. See <see cref="QueryPlan"/>.
     /// </summary>
-    public async Task<IReadOnlyList<(string Node, double Rows)>> RowsOfAsync(Func<Task> work)
+    public async Task<IReadOnlyList<(string Node, double Rows)>> MeasureRowsAsync(Func<Task> work)
     {
         ArgumentNullException.ThrowIfNull(work);
         _plans.Clear();
         await work();
-        return [.. _plans.SelectMany(plan => QueryPlan.RowsOf($"[{plan}]"))];
+        return [.. _plans.SelectMany(plan => QueryPlan.ParseRows($"[{plan}]"))];
     }
 
     /// <inheritdoc />

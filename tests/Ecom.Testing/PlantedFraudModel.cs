@@ -20,7 +20,7 @@ public static class PlantedFraudModel
     /// <param name="learntTo">The end of the training period.</param>
     /// <param name="usual">The reference amounts, or null for amounts around 5,000.</param>
     /// <param name="names">Three alternative feature names.</param>
-    public static FraudModel Make(
+    public static FraudModel Create(
         float from,
         double above,
         double below,
@@ -43,7 +43,7 @@ public static class PlantedFraudModel
             names ?? Names,
             trees,
             calibration,
-            FraudReference.Of(rows, trees, calibration),
+            FraudReference.Create(rows, trees, calibration),
             new TrainedOn(learntTo.AddDays(-100), learntTo, usual.Count, usual.Count / 10),
             AnomalyModel.Fit(rows, Names.Count, [0, 1]));
     }

@@ -9,7 +9,7 @@ namespace Ecom.Testing;
 /// </summary>
 public static class PlantedTastes
 {
-    private const int ProductsOfTaste = 12;
+    private const int ProductsPerTaste = 12;
 
     /// <summary>Gets the time of the first event.</summary>
     public static DateTimeOffset Start { get; } = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
@@ -25,13 +25,13 @@ public static class PlantedTastes
         var lines = new List<string>();
         for (var customer = 0; customer < customers; customer++)
         {
-            var taste = Enumerable.Range(customer % tastes * ProductsOfTaste, ProductsOfTaste);
-            var all = Enumerable.Range(0, tastes * ProductsOfTaste);
+            var taste = Enumerable.Range(customer % tastes * ProductsPerTaste, ProductsPerTaste);
+            var all = Enumerable.Range(0, tastes * ProductsPerTaste);
             var products = (structured ? taste : all).ToArray();
             random.Shuffle(products);
             for (var step = 0; step < 8; step++)
             {
-                var product = random.NextDouble() < 0.1 ? random.Next(tastes * ProductsOfTaste) : products[step];
+                var product = random.NextDouble() < 0.1 ? random.Next(tastes * ProductsPerTaste) : products[step];
                 lines.Add(JsonSerializer.Serialize(
                     new
                     {

@@ -6,7 +6,7 @@ namespace Ecom.Testing;
 public static class QueryPlan
 {
     /// <summary>Returns each plan node with the number of rows it read, including rows that a filter removed.</summary>
-    public static IReadOnlyList<(string Node, double Rows)> RowsOf(string json)
+    public static IReadOnlyList<(string Node, double Rows)> ParseRows(string json)
     {
         using var plan = JsonDocument.Parse(json);
         var rows = new List<(string Node, double Rows)>();

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 

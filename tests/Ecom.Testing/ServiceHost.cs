@@ -3,8 +3,8 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Telemetry;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.Telemetry;
 using MassTransit;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -37,7 +37,7 @@ public sealed class ServiceHost : IAsyncDisposable
     public ServiceLog Log => Services.GetServices<ILoggerProvider>().OfType<ServiceLog>().Single();
 
     /// <summary>Returns the plain-text key of a scope, for example "test-ingest".</summary>
-    public static string KeyOf(string scope) => $"test-{scope}";
+    public static string GetKey(string scope) => $"test-{scope}";
 
     /// <summary>
     /// Starts a service and waits until it serves requests and, if its broker is available, consumes messages.
@@ -61,7 +61,7 @@ public sealed class ServiceHost : IAsyncDisposable
         builder.Configuration.AddInMemoryCollection(new Dictionary<string, string?>
         {
             ["Keys:Path"] = keyFile,
-            ["Keys:Own"] = KeyOf(Scopes.Admin),
+            ["Keys:Own"] = GetKey(Scopes.Admin),
             ["Privacy:HashKey"] = Convert.ToBase64String(SHA256.HashData("test"u8)),
             ["Telemetry:SampleRatio"] = "1",
             // A test that needs training sets its address.
@@ -92,7 +92,7 @@ public sealed class ServiceHost : IAsyncDisposable
         var client = new HttpClient { BaseAddress = Address };
         if (scope is not null)
         {
-            client.DefaultRequestHeaders.Add("X-Api-Key", KeyOf(scope));
+            client.DefaultRequestHeaders.Add("X-Api-Key", GetKey(scope));
         }
 
         return client;
@@ -123,7 +123,7 @@ public sealed class ServiceHost : IAsyncDisposable
 
     // Each service reserves memory for every instrument in the process, by default about 300 kB per instrument.
     private static MetricStreamConfiguration? KeepSmall(Instrument instrument) =>
-        TelemetryExtensions.ViewOf(instrument) is not null
+        TelemetryExtensions.GetView(instrument) is not null
             ? null // It has a view of its own.
             : new MetricStreamConfiguration { CardinalityLimit = 400 };
 
@@ -132,7 +132,7 @@ public sealed class ServiceHost : IAsyncDisposable
         var keys = Scopes.All.Select(scope => new
         {
             client = $"client-{scope}",
-            sha256 = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(KeyOf(scope)))),
+            sha256 = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(GetKey(scope)))),
             scopes = new[] { scope },
         });
         var path = Path.GetTempFileName();

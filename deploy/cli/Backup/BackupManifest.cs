@@ -73,25 +73,25 @@ internal sealed record BackupManifest
             manifest = JsonSerializer.Deserialize<BackupManifest>(
                 await File.ReadAllTextAsync(path, cancellation), _json)!;
         }
-        catch (JsonException broken)
+        catch (JsonException exception)
         {
-            throw new SetupException($"{path} is damaged: {broken.Message}", broken);
+            throw new SetupException($"{path} is damaged: {exception.Message}", exception);
         }
 
-        manifest.RequireKnown();
+        manifest.RequireSupported();
         report($"checking {manifest.Contents.Count:N0} files, {manifest.Contents.Sum(file => file.Bytes) / 1e6:N0} MB");
         foreach (var file in manifest.Contents)
         {
-            if (await file.FindFaultAsync(folder, cancellation) is { } fault)
+            if (await file.VerifyAsync(folder, cancellation) is { } error)
             {
-                throw new SetupException($"The backup {folder} cannot be used: {fault}. Nothing was changed.");
+                throw new SetupException($"The backup {folder} cannot be used: {error}. Nothing was changed.");
             }
         }
 
         return manifest;
     }
 
-    private void RequireKnown()
+    private void RequireSupported()
     {
         var newer = Migrations.SelectMany(schema => schema.Value).Except(KnownMigrations()).ToArray();
         if (Format > NewestFormat || newer.Length > 0)
@@ -106,7 +106,7 @@ internal sealed record BackupManifest
         ? InstalledPackage.ReadMigrations()
         : ServiceDefinition.All
             .Select(service => Path.Combine("services", service.Name))
-            .Append(Path.Combine("shared", "Ecom.ServiceDefaults"))
+            .Append(Path.Combine("shared", "Ecom.Storage"))
             .Select(project => Path.Combine(Repository.Root, project, "Migrations"))
             .SelectMany(folder => Directory.EnumerateFiles(folder, "*.sql"))
             .Select(file => Path.GetFileName(file));

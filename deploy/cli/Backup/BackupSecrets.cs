@@ -20,13 +20,13 @@ internal sealed record BackupSecrets
     public required IReadOnlyDictionary<string, string> ApiKeys { get; init; }
 
     /// <summary>Returns the default path of the secrets file, next to the backup.</summary>
-    public static string PathFor(string backup) => backup + ".secrets.json";
+    public static string GetPath(string backup) => backup + ".secrets.json";
 
     /// <summary>Returns a hash that identifies a key without revealing it.</summary>
     public static string Fingerprint(string privacyKey) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"fingerprint of {privacyKey}")))[..16];
 
-    public static BackupSecrets Of(InstanceDirectory instance) => new()
+    public static BackupSecrets From(InstanceDirectory instance) => new()
     {
         PrivacyKey = instance.Secret(ServiceEnvironment.PrivacyKey),
         ApiKeys = ApiKeyFile.Read(instance),

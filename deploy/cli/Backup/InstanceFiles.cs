@@ -13,7 +13,7 @@ internal static class InstanceFiles
     /// <summary>Copies them into a folder.</summary>
     public static void Save(InstanceDirectory instance, string folder)
     {
-        foreach (var file in _folders.SelectMany(part => Below(instance.Root, part)).Where(Stays))
+        foreach (var file in _folders.SelectMany(part => ListFiles(instance.Root, part)).Where(IsIncluded))
         {
             try
             {
@@ -35,16 +35,16 @@ internal static class InstanceFiles
     /// </param>
     public static void Restore(string folder, InstanceDirectory instance, DateTimeOffset? savedAt)
     {
-        var retention = savedAt is null ? [] : GivenSettings.RetentionOf(instance);
-        var shop = savedAt is null ? [] : GivenSettings.ShopOf(instance);
+        var retention = savedAt is null ? [] : GivenSettings.LoadRetention(instance);
+        var shop = savedAt is null ? [] : GivenSettings.LoadShop(instance);
         var keys = ApiKeyFile.HashedPath(instance);
         string[] kept = File.GetLastWriteTimeUtc(keys) > savedAt ? [Path.GetRelativePath(instance.Root, keys)] : [];
-        foreach (var file in _folders.SelectMany(part => Below(instance.Root, part)).Except(kept))
+        foreach (var file in _folders.SelectMany(part => ListFiles(instance.Root, part)).Except(kept))
         {
             File.Delete(Path.Combine(instance.Root, file));
         }
 
-        foreach (var file in _folders.SelectMany(part => Below(folder, part)).Except(kept))
+        foreach (var file in _folders.SelectMany(part => ListFiles(folder, part)).Except(kept))
         {
             Copy(folder, file, instance.Root);
         }
@@ -56,7 +56,7 @@ internal static class InstanceFiles
         }
 
         instance.Save(GivenSettings.RetentionFile, retention
-            .UnionBy(GivenSettings.RetentionOf(instance), setting => setting.Key, StringComparer.OrdinalIgnoreCase)
+            .UnionBy(GivenSettings.LoadRetention(instance), setting => setting.Key, StringComparer.OrdinalIgnoreCase)
             .ToDictionary());
     }
 
@@ -66,11 +66,11 @@ internal static class InstanceFiles
         ExternalCommand.RunAsync("sync", ["-f", "--", .. paths], cancellation);
 
     // Excludes temporary training files and the console's session keys, which are secrets.
-    private static bool Stays(string file) =>
+    private static bool IsIncluded(string file) =>
         !file.EndsWith(".part", StringComparison.Ordinal) && !file.EndsWith(".new", StringComparison.Ordinal)
         && file.Split('/') is not (["storage", _, "work" or "session-keys", ..]);
 
-    private static string[] Below(string root, string part)
+    private static string[] ListFiles(string root, string part)
     {
         var folder = Path.Combine(root, part);
         return Directory.Exists(folder)

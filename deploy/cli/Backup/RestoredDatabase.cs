@@ -12,7 +12,7 @@ namespace Ecom.Cli.Backup;
 internal sealed class RestoredDatabase(string administrator, IReadOnlyList<SchemaOwner> owners)
 {
     private const string Unfinished = EcomSystem.Database + "_unfinished";
-    private static readonly TimeSpan _betweenReports = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan _reportInterval = TimeSpan.FromSeconds(2);
 
     /// <summary>Returns the number of events in the shop's database; null if there is no shop.</summary>
     public async Task<long?> CountEventsAsync(CancellationToken cancellation)
@@ -33,7 +33,7 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
     /// <summary>Loads the backup without changing the shop's database.</summary>
     /// <returns>The number of messages queued for republishing.</returns>
     /// <exception cref="SetupException">The backup cannot be loaded. The temporary database is dropped.</exception>
-    public async Task<long> FillAsync(
+    public async Task<long> LoadAsync(
         string folder, BackupManifest backup, Action<string> report, CancellationToken cancellation)
     {
         await DropAsync(Unfinished, cancellation);
@@ -48,9 +48,9 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
 
             report("preparing tables and messages");
             await RunAsync(restored, "analyze", cancellation);
-            await ForgetServersAsync(restored, cancellation);
-            await PassReadersAsync(restored, cancellation);
-            return await new UnderWay(restored, backup.TakenAt).SendAgainAsync(cancellation);
+            await ResetServerStateAsync(restored, cancellation);
+            await AdvanceLogPositionAsync(restored, cancellation);
+            return await new MessageRecovery(restored, backup.TakenAt).RepublishAsync(cancellation);
         }
         catch
         {
@@ -60,7 +60,7 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
     }
 
     /// <summary>Drops the shop's database and replaces it with the restored one.</summary>
-    public async Task TakeOverAsync(CancellationToken cancellation)
+    public async Task ActivateAsync(CancellationToken cancellation)
     {
         await DropAsync(EcomSystem.Database, cancellation);
         await using var server = await OpenAsync("postgres", cancellation);
@@ -85,7 +85,7 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
         report($"reading {backup.Events:N0} events, tables of {backup.TableBytes / 1e6:N0} MB");
         var reading = new PostgresTools(administrator).RestoreAsync(
             Unfinished, Path.Combine(folder, BackupManifest.Database), cancellation);
-        while (await Task.WhenAny(reading, Task.Delay(_betweenReports, cancellation)) != reading)
+        while (await Task.WhenAny(reading, Task.Delay(_reportInterval, cancellation)) != reading)
         {
             await using var size = new NpgsqlCommand("select pg_database_size(current_database())", connection);
             report($"tables and indexes: {(long)(await size.ExecuteScalarAsync(cancellation))! / 1e6:N0} MB");
@@ -95,7 +95,7 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
     }
 
     // Queues must be bound again before anything is published, and the Redis state must be rebuilt.
-    private static async Task ForgetServersAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    private static async Task ResetServerStateAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
         foreach (var schema in ServiceDefinition.All.Select(service => service.Schema))
         {
@@ -112,7 +112,7 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
 
     // Log readers may have advanced past the backup. As in ingestion's LogContinuation, new entries are numbered from
     // the microseconds since 1970, which is beyond every cursor.
-    private static Task PassReadersAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    private static Task AdvanceLogPositionAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
         const string Sql = """
             do $do$ begin

@@ -16,7 +16,7 @@ internal sealed record StoredFile(string Path, long Bytes, string Sha256)
     }
 
     /// <summary>Verifies the file in a folder. Returns the problem, or null if the file is intact.</summary>
-    public async Task<string?> FindFaultAsync(string folder, CancellationToken cancellation)
+    public async Task<string?> VerifyAsync(string folder, CancellationToken cancellation)
     {
         var file = new FileInfo(System.IO.Path.Combine(folder, Path));
         if (!file.Exists)

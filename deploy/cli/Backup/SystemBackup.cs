@@ -7,7 +7,7 @@ namespace Ecom.Cli.Backup;
 /// <summary>Backs up a shop to a folder while the system is running.</summary>
 /// <remarks>
 /// The tables of all services are copied from one snapshot. Messages in the broker are not saved:
-/// <see cref="UnderWay"/> recreates them from the tables. Redis is rebuilt from the tables too.
+/// <see cref="MessageRecovery"/> recreates them from the tables. Redis is rebuilt from the tables too.
 /// </remarks>
 /// <param name="instance">The instance to back up.</param>
 /// <param name="administrator">Npgsql connection string of PostgreSQL's administrator.</param>
@@ -17,7 +17,7 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
     private const UnixFileMode OwnerOnly =
         UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
-    private static readonly TimeSpan _betweenReports = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan _reportInterval = TimeSpan.FromSeconds(2);
     private static readonly string[] _schemas = [.. ServiceDefinition.All.Select(service => service.Schema)];
 
     /// <summary>Returns the free space on the disk that contains a folder.</summary>
@@ -33,13 +33,13 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
     {
         var unfinished = folder + ".unfinished";
         UnfinishedRestore.RequireNone(instance);
-        Require(folder, unfinished, secrets);
-        using var alone = await instance.LockAsync("backup", report, cancellation);
+        ValidatePaths(folder, unfinished, secrets);
+        using var backupLock = await instance.LockAsync("backup", report, cancellation);
         Directory.CreateDirectory(unfinished, OwnerOnly);
         try
         {
             var manifest = await WriteAsync(unfinished, report, cancellation);
-            BackupSecrets.Of(instance).Write(secrets);
+            BackupSecrets.From(instance).Write(secrets);
             if (Directory.Exists(folder))
             {
                 Directory.Delete(folder);
@@ -62,7 +62,7 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
         }
     }
 
-    private void Require(string folder, string unfinished, string secrets)
+    private void ValidatePaths(string folder, string unfinished, string secrets)
     {
         if (File.Exists(folder) || (Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any()))
         {
@@ -80,12 +80,12 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
             throw new SetupException($"{secrets} already exists. Specify a new file with --secrets.");
         }
 
-        if (IsBelow(folder, instance.Root))
+        if (IsInside(folder, instance.Root))
         {
             throw new SetupException($"{folder} is inside the system's own folder and would be lost with it.");
         }
 
-        if (IsBelow(secrets, folder))
+        if (IsInside(secrets, folder))
         {
             throw new SetupException("The secrets file must be outside the backup, or a leak would expose both.");
         }
@@ -93,7 +93,7 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
         Directory.CreateDirectory(Path.GetDirectoryName(folder)!);
     }
 
-    private static bool IsBelow(string path, string folder) =>
+    private static bool IsInside(string path, string folder) =>
         path.StartsWith(folder + Path.DirectorySeparatorChar, StringComparison.Ordinal);
 
     private async Task<BackupManifest> WriteAsync(
@@ -201,15 +201,15 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
         var target = Path.Combine(folder, BackupManifest.Database);
         var dump = new PostgresTools(administrator).DumpAsync(
             EcomSystem.Database, _schemas, snapshot, target, cancellation);
-        while (await Task.WhenAny(dump, Task.Delay(_betweenReports, cancellation)) != dump)
+        while (await Task.WhenAny(dump, Task.Delay(_reportInterval, cancellation)) != dump)
         {
-            report($"tables: {SizeOf(target) / 1e6:N0} MB written");
+            report($"tables: {GetSize(target) / 1e6:N0} MB written");
         }
 
         await dump;
     }
 
-    private static long SizeOf(string folder) => Directory.Exists(folder)
+    private static long GetSize(string folder) => Directory.Exists(folder)
         ? new DirectoryInfo(folder).EnumerateFiles().Sum(file => file.Length)
         : 0;
 

@@ -35,7 +35,7 @@ internal sealed class SystemRestore(InstanceDirectory instance)
         var servers = await _system.StartServersAsync(options.Up, report, cancellation);
         using (await _system.LockAsync(report, cancellation))
         {
-            await FillAsync(folder, backup, secrets, servers, options, report, cancellation);
+            await RestoreDataAsync(folder, backup, secrets, servers, options, report, cancellation);
         }
 
         await _system.UpAsync(options.Up, report, cancellation);
@@ -43,7 +43,7 @@ internal sealed class SystemRestore(InstanceDirectory instance)
         return backup;
     }
 
-    private async Task FillAsync(
+    private async Task RestoreDataAsync(
         string folder,
         BackupManifest backup,
         BackupSecrets? secrets,
@@ -52,7 +52,7 @@ internal sealed class SystemRestore(InstanceDirectory instance)
         Action<string> report,
         CancellationToken cancellation)
     {
-        await Leftovers.CheckAsync(servers, cancellation);
+        await StaleState.CheckAsync(servers, cancellation);
         var database = new RestoredDatabase(servers.Postgres, _system.Owners);
         var events = await database.CountEventsAsync(cancellation);
         if (events is not null && !options.Replace)
@@ -65,30 +65,30 @@ internal sealed class SystemRestore(InstanceDirectory instance)
         report(events is null
             ? $"restoring the shop as of {backup.TakenAt:u}"
             : $"the shop of {events:N0} events is replaced by the backup from {backup.TakenAt:u}");
-        var messages = await database.FillAsync(folder, backup, report, cancellation);
+        var messages = await database.LoadAsync(folder, backup, report, cancellation);
         report($"{messages:N0} messages are sent again; services skip those they already have");
 
         // The instance is unchanged up to this point. The remaining steps are quick.
         UnfinishedRestore.Begin(instance, folder);
         report("switching to the restored shop");
-        await database.TakeOverAsync(cancellation);
+        await database.ActivateAsync(cancellation);
         InstanceFiles.Restore(
-            Path.Combine(folder, BackupManifest.Files), instance, IsShopOf(backup) ? backup.TakenAt : null);
+            Path.Combine(folder, BackupManifest.Files), instance, IsSameShop(backup) ? backup.TakenAt : null);
         secrets?.Restore(instance);
         await InstanceFiles.FlushAsync([instance.Root], cancellation);
-        await Leftovers.DeleteAsync(servers, cancellation);
+        await StaleState.DeleteAsync(servers, cancellation);
         UnfinishedRestore.End(instance);
     }
 
-    private bool IsShopOf(BackupManifest backup) =>
+    private bool IsSameShop(BackupManifest backup) =>
         BackupSecrets.Fingerprint(instance.Secret(ServiceEnvironment.PrivacyKey)) == backup.PrivacyKey;
 
     // Returns null if the instance already has the right key or the user restores without secrets.
     private async Task<BackupSecrets?> FindSecretsAsync(
         string folder, BackupManifest backup, RestoreOptions options, CancellationToken cancellation)
     {
-        var path = options.Secrets ?? BackupSecrets.PathFor(folder);
-        if (options.WithoutSecrets || IsShopOf(backup))
+        var path = options.Secrets ?? BackupSecrets.GetPath(folder);
+        if (options.WithoutSecrets || IsSameShop(backup))
         {
             return null;
         }
@@ -108,17 +108,17 @@ internal sealed class SystemRestore(InstanceDirectory instance)
         await new Backlog(client).DrainAsync(report, cancellation);
         foreach (var service in Rebuild.Comparable)
         {
-            while (!IsWhole(await client.GetAsync(service, "/v1/generations", cancellation)))
+            while (!IsRecovered(await client.GetAsync(service, "/v1/generations", cancellation)))
             {
-                var progress = HealthNotes.Of(await client.TryReadHealthAsync(service, cancellation)).Rebuild;
+                var progress = HealthNotes.From(await client.TryReadHealthAsync(service, cancellation)).Rebuild;
                 report($"{service}: {progress ?? "waiting for its state in Redis"}");
                 await Task.Delay(_poll, cancellation);
             }
         }
 
-        await new Refills(client, _poll).WaitAsync(report, cancellation);
+        await new RebuildWaiter(client, _poll).WaitAsync(report, cancellation);
     }
 
-    private static bool IsWhole(JsonNode? generations) => generations.Rows().Any(generation =>
+    private static bool IsRecovered(JsonNode? generations) => generations.Rows().Any(generation =>
         generation["state"]?.GetValue<string>() == "active" && generation["lostAt"] is null);
 }

@@ -17,7 +17,7 @@ internal static class AfterImport
     {
         if (await target.TryGetAsync("v1/summary", TimeSpan.FromSeconds(10), cancellation) is { } summary)
         {
-            foreach (var line in ReadyUses.Of(summary, trains ? await TrainAsync(summary, cancellation) : null))
+            foreach (var line in FeatureReadiness.Describe(summary, trains ? await TrainAsync(summary, cancellation) : null))
             {
                 Terminal.Write(line);
             }
@@ -29,7 +29,7 @@ internal static class AfterImport
         JsonNode summary, CancellationToken cancellation)
     {
         IReadOnlyDictionary<string, string?>? reasons = null;
-        if (ReadyUses.ModelsFor(summary) is not { Count: > 0 } wanted)
+        if (FeatureReadiness.GetTrainers(summary) is not { Count: > 0 } wanted)
         {
             return reasons;
         }

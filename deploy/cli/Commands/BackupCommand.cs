@@ -20,17 +20,17 @@ internal static class BackupCommand
             folder, secrets,
         };
         command.SetAction((parsed, cancellation) => RunAsync(
-            FolderOf(parsed.GetValue(folder)!), parsed.GetValue(secrets), cancellation));
+            NormalisePath(parsed.GetValue(folder)!), parsed.GetValue(secrets), cancellation));
         return command;
     }
 
     /// <summary>Returns the full path without a trailing separator, so that a suffix can be appended.</summary>
-    public static string FolderOf(string folder) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
+    public static string NormalisePath(string folder) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
 
     private static async Task<int> RunAsync(string folder, string? secretsFile, CancellationToken cancellation)
     {
         var instance = new InstanceDirectory(Repository.MainInstance);
-        var secrets = secretsFile is null ? BackupSecrets.PathFor(folder) : Path.GetFullPath(secretsFile);
+        var secrets = secretsFile is null ? BackupSecrets.GetPath(folder) : Path.GetFullPath(secretsFile);
         var backup = new SystemBackup(instance, new EcomSystem(instance).FindPostgres(), TimeProvider.System);
         BackupManifest? manifest = null;
         await Terminal.RunAsync("copying", async report =>

@@ -26,7 +26,7 @@ internal static class DownCommand
 
         await Terminal.RunAsync("stopping", async report =>
         {
-            await EcomSystem.OfCheckout().DownAsync(purge, report, cancellation);
+            await EcomSystem.FromCheckout().DownAsync(purge, report, cancellation);
             await TestInfrastructure.StopAsync(purge, report, cancellation);
             await EcomSystem.RemoveAsync(Repository.FaultInstance, cancellation);
             await EcomSystem.RemoveAsync(Repository.ComparedInstance, cancellation);

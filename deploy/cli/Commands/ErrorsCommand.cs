@@ -88,7 +88,7 @@ internal static class ErrorsCommand
         };
         command.Validators.Add(result =>
         {
-            if (result.GetResult(ids) is null && result.GetResult(all) is null && !IsNarrowed(result))
+            if (result.GetResult(ids) is null && result.GetResult(all) is null && !HasFilter(result))
             {
                 result.AddError("Specify ids, or --service, --queue or --type, or --all.");
             }
@@ -139,30 +139,30 @@ internal static class ErrorsCommand
         using var client = Client();
         var failed = new FailedMessages(client);
         var pages = new Dictionary<string, JsonNode>();
-        var silent = new Dictionary<string, string>();
-        foreach (var service in FailedMessages.ServicesOf(filter))
+        var unavailable = new Dictionary<string, string>();
+        foreach (var service in FailedMessages.GetServices(filter))
         {
             try
             {
                 pages[service] = await failed.ListAsync(service, filter, state, limit, cancellation);
             }
-            catch (SetupException refusal)
+            catch (SetupException failure)
             {
                 // Still show the results of the other services when one is down.
-                silent[service] = refusal.Message;
+                unavailable[service] = failure.Message;
             }
         }
 
         if (json)
         {
-            Terminal.Write(JsonSerializer.Serialize(new { services = pages, unanswered = silent }, _indented));
+            Terminal.Write(JsonSerializer.Serialize(new { services = pages, unanswered = unavailable }, _indented));
         }
         else
         {
-            ErrorsDisplay.List(pages, silent, state);
+            ErrorsDisplay.List(pages, unavailable, state);
         }
 
-        return silent.Count == 0 ? 0 : 1;
+        return unavailable.Count == 0 ? 0 : 1;
     }
 
     private static async Task<int> HandleAsync(
@@ -183,7 +183,7 @@ internal static class ErrorsCommand
             counts[service] = counts.GetValueOrDefault(service) + 1;
         }
 
-        foreach (var service in ids.Length > 0 ? [] : FailedMessages.ServicesOf(Filter(parsed)))
+        foreach (var service in ids.Length > 0 ? [] : FailedMessages.GetServices(Filter(parsed)))
         {
             counts[service] = await many(failed, service);
         }
@@ -206,13 +206,13 @@ internal static class ErrorsCommand
         ?? throw new SetupException($"No service has a failed message {id}. ./ecom errors list shows them.");
 
     private static FailedFilter Filter(ParseResult parsed) => new(
-        parsed.GetValue(_service), ValueOf(parsed, _queue), ValueOf(parsed, _type));
+        parsed.GetValue(_service), GetOptional(parsed, _queue), GetOptional(parsed, _type));
 
     // Not every subcommand has every option.
-    private static string? ValueOf(ParseResult parsed, Option<string?> option) =>
+    private static string? GetOptional(ParseResult parsed, Option<string?> option) =>
         parsed.GetResult(option) is null ? null : parsed.GetValue(option);
 
-    private static bool IsNarrowed(System.CommandLine.Parsing.CommandResult result) =>
+    private static bool HasFilter(System.CommandLine.Parsing.CommandResult result) =>
         result.GetResult(_service) is not null
         || result.GetResult(_queue) is not null
         || result.GetResult(_type) is not null;

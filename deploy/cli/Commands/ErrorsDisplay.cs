@@ -8,11 +8,11 @@ namespace Ecom.Cli.Commands;
 /// <summary>Formats the output of <c>./ecom errors</c>.</summary>
 internal static class ErrorsDisplay
 {
-    private const int LongestFault = 100;
+    private const int MaxErrorLength = 100;
     private static readonly JsonSerializerOptions _indented = new() { WriteIndented = true };
 
     public static void List(
-        IReadOnlyDictionary<string, JsonNode> pages, IReadOnlyDictionary<string, string> silent, string state)
+        IReadOnlyDictionary<string, JsonNode> pages, IReadOnlyDictionary<string, string> unavailable, string state)
     {
         var table = new Table().Border(TableBorder.Rounded)
             .AddColumn(new TableColumn("id").NoWrap())
@@ -46,7 +46,7 @@ internal static class ErrorsDisplay
             AnsiConsole.MarkupLineInterpolated($"[green]{what}[/] in {string.Join(", ", pages.Keys)}.");
         }
 
-        foreach (var reason in silent.Values)
+        foreach (var reason in unavailable.Values)
         {
             AnsiConsole.MarkupLineInterpolated($"[yellow]{reason}[/]");
         }
@@ -91,7 +91,7 @@ internal static class ErrorsDisplay
             Escaped(item["id"]),
             Escaped(item["queue"]),
             Escaped(LastPart(item["messageType"])),
-            Markup.Escape(fault.Length <= LongestFault ? fault : fault[..LongestFault] + "…"),
+            Markup.Escape(fault.Length <= MaxErrorLength ? fault : fault[..MaxErrorLength] + "…"),
             item["attempts"]!.GetValue<int>().ToString(CultureInfo.InvariantCulture),
             item["lastFailedAt"]!.GetValue<DateTimeOffset>().ToString("u", CultureInfo.InvariantCulture),
         ];

@@ -9,8 +9,8 @@ namespace Ecom.Cli.Commands;
 /// <summary>Summarises how a shop's files were interpreted.</summary>
 internal static class HistoryDisplay
 {
-    private const int MostShown = 4;
-    private const int LongestName = 40;
+    private const int MaxShown = 4;
+    private const int MaxNameLength = 40;
     private static readonly CultureInfo _english = CultureInfo.InvariantCulture;
 
     /// <summary>Returns one line per table, followed by the totals.</summary>
@@ -18,10 +18,10 @@ internal static class HistoryDisplay
     /// Control characters are replaced, so that cell values cannot break lines or control the terminal.
     /// </remarks>
     public static IEnumerable<string> Lines(History history, ImportReport report, ShopSettings shop) =>
-        AsWritten(history, report, shop)
+        RawLines(history, report, shop)
             .Select(line => string.Concat(line.Select(letter => char.IsControl(letter) ? ' ' : letter)));
 
-    private static IEnumerable<string> AsWritten(History history, ImportReport report, ShopSettings shop)
+    private static IEnumerable<string> RawLines(History history, ImportReport report, ShopSettings shop)
     {
         foreach (var table in history.Tables)
         {
@@ -56,12 +56,12 @@ internal static class HistoryDisplay
         {
             yield return "  " + Joined([
                 $"first order: {example.Id}",
-                .. example.Sold.Take(MostShown).Select(Line),
-                example.Sold.Count > MostShown ? "…" : null,
+                .. example.Sold.Take(MaxShown).Select(Line),
+                example.Sold.Count > MaxShown ? "…" : null,
             ]);
         }
 
-        foreach (var (reason, count) in history.Rejected.Reasons.OrderByDescending(one => one.Value).Take(MostShown))
+        foreach (var (reason, count) in history.Rejected.Reasons.OrderByDescending(one => one.Value).Take(MaxShown))
         {
             yield return $"  {Count(count, "line")}: {reason}";
         }
@@ -120,13 +120,13 @@ internal static class HistoryDisplay
 
     private static string TableLine(MappedTable table)
     {
-        var spelling = table.Spelling;
+        var spelling = table.Formats;
         var times = spelling.Times == 0 ? null
             : spelling.Zoned == spelling.Times ? "times with zone"
             : $"{(spelling.Zoned > 0 ? "some times" : "times")} without zone, taken as {table.Zone.Id}";
         var name = table.Mapping.Title ?? table.Mapping.Name;
         var isWithoutGoods = table.Mapping.Holds == RecordKind.Orders && !table.Has(Targets.Product);
-        return $"{table.Table.Name}: " + Joined(name, Count(table.Rows, "line"), times, table.Table.Form,
+        return $"{table.Table.Name}: " + Joined(name, Count(table.Rows, "line"), times, table.Table.Format,
             isWithoutGoods ? "has no product column" : null,
             table.LeftOut.Count > 0 ? $"left out: {Counts(table.LeftOut)}" : null,
             table.Ignored.Count > 0 ? $"unreadable values ignored: {Counts(table.Ignored)}" : null,
@@ -134,9 +134,9 @@ internal static class HistoryDisplay
     }
 
     private static string Names(IReadOnlyList<string> columns) =>
-        string.Join(", ", columns.Take(MostShown * 2)) + (columns.Count > MostShown * 2 ? ", …" : "");
+        string.Join(", ", columns.Take(MaxShown * 2)) + (columns.Count > MaxShown * 2 ? ", …" : "");
 
-    private static string? Refunds(HistoryFigures figures, ImportReport report) =>
+    private static string? Refunds(HistoryTotals figures, ImportReport report) =>
         report.Refunds == 0 ? null : Joined(
             figures.FullRefunds > 0 ? $"{Count(figures.FullRefunds, "refund")} in full" : null,
             figures.PartRefunds is [var single] ? $"1 refund of {report.Currency} {Money(single)}"
@@ -151,12 +151,12 @@ internal static class HistoryDisplay
     {
         var name = line.Row[Targets.Name];
         name = name is null || name == line.Product ? ""
-            : name.Length > LongestName ? $" \"{name[..LongestName]}…\"" : $" \"{name}\"";
+            : name.Length > MaxNameLength ? $" \"{name[..MaxNameLength]}…\"" : $" \"{name}\"";
         return string.Create(_english, $"{line.Quantity:0} × {line.Product}{name} {Money(line.Price)}");
     }
 
     private static string Counts(IReadOnlyDictionary<string, int> counts) => string.Join(", ", counts
-        .OrderByDescending(one => one.Value).Take(MostShown * 2)
+        .OrderByDescending(one => one.Value).Take(MaxShown * 2)
         .Select(one => string.Create(_english, $"{one.Value:N0} {one.Key}")));
 
     private static string Count(int count, string name) =>

@@ -118,30 +118,30 @@ internal static class ImportCommand
         var files = parsed.GetRequiredValue(_files);
         var isDry = parsed.GetValue(_dryRun);
         var target = FindTarget(parsed, isDry);
-        var shop = await ShopSettingsLookup.FindAsync(target, IsHere(parsed), cancellation);
-        using var reader = new HistoryReader(ChoiceOf(parsed, shop), CanAsk ? Ask : null);
+        var shop = await ShopSettingsLookup.FindAsync(target, IsLocal(parsed), cancellation);
+        using var reader = new HistoryReader(GetReadOptions(parsed, shop), CanPrompt ? Prompt : null);
         var own = parsed.GetValue(_map) is { } map ? MappingFile.Load(map) : [];
         await Terminal.RunAsync("reading", report => Task.Run(
             () => reader.Read(files, own, rows => report($"{rows:N0} rows read")), cancellation));
-        reader.Settle();
+        reader.ResolveFormats();
         if (parsed.GetValue(_saveMap) is { } saved)
         {
             ImportFiles.Write(saved, _saveMap.Name,
                 () => MappingFile.Save(saved, [.. reader.Tables.Select(table => table.Mapping).Distinct()]));
         }
 
-        var import = isDry ? null : Connect(target!, IsHere(parsed));
+        var import = isDry ? null : Connect(target!, IsLocal(parsed));
         var shift = import?.FindShift(files, target!.Address, parsed.GetValue(_moveToPresent), reader)
             ?? (parsed.GetValue(_moveToPresent) && reader.FindLast() is { } last
                 ? WeekShift.ToPresent(last, TimeProvider.System.GetUtcNow()) : TimeSpan.Zero);
         using var history = reader.Build(shift, TimeProvider.System.GetUtcNow());
-        var report = ImportReport.Of(string.Join(", ", files.Select(Path.GetFileName)), history, shop.Currency);
+        var report = ImportReport.Create(string.Join(", ", files.Select(Path.GetFileName)), history, shop.Currency);
         foreach (var line in HistoryDisplay.Lines(history, report, shop))
         {
             Terminal.Write(line);
         }
 
-        if (import is not null && (parsed.GetValue(_yes) || IsWanted(target!.Address)))
+        if (import is not null && (parsed.GetValue(_yes) || Confirm(target!.Address)))
         {
             report = await TransferDisplay.RunAsync(silent: false, progress =>
                 import.SendAsync(files, history, target!.Address, shop.Currency, progress, cancellation));
@@ -151,7 +151,7 @@ internal static class ImportCommand
         WriteFiles(parsed, history, report);
         if (!report.DryRun)
         {
-            await AfterImport.RunAsync(target!, IsHere(parsed) && !parsed.GetValue(_noTraining), cancellation);
+            await AfterImport.RunAsync(target!, IsLocal(parsed) && !parsed.GetValue(_noTraining), cancellation);
         }
 
         return (isDry || !report.DryRun) && report.IsGood ? 0 : 1;
@@ -177,7 +177,7 @@ internal static class ImportCommand
         }
     }
 
-    private static bool IsHere(ParseResult parsed) => parsed.GetValue(_url) is null;
+    private static bool IsLocal(ParseResult parsed) => parsed.GetValue(_url) is null;
 
     // A dry run needs no system, but uses the currency and time zone of a running one.
     private static IngestionTarget? FindTarget(ParseResult parsed, bool isDry)
@@ -192,7 +192,7 @@ internal static class ImportCommand
         }
     }
 
-    private static ReadingChoice ChoiceOf(ParseResult parsed, ShopSettings shop)
+    private static ReadingChoice GetReadOptions(ParseResult parsed, ShopSettings shop)
     {
         var zone = parsed.GetValue(_timeZone) ?? shop.TimeZone;
         return new ReadingChoice
@@ -217,10 +217,10 @@ internal static class ImportCommand
         };
     }
 
-    private static ShopImport Connect(IngestionTarget target, bool isHere)
+    private static ShopImport Connect(IngestionTarget target, bool isLocal)
     {
         var gateway = IngestionGateway.Connect(target.Address, target.Key, TimeProvider.System);
-        return new ShopImport(gateway, TimeProvider.System, StateFolder, isHere ? FindKnownAsync : null,
+        return new ShopImport(gateway, TimeProvider.System, StateFolder, isLocal ? FindKnownAsync : null,
             onSent: history => SavedShop.Save(StateFolder, history));
     }
 
@@ -231,24 +231,24 @@ internal static class ImportCommand
         return await KnownProducts.FindAsync(system, products, cancellation);
     }
 
-    private static bool CanAsk => AnsiConsole.Profile.Capabilities.Interactive && !Console.IsInputRedirected;
+    private static bool CanPrompt => AnsiConsole.Profile.Capabilities.Interactive && !Console.IsInputRedirected;
 
-    private static string Ask(OpenQuestion question) => AnsiConsole.Prompt(
-        new SelectionPrompt<string>().Title(Markup.Escape(question.Text)).AddChoices(question.Answers));
+    private static string Prompt(OpenQuestion request) => AnsiConsole.Prompt(
+        new SelectionPrompt<string>().Title(Markup.Escape(request.Text)).AddChoices(request.Answers));
 
     // Scripts can confirm too: echo y | ./ecom import FILE.
-    private static bool IsWanted(Uri address)
+    private static bool Confirm(Uri address)
     {
         AnsiConsole.Write($"Send to {address}? [y/N] ");
-        var answer = Console.In.ReadLine();
-        if (answer is null)
+        var response = Console.In.ReadLine();
+        if (response is null)
         {
             AnsiConsole.WriteLine();
         }
 
-        var isWanted = answer?.Trim().StartsWith("y", StringComparison.OrdinalIgnoreCase) == true;
-        AnsiConsole.WriteLine(isWanted ? "" : answer is null ? "Nothing was sent: add --yes." : "Nothing was sent.");
-        return isWanted;
+        var isConfirmed = response?.Trim().StartsWith("y", StringComparison.OrdinalIgnoreCase) == true;
+        AnsiConsole.WriteLine(isConfirmed ? "" : response is null ? "Nothing was sent: add --yes." : "Nothing was sent.");
+        return isConfirmed;
     }
 
     // The first release supported only this format.
@@ -266,7 +266,7 @@ internal static class ImportCommand
         command.SetAction(async (parsed, cancellation) =>
         {
             var target = IngestionTarget.Resolve(parsed.GetValue(url), parsed.GetValue(key), "importer");
-            var import = Connect(target, isHere: false);
+            var import = Connect(target, isLocal: false);
             var shop = await ShopSettingsLookup.FindAsync(target, parsed.GetValue(url) is null, cancellation);
             var isJson = parsed.GetValue(json);
             var report = await TransferDisplay.RunAsync(isJson, progress => import.RunAsync(

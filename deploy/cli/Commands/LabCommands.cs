@@ -8,11 +8,11 @@ namespace Ecom.Cli.Commands;
 /// </summary>
 internal static class LabCommands
 {
-    public static Command Bench() => Of("bench", "Measures the running system.");
+    public static Command Bench() => Placeholder("bench", "Measures the running system.");
 
-    public static Command Evaluate() => Of("evaluate", "Measures the quality of models on files in known formats.");
+    public static Command Evaluate() => Placeholder("evaluate", "Measures the quality of models on files in known formats.");
 
-    private static Command Of(string name, string description)
+    private static Command Placeholder(string name, string description)
     {
         var command = new Command(name, description) { TreatUnmatchedTokensAsErrors = false };
         command.SetAction((Func<ParseResult, int>)(_ => throw new SetupException(

@@ -39,7 +39,7 @@ internal static class PackCommand
         var target = Path.GetFullPath(folder ?? Path.Combine(Repository.MainInstance, "packages"));
         var release = await Release.ReadAsync(Repository.Root, TimeProvider.System, cancellation);
         IReadOnlyList<string> packages = [];
-        await Terminal.RunAsync("packing", async report => packages = await new Packing(
+        await Terminal.RunAsync("packing", async report => packages = await new Packager(
             new PackOptions { Folder = target, Deep = deep }, release, report).RunAsync(cancellation));
         foreach (var package in packages)
         {
@@ -47,7 +47,7 @@ internal static class PackCommand
                 $"{Path.GetFileName(package)} [grey]{new FileInfo(package).Length / BytesPerMegabyte:0.0} MB[/]");
         }
 
-        if (Licence.Of(packages[0]) is null)
+        if (Licence.Read(packages[0]) is null)
         {
             AnsiConsole.MarkupLine(
                 "[yellow]They grant no licence: add a file LICENSE at the root, or set PackageLicenseExpression in "

@@ -11,7 +11,7 @@ namespace Ecom.Cli.Commands;
 internal static class PlanCommand
 {
     private static readonly JsonSerializerOptions _indented = new() { WriteIndented = true };
-    private static readonly TimeSpan _longest = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan _timeout = TimeSpan.FromMinutes(10);
 
     private static readonly Argument<FileInfo> _file = new("file")
     {
@@ -28,47 +28,47 @@ internal static class PlanCommand
     public static Command Create() =>
         new("plan", "Sends planners' sheets to forecasting: promotions, events, prices, supply, suppliers.")
         {
-            Of("promotions", "discount, firstDay, lastDay, an id or name, and a category or products",
+            Subcommand("promotions", "discount, firstDay, lastDay, an id or name, and a category or products",
                 """
                 id;discount;firstDay;lastDay;category
                 spring;20 %;2027-03-01;2027-03-07;Home / Lights
                 """),
-            Of("events", "kind (holiday, closed or other), firstDay, an id or name; optionally lastDay, category",
+            Subcommand("events", "kind (holiday, closed or other), firstDay, an id or name; optionally lastDay, category",
                 """
                 name,kind,firstDay,lastDay
                 Spring fair,other,2027-04-02,2027-04-04
                 Stocktaking,closed,2027-06-30,
                 """),
-            Of("prices", "productId, firstDay, price",
+            Subcommand("prices", "productId, firstDay, price",
                 """
                 productId;firstDay;price
                 85123A;2027-03-01;12,99
                 """),
-            Of("supply", "productId; optionally supplier, leadTimeDays, leadTimeDeviation, coverDays, serviceLevel, "
+            Subcommand("supply", "productId; optionally supplier, leadTimeDays, leadTimeDeviation, coverDays, serviceLevel, "
                 + "minimumQuantity, packSize, unitCost and orderCost",
                 """
                 productId;supplier;leadTimeDays;packSize;unitCost
                 85123A;Lamps Ltd;12;6;4,80
                 """),
-            Of("suppliers", "supplier; optionally name, leadTimeDays, leadTimeDeviation, minimumQuantity, packSize "
+            Subcommand("suppliers", "supplier; optionally name, leadTimeDays, leadTimeDeviation, minimumQuantity, packSize "
                 + "and orderCost, what each order of one product costs apart from its goods",
                 """
                 supplier;leadTimeDays;orderCost
                 Lamps Ltd;12;7,50
                 """),
-            Of("market-prices", "productId, competitor, day, price, and optionally currency and source",
+            Subcommand("market-prices", "productId, competitor, day, price, and optionally currency and source",
                 """
                 productId,competitor,day,price
                 85123A,lamps.example,2027-02-15,11.50
                 """),
-            Of("corrections", "productId, factor, firstDay, lastDay, reason",
+            Subcommand("corrections", "productId, factor, firstDay, lastDay, reason",
                 """
                 productId,factor,firstDay,lastDay,reason
                 85123A,1.5,2027-03-01,2027-03-07,on television
                 """),
         };
 
-    private static Command Of(string what, string columns, string example)
+    private static Command Subcommand(string what, string columns, string example)
     {
         var command = new Command(
             what,
@@ -103,31 +103,31 @@ internal static class PlanCommand
 
         using var system = new SystemClient(new InstanceDirectory(Repository.MainInstance));
         using var http = system.Connect();
-        http.Timeout = _longest;
-        JsonNode answer = null!;
-        async Task Send() => answer = await PlanSheet.SendAsync(
+        http.Timeout = _timeout;
+        JsonNode response = null!;
+        async Task Send() => response = await PlanSheet.SendAsync(
             http, system.Address("forecasting", $"/v1/{what}"), file, charset, cancellation);
         if (json)
         {
             await Send();
-            Terminal.Write(answer.ToJsonString(_indented));
+            Terminal.Write(response.ToJsonString(_indented));
         }
         else
         {
             await Terminal.RunAsync($"Sending {file.Name}", _ => Send());
-            Show(what, answer);
+            Show(what, response);
         }
 
-        return answer["wrong"]!.AsArray().Count == 0 ? 0 : 1;
+        return response["wrong"]!.AsArray().Count == 0 ? 0 : 1;
     }
 
-    private static void Show(string what, JsonNode answer)
+    private static void Show(string what, JsonNode response)
     {
-        var wrong = answer["wrong"]!.AsArray();
-        if (wrong.Count > 0)
+        var invalid = response["wrong"]!.AsArray();
+        if (invalid.Count > 0)
         {
             var table = new Table().Border(TableBorder.Rounded).AddColumns("line", "column", "reason");
-            foreach (var line in wrong)
+            foreach (var line in invalid)
             {
                 table.AddRow(Markup.Escape($"{line!["line"]}"), Markup.Escape($"{line["field"]}"),
                     Markup.Escape($"{line["reason"]}"));
@@ -137,6 +137,6 @@ internal static class PlanCommand
         }
 
         AnsiConsole.MarkupLineInterpolated(
-            $"[green]{answer["taken"]}[/] of {answer["lines"]} lines of {what} taken, read as {answer["encoding"]}.");
+            $"[green]{response["taken"]}[/] of {response["lines"]} lines of {what} taken, read as {response["encoding"]}.");
     }
 }

@@ -26,10 +26,10 @@ internal static class PlanSheet
         try
         {
             using var response = await http.SendAsync(request, cancellation);
-            var answer = JsonNode.Parse(await response.Content.ReadAsStringAsync(cancellation))!;
+            var result = JsonNode.Parse(await response.Content.ReadAsStringAsync(cancellation))!;
             return response.StatusCode == HttpStatusCode.OK
-                ? answer
-                : throw new SetupException($"{file.Name}: {answer["detail"] ?? answer["title"]}");
+                ? result
+                : throw new SetupException($"{file.Name}: {result["detail"] ?? result["title"]}");
         }
         catch (HttpRequestException failure)
         {

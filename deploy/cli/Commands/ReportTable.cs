@@ -6,7 +6,7 @@ namespace Ecom.Cli.Commands;
 /// <summary>Builds a table with the outcomes of a transfer's events and products, and their totals.</summary>
 internal static class ReportTable
 {
-    public static Table Of(ImportReport report)
+    public static Table Create(ImportReport report)
     {
         var hasLines = report.Lines > 0;
         var table = new Table().Border(TableBorder.Rounded);

@@ -52,7 +52,7 @@ internal static class RestoreCommand
 
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
-        var folder = BackupCommand.FolderOf(parsed.GetValue(_folder)!);
+        var folder = BackupCommand.NormalisePath(parsed.GetValue(_folder)!);
         var options = new RestoreOptions
         {
             Up = new UpOptions

@@ -25,9 +25,9 @@ internal static class ShopCommand
             Example: ./ecom shop --name "Tea & Co" --country DE --time-zone Europe/Berlin --currency EUR --rate USD=0.92
             """)
         {
-            StatedSettings.Languages, StatedSettings.Rates, StatedSettings.Events, _json,
+            ShopCommandOptions.Languages, ShopCommandOptions.Rates, ShopCommandOptions.Events, _json,
         };
-        foreach (var (option, _, _) in StatedSettings.Texts)
+        foreach (var (option, _, _) in ShopCommandOptions.Texts)
         {
             command.Add(option);
         }
@@ -44,13 +44,13 @@ internal static class ShopCommand
         try
         {
             var shop = (await http.GetFromJsonAsync<JsonObject>(address, cancellation))!;
-            if (StatedSettings.Apply(parsed, shop))
+            if (ShopCommandOptions.Apply(parsed, shop))
             {
-                using var answer = await http.PutAsJsonAsync(address, shop, cancellation);
-                shop = (await answer.Content.ReadFromJsonAsync<JsonObject>(cancellation))!;
-                if (!answer.IsSuccessStatusCode)
+                using var response = await http.PutAsJsonAsync(address, shop, cancellation);
+                shop = (await response.Content.ReadFromJsonAsync<JsonObject>(cancellation))!;
+                if (!response.IsSuccessStatusCode)
                 {
-                    throw new SetupException($"{ProblemOf(shop)} Nothing was changed.");
+                    throw new SetupException($"{DescribeProblem(shop)} Nothing was changed.");
                 }
             }
 
@@ -64,7 +64,7 @@ internal static class ShopCommand
         }
     }
 
-    private static string ProblemOf(JsonObject problem) =>
+    private static string DescribeProblem(JsonObject problem) =>
         problem["errors"] is JsonObject errors
             ? string.Join('\n', errors.Select(error => $"{error.Key}: {error.Value![0]}"))
             : $"{problem["detail"] ?? problem["title"]}";
@@ -78,7 +78,7 @@ internal static class ShopCommand
         }
 
         var table = new Table().Border(TableBorder.Rounded).HideHeaders().AddColumns("", "");
-        foreach (var (_, field, label) in StatedSettings.Texts)
+        foreach (var (_, field, label) in ShopCommandOptions.Texts)
         {
             table.AddRow(label, Markup.Escape($"{shop[field]}" is { Length: > 0 } value ? value : "–"));
         }
@@ -90,6 +90,6 @@ internal static class ShopCommand
         AnsiConsole.Write(table);
     }
 
-    private static string Joined(JsonNode rows, Func<JsonNode, string> say) =>
-        rows.AsArray() is { Count: > 0 } some ? string.Join(", ", some.Select(row => say(row!))) : "–";
+    private static string Joined(JsonNode rows, Func<JsonNode, string> format) =>
+        rows.AsArray() is { Count: > 0 } items ? string.Join(", ", items.Select(row => format(row!))) : "–";
 }

@@ -56,16 +56,16 @@ internal static class SimulateCommand
         };
         command.Validators.Add(result =>
         {
-            var leastDays = result.GetValue(_onTop) ? 1 : 14;
+            var minDays = result.GetValue(_onTop) ? 1 : 14;
             Require(result.GetValue(_customers) is not < 10, "--customers must be at least 10.");
             Require(
-                result.GetValue(_days) is not { } days || days >= leastDays, $"--days must be at least {leastDays}.");
+                result.GetValue(_days) is not { } days || days >= minDays, $"--days must be at least {minDays}.");
             Require(result.GetValue(_live) is not <= 0, "--live must be positive.");
             Require(result.GetValue(_rate) is not <= 0, "--rate must be positive.");
 
-            void Require(bool holds, string message)
+            void Require(bool condition, string message)
             {
-                if (!holds)
+                if (!condition)
                 {
                     result.AddError(message);
                 }

@@ -22,7 +22,7 @@ internal static class StatusCommand
 
     private static async Task<int> RunAsync(bool json, CancellationToken cancellation)
     {
-        var processes = await EcomSystem.OfCheckout().StatusAsync(cancellation);
+        var processes = await EcomSystem.FromCheckout().StatusAsync(cancellation);
         if (json)
         {
             Terminal.Write(JsonSerializer.Serialize(processes, _json));

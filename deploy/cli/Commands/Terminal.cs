@@ -42,19 +42,19 @@ internal static class Terminal
     /// </summary>
     public static async Task RunAsync(string title, Func<Action<string>, Task> work)
     {
-        var sayLock = new Lock();
+        var outputLock = new Lock();
         if (!AnsiConsole.Profile.Capabilities.Interactive)
         {
-            await work(Say);
+            await work(Report);
             return;
         }
 
-        await AnsiConsole.Status().StartAsync(Markup.Escape(title), _ => work(Say));
+        await AnsiConsole.Status().StartAsync(Markup.Escape(title), _ => work(Report));
 
         // Steps are reported from several threads.
-        void Say(string step)
+        void Report(string step)
         {
-            lock (sayLock)
+            lock (outputLock)
             {
                 AnsiConsole.MarkupLineInterpolated($"[green]·[/] {step}");
             }

@@ -37,7 +37,7 @@ internal static class TestCommand
             InstalledPackage.RequireSources("test");
             var selection = parsed.GetResult(changed) is null
                 ? new TestSelection(parsed.GetValue(filter), Classes: null)
-                : await TestSelection.OfChangesAsync(parsed.GetValue(filter), parsed.GetValue(changed), cancellation);
+                : await TestSelection.FromChangesAsync(parsed.GetValue(filter), parsed.GetValue(changed), cancellation);
             return await RunAsync(
                 selection with { IsSystem = parsed.GetValue(system) },
                 unit: parsed.GetValue(unit) || !selection.Has(IntegrationTests),
@@ -102,7 +102,7 @@ internal static class TestCommand
             "test", Path.Combine(Repository.Root, "tests", project), "-c", "Release", "--no-build", "--nologo",
             "--logger", $"trx;LogFileName={project}.trx", "--results-directory", results,
             "--blame-hang-timeout", selection.IsSystem ? "30m" : "10m", "--blame-hang-dump-type", "none",
-            "--filter", selection.FilterOf(project),
+            "--filter", selection.GetFilter(project),
 
             // Some unit tests wait for timers or for each other, so one extra thread keeps the cores busy.
             .. project == UnitTests

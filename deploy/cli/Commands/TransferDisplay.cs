@@ -9,7 +9,7 @@ namespace Ecom.Cli.Commands;
 /// <summary>Shows the progress and the result of a transfer.</summary>
 internal static class TransferDisplay
 {
-    private static readonly TimeSpan _lineEvery = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan _lineInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>The serializer options for reports.</summary>
     public static JsonSerializerOptions Json { get; } = new(JsonSerializerDefaults.Web) { WriteIndented = true };
@@ -39,7 +39,7 @@ internal static class TransferDisplay
         }
         else
         {
-            AnsiConsole.Write(ReportTable.Of(report));
+            AnsiConsole.Write(ReportTable.Create(report));
             var seconds = report.Seconds.ToString("0.0", CultureInfo.InvariantCulture);
             AnsiConsole.MarkupLineInterpolated($"{report.Source}: {seconds} s, {report.EventsPerSecond:N0} events/s");
             if (report.ShiftDays != 0)
@@ -85,7 +85,7 @@ internal static class TransferDisplay
         var lastStage = "";
         return await transfer((stage, sent, all) =>
         {
-            if (stage != lastStage || watch.Elapsed - last > _lineEvery || (sent == all && all > 0))
+            if (stage != lastStage || watch.Elapsed - last > _lineInterval || (sent == all && all > 0))
             {
                 (lastStage, last) = (stage, watch.Elapsed);
                 var counts = all > 0 ? $" {sent:N0} of {all:N0}" : "";

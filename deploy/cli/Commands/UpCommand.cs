@@ -40,7 +40,7 @@ internal static class UpCommand
 
     private static async Task<int> RunAsync(UpOptions options, CancellationToken cancellation)
     {
-        var system = EcomSystem.OfCheckout();
+        var system = EcomSystem.FromCheckout();
         var isFirst = !File.Exists(ApiKeyFile.HashedPath(new InstanceDirectory(Repository.MainInstance)));
         await Terminal.RunAsync("starting", report => system.UpAsync(options, report, cancellation));
         if (isFirst)

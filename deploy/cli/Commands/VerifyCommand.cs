@@ -11,7 +11,7 @@ namespace Ecom.Cli.Commands;
 internal static class VerifyCommand
 {
     private const int DefaultSample = 300;
-    private const int MostShown = 50;
+    private const int MaxShown = 50;
 
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web)
     {
@@ -73,14 +73,14 @@ internal static class VerifyCommand
 
     private static void Show(VerificationResult result)
     {
-        foreach (var difference in result.Differences.Take(MostShown))
+        foreach (var difference in result.Differences.Take(MaxShown))
         {
             Terminal.Write(difference.ToString());
         }
 
-        if (result.Differences.Count > MostShown)
+        if (result.Differences.Count > MaxShown)
         {
-            Terminal.Write($"and {result.Differences.Count - MostShown:N0} more: --json prints them all");
+            Terminal.Write($"and {result.Differences.Count - MaxShown:N0} more: --json prints them all");
         }
 
         Terminal.Write(string.Create(

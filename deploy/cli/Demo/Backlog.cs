@@ -49,17 +49,17 @@ internal sealed class Backlog(SystemClient client)
     public async Task<long> CountAsync(CancellationToken cancellation) => Count(await ReadHealthAsync(cancellation));
 
     // The backlog of an unavailable service is unknown, so it must not count as empty.
-    private static long Count(JsonNode?[] health) => health.Sum(answer => answer is null ? 1 : WaitingIn(answer));
+    private static long Count(JsonNode?[] health) => health.Sum(response => response is null ? 1 : CountWaiting(response));
 
     // Fraud defers an imported history until its rebuild is done, so the count may not change for minutes.
     private static string? Explain(string service, JsonNode? health) => health is null
         ? $"{service} does not answer"
-        : HealthNotes.Of(health).Rebuild is { } progress ? $"{service}: {progress}" : null;
+        : HealthNotes.From(health).Rebuild is { } progress ? $"{service}: {progress}" : null;
 
     private Task<JsonNode?[]> ReadHealthAsync(CancellationToken cancellation) =>
         Task.WhenAll(_services.Select(service => client.TryReadHealthAsync(service, cancellation)));
 
-    internal static long WaitingIn(JsonNode health) =>
+    internal static long CountWaiting(JsonNode health) =>
         (health["checks"]?.AsArray() ?? []).Sum(check => check?["name"]?.GetValue<string>() switch
         {
             "outbox" => check["data"]?["rows"]?.GetValue<long>() ?? 0,

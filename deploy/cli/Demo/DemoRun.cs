@@ -15,7 +15,7 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
     private const int MinimumFrauds = 10;
 
     // Each recommender must beat the champion and the baseline on held-out data, so the best one ends up serving.
-    public static readonly IReadOnlyList<Recipe> Models =
+    public static readonly IReadOnlyList<TrainingConfig> Models =
     [
         new("popularity"), new("item-knn"), new("als"), new("blend"), new("segments"),
         new("purchases", MustSucceed: false),
@@ -28,7 +28,7 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
     /// The fraud training configuration. Six months of a small shop contain few frauds, and half of the disputes take
     /// over a month, so it requires fewer frauds per split and uses small trees. The trainer chooses the split lengths.
     /// </summary>
-    public static Recipe Fraud => new(
+    public static TrainingConfig Fraud => new(
         "fraud-trees",
         new { LabelMaturityDays, MinimumFrauds, Trees = 60, Depth = 3, LearningRate = 0.05 },
         MustSucceed: false)
@@ -59,9 +59,9 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
 
         var shop = SavedShop.Load(ImportCommand.StateFolder)
             ?? throw new SetupException("The loaded shop was not saved: run the demo again.");
-        var answers = await new DemoAnswers(client).CollectAsync(
+        var results = await new DemoResults(client).CollectAsync(
             history, onTop, shop, () => clock.GetElapsedTime(started).TotalSeconds, cancellation);
-        return answers with { NoFraudModel = noFraudModel };
+        return results with { NoFraudModel = noFraudModel };
     }
 
     private Task<ImportReport> LoadAsync(CancellationToken cancellation) =>
@@ -69,13 +69,13 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         {
             if (options.Data is not { } file)
             {
-                return await SimulationTo("simulator").LoadHistoryAsync(
+                return await CreateSimulation("simulator").LoadHistoryAsync(
                     options.Shop, rate: 0, progress, cancellation);
             }
 
             var target = IngestionTarget.Resolve(null, null, "importer");
             var gateway = IngestionGateway.Connect(target.Address, target.Key, clock);
-            var shop = await ShopSettingsLookup.FindAsync(target, isHere: true, cancellation);
+            var shop = await ShopSettingsLookup.FindAsync(target, isLocal: true, cancellation);
             var import = new ShopImport(gateway, clock, ImportCommand.StateFolder,
                 onSent: history => SavedShop.Save(ImportCommand.StateFolder, history));
             return await import.RunAsync(
@@ -83,10 +83,10 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         });
 
     private Task<ImportReport> SendOnTopAsync(CancellationToken cancellation) =>
-        TransferDisplay.RunAsync(silent: false, progress => SimulationTo("simulator").RunOnTopAsync(
+        TransferDisplay.RunAsync(silent: false, progress => CreateSimulation("simulator").RunOnTopAsync(
             new OnTopOptions { Seed = options.Shop.Seed }, rate: 0, progress, cancellation));
 
-    private SimulationRun SimulationTo(string client)
+    private SimulationRun CreateSimulation(string client)
     {
         var target = IngestionTarget.Resolve(null, null, client);
         return new SimulationRun(

@@ -6,7 +6,7 @@ namespace Ecom.Cli.Demo;
 internal static class JsonRows
 {
     /// <summary>Returns the items of an array, or of the first array in a page object.</summary>
-    public static IReadOnlyList<JsonNode> Rows(this JsonNode? answer) => answer switch
+    public static IReadOnlyList<JsonNode> Rows(this JsonNode? response) => response switch
     {
         JsonArray list => [.. list.OfType<JsonNode>()],
         JsonObject page => page.Select(property => property.Value).OfType<JsonArray>().FirstOrDefault().Rows(),

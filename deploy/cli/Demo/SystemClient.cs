@@ -12,10 +12,10 @@ namespace Ecom.Cli.Demo;
 /// <summary>Calls the services of the running system with the administrator key.</summary>
 internal sealed class SystemClient : IDisposable
 {
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(20);
 
     // A rate-limited request was not executed, so it is safe to retry after Retry-After.
-    private static readonly ResiliencePipeline<HttpResponseMessage> _withinLimit =
+    private static readonly ResiliencePipeline<HttpResponseMessage> _rateLimitRetry =
         new ResiliencePipelineBuilder<HttpResponseMessage>()
             .AddRetry(new HttpRetryStrategyOptions
             {
@@ -27,7 +27,7 @@ internal sealed class SystemClient : IDisposable
 
     private readonly InstanceDirectory _instance;
     private readonly HttpClient _http =
-        new(new ResilienceHandler(_withinLimit) { InnerHandler = new HttpClientHandler() });
+        new(new ResilienceHandler(_rateLimitRetry) { InnerHandler = new HttpClientHandler() });
 
     /// <exception cref="SetupException">No system has been started in the instance.</exception>
     public SystemClient(InstanceDirectory instance)
@@ -50,11 +50,11 @@ internal sealed class SystemClient : IDisposable
     /// <exception cref="SetupException">The service rejects the request or does not respond.</exception>
     public async Task<JsonNode?> GetAsync(string service, string path, CancellationToken cancellation)
     {
-        using var answer = await SendAsync(
+        using var response = await SendAsync(
             new HttpRequestMessage(HttpMethod.Get, Address(service, path)), cancellation);
-        return answer.StatusCode == HttpStatusCode.NotFound
+        return response.StatusCode == HttpStatusCode.NotFound
             ? null
-            : await ReadAsync<JsonNode>(answer, cancellation);
+            : await ReadAsync<JsonNode>(response, cancellation);
     }
 
     /// <summary>Gets a resource that must exist.</summary>
@@ -62,8 +62,8 @@ internal sealed class SystemClient : IDisposable
     public async Task<T> GetAsync<T>(string service, string path, CancellationToken cancellation)
     {
         var address = Address(service, path);
-        using var answer = await SendAsync(new HttpRequestMessage(HttpMethod.Get, address), cancellation);
-        return await ReadAsync<T>(answer, cancellation) ?? throw new SetupException($"{address} returned no body.");
+        using var response = await SendAsync(new HttpRequestMessage(HttpMethod.Get, address), cancellation);
+        return await ReadAsync<T>(response, cancellation) ?? throw new SetupException($"{address} returned no body.");
     }
 
     /// <exception cref="SetupException">The service rejects the request or does not respond.</exception>
@@ -79,11 +79,11 @@ internal sealed class SystemClient : IDisposable
     {
         try
         {
-            using var answer = await _http.GetAsync(Address(service, "/health/ready"), cancellation);
-            return await answer.Content.ReadFromJsonAsync<JsonNode>(cancellation);
+            using var response = await _http.GetAsync(Address(service, "/health/ready"), cancellation);
+            return await response.Content.ReadFromJsonAsync<JsonNode>(cancellation);
         }
-        catch (Exception silent) when (silent is HttpRequestException
-            || (silent is TaskCanceledException && !cancellation.IsCancellationRequested))
+        catch (Exception exception) when (exception is HttpRequestException
+            || (exception is TaskCanceledException && !cancellation.IsCancellationRequested))
         {
             return null;
         }
@@ -106,7 +106,7 @@ internal sealed class SystemClient : IDisposable
             cancellation);
 
     /// <summary>Returns whether an exception means that a request received no response.</summary>
-    public static bool IsNoAnswer(Exception error, CancellationToken cancellation) =>
+    public static bool IsNoResponse(Exception error, CancellationToken cancellation) =>
         error is HttpRequestException or IOException or JsonException
         || (error is OperationCanceledException && !cancellation.IsCancellationRequested);
 
@@ -120,18 +120,18 @@ internal sealed class SystemClient : IDisposable
 
     /// <summary>Returns the URL of a path on a service.</summary>
     public Uri Address(string service, string path = "") => new(
-        ServiceEnvironment.AddressOf(_instance, ServiceDefinition.All.Single(known => known.Name == service)), path);
+        ServiceEnvironment.GetAddress(_instance, ServiceDefinition.All.Single(known => known.Name == service)), path);
 
     private async Task<JsonNode?> TrySendAsync(HttpRequestMessage request, CancellationToken cancellation)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(_patience);
+        limit.CancelAfter(_timeout);
         try
         {
-            using var answer = await _http.SendAsync(request, limit.Token);
-            return answer.IsSuccessStatusCode ? await answer.Content.ReadFromJsonAsync<JsonNode>(limit.Token) : null;
+            using var response = await _http.SendAsync(request, limit.Token);
+            return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<JsonNode>(limit.Token) : null;
         }
-        catch (Exception none) when (IsNoAnswer(none, cancellation))
+        catch (Exception exception) when (IsNoResponse(exception, cancellation))
         {
             return null;
         }
@@ -148,8 +148,8 @@ internal sealed class SystemClient : IDisposable
         {
             Content = body is null ? null : JsonContent.Create(body),
         };
-        using var answer = await SendAsync(request, cancellation);
-        return await ReadAsync<JsonNode>(answer, cancellation);
+        using var response = await SendAsync(request, cancellation);
+        return await ReadAsync<JsonNode>(response, cancellation);
     }
 
     private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellation)
@@ -158,7 +158,7 @@ internal sealed class SystemClient : IDisposable
         {
             return await _http.SendAsync(request, cancellation);
         }
-        catch (Exception failure) when (IsNoAnswer(failure, cancellation))
+        catch (Exception failure) when (IsNoResponse(failure, cancellation))
         {
             throw new SetupException(
                 $"{request.RequestUri} does not answer ({failure.Message}). See ./ecom status and ./ecom logs.",
@@ -166,15 +166,15 @@ internal sealed class SystemClient : IDisposable
         }
     }
 
-    private static async Task<T?> ReadAsync<T>(HttpResponseMessage answer, CancellationToken cancellation)
+    private static async Task<T?> ReadAsync<T>(HttpResponseMessage response, CancellationToken cancellation)
     {
-        if (!answer.IsSuccessStatusCode)
+        if (!response.IsSuccessStatusCode)
         {
-            var text = await answer.Content.ReadAsStringAsync(cancellation);
+            var text = await response.Content.ReadAsStringAsync(cancellation);
             var start = text[..Math.Min(500, text.Length)];
-            throw new SetupException($"{answer.RequestMessage?.RequestUri} returned {(int)answer.StatusCode}: {start}");
+            throw new SetupException($"{response.RequestMessage?.RequestUri} returned {(int)response.StatusCode}: {start}");
         }
 
-        return await answer.Content.ReadFromJsonAsync<T>(cancellation);
+        return await response.Content.ReadFromJsonAsync<T>(cancellation);
     }
 }

@@ -9,16 +9,16 @@ namespace Ecom.Cli.Import;
 internal sealed record IngestionTarget(Uri Address, string Key)
 {
     /// <summary>Sends a GET request. Returns null if it fails.</summary>
-    public async Task<JsonNode?> TryGetAsync(string path, TimeSpan patience, CancellationToken cancellation)
+    public async Task<JsonNode?> TryGetAsync(string path, TimeSpan timeout, CancellationToken cancellation)
     {
-        using var http = new HttpClient { Timeout = patience };
+        using var http = new HttpClient { Timeout = timeout };
         http.DefaultRequestHeaders.Add("X-Api-Key", Key);
         try
         {
             return await http.GetFromJsonAsync<JsonNode>(new Uri(Address, path), cancellation);
         }
-        catch (Exception silent) when (silent is HttpRequestException or JsonException
-            || (silent is TaskCanceledException && !cancellation.IsCancellationRequested))
+        catch (Exception exception) when (exception is HttpRequestException or JsonException
+            || (exception is TaskCanceledException && !cancellation.IsCancellationRequested))
         {
             return null;
         }
@@ -39,7 +39,7 @@ internal sealed record IngestionTarget(Uri Address, string Key)
             throw new SetupException("No system has been started here. Run ./ecom up, or pass --url and --key.");
         }
 
-        var address = url ?? $"http://127.0.0.1:{instance.Ports.Known("ingestion")}";
+        var address = url ?? $"http://127.0.0.1:{instance.Ports.Get("ingestion")}";
         if (!Uri.TryCreate(address.TrimEnd('/') + "/", UriKind.Absolute, out var uri)
             || uri.Scheme is not ("http" or "https"))
         {

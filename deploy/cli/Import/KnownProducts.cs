@@ -9,7 +9,7 @@ namespace Ecom.Cli.Import;
 /// </summary>
 internal static class KnownProducts
 {
-    private const int QuestionsInFlight = 8;
+    private const int MaxConcurrency = 8;
 
     /// <summary>
     /// Returns the given products that are in the catalogue, or all of them if the system does not respond.
@@ -20,21 +20,21 @@ internal static class KnownProducts
     public static async Task<IReadOnlySet<string>> FindAsync(
         SystemClient system, IEnumerable<string> ids, CancellationToken cancellation)
     {
-        var asked = ids.ToArray();
+        var requested = ids.ToArray();
         var known = new ConcurrentDictionary<string, bool>();
         try
         {
-            await AskAsync(system, asked, known, cancellation);
+            await QueryAsync(system, requested, known, cancellation);
             return known.Keys.ToHashSet();
         }
         catch (SetupException)
         {
             // A product without a name is better than one whose stock is overwritten.
-            return asked.ToHashSet();
+            return requested.ToHashSet();
         }
     }
 
-    private static async Task AskAsync(SystemClient system, string[] ids, ConcurrentDictionary<string, bool> known,
+    private static async Task QueryAsync(SystemClient system, string[] ids, ConcurrentDictionary<string, bool> known,
         CancellationToken cancellation)
     {
         var summary = await system.GetAsync("ingestion", "/v1/summary", cancellation);
@@ -42,7 +42,7 @@ internal static class KnownProducts
         {
             var options = new ParallelOptions
             {
-                MaxDegreeOfParallelism = QuestionsInFlight,
+                MaxDegreeOfParallelism = MaxConcurrency,
                 CancellationToken = cancellation,
             };
             await Parallel.ForEachAsync(ids, options, async (id, cancel) =>

@@ -27,7 +27,7 @@ internal static class SavedShop
                 Popularity = product.Popularity,
             }),
         ];
-        var shop = new ImportedShop { Products = products, CustomerIds = history.People.Named };
+        var shop = new ImportedShop { Products = products, CustomerIds = history.People.CustomerIds };
         if (shop.Products.Count > 0 && shop.CustomerIds.Count > 0)
         {
             Save(folder, shop);
@@ -42,9 +42,9 @@ internal static class SavedShop
         {
             return File.Exists(path) ? JsonSerializer.Deserialize<ImportedShop>(File.ReadAllText(path)) : null;
         }
-        catch (JsonException broken)
+        catch (JsonException error)
         {
-            throw new SetupException($"{path} cannot be read ({broken.Message}). Delete it and load a shop.", broken);
+            throw new SetupException($"{path} cannot be read ({error.Message}). Delete it and load a shop.", error);
         }
     }
 }

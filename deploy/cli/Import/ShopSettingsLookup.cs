@@ -9,11 +9,11 @@ namespace Ecom.Cli.Import;
 internal static class ShopSettingsLookup
 {
     private const string Ingestion = "ingestion";
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Returns the settings of the target shop.</summary>
     /// <param name="target">The target; null if no system has been started here.</param>
-    /// <param name="isHere">
+    /// <param name="isLocal">
     /// Whether the target is this checkout's system, whose settings can also be read from files.
     /// </param>
     /// <param name="cancellation">Stops waiting.</param>
@@ -21,12 +21,12 @@ internal static class ShopSettingsLookup
     /// A remote system does not respond, and its currency must not be guessed.
     /// </exception>
     public static async Task<ShopSettings> FindAsync(
-        IngestionTarget? target, bool isHere, CancellationToken cancellation)
+        IngestionTarget? target, bool isLocal, CancellationToken cancellation)
     {
-        var stated = target is null ? null : await target.TryGetAsync("v1/shop", _patience, cancellation);
-        return (string?)stated?["baseCurrency"] is { } currency && (string?)stated["timeZone"] is { } zone
+        var settings = target is null ? null : await target.TryGetAsync("v1/shop", _timeout, cancellation);
+        return (string?)settings?["baseCurrency"] is { } currency && (string?)settings["timeZone"] is { } zone
             ? new ShopSettings(currency, zone)
-            : isHere ? Find() : throw new SetupException(
+            : isLocal ? Find() : throw new SetupException(
                 $"{target?.Address} does not say what the shop's currency and time zone are (GET /v1/shop).");
     }
 
@@ -35,14 +35,14 @@ internal static class ShopSettingsLookup
     {
         var instance = new InstanceDirectory(Repository.MainInstance);
         var running = instance.Processes.Find(Ingestion) is { } process
-            ? OwnProcesses.EnvironmentOf(process) : new Dictionary<string, string>();
-        var stated = instance.Load<JsonObject>("config/shop.json");
+            ? InstanceProcesses.GetEnvironment(process) : new Dictionary<string, string>();
+        var settings = instance.Load<JsonObject>("config/shop.json");
         return new ShopSettings(
             Value("Ingestion__BaseCurrency") ?? Value("Shop__BaseCurrency")
-                ?? (string?)stated?["baseCurrency"] ?? "GBP",
-            Value("Shop__TimeZone") ?? (string?)stated?["timeZone"] ?? "UTC");
+                ?? (string?)settings?["baseCurrency"] ?? "GBP",
+            Value("Shop__TimeZone") ?? (string?)settings?["timeZone"] ?? "UTC");
 
         string? Value(string name) => running.GetValueOrDefault(name) ?? Environment.GetEnvironmentVariable(name)
-            ?? GivenSettings.ShopOf(instance).GetValueOrDefault(name);
+            ?? GivenSettings.LoadShop(instance).GetValueOrDefault(name);
     }
 }

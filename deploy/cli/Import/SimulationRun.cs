@@ -59,7 +59,7 @@ internal sealed class SimulationRun(IngestionGateway gateway, TimeProvider time,
                 VisitsPerDay = Math.Max(20, (int)(rate * seconds / EventsPerVisit)),
             };
             var events = ShopSimulator.OnTop(shop, options, time.GetUtcNow()).Events;
-            await PaceAsync(
+            await SendThrottledAsync(
                 [.. events.Take(all - tally.Events)],
                 e => e.MovedTo(time.GetUtcNow()).Json,
                 rate,
@@ -88,7 +88,7 @@ internal sealed class SimulationRun(IngestionGateway gateway, TimeProvider time,
         var tally = new Tally();
         if (rate > 0)
         {
-            await PaceAsync(shop.Events, e => e.Json, rate, Finished, cancellation);
+            await SendThrottledAsync(shop.Events, e => e.Json, rate, Finished, cancellation);
         }
         else
         {
@@ -107,7 +107,7 @@ internal sealed class SimulationRun(IngestionGateway gateway, TimeProvider time,
     }
 
     // Sends the events that are due at each tick. With a slow server, sending falls behind instead of overloading it.
-    private async Task PaceAsync(IReadOnlyList<ShopEvent> events, Func<ShopEvent, ReadOnlyMemory<byte>> write,
+    private async Task SendThrottledAsync(IReadOnlyList<ShopEvent> events, Func<ShopEvent, ReadOnlyMemory<byte>> write,
         double rate, Action<Tally> finished, CancellationToken cancellation)
     {
         using var timer = new PeriodicTimer(_tick, time);
@@ -118,12 +118,12 @@ internal sealed class SimulationRun(IngestionGateway gateway, TimeProvider time,
             var due = (int)Math.Min(events.Count, time.GetElapsedTime(begun).TotalSeconds * rate);
             while (sent < due)
             {
-                var size = Math.Min(due - sent, EventBatches.MostEvents);
+                var size = Math.Min(due - sent, EventBatches.MaxEvents);
                 var batch = events.Skip(sent).Take(size).Select(write).ToArray();
                 var tally = new Tally();
-                foreach (var verdict in await gateway.SendEventsAsync(batch, cancellation))
+                foreach (var result in await gateway.SendEventsAsync(batch, cancellation))
                 {
-                    tally.Count(verdict, lines: 0);
+                    tally.Count(result, lines: 0);
                 }
 
                 sent += batch.Length;

@@ -33,7 +33,7 @@ internal static class DebianPackages
     /// Returns the path of the oldest client program compatible with a server, or null. Newer clients send settings
     /// that the server does not know.
     /// </summary>
-    public static string? PostgresClientFor(string program, int serverVersion) =>
+    public static string? FindPostgresClient(string program, int serverVersion) =>
         PostgresVersions(program).Where(found => found.Number >= serverVersion)
             .Select(found => Path.Combine(found.Folder, program)).FirstOrDefault();
 
@@ -48,7 +48,7 @@ internal static class DebianPackages
         IEnumerable<string> wanted, Action<string> report, CancellationToken cancellation)
     {
         StartPolicy.Restore();
-        var missing = wanted.Select(PackageOf).Where(package => !Has(package)).ToArray();
+        var missing = wanted.Select(GetPackage).Where(package => !IsInstalled(package)).ToArray();
         if (missing.Length == 0)
         {
             return;
@@ -74,7 +74,7 @@ internal static class DebianPackages
             StartPolicy.Restore();
         }
 
-        var still = missing.Where(package => !Has(package)).ToArray();
+        var still = missing.Where(package => !IsInstalled(package)).ToArray();
         if (still.Length > 0)
         {
             throw new SetupException(
@@ -93,7 +93,7 @@ internal static class DebianPackages
             .OrderBy(found => found.Number);
     }
 
-    private static string PackageOf(string server) => server switch
+    private static string GetPackage(string server) => server switch
     {
         PostgresServer.Name => PostgresPackage,
         RedisServer.Name => RedisPackage,
@@ -101,7 +101,7 @@ internal static class DebianPackages
         _ => server,
     };
 
-    private static bool Has(string package) => package switch
+    private static bool IsInstalled(string package) => package switch
     {
         PostgresPackage => PostgresPrograms() is not null,
         RedisPackage => File.Exists(RedisProgram),

@@ -19,7 +19,7 @@ internal sealed record DetachedStart
     public string Fingerprint { get; init; } = "";
 
     /// <summary>Whether the process is restarted whenever it exits, until it is stopped.</summary>
-    public bool ComesBack { get; init; }
+    public bool AutoRestart { get; init; }
 
     /// <summary>A command that runs before each restart, with the exit status as its last argument.</summary>
     public IReadOnlyList<string> Recovery { get; init; } = [];

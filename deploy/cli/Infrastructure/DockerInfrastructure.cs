@@ -6,14 +6,14 @@ namespace Ecom.Cli.Infrastructure;
 /// <remarks>A stopped container is recreated, so that its port can change. Its volume is kept.</remarks>
 internal sealed class DockerInfrastructure(InstanceDirectory instance)
 {
-    private static readonly TimeSpan _patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan _timeout = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(300);
 
     private readonly PostgresServer _postgres = new(instance, durable: true);
     private readonly RedisServer _redis = new(instance, durable: true);
     private readonly RabbitMqServer _rabbitMq = new(instance, management: false);
 
-    public static async Task<bool> AnswersAsync(CancellationToken cancellation) =>
+    public static async Task<bool> IsAvailableAsync(CancellationToken cancellation) =>
         File.Exists("/usr/bin/docker") || File.Exists("/usr/local/bin/docker")
             ? (await ExternalCommand.TryRunAsync("docker", ["version"], cancellation)).ExitCode == 0
             : false;
@@ -22,7 +22,7 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
     public async Task<InfrastructureAddresses> StartAsync(
         GivenAddresses given, Action<string> report, CancellationToken cancellation)
     {
-        if (!await AnswersAsync(cancellation))
+        if (!await IsAvailableAsync(cancellation))
         {
             throw new SetupException("Docker is not available. Start it, or omit --docker: "
                 + "then the servers come from the distribution's packages.");
@@ -49,12 +49,12 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
     /// </summary>
     public async Task StopAsync(bool purge, CancellationToken cancellation)
     {
-        if (!await AnswersAsync(cancellation))
+        if (!await IsAvailableAsync(cancellation))
         {
             return;
         }
 
-        var names = Containers().Select(container => NameOf(container.Server)).ToArray();
+        var names = Containers().Select(container => GetName(container.Server)).ToArray();
         foreach (var name in names)
         {
             // Stop the container first, so that it has time to write its data.
@@ -70,25 +70,25 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
 
     /// <summary>Returns whether the container of a server is running.</summary>
     public async Task<bool> HasAsync(string server, CancellationToken cancellation) =>
-        await AnswersAsync(cancellation) && await RunsAsync(NameOf(server), cancellation);
+        await IsAvailableAsync(cancellation) && await IsRunningAsync(GetName(server), cancellation);
 
     private IEnumerable<ServerContainer> Containers() =>
     [
-        ServerContainer.Of(instance, _postgres),
-        ServerContainer.Of(instance, _redis),
-        ServerContainer.Of(instance, _rabbitMq),
+        ServerContainer.Create(instance, _postgres),
+        ServerContainer.Create(instance, _redis),
+        ServerContainer.Create(instance, _rabbitMq),
     ];
 
     private async Task StartAsync(ServerContainer container, CancellationToken cancellation)
     {
-        var name = NameOf(container.Server);
-        if (await RunsAsync(name, cancellation))
+        var name = GetName(container.Server);
+        if (await IsRunningAsync(name, cancellation))
         {
             return;
         }
 
         _ = await ExternalCommand.TryRunAsync("docker", ["rm", "-f", name], cancellation);
-        var port = await instance.Ports.ForAsync(container.Server, cancellation);
+        var port = await instance.Ports.AssignAsync(container.Server, cancellation);
         var start = new ProcessStartInfo("docker",
         [
             // RabbitMQ keeps its data below its host's name. The log driver "local" rotates; the default does not.
@@ -113,10 +113,10 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
 
     private async Task WaitAsync(ServerContainer container, Action<string> report, CancellationToken cancellation)
     {
-        var name = NameOf(container.Server);
-        for (var waited = TimeSpan.Zero; !await container.Answers(cancellation); waited += _poll)
+        var name = GetName(container.Server);
+        for (var waited = TimeSpan.Zero; !await container.IsReady(cancellation); waited += _poll)
         {
-            if (waited > _patience || !await RunsAsync(name, cancellation))
+            if (waited > _timeout || !await IsRunningAsync(name, cancellation))
             {
                 var log = await ExternalCommand.TryRunAsync("docker", ["logs", "--tail", "15", name], cancellation);
                 throw new SetupException($"{name} does not answer. Its last lines:\n{log.Output}");
@@ -125,15 +125,15 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
             await Task.Delay(_poll, cancellation);
         }
 
-        report($"{container.Server} is ready on port {instance.Ports.Known(container.Server)} (container {name})");
+        report($"{container.Server} is ready on port {instance.Ports.Get(container.Server)} (container {name})");
     }
 
-    private static async Task<bool> RunsAsync(string name, CancellationToken cancellation)
+    private static async Task<bool> IsRunningAsync(string name, CancellationToken cancellation)
     {
         var state = await ExternalCommand.TryRunAsync(
             "docker", ["inspect", "--format", "{{.State.Running}}", name], cancellation);
         return state.ExitCode == 0 && state.Output.Trim() == "true";
     }
 
-    private string NameOf(string server) => $"ecom-{instance.Hash}-{server}";
+    private string GetName(string server) => $"ecom-{instance.Hash}-{server}";
 }

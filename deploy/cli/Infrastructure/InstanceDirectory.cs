@@ -25,10 +25,10 @@ internal sealed class InstanceDirectory
         Directory.CreateDirectory(Root);
         Directory.CreateDirectory(Logs);
         Directory.CreateDirectory(Secrets, OwnerOnly | UnixFileMode.UserExecute);
-        Processes = new OwnProcesses(Root);
+        Processes = new InstanceProcesses(Root);
         var ports = Load<SortedDictionary<string, int>>("state.json") ?? [];
         Assigned = ports;
-        Ports = new PortBook(ports, Root, PortBook.IsFree);
+        Ports = new PortAllocator(ports, Root, PortAllocator.IsFree);
     }
 
     public string Root { get; }
@@ -37,9 +37,9 @@ internal sealed class InstanceDirectory
 
     public string Secrets => Path.Combine(Root, "secrets");
 
-    public OwnProcesses Processes { get; }
+    public InstanceProcesses Processes { get; }
 
-    public PortBook Ports { get; }
+    public PortAllocator Ports { get; }
 
     /// <summary>A hash that distinguishes the instances of one machine in node and folder names.</summary>
     public string Hash =>
@@ -48,10 +48,10 @@ internal sealed class InstanceDirectory
     /// <summary>Ports by name, as kept in <c>state.json</c>.</summary>
     public IReadOnlyDictionary<string, int> Assigned { get; }
 
-    public string LogOf(string process) => Path.Combine(Logs, process + ".log");
+    public string GetLogPath(string process) => Path.Combine(Logs, process + ".log");
 
     public string LogTail(string process, int lines = 15) =>
-        File.Exists(LogOf(process)) ? ExternalCommand.Tail(File.ReadAllText(LogOf(process)), lines) : "(no log)";
+        File.Exists(GetLogPath(process)) ? ExternalCommand.Tail(File.ReadAllText(GetLogPath(process)), lines) : "(no log)";
 
     /// <summary>
     /// Deletes everything except the locks. The instance must be stopped, and this object must not be used afterwards.
@@ -110,12 +110,12 @@ internal sealed class InstanceDirectory
         {
             return File.Exists(path) ? JsonSerializer.Deserialize<T>(File.ReadAllText(path), _json) : null;
         }
-        catch (JsonException broken)
+        catch (JsonException error)
         {
             var advice = Path.GetDirectoryName(relative) is "secrets" or "config"
                 ? "Repair it or put a copy back: what it holds cannot be made again."
                 : "Delete it and try again.";
-            throw new SetupException($"{path} cannot be read ({broken.Message}). {advice}", broken);
+            throw new SetupException($"{path} cannot be read ({error.Message}). {advice}", error);
         }
     }
 

@@ -17,14 +17,14 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
         done
         """;
 
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan _stopTimeout = TimeSpan.FromSeconds(30);
     private readonly ServerAccount _account = new("postgres");
 
     /// <summary>Npgsql connection string of the superuser.</summary>
     public string ConnectionString => new NpgsqlConnectionStringBuilder
     {
         Host = "127.0.0.1",
-        Port = instance.Ports.Known(Name),
+        Port = instance.Ports.Get(Name),
         Database = "postgres",
         Username = "postgres",
         Password = instance.Secret(Name),
@@ -35,16 +35,16 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
 
     public async Task StartAsync(CancellationToken cancellation)
     {
-        if (!instance.Processes.ComesBack(Name))
+        if (!instance.Processes.IsSupervised(Name))
         {
             await LaunchAsync(cancellation);
         }
 
-        await ServerStart.WaitAsync(instance, Name, AnswersAsync, cancellation);
+        await ServerStart.WaitAsync(instance, Name, IsReadyAsync, cancellation);
     }
 
     public Task StopAsync(CancellationToken cancellation) =>
-        instance.Processes.StopAsync(Name, OwnProcesses.Interrupt, _patience, cancellation);
+        instance.Processes.StopAsync(Name, InstanceProcesses.Interrupt, _stopTimeout, cancellation);
 
     private async Task LaunchAsync(CancellationToken cancellation)
     {
@@ -58,10 +58,10 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
         {
             Name = Name,
             Command = _account.Command(Path.Combine(programs, "postgres"), "-D", data),
-            LogPath = instance.LogOf(Name),
+            LogPath = instance.GetLogPath(Name),
             WorkingDirectory = "/",
             Environment = new Dictionary<string, string> { ["TZ"] = "UTC" },
-            ComesBack = true,
+            AutoRestart = true,
             Recovery = _account.Command("sh", "-c", StopOrphans, "sh", data, Path.Combine(programs, "postgres")),
         });
     }
@@ -92,7 +92,7 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
         File.SetUnixFileMode(passwordPath, UnixFileMode.UserRead);
         try
         {
-            await _account.OwnAsync(passwordPath, cancellation);
+            await _account.SetOwnerAsync(passwordPath, cancellation);
             await _account.RunAsync(
                 [
                     Path.Combine(programs, "initdb"), "-D", unfinished, "-U", "postgres", "--auth=scram-sha-256",
@@ -134,7 +134,7 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
     }
 
     /// <summary>Returns whether the server accepts connections.</summary>
-    public async Task<bool> AnswersAsync(CancellationToken cancellation)
+    public async Task<bool> IsReadyAsync(CancellationToken cancellation)
     {
         try
         {
@@ -142,12 +142,12 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
             await connection.OpenAsync(cancellation);
             return true;
         }
-        catch (PostgresException refused) when (refused.SqlState == PostgresErrorCodes.InvalidPassword)
+        catch (PostgresException rejected) when (rejected.SqlState == PostgresErrorCodes.InvalidPassword)
         {
             throw new SetupException(
                 $"PostgreSQL does not accept the password in {instance.Secrets}: the data is from another setup. "
                 + "Start again after `./ecom down --purge`.",
-                refused);
+                rejected);
         }
         catch (NpgsqlException)
         {
@@ -162,7 +162,7 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
     private string Settings() => $"""
         {DeploymentFiles.ReadText("postgresql.conf")}
         listen_addresses = '127.0.0.1'
-        port = {instance.Ports.Known(Name)}
+        port = {instance.Ports.Get(Name)}
         unix_socket_directories = ''
         password_encryption = 'scram-sha-256'
         {(durable ? "" : "max_connections = 400")}

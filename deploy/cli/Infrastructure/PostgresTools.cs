@@ -43,13 +43,13 @@ internal sealed class PostgresTools(string administrator)
     /// <summary>Path of a program that can work with a server of a major version.</summary>
     /// <exception cref="SetupException">No such program exists. The message names the package to install.</exception>
     internal static string Find(string program, int version) =>
-        DebianPackages.PostgresClientFor(program, version) ?? throw new SetupException(
+        DebianPackages.FindPostgresClient(program, version) ?? throw new SetupException(
             $"PostgreSQL {version} needs {program} {version} or later. Install the package postgresql-client-{version};"
             + " if your distribution lacks it, see https://www.postgresql.org/download/.");
 
     private async Task RunAsync(string program, string database, string[] arguments, CancellationToken cancellation)
     {
-        if (DebianPackages.PostgresClientFor(program, serverVersion: 0) is null)
+        if (DebianPackages.FindPostgresClient(program, serverVersion: 0) is null)
         {
             await DebianPackages.EnsureAsync([PostgresServer.Name], _ => { }, cancellation);
         }

@@ -46,13 +46,13 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
     {
         var wanted = given.Absent;
         await DebianPackages.EnsureAsync(wanted, report, cancellation);
-        using var alone = await instance.LockAsync(LockName, report, cancellation);
+        using var instanceLock = await instance.LockAsync(LockName, report, cancellation);
 
         // Restart a server that is waiting for its next restart or has no supervisor.
         await Task.WhenAll(wanted
-            .Where(server => instance.Processes.Find(server) is null || !instance.Processes.ComesBack(server))
+            .Where(server => instance.Processes.Find(server) is null || !instance.Processes.IsSupervised(server))
             .Select(server => StopAsync(server, cancellation)));
-        await TakePortsAsync(wanted, cancellation);
+        await AssignPortsAsync(wanted, cancellation);
         await Task.WhenAll(wanted.Select(StartAsync));
         return new InfrastructureAddresses
         {
@@ -65,7 +65,7 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
         async Task StartAsync(string server)
         {
             // Test data is kept in memory, so losing it needs no warning.
-            if (!forTests && ServerAccount.WarningOf(instance, server) is { } warning)
+            if (!forTests && ServerAccount.GetWarning(instance, server) is { } warning)
             {
                 report(warning);
             }
@@ -76,13 +76,13 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
                 RedisServer.Name => _redis.StartAsync(cancellation),
                 _ => _rabbitMq.StartAsync(cancellation),
             });
-            report($"{server} is ready on port {instance.Ports.Known(server)}");
+            report($"{server} is ready on port {instance.Ports.Get(server)}");
         }
     }
 
     public async Task StopAsync(Action<string> report, CancellationToken cancellation)
     {
-        using var alone = await instance.LockAsync(LockName, report, cancellation);
+        using var instanceLock = await instance.LockAsync(LockName, report, cancellation);
         await Task.WhenAll(
             _postgres.StopAsync(cancellation), _redis.StopAsync(cancellation), _rabbitMq.StopAsync(cancellation));
     }
@@ -104,17 +104,17 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
     };
 
     // A port can change only while its server is down.
-    private async Task TakePortsAsync(IEnumerable<string> wanted, CancellationToken cancellation)
+    private async Task AssignPortsAsync(IEnumerable<string> wanted, CancellationToken cancellation)
     {
-        foreach (var server in wanted.Where(server => !instance.Processes.ComesBack(server)))
+        foreach (var server in wanted.Where(server => !instance.Processes.IsSupervised(server)))
         {
             if (server == RabbitMqServer.Name)
             {
-                await _rabbitMq.TakePortsAsync(cancellation);
+                await _rabbitMq.AssignPortsAsync(cancellation);
             }
             else
             {
-                _ = await instance.Ports.ForAsync(server, cancellation);
+                _ = await instance.Ports.AssignAsync(server, cancellation);
             }
         }
 

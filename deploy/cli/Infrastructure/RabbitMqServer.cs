@@ -34,40 +34,40 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
                 xmerl, cuttlefish, ranch, sasl, osiris, tools, public_key, observer_cli]]'
         """;
 
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(45);
+    private static readonly TimeSpan _stopTimeout = TimeSpan.FromSeconds(45);
     private readonly ServerAccount _account = new("rabbitmq");
 
     public Uri Address => new(
-        $"amqp://{User}:{instance.Secret(Name)}@127.0.0.1:{instance.Ports.Known(Name)}/{VirtualHost}");
+        $"amqp://{User}:{instance.Secret(Name)}@127.0.0.1:{instance.Ports.Get(Name)}/{VirtualHost}");
 
     public Uri? ManagementAddress => management
-        ? new($"http://{User}:{instance.Secret(Name)}@127.0.0.1:{instance.Ports.Known(ManagementPort)}")
+        ? new($"http://{User}:{instance.Secret(Name)}@127.0.0.1:{instance.Ports.Get(ManagementPort)}")
         : null;
 
     /// <summary>Assigns the ports of a stopped broker, and stops any leftover port mapper.</summary>
-    public async Task TakePortsAsync(CancellationToken cancellation)
+    public async Task AssignPortsAsync(CancellationToken cancellation)
     {
-        await instance.Processes.StopAsync(PortMapper, OwnProcesses.Terminate, TimeSpan.FromSeconds(5), cancellation);
+        await instance.Processes.StopAsync(PortMapper, InstanceProcesses.Terminate, TimeSpan.FromSeconds(5), cancellation);
         foreach (var name in new[] { Name, PortMapper, ManagementPort, DistributionPort })
         {
-            _ = await instance.Ports.ForAsync(name, cancellation);
+            _ = await instance.Ports.AssignAsync(name, cancellation);
         }
     }
 
     public async Task StartAsync(CancellationToken cancellation)
     {
-        if (!instance.Processes.ComesBack(Name))
+        if (!instance.Processes.IsSupervised(Name))
         {
             await LaunchAsync(cancellation);
         }
 
-        await ServerStart.WaitAsync(instance, Name, AnswersAsync, cancellation);
+        await ServerStart.WaitAsync(instance, Name, IsReadyAsync, cancellation);
     }
 
     public async Task StopAsync(CancellationToken cancellation)
     {
-        await instance.Processes.StopAsync(Name, OwnProcesses.Terminate, _patience, cancellation);
-        await instance.Processes.StopAsync(PortMapper, OwnProcesses.Terminate, TimeSpan.FromSeconds(5), cancellation);
+        await instance.Processes.StopAsync(Name, InstanceProcesses.Terminate, _stopTimeout, cancellation);
+        await instance.Processes.StopAsync(PortMapper, InstanceProcesses.Terminate, TimeSpan.FromSeconds(5), cancellation);
     }
 
     /// <summary>Runs <c>rabbitmqctl</c> against the running broker.</summary>
@@ -93,10 +93,10 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     {
         var folder = await _account.FolderAsync(instance, Name, cancellation);
         WriteSettings(folder);
-        await _account.OwnAsync(folder, cancellation);
-        if (!instance.Processes.ComesBack(PortMapper))
+        await _account.SetOwnerAsync(folder, cancellation);
+        if (!instance.Processes.IsSupervised(PortMapper))
         {
-            var port = $"{instance.Ports.Known(PortMapper)}";
+            var port = $"{instance.Ports.Get(PortMapper)}";
             Start(PortMapper, ["epmd", "-address", "127.0.0.1", "-port", port], folder);
         }
 
@@ -107,9 +107,9 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     {
         Name = name,
         Command = _account.Command(command),
-        LogPath = instance.LogOf(name),
+        LogPath = instance.GetLogPath(name),
         WorkingDirectory = folder,
-        ComesBack = true,
+        AutoRestart = true,
         Environment = new Dictionary<string, string>(Variables(folder))
         {
             ["ERL_AFLAGS"] = LoadModules.ReplaceLineEndings(" "),
@@ -120,9 +120,9 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     {
         ["HOME"] = folder,
         ["ERL_EPMD_ADDRESS"] = "127.0.0.1",
-        ["ERL_EPMD_PORT"] = $"{instance.Ports.Known(PortMapper)}",
+        ["ERL_EPMD_PORT"] = $"{instance.Ports.Get(PortMapper)}",
         ["RABBITMQ_NODENAME"] = $"ecom-{instance.Hash}@localhost",
-        ["RABBITMQ_DIST_PORT"] = $"{instance.Ports.Known(DistributionPort)}",
+        ["RABBITMQ_DIST_PORT"] = $"{instance.Ports.Get(DistributionPort)}",
         // Point to missing files, so that the system-wide settings are ignored.
         ["RABBITMQ_CONF_ENV_FILE"] = Path.Combine(folder, "no-environment"),
         ["RABBITMQ_ADVANCED_CONFIG_FILE"] = Path.Combine(folder, "no-advanced.config"),
@@ -149,7 +149,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         instance.WritePrivate(
             Path.Combine(Name, "rabbitmq.conf"),
             $"""
-            listeners.tcp.1 = 127.0.0.1:{instance.Ports.Known(Name)}
+            listeners.tcp.1 = 127.0.0.1:{instance.Ports.Get(Name)}
             load_definitions = {Path.Combine(folder, "definitions.json")}
             log.console = true
             log.console.level = warning
@@ -165,7 +165,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     // Statistics are unused, so they are disabled.
     private string ManagementSettings() => $"""
         management.tcp.ip = 127.0.0.1
-        management.tcp.port = {instance.Ports.Known(ManagementPort)}
+        management.tcp.port = {instance.Ports.Get(ManagementPort)}
         management.disable_stats = true
         management_agent.disable_metrics_collector = true
 
@@ -195,7 +195,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     }
 
     /// <summary>Returns whether the broker accepts connections.</summary>
-    public async Task<bool> AnswersAsync(CancellationToken cancellation)
+    public async Task<bool> IsReadyAsync(CancellationToken cancellation)
     {
         try
         {
@@ -215,8 +215,8 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         {
             using var client = new HttpClient();
             var page = new UriBuilder(address) { UserName = "", Password = "" }.Uri;
-            using var answer = await client.GetAsync(page, cancellation);
-            return answer.IsSuccessStatusCode;
+            using var response = await client.GetAsync(page, cancellation);
+            return response.IsSuccessStatusCode;
         }
         catch (HttpRequestException)
         {

@@ -20,15 +20,15 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
         rm last.manifest
         """;
 
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan _stopTimeout = TimeSpan.FromSeconds(20);
     private readonly ServerAccount _account = new("redis");
 
     /// <summary>StackExchange.Redis configuration.</summary>
-    public string Configuration => $"127.0.0.1:{instance.Ports.Known(Name)},password={instance.Secret(Name)}";
+    public string Configuration => $"127.0.0.1:{instance.Ports.Get(Name)},password={instance.Secret(Name)}";
 
     public async Task StartAsync(CancellationToken cancellation)
     {
-        var isNew = !instance.Processes.ComesBack(Name);
+        var isNew = !instance.Processes.IsSupervised(Name);
         if (isNew)
         {
             await LaunchAsync(cancellation);
@@ -38,39 +38,39 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
 
         // Redis is loading its files. Without a boost it would get a third of a core, competing with the services that
         // wait for it.
-        using var first = isNew && instance.Processes.Find(Name) is { } loading ? new Precedence(loading.Id) : null;
+        using var boost = isNew && instance.Processes.Find(Name) is { } loading ? new PriorityBoost(loading.Id) : null;
         await ServerStart.WaitAsync(
-            instance, Name, async token => await ListensAsync(token) && await AnswersAsync(), cancellation);
+            instance, Name, async token => await ListensAsync(token) && await IsReadyAsync(), cancellation);
     }
 
     public Task StopAsync(CancellationToken cancellation) =>
-        instance.Processes.StopAsync(Name, OwnProcesses.Terminate, _patience, cancellation);
+        instance.Processes.StopAsync(Name, InstanceProcesses.Terminate, _stopTimeout, cancellation);
 
     private async Task LaunchAsync(CancellationToken cancellation)
     {
         var folder = await _account.FolderAsync(instance, Name, cancellation);
         var configuration = Path.Combine(folder, "redis.conf");
         instance.WritePrivate(Path.Combine(Name, "redis.conf"), Settings(folder));
-        await _account.OwnAsync(configuration, cancellation);
+        await _account.SetOwnerAsync(configuration, cancellation);
         instance.Processes.Start(new DetachedStart
         {
             Name = Name,
             Command = _account.Command(DebianPackages.RedisProgram, configuration),
-            LogPath = instance.LogOf(Name),
+            LogPath = instance.GetLogPath(Name),
             WorkingDirectory = folder,
             Environment = new Dictionary<string, string>(),
-            ComesBack = true,
+            AutoRestart = true,
             Recovery = _account.Command("sh", "-c", RepairFile, "sh", folder),
         });
     }
 
     /// <summary>Returns whether the server accepts connections.</summary>
-    public async Task<bool> AnswersAsync()
+    public async Task<bool> IsReadyAsync()
     {
         try
         {
-            var quickly = Configuration + ",connectTimeout=2000";
-            await using var connection = await ConnectionMultiplexer.ConnectAsync(quickly);
+            var configuration = Configuration + ",connectTimeout=2000";
+            await using var connection = await ConnectionMultiplexer.ConnectAsync(configuration);
             await connection.GetDatabase().PingAsync();
             return true;
         }
@@ -85,7 +85,7 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
         try
         {
             using var client = new TcpClient();
-            await client.ConnectAsync(IPAddress.Loopback, instance.Ports.Known(Name), cancellation);
+            await client.ConnectAsync(IPAddress.Loopback, instance.Ports.Get(Name), cancellation);
             return true;
         }
         catch (SocketException)
@@ -96,7 +96,7 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
 
     private string Settings(string folder) => $"""
         bind 127.0.0.1
-        port {instance.Ports.Known(Name)}
+        port {instance.Ports.Get(Name)}
         protected-mode yes
         requirepass {instance.Secret(Name)}
         dir "{folder}"

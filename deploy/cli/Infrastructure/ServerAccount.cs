@@ -21,11 +21,11 @@ internal sealed class ServerAccount(string name)
 
     public async Task RunAsync(string[] command, CancellationToken cancellation)
     {
-        var whole = Command(command);
-        await ExternalCommand.RunAsync(whole[0], whole.Skip(1), cancellation);
+        var wrapped = Command(command);
+        await ExternalCommand.RunAsync(wrapped[0], wrapped.Skip(1), cancellation);
     }
 
-    public async Task OwnAsync(string path, CancellationToken cancellation)
+    public async Task SetOwnerAsync(string path, CancellationToken cancellation)
     {
         if (Applies)
         {
@@ -43,9 +43,9 @@ internal sealed class ServerAccount(string name)
         var link = new DirectoryInfo(Path.Combine(instance.Root, server));
         var wanted = link.Exists ? null : Environment.GetEnvironmentVariable(DataVariable);
         var elsewhere = (link.LinkTarget is { } target ? Path.GetFullPath(target, instance.Root) : null)
-            ?? (!string.IsNullOrEmpty(wanted) ? Below(wanted, instance, server)
-                : await ReachesAsync(instance.Root, cancellation) ? null
-                : Below(Reachable, instance, server));
+            ?? (!string.IsNullOrEmpty(wanted) ? GetDataPath(wanted, instance, server)
+                : await CanAccessAsync(instance.Root, cancellation) ? null
+                : GetDataPath(Reachable, instance, server));
         if (elsewhere is not null)
         {
             Directory.CreateDirectory(Path.GetDirectoryName(elsewhere)!);
@@ -57,12 +57,12 @@ internal sealed class ServerAccount(string name)
         }
 
         var folder = Directory.CreateDirectory(elsewhere ?? link.FullName).FullName;
-        await OwnAsync(folder, cancellation);
+        await SetOwnerAsync(folder, cancellation);
         return folder;
     }
 
     /// <summary>Returns a warning if the data folder of an earlier start is missing; null otherwise.</summary>
-    public static string? WarningOf(InstanceDirectory instance, string server) =>
+    public static string? GetWarning(InstanceDirectory instance, string server) =>
         new DirectoryInfo(Path.Combine(instance.Root, server)).LinkTarget is { } target
             && Path.GetFullPath(target, instance.Root) is var folder && !Directory.Exists(folder)
                 ? $"WARNING: {server} starts without its data: {folder} is missing and is made again, empty. If its "
@@ -75,9 +75,9 @@ internal sealed class ServerAccount(string name)
 
         // Delete a link's target only if it was created for this instance.
         var elsewhere = folder.LinkTarget is { } target
-            && target.EndsWith(Below("/", instance, server), StringComparison.Ordinal)
+            && target.EndsWith(GetDataPath("/", instance, server), StringComparison.Ordinal)
                 ? target
-                : Below(Reachable, instance, server);
+                : GetDataPath(Reachable, instance, server);
         if (folder.LinkTarget is not null)
         {
             // File.Delete also removes a dangling link.
@@ -95,10 +95,10 @@ internal sealed class ServerAccount(string name)
         }
     }
 
-    private static string Below(string folder, InstanceDirectory instance, string server) =>
+    private static string GetDataPath(string folder, InstanceDirectory instance, string server) =>
         Path.GetFullPath(Path.Combine(folder, "ecom-" + instance.Hash, server));
 
-    private async Task<bool> ReachesAsync(string path, CancellationToken cancellation)
+    private async Task<bool> CanAccessAsync(string path, CancellationToken cancellation)
     {
         var test = Command("test", "-x", path);
         return (await ExternalCommand.TryRunAsync(test[0], test.Skip(1), cancellation)).ExitCode == 0;

@@ -12,7 +12,7 @@ namespace Ecom.Cli.Infrastructure;
 internal sealed record ServerAddress(string Host, int Port)
 {
     /// <summary>Returns the addresses of the external servers, by name.</summary>
-    public static SortedDictionary<string, ServerAddress> Of(GivenAddresses given)
+    public static SortedDictionary<string, ServerAddress> From(GivenAddresses given)
     {
         var all = new SortedDictionary<string, ServerAddress>(StringComparer.Ordinal);
         if (given.Postgres is not null && new NpgsqlConnectionStringBuilder(given.Postgres) is { Host: { } } postgres)
@@ -48,8 +48,8 @@ internal sealed record ServerAddress(string Host, int Port)
             cancellation);
     }
 
-    private static ServerAddress Read(string text, int usualPort) =>
+    private static ServerAddress Read(string text, int defaultPort) =>
         !text.StartsWith('/') && Uri.TryCreate($"tcp://{text}", UriKind.Absolute, out var address)
-            ? new ServerAddress(address.IdnHost, address.Port > 0 ? address.Port : usualPort)
-            : new ServerAddress(text, usualPort);
+            ? new ServerAddress(address.IdnHost, address.Port > 0 ? address.Port : defaultPort)
+            : new ServerAddress(text, defaultPort);
 }

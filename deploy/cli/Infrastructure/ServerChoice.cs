@@ -14,18 +14,18 @@ internal sealed class ServerChoice(InstanceDirectory instance, GivenAddresses gi
     private const string Own = "a server of its own";
     private const string Container = "a container (--docker)";
 
-    private SortedDictionary<string, string> Wanted => new(StringComparer.Ordinal)
+    private SortedDictionary<string, string> Requested => new(StringComparer.Ordinal)
     {
         [PostgresServer.Name] = given.Postgres is { } postgres
-            ? AddressOf(new NpgsqlConnectionStringBuilder(postgres))
-            : Else,
-        [RedisServer.Name] = given.Redis is { } redis ? AddressOf(ConfigurationOptions.Parse(redis)) : Else,
+            ? Describe(new NpgsqlConnectionStringBuilder(postgres))
+            : Default,
+        [RedisServer.Name] = given.Redis is { } redis ? Describe(ConfigurationOptions.Parse(redis)) : Default,
         [RabbitMqServer.Name] = given.RabbitMq is { } broker
             ? $"{broker.Host}:{broker.Port}{broker.AbsolutePath} (ECOM_RABBITMQ)"
-            : Else,
+            : Default,
     };
 
-    private string Else => docker ? Container : Own;
+    private string Default => docker ? Container : Own;
 
     /// <summary>Returns the addresses of the external servers by name, using the first node of a cluster.</summary>
     public static IReadOnlyDictionary<string, ServerAddress> Given(InstanceDirectory instance) =>
@@ -45,7 +45,7 @@ internal sealed class ServerChoice(InstanceDirectory instance, GivenAddresses gi
     public void Check()
     {
         var before = Load(instance);
-        var moved = Wanted
+        var moved = Requested
             .Where(server => before.TryGetValue(server.Key, out var known) && known != server.Value)
             .Select(server => $"  {server.Key}: {before[server.Key]}; asked for now: {server.Value}")
             .ToArray();
@@ -59,19 +59,19 @@ internal sealed class ServerChoice(InstanceDirectory instance, GivenAddresses gi
     }
 
     /// <summary>Records the servers once the instance's database exists on them.</summary>
-    public void Remember()
+    public void Save()
     {
-        instance.Save(File, Wanted);
-        instance.Save(AddressFile, ServerAddress.Of(given));
+        instance.Save(File, Requested);
+        instance.Save(AddressFile, ServerAddress.From(given));
     }
 
     private static SortedDictionary<string, string> Load(InstanceDirectory instance) =>
         instance.Load<SortedDictionary<string, string>>(File) ?? [];
 
-    private static string AddressOf(NpgsqlConnectionStringBuilder postgres) =>
+    private static string Describe(NpgsqlConnectionStringBuilder postgres) =>
         $"{postgres.Host}:{postgres.Port} (ECOM_POSTGRES)";
 
-    private static string AddressOf(ConfigurationOptions redis) =>
+    private static string Describe(ConfigurationOptions redis) =>
         $"{string.Join(',', redis.EndPoints.Select(Text))}/{redis.DefaultDatabase ?? 0} (ECOM_REDIS)";
 
     private static string Text(System.Net.EndPoint address) => address switch

@@ -15,9 +15,9 @@ internal sealed record ServerContainer
 
     public required IReadOnlyList<string> Arguments { get; init; }
 
-    public required Func<CancellationToken, Task<bool>> Answers { get; init; }
+    public required Func<CancellationToken, Task<bool>> IsReady { get; init; }
 
-    public static ServerContainer Of(InstanceDirectory instance, PostgresServer server) => new()
+    public static ServerContainer Create(InstanceDirectory instance, PostgresServer server) => new()
     {
         Server = PostgresServer.Name,
         Image = "postgres:15",
@@ -29,10 +29,10 @@ internal sealed record ServerContainer
             .. DeploymentFiles.ReadSettings("postgresql.conf")
                 .SelectMany(setting => new[] { "-c", $"{setting.Key}={setting.Value}" }),
         ],
-        Answers = server.AnswersAsync,
+        IsReady = server.IsReadyAsync,
     };
 
-    public static ServerContainer Of(InstanceDirectory instance, RedisServer server) => new()
+    public static ServerContainer Create(InstanceDirectory instance, RedisServer server) => new()
     {
         Server = RedisServer.Name,
         Image = "redis:7",
@@ -45,10 +45,10 @@ internal sealed record ServerContainer
             .. DeploymentFiles.ReadSettings("redis.conf", ' ')
                 .SelectMany(setting => new[] { $"--{setting.Key}", setting.Value }),
         ],
-        Answers = _ => server.AnswersAsync(),
+        IsReady = _ => server.IsReadyAsync(),
     };
 
-    public static ServerContainer Of(InstanceDirectory instance, RabbitMqServer server) => new()
+    public static ServerContainer Create(InstanceDirectory instance, RabbitMqServer server) => new()
     {
         Server = RabbitMqServer.Name,
         Image = "rabbitmq:3.13-management",
@@ -68,6 +68,6 @@ internal sealed record ServerContainer
             "echo \"$0\" >/etc/rabbitmq/conf.d/20-ecom.conf && exec docker-entrypoint.sh rabbitmq-server",
             DeploymentFiles.ReadText("rabbitmq.conf"),
         ],
-        Answers = server.AnswersAsync,
+        IsReady = server.IsReadyAsync,
     };
 }

@@ -37,10 +37,10 @@ internal static class ServerStart
 
             if (missing == MaxScansMissing)
             {
-                await instance.Processes.StopAsync(name, OwnProcesses.Kill, TimeSpan.Zero, cancellation);
+                await instance.Processes.StopAsync(name, InstanceProcesses.Kill, TimeSpan.Zero, cancellation);
                 throw new SetupException(
                     $"{name} ends as soon as it is started. Its last lines:\n{instance.LogTail(name)}\n"
-                    + $"Full log: {instance.LogOf(name)}");
+                    + $"Full log: {instance.GetLogPath(name)}");
             }
         }
     }

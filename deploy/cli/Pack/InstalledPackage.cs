@@ -52,10 +52,10 @@ internal static class InstalledPackage
 
     /// <summary>Returns the file names of all migrations in the packaged services.</summary>
     public static IReadOnlyList<string> ReadMigrations() =>
-        [.. Directory.EnumerateFiles(_programs, "Ecom.*.dll").SelectMany(MigrationsIn)];
+        [.. Directory.EnumerateFiles(_programs, "Ecom.*.dll").SelectMany(FindMigrations)];
 
     /// <summary>Returns the file names of the migrations in an assembly without loading it.</summary>
-    public static IReadOnlyList<string> MigrationsIn(string assembly)
+    public static IReadOnlyList<string> FindMigrations(string assembly)
     {
         using var file = new PEReader(File.OpenRead(assembly));
         var metadata = file.GetMetadataReader();

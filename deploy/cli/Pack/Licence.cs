@@ -11,7 +11,7 @@ internal static class Licence
     /// <summary>Returns the licence in the format of npm's "license" field; null if the package has none.</summary>
     /// <param name="package">Path of the package.</param>
     /// <param name="copyTo">The folder to which the licence file is copied, if there is one.</param>
-    public static string? Of(string package, string? copyTo = null)
+    public static string? Read(string package, string? copyTo = null)
     {
         using var archive = ZipFile.OpenRead(package);
         using var manifest = archive.Entries

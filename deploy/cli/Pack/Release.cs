@@ -36,14 +36,14 @@ internal sealed record Release(string Version, string Commit, Uri? Address)
                     $"{Line}.{commits + 1}-edited.{clock.GetUtcNow():yyyyMMddHHmmss}")
                 : $"{Line}.{commits}",
             await GitAsync("rev-parse", "HEAD"),
-            AddressOf(remote.Output.Trim()));
+            GetWebUrl(remote.Output.Trim()));
 
         async Task<string> GitAsync(params string[] arguments) =>
             (await ExternalCommand.RunAsync("git", ["-C", root, .. arguments], cancellation)).Trim();
     }
 
     /// <summary>Returns the web page of a Git remote, without any credentials in its URL.</summary>
-    public static Uri? AddressOf(string remote)
+    public static Uri? GetWebUrl(string remote)
     {
         // git@host:path is Git's short form of an SSH URL.
         var written = !remote.Contains("://", StringComparison.Ordinal) && remote.Split(':') is [var host, var path]

@@ -60,7 +60,7 @@ internal static class ApiKeyFile
             var (client, scopes, rate, origins) = (columns[0], columns[1], columns[2], columns[3]);
             if (clear.TryGetValue(client, out var key) && before is not null)
             {
-                if (before.Any(entry => $"{entry}".Contains(HashOf(key), StringComparison.OrdinalIgnoreCase)))
+                if (before.Any(entry => $"{entry}".Contains(Hash(key), StringComparison.OrdinalIgnoreCase)))
                 {
                     continue;
                 }
@@ -73,7 +73,7 @@ internal static class ApiKeyFile
             hashed.Add(new HashedKey
             {
                 Client = client,
-                Sha256 = HashOf(clear[client]),
+                Sha256 = Hash(clear[client]),
                 Scopes = scopes.Split(','),
                 RequestsPerSecond = rate == "-" ? null : int.Parse(rate, CultureInfo.InvariantCulture),
                 Origins = origins == "-" ? null : origins.Split(','),
@@ -94,7 +94,7 @@ internal static class ApiKeyFile
     public static void Restore(InstanceDirectory instance, IReadOnlyDictionary<string, string> clear) =>
         instance.Save(ClearFile, clear);
 
-    private static string HashOf(string key) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key)));
+    private static string Hash(string key) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key)));
 
     // Entries stay raw JSON, so that a mistyped one is no error here and no field is lost. The services validate them.
     private sealed record KeyFile(IReadOnlyList<object?>? Keys);

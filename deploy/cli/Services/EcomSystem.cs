@@ -9,7 +9,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
 {
     public const string Database = "ecom";
 
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan _connectTimeout = TimeSpan.FromSeconds(2);
 
     private readonly PrivateInfrastructure _infrastructure = new(instance, forTests: false);
     private readonly DockerInfrastructure _containers = new(instance);
@@ -24,7 +24,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
             new SchemaOwner(service.Schema, service.Role, instance.Secret(service.Role))),
     ];
 
-    public static EcomSystem OfCheckout() => new(new InstanceDirectory(Repository.MainInstance));
+    public static EcomSystem FromCheckout() => new(new InstanceDirectory(Repository.MainInstance));
 
     /// <summary>Prevents other commands from starting or stopping the system.</summary>
     public Task<IDisposable> LockAsync(Action<string> report, CancellationToken cancellation) =>
@@ -34,7 +34,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     /// <exception cref="SetupException">Something cannot be started. The message suggests a remedy.</exception>
     public async Task UpAsync(UpOptions options, Action<string> report, CancellationToken cancellation)
     {
-        using var alone = await LockAsync(report, cancellation);
+        using var systemLock = await LockAsync(report, cancellation);
         UnfinishedRestore.RequireNone(instance);
         var servers = Choose(options);
         var building = options.Built
@@ -42,27 +42,27 @@ internal sealed class EcomSystem(InstanceDirectory instance)
             : SourceStamp.BuildServicesAsync(instance, report, cancellation);
         var addresses = await StartAsync(options, report, cancellation);
         if (await FindOwnRedisAsync(options.Docker, cancellation) is { } redis
-            && !await new OrderlyRedis(redis).TryOpenAsync())
+            && !await new RedisShutdownMarkers(redis).TryOpenAsync())
         {
             report("redis cannot write: its data is rebuilt");
         }
 
         await building;
-        var settings = new GivenSettings(instance, Variables(), KnownSettings.OfPrograms);
+        var settings = new GivenSettings(instance, Variables(), KnownSettings.FromPrograms);
         var environment = new ServiceEnvironment(
             instance,
             addresses,
             await CreateDatabaseAsync(addresses, cancellation),
             ApiKeyFile.Ensure(instance, report),
             options.SampleRatio);
-        servers.Remember();
-        await _services.TakePortsAsync(cancellation);
-        var given = ServiceDefinition.All.ToDictionary(service => service.Name, settings.For);
+        servers.Save();
+        await _services.AssignPortsAsync(cancellation);
+        var given = ServiceDefinition.All.ToDictionary(service => service.Name, settings.GetSettings);
         var environments = ServiceDefinition.All.ToDictionary(
             service => service.Name,
-            service => environment.For(service, given[service.Name]).Concat(options.Variables).ToDictionary());
+            service => environment.Build(service, given[service.Name]).Concat(options.Variables).ToDictionary());
         _environment = service => environments[service.Name];
-        foreach (var lost in settings.Remember(given))
+        foreach (var lost in settings.Save(given))
         {
             report($"{lost} was set before and is not set now: using its default");
         }
@@ -83,7 +83,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         await Task.WhenAll(ServiceDefinition.All.Select(async service =>
         {
             await _services.WaitUntilReadyAsync(service, cancellation);
-            report($"{service.Name} is ready at {ServiceEnvironment.AddressOf(instance, service)}");
+            report($"{service.Name} is ready at {ServiceEnvironment.GetAddress(instance, service)}");
         }));
         ServicePrograms.RemoveOld(instance);
     }
@@ -95,7 +95,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     public async Task<InfrastructureAddresses> StartServersAsync(
         UpOptions options, Action<string> report, CancellationToken cancellation)
     {
-        using var alone = await LockAsync(report, cancellation);
+        using var systemLock = await LockAsync(report, cancellation);
         Choose(options);
         return await StartAsync(options, report, cancellation);
     }
@@ -103,7 +103,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     /// <summary>
     /// Restarts a stopped server or service as <see cref="UpAsync"/> started it. For a server, waits until it responds.
     /// </summary>
-    public async Task StartAgainAsync(string name, CancellationToken cancellation)
+    public async Task RestartAsync(string name, CancellationToken cancellation)
     {
         var environment = _environment ?? throw new InvalidOperationException("The system was not brought up.");
         if (PrivateInfrastructure.Processes.Contains(name))
@@ -119,7 +119,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     /// <summary>Stops services, then servers. Nothing of the instance is left running.</summary>
     public async Task DownAsync(bool purge, Action<string> report, CancellationToken cancellation)
     {
-        using var alone = await LockAsync(report, cancellation);
+        using var systemLock = await LockAsync(report, cancellation);
         var redis = await FindOwnRedisAsync(ServerChoice.HadContainers(instance), cancellation);
         if (redis is not null && !purge)
         {
@@ -139,7 +139,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
                 report($"{name} stopped");
             }
         }));
-        if (redis is not null && !await new OrderlyRedis(redis).TryCloseAsync())
+        if (redis is not null && !await new RedisShutdownMarkers(redis).TryCloseAsync())
         {
             report("redis cannot write: its data is rebuilt at the next start");
         }
@@ -210,7 +210,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
                 }
 
                 // A server in a container has no process here, but listens.
-                var listens = instance.Assigned.TryGetValue(name, out var port) && !PortBook.IsFree(port);
+                var listens = instance.Assigned.TryGetValue(name, out var port) && !PortAllocator.IsFree(port);
                 return Describe(name, "server", instance.Processes.Find(name), listens);
             }));
         return [.. services, .. servers];
@@ -252,13 +252,13 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         string name, ServerAddress address, CancellationToken cancellation)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(_patience);
+        limit.CancelAfter(_connectTimeout);
         var listens = true;
         try
         {
             await address.ConnectAsync(limit.Token);
         }
-        catch (Exception none) when (none is SocketException || limit.IsCancellationRequested)
+        catch (Exception error) when (error is SocketException || limit.IsCancellationRequested)
         {
             listens = false;
         }
@@ -273,14 +273,14 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         };
     }
 
-    private ProcessStatus Describe(string name, string kind, OwnProcess? process, bool ready) => new()
+    private ProcessStatus Describe(string name, string kind, InstanceProcess? process, bool ready) => new()
     {
         Name = name,
         Kind = kind,
         ProcessId = process?.Id,
         Port = instance.Assigned.TryGetValue(name, out var port) ? port : null,
         Ready = ready,
-        MemoryBytes = process is null ? 0 : OwnProcesses.MemoryBytes(process.Id),
+        MemoryBytes = process is null ? 0 : InstanceProcesses.MemoryBytes(process.Id),
     };
 
     private async Task<IReadOnlyDictionary<string, string>> CreateDatabaseAsync(

@@ -18,7 +18,7 @@ internal sealed class FailedMessages(SystemClient client)
 
     /// <summary>Returns the names of the services that match a filter, in display order.</summary>
     /// <exception cref="SetupException">No such service.</exception>
-    public static IReadOnlyList<string> ServicesOf(FailedFilter filter)
+    public static IReadOnlyList<string> GetServices(FailedFilter filter)
     {
         if (filter.Service is { } service)
         {
@@ -48,7 +48,7 @@ internal sealed class FailedMessages(SystemClient client)
     public async Task<(string Service, JsonNode Detail)?> FindAsync(
         Guid id, FailedFilter filter, CancellationToken cancellation)
     {
-        foreach (var service in ServicesOf(filter))
+        foreach (var service in GetServices(filter))
         {
             if (await client.GetAsync(service, $"/v1/errors/{id}", cancellation) is { } detail)
             {

@@ -40,13 +40,13 @@ internal sealed partial class GivenSettings
         _given = environment
             .Where(variable => variable.Key.StartsWith(Telemetry, StringComparison.Ordinal)
                 || ServiceEnvironment.IsAddress(variable.Key)
-                || (SectionOf(variable.Key) is { } section && settings.Value.Concerns(section)))
+                || (GetSection(variable.Key) is { } section && settings.Value.MatchesSection(section)))
             .ToDictionary();
-        _kept = ShopOf(instance).Where(kept => !_given.Keys.Any(given => Replaces(given, kept.Key)))
-            .Concat(RetentionOf(instance)).ToDictionary();
+        _kept = LoadShop(instance).Where(kept => !_given.Keys.Any(given => Replaces(given, kept.Key)))
+            .Concat(LoadRetention(instance)).ToDictionary();
         var unknown = _given.Keys
-            .Where(name => SectionOf(name) is not null && !ServiceEnvironment.IsAddress(name))
-            .Select(name => (Name: name, Correct: settings.Value.Correct(name)))
+            .Where(name => GetSection(name) is not null && !ServiceEnvironment.IsAddress(name))
+            .Select(name => (Name: name, Correct: settings.Value.Suggest(name)))
             .Where(setting => setting.Correct is not null)
             .Select(setting => $"{setting.Name} is not a setting of a service. The nearest one is {setting.Correct}.")
             .ToArray();
@@ -62,24 +62,24 @@ internal sealed partial class GivenSettings
         .Select(setting => $"{setting.Key}={setting.Value}");
 
     /// <summary>Returns the stored retention settings of an instance.</summary>
-    public static Dictionary<string, string> RetentionOf(InstanceDirectory instance) =>
+    public static Dictionary<string, string> LoadRetention(InstanceDirectory instance) =>
         instance.Load<Dictionary<string, string>>(RetentionFile) ?? [];
 
     /// <summary>Returns the stored shop settings of an instance.</summary>
-    public static Dictionary<string, string> ShopOf(InstanceDirectory instance) =>
+    public static Dictionary<string, string> LoadShop(InstanceDirectory instance) =>
         instance.Load<Dictionary<string, string>>(ShopFile) ?? [];
 
     /// <summary>Returns the settings of a service: its own and the shared ones.</summary>
-    public IReadOnlyDictionary<string, string> For(ServiceDefinition service)
+    public IReadOnlyDictionary<string, string> GetSettings(ServiceDefinition service)
     {
         // Setting names are case-insensitive.
-        var own = _given.Concat(_kept).Where(variable => Concerns(variable.Key, service))
+        var own = _given.Concat(_kept).Where(variable => AppliesTo(variable.Key, service))
             .DistinctBy(variable => variable.Key, StringComparer.OrdinalIgnoreCase)
             .ToDictionary(StringComparer.OrdinalIgnoreCase);
         if (_instance.Processes.Find(service.Name) is { } running)
         {
-            var environment = OwnProcesses.EnvironmentOf(running);
-            foreach (var name in Before(service, environment.Keys).Where(environment.ContainsKey))
+            var environment = InstanceProcesses.GetEnvironment(running);
+            foreach (var name in GetPreviousNames(service, environment.Keys).Where(environment.ContainsKey))
             {
                 own.TryAdd(name, environment[name]);
             }
@@ -90,7 +90,7 @@ internal sealed partial class GivenSettings
 
     /// <summary>Records the settings passed to the services.</summary>
     /// <returns>The names of settings that were provided at the previous start but are not now.</returns>
-    public IReadOnlyList<string> Remember(IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> environments)
+    public IReadOnlyList<string> Save(IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> environments)
     {
         var now = new SortedDictionary<string, string[]>(
             environments.ToDictionary(service => service.Key, service => service.Value.Keys.Order().ToArray()));
@@ -102,9 +102,9 @@ internal sealed partial class GivenSettings
     }
 
     // If the system was started before names were recorded, use the settings of the service's own section.
-    private IEnumerable<string> Before(ServiceDefinition service, IEnumerable<string> all) =>
+    private IEnumerable<string> GetPreviousNames(ServiceDefinition service, IEnumerable<string> all) =>
         _before is null
-            ? all.Where(name => service.Key.Equals(SectionOf(name), StringComparison.OrdinalIgnoreCase))
+            ? all.Where(name => service.Key.Equals(GetSection(name), StringComparison.OrdinalIgnoreCase))
             : _before.GetValueOrDefault(service.Name, []);
 
     // A list is replaced entirely, and a shop-wide setting replaces a service's own.
@@ -113,13 +113,13 @@ internal sealed partial class GivenSettings
         && kept.ToUpperInvariant().Split("__") is [var keptSection, var keptField, ..]
         && field == keptField && (section == keptSection || section == "SHOP");
 
-    private static bool Concerns(string name, ServiceDefinition service) =>
-        SectionOf(name) is not { } section
+    private static bool AppliesTo(string name, ServiceDefinition service) =>
+        GetSection(name) is not { } section
         || section.Equals(service.Key, StringComparison.OrdinalIgnoreCase)
         || !ServiceDefinition.All.Any(other => section.Equals(other.Key, StringComparison.OrdinalIgnoreCase));
 
     // Names of shells and tools begin with underscores, too.
-    private static string? SectionOf(string name) =>
+    private static string? GetSection(string name) =>
         name.IndexOf("__", StringComparison.Ordinal) is > 0 and var end ? name[..end] : null;
 
     [GeneratedRegex(

@@ -10,7 +10,7 @@ namespace Ecom.Cli.Services;
 /// <param name="Warning">A problem with the installation that an operator should fix, or null.</param>
 internal readonly record struct HealthNotes(string? Rebuild, string? Jobs, string? Warning)
 {
-    public static HealthNotes Of(JsonNode? health)
+    public static HealthNotes From(JsonNode? health)
     {
         return new HealthNotes(Describe("rebuild"), Describe("jobs"), Describe("currency") ?? Describe("lightgbm"));
 
@@ -23,7 +23,7 @@ internal readonly record struct HealthNotes(string? Rebuild, string? Jobs, strin
     {
         try
         {
-            return Of(JsonNode.Parse(health));
+            return From(JsonNode.Parse(health));
         }
         catch (JsonException)
         {

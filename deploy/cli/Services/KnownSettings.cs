@@ -10,8 +10,11 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
 {
     private const string Separator = "__";
 
+    private static readonly string[] _libraries =
+        ["Shops", "Hosting", "Storage", "Messaging", "OnlineState", "Webhooks"];
+
     private readonly Dictionary<string, Type> _sections = options
-        .Select(type => (Section: SectionOf(type), Type: type))
+        .Select(type => (Section: GetSection(type), Type: type))
         .Where(known => known.Section is not null)
         .DistinctBy(known => known.Section, StringComparer.OrdinalIgnoreCase)
         .ToDictionary(known => known.Section!, known => known.Type, StringComparer.OrdinalIgnoreCase);
@@ -19,7 +22,7 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
     /// <summary>
     /// Reads the settings from in-memory copies of the built services, without running or locking them.
     /// </summary>
-    public static KnownSettings OfPrograms()
+    public static KnownSettings FromPrograms()
     {
         var programs = new AssemblyLoadContext("settings", isCollectible: true);
         var folders = ServiceDefinition.All
@@ -30,9 +33,10 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
         string[] files =
         [
             .. ServiceDefinition.All.Select(ServicePrograms.BuiltProgram),
-            Path.Combine(folders[0], "Ecom.ServiceDefaults.dll"),
+            .. _libraries.Select(library => folders
+                .Select(folder => Path.Combine(folder, $"Ecom.{library}.dll")).First(File.Exists)),
         ];
-        return new KnownSettings([.. files.Select(Load).SelectMany(TypesOf)]);
+        return new KnownSettings([.. files.Select(Load).SelectMany(GetTypes)]);
 
         Assembly Load(string path)
         {
@@ -43,26 +47,26 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
     }
 
     /// <summary>Returns whether a section name is a known section or a likely misspelling of one.</summary>
-    public bool Concerns(string section) =>
+    public bool MatchesSection(string section) =>
         _sections.ContainsKey(section) || EditDistance.Between(Nearest(_sections.Keys, section), section) <= 2;
 
     /// <summary>The known setting that is nearest to a variable; null if the variable itself is one.</summary>
-    public string? Correct(string variable)
+    public string? Suggest(string variable)
     {
         var path = variable.Split(Separator);
         var section = Nearest(_sections.Keys, path[0]);
-        var correct = string.Join(Separator, [section, .. Follow(_sections[section], path.AsSpan(1).ToArray())]);
+        var correct = string.Join(Separator, [section, .. ResolvePath(_sections[section], path.AsSpan(1).ToArray())]);
         return correct.Equals(variable, StringComparison.OrdinalIgnoreCase) ? null : correct;
     }
 
     // Returns the valid property path that is closest to the requested one.
-    private static IEnumerable<string> Follow(Type type, string[] path)
+    private static IEnumerable<string> ResolvePath(Type type, string[] path)
     {
         type = Nullable.GetUnderlyingType(type) ?? type;
-        if (ItemOf(type) is { } item)
+        if (GetItemType(type) is { } item)
         {
             // Lists are indexed by position, and dictionaries by any key.
-            return [path is [var key, ..] ? key : "0", .. Follow(item, path is [] ? [] : path[1..])];
+            return [path is [var key, ..] ? key : "0", .. ResolvePath(item, path is [] ? [] : path[1..])];
         }
 
         if (type.Namespace?.StartsWith("Ecom", StringComparison.Ordinal) != true || type.IsEnum)
@@ -78,7 +82,7 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
 
         // A former name is accepted, but never suggested.
         var correct = nearest.Equals(given, StringComparison.OrdinalIgnoreCase) ? nearest : properties[nearest].Name;
-        return [correct, .. Follow(properties[nearest].PropertyType, path is [] ? [] : path[1..])];
+        return [correct, .. ResolvePath(properties[nearest].PropertyType, path is [] ? [] : path[1..])];
     }
 
     // The attribute is found by its name, because the command does not reference the services' libraries.
@@ -87,7 +91,7 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
         .Select(attribute => (string)attribute.ConstructorArguments[0].Value!)
         .Prepend(property.Name);
 
-    private static Type? ItemOf(Type type) =>
+    private static Type? GetItemType(Type type) =>
         type != typeof(string) && type.IsAssignableTo(typeof(IEnumerable))
             ? type.IsArray ? type.GetElementType() : type.GetGenericArguments()[^1]
             : null;
@@ -95,20 +99,20 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
     private static string Nearest(IEnumerable<string> names, string name) =>
         names.MinBy(known => EditDistance.Between(known, name))!;
 
-    private static string? SectionOf(Type type) => type
+    private static string? GetSection(Type type) => type
         .GetField("Section", BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static)
         ?.GetRawConstantValue() as string;
 
-    private static IEnumerable<Type> TypesOf(Assembly assembly)
+    private static IEnumerable<Type> GetTypes(Assembly assembly)
     {
         try
         {
             return assembly.GetTypes();
         }
-        catch (ReflectionTypeLoadException some)
+        catch (ReflectionTypeLoadException error)
         {
             // Types with unavailable dependencies are not options classes.
-            return some.Types.OfType<Type>();
+            return error.Types.OfType<Type>();
         }
     }
 }

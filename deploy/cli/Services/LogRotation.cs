@@ -8,8 +8,8 @@ internal static class LogRotation
 {
     public const string Name = "log-rotation";
 
-    private const long MostBytes = 20_000_000;
-    private const int SecondsBetweenLooks = 60;
+    private const long MaxBytes = 20_000_000;
+    private const int IntervalSeconds = 60;
 
     // Writers open their log in append mode, so they continue at the start of the truncated file.
     private const string Script = """
@@ -25,7 +25,7 @@ internal static class LogRotation
 
     /// <summary>Starts the rotation process unless it is running.</summary>
     public static void Start(
-        InstanceDirectory instance, long mostBytes = MostBytes, double secondsBetweenLooks = SecondsBetweenLooks)
+        InstanceDirectory instance, long maxBytes = MaxBytes, double intervalSeconds = IntervalSeconds)
     {
         if (instance.Processes.Find(Name) is null)
         {
@@ -34,8 +34,8 @@ internal static class LogRotation
                 Name = Name,
                 Command =
                 [
-                    "/bin/sh", "-c", Script, Name, instance.Logs, mostBytes.ToString(CultureInfo.InvariantCulture),
-                    secondsBetweenLooks.ToString(CultureInfo.InvariantCulture),
+                    "/bin/sh", "-c", Script, Name, instance.Logs, maxBytes.ToString(CultureInfo.InvariantCulture),
+                    intervalSeconds.ToString(CultureInfo.InvariantCulture),
                 ],
                 LogPath = "/dev/null",
                 WorkingDirectory = "/",

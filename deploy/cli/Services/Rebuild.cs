@@ -65,7 +65,7 @@ internal sealed class Rebuild(SystemClient client, Action<string> report)
                 };
             }
 
-            Say(await StepAsync(service, fromLog, Newest(generations, "building"), cancellation));
+            ReportProgress(await StepAsync(service, fromLog, Newest(generations, "building"), cancellation));
             await Task.Delay(_poll, cancellation);
         }
     }
@@ -79,8 +79,8 @@ internal sealed class Rebuild(SystemClient client, Action<string> report)
             return $"history: {fill["messages"]!.GetValue<long>():N0} messages read from ingestion's log";
         }
 
-        var expected = building?["expected"]?.GetValue<long>() is { } whole
-            ? whole.ToString("N0", CultureInfo.InvariantCulture)
+        var expected = building?["expected"]?.GetValue<long>() is { } total
+            ? total.ToString("N0", CultureInfo.InvariantCulture)
             : "?";
         var done = (building?["done"]?.GetValue<long>() ?? 0).ToString("N0", CultureInfo.InvariantCulture);
         var left = building?["secondsLeft"]?.GetValue<double>() is { } seconds ? $" (about {seconds:0} s left)" : "";
@@ -115,7 +115,7 @@ internal sealed class Rebuild(SystemClient client, Action<string> report)
                 throw new SetupException($"The lists could not be built: {newest["error"]}");
             }
 
-            Say($"generation {Number(newest)}: lists of {newest["customers"]} customers");
+            ReportProgress($"generation {Number(newest)}: lists of {newest["customers"]} customers");
             await Task.Delay(_poll, cancellation);
         }
     }
@@ -124,23 +124,23 @@ internal sealed class Rebuild(SystemClient client, Action<string> report)
     {
         const string Path = "/v1/profile-refresh";
 
-        var answer = await client.PostAsync("profiling", Path, null, cancellation);
-        while (answer?["waiting"]?.GetValue<long>() is > 0 and var waiting)
+        var response = await client.PostAsync("profiling", Path, null, cancellation);
+        while (response?["waiting"]?.GetValue<long>() is > 0 and var waiting)
         {
-            Say($"{waiting:N0} of {answer["customers"]} profiles are pending");
+            ReportProgress($"{waiting:N0} of {response["customers"]} profiles are pending");
             await Task.Delay(_poll, cancellation);
-            answer = await client.GetAsync("profiling", Path, cancellation);
+            response = await client.GetAsync("profiling", Path, cancellation);
         }
 
         return new RebuildResult
         {
             Service = "profiling",
-            Records = answer?["customers"]?.GetValue<long>() ?? 0,
+            Records = response?["customers"]?.GetValue<long>() ?? 0,
             Seconds = Seconds,
         };
     }
 
-    private void Say(string step)
+    private void ReportProgress(string step)
     {
         if (_reported == 0 || Stopwatch.GetElapsedTime(_reported) > TimeSpan.FromSeconds(2))
         {

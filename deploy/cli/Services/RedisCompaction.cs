@@ -10,21 +10,21 @@ namespace Ecom.Cli.Services;
 internal static class RedisCompaction
 {
     // Below this size, replaying takes at most about a quarter of a second.
-    private const long FewBytes = 8 * 1024 * 1024;
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(30);
+    private const long MinBytes = 8 * 1024 * 1024;
+    private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Waits half a minute at most. A failure is reported, and only makes the next start slower.</summary>
     public static async Task RunAsync(string configuration, Action<string> report, CancellationToken cancellation)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(_patience);
+        limit.CancelAfter(_timeout);
         try
         {
             await using var redis = await ConnectionMultiplexer.ConnectAsync(configuration + ",allowAdmin=true");
             var server = redis.GetServers()[0];
             var file = await AwaitRewriteAsync(server, limit.Token);
-            if (Bytes(file, "aof_current_size") - Bytes(file, "aof_base_size") < FewBytes)
+            if (Bytes(file, "aof_current_size") - Bytes(file, "aof_base_size") < MinBytes)
             {
                 return;
             }
@@ -38,7 +38,7 @@ internal static class RedisCompaction
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            report(Failure($"it took more than {_patience.TotalSeconds:0} s"));
+            report(Failure($"it took more than {_timeout.TotalSeconds:0} s"));
         }
         catch (Exception failure) when (failure is RedisException or TimeoutException)
         {

@@ -18,16 +18,16 @@ internal sealed class ServiceEnvironment(
 
     private const string Collector = "OTEL_EXPORTER_OTLP_ENDPOINT";
 
-    public static Uri AddressOf(InstanceDirectory instance, ServiceDefinition service) =>
-        new($"http://127.0.0.1:{instance.Ports.Known(service.Name)}");
+    public static Uri GetAddress(InstanceDirectory instance, ServiceDefinition service) =>
+        new($"http://127.0.0.1:{instance.Ports.Get(service.Name)}");
 
     /// <param name="service">The service to start.</param>
     /// <param name="given">The user's settings for the service.</param>
     /// <exception cref="SetupException">The user sets a variable that the command manages.</exception>
-    public IReadOnlyDictionary<string, string> For(
+    public IReadOnlyDictionary<string, string> Build(
         ServiceDefinition service, IReadOnlyDictionary<string, string> given)
     {
-        var variables = Make(service);
+        var variables = CreateDefaults(service);
         foreach (var (name, value) in given.Where(one => !one.Key.StartsWith("OTEL_", StringComparison.Ordinal)))
         {
             if (variables.TryGetValue(name, out var made) ? made != value : IsAddress(name))
@@ -64,13 +64,13 @@ internal sealed class ServiceEnvironment(
         variable.StartsWith("ConnectionStrings__", StringComparison.OrdinalIgnoreCase)
         || variable.StartsWith("Services__", StringComparison.OrdinalIgnoreCase);
 
-    private SortedDictionary<string, string> Make(ServiceDefinition service)
+    private SortedDictionary<string, string> CreateDefaults(ServiceDefinition service)
     {
         var storage = Path.Combine(instance.Root, "storage", service.Name);
         Directory.CreateDirectory(storage);
         var variables = new SortedDictionary<string, string>(StringComparer.Ordinal)
         {
-            ["ASPNETCORE_URLS"] = Trimmed(AddressOf(instance, service)),
+            ["ASPNETCORE_URLS"] = Trimmed(GetAddress(instance, service)),
             ["ASPNETCORE_ENVIRONMENT"] = "Production",
             ["ConnectionStrings__Postgres"] = postgresByService[service.Name],
             ["ConnectionStrings__Redis"] = addresses.Redis,
@@ -84,7 +84,7 @@ internal sealed class ServiceEnvironment(
         };
         foreach (var other in ServiceDefinition.All)
         {
-            variables[$"Services__{other.Key}"] = Trimmed(AddressOf(instance, other));
+            variables[$"Services__{other.Key}"] = Trimmed(GetAddress(instance, other));
         }
 
         foreach (var (name, value) in service.ReadSettings())

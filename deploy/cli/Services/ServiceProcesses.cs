@@ -11,19 +11,19 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
     private const string ReadyPath = "/health/ready?brief=true";
 
     // Scanning all processes takes longer than polling the service.
-    private const int PollsForEachLook = 5;
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(25);
-    private static readonly TimeSpan _startLimit = TimeSpan.FromMinutes(3);
+    private const int PollsPerScan = 5;
+    private static readonly TimeSpan _stopTimeout = TimeSpan.FromSeconds(25);
+    private static readonly TimeSpan _startTimeout = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan _launchPoll = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(300);
-    private static readonly TimeSpan _launchLimit = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan _launchTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Assigns a port to every service that is not running.</summary>
-    public async Task TakePortsAsync(CancellationToken cancellation)
+    public async Task AssignPortsAsync(CancellationToken cancellation)
     {
         foreach (var service in ServiceDefinition.All.Where(service => instance.Processes.Find(service.Name) is null))
         {
-            _ = await instance.Ports.ForAsync(service.Name, cancellation);
+            _ = await instance.Ports.AssignAsync(service.Name, cancellation);
         }
 
         instance.SaveState();
@@ -36,7 +36,7 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
     {
         var fingerprint = Fingerprint(service, environment);
         var running = instance.Processes.Find(service.Name);
-        if (running?.Fingerprint == fingerprint && instance.Processes.ComesBack(service.Name))
+        if (running?.Fingerprint == fingerprint && instance.Processes.IsSupervised(service.Name))
         {
             return null;
         }
@@ -47,15 +47,15 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
         {
             Name = service.Name,
             Command = ["dotnet", Path.Combine(programs, service.Assembly + ".dll")],
-            LogPath = instance.LogOf(service.Name),
+            LogPath = instance.GetLogPath(service.Name),
             WorkingDirectory = programs,
             Environment = environment,
             InheritsEnvironment = true,
             Fingerprint = fingerprint,
-            ComesBack = true,
+            AutoRestart = true,
         });
         for (var waited = TimeSpan.Zero;
-            instance.Processes.Find(service.Name) is null && waited < _launchLimit;
+            instance.Processes.Find(service.Name) is null && waited < _launchTimeout;
             waited += _launchPoll)
         {
             await Task.Delay(_launchPoll, cancellation);
@@ -69,18 +69,18 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
     /// </exception>
     public async Task WaitUntilReadyAsync(ServiceDefinition service, CancellationToken cancellation)
     {
-        var answer = "no response";
+        var result = "no response";
         var polls = 0;
-        for (var waited = TimeSpan.Zero; waited < _startLimit; waited += _poll)
+        for (var waited = TimeSpan.Zero; waited < _startTimeout; waited += _poll)
         {
-            if (polls++ % PollsForEachLook == 0 && instance.Processes.Find(service.Name) is null)
+            if (polls++ % PollsPerScan == 0 && instance.Processes.Find(service.Name) is null)
             {
                 throw new SetupException(
                     $"{service.Name} has ended. Its last lines:\n{instance.LogTail(service.Name, 20)}\n"
                     + $"Full log: ./ecom logs {service.Name}. After fixing the cause: ./ecom up");
             }
 
-            (var ready, answer) = await AskAsync(service, cancellation);
+            (var ready, result) = await ProbeAsync(service, cancellation);
             if (ready)
             {
                 return;
@@ -90,7 +90,7 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
         }
 
         throw new SetupException(
-            $"{service.Name} is not ready after {_startLimit.TotalMinutes:0} minutes. {ReadyPath} returns:\n{answer}\n"
+            $"{service.Name} is not ready after {_startTimeout.TotalMinutes:0} minutes. {ReadyPath} returns:\n{result}\n"
             + $"Its last lines:\n{instance.LogTail(service.Name)}\n"
             + $"Full log: ./ecom logs {service.Name}. After fixing the cause: ./ecom up");
     }
@@ -99,19 +99,19 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
     public async Task<(bool Ready, HealthNotes Notes)> ReadHealthAsync(
         ServiceDefinition service, CancellationToken cancellation)
     {
-        var (ready, answer) = await AskAsync(service, cancellation);
-        return (ready, HealthNotes.Parse(answer));
+        var (ready, result) = await ProbeAsync(service, cancellation);
+        return (ready, HealthNotes.Parse(result));
     }
 
     public Task StopAsync(string name, CancellationToken cancellation) =>
-        instance.Processes.StopAsync(name, OwnProcesses.Terminate, _patience, cancellation);
+        instance.Processes.StopAsync(name, InstanceProcesses.Terminate, _stopTimeout, cancellation);
 
-    private async Task<(bool Ready, string Answer)> AskAsync(ServiceDefinition service, CancellationToken cancellation)
+    private async Task<(bool Ready, string Answer)> ProbeAsync(ServiceDefinition service, CancellationToken cancellation)
     {
         try
         {
             using var client = new HttpClient { Timeout = TimeSpan.FromSeconds(5) };
-            var address = new Uri(ServiceEnvironment.AddressOf(instance, service), ReadyPath);
+            var address = new Uri(ServiceEnvironment.GetAddress(instance, service), ReadyPath);
             using var response = await client.GetAsync(address, cancellation);
             var body = await response.Content.ReadAsStringAsync(cancellation);
             return (response.StatusCode == HttpStatusCode.OK, body.Length > 0 ? body : $"{(int)response.StatusCode}");
@@ -131,7 +131,7 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
         var variables = environment
             .OrderBy(variable => variable.Key, StringComparer.Ordinal)
             .Select(variable => $"{variable.Key}={variable.Value}");
-        var text = SourceStamp.Of([ServicePrograms.BuildFolder(service)]) + string.Join('\n', variables);
+        var text = SourceStamp.Compute([ServicePrograms.BuildFolder(service)]) + string.Join('\n', variables);
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
     }
 }

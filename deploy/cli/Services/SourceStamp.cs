@@ -13,10 +13,10 @@ internal static class SourceStamp
 
     private static readonly string[] _generated = ["bin", "obj", "node_modules"];
 
-    public static string Of(IEnumerable<string> paths)
+    public static string Compute(IEnumerable<string> paths)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        foreach (var file in paths.SelectMany(FilesAt).OrderBy(file => file.FullName, StringComparer.Ordinal))
+        foreach (var file in paths.SelectMany(ListFiles).OrderBy(file => file.FullName, StringComparer.Ordinal))
         {
             hash.AppendData(Encoding.UTF8.GetBytes($"{file.FullName} {file.Length} {file.LastWriteTimeUtc.Ticks}\n"));
         }
@@ -34,7 +34,7 @@ internal static class SourceStamp
         }
 
         const string StampFile = "build.stamp";
-        var stamp = Of(_sources.Select(source => Path.Combine(Repository.Root, source)));
+        var stamp = Compute(_sources.Select(source => Path.Combine(Repository.Root, source)));
         var built = ServiceDefinition.All.All(service => File.Exists(ServicePrograms.BuiltProgram(service)));
         if (built && instance.Load<string>(StampFile) == stamp)
         {
@@ -46,7 +46,7 @@ internal static class SourceStamp
         instance.Save(StampFile, stamp);
     }
 
-    private static IEnumerable<FileInfo> FilesAt(string path)
+    private static IEnumerable<FileInfo> ListFiles(string path)
     {
         if (File.Exists(path))
         {
@@ -57,7 +57,7 @@ internal static class SourceStamp
         return folder.Exists
             ? folder.EnumerateFiles().Concat(folder.EnumerateDirectories()
                 .Where(inner => !_generated.Contains(inner.Name))
-                .SelectMany(inner => FilesAt(inner.FullName)))
+                .SelectMany(inner => ListFiles(inner.FullName)))
             : [];
     }
 }

@@ -8,7 +8,7 @@ internal static class Subscribers
 {
     /// <param name="service">Name of the service that publishes.</param>
     /// <returns>The queue names; empty if the service has no required subscribers.</returns>
-    public static IReadOnlyList<string> Of(string service) =>
+    public static IReadOnlyList<string> GetQueues(string service) =>
     [
         .. ServiceDefinition.All.Single(known => known.Name == service).ReadSettings()
             .Where(setting => setting.Key.StartsWith("Messaging__Subscribers__", StringComparison.Ordinal))

@@ -7,7 +7,7 @@ namespace Ecom.Cli.Testing;
 internal static class TestInfrastructure
 {
     private const string Memory = "/dev/shm";
-    private const long LeastRoom = 6L << 30;
+    private const long MinFreeBytes = 6L << 30;
 
     /// <summary>
     /// Starts the shared servers. All test servers keep their data in /dev/shm if it has enough space.
@@ -17,7 +17,7 @@ internal static class TestInfrastructure
         // Plan tests with a million rows take more than 24 GB.
         if (Environment.GetEnvironmentVariable(ServerAccount.DataVariable) is null
             && Environment.GetEnvironmentVariable("ECOM_TEST_PLAN_ROWS") is null
-            && Directory.Exists(Memory) && new DriveInfo(Memory).AvailableFreeSpace >= LeastRoom)
+            && Directory.Exists(Memory) && new DriveInfo(Memory).AvailableFreeSpace >= MinFreeBytes)
         {
             Environment.SetEnvironmentVariable(ServerAccount.DataVariable, Memory);
         }

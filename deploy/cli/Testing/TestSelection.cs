@@ -23,7 +23,7 @@ internal sealed record TestSelection(string? Filter, IReadOnlyList<string>? Clas
     /// <param name="filter">Narrows the choice further.</param>
     /// <param name="commit">Defaults to the merge base with the upstream branch, or else HEAD.</param>
     /// <param name="cancellation">Ends the wait for Git.</param>
-    public static async Task<TestSelection> OfChangesAsync(
+    public static async Task<TestSelection> FromChangesAsync(
         string? filter, string? commit, CancellationToken cancellation)
     {
         commit ??= await ExternalCommand.TryRunAsync(
@@ -36,18 +36,18 @@ internal sealed record TestSelection(string? Filter, IReadOnlyList<string>? Clas
         var sources = known.Concat(added.Where(path => Path.GetExtension(path) is ".cs" or ".csproj"))
             .Where(path => File.Exists(Path.Combine(Repository.Root, path)))
             .ToDictionary(path => path, path => File.ReadAllText(Path.Combine(Repository.Root, path)));
-        var tests = new ReachingTests(sources);
-        return new TestSelection(filter, tests.Of([.. changed, .. added]))
+        var tests = new AffectedTests(sources);
+        return new TestSelection(filter, tests.Find([.. changed, .. added]))
         {
-            Edited = tests.In([.. changed, .. added]),
+            Edited = tests.FindDeclared([.. changed, .. added]),
         };
     }
 
     /// <summary>Returns whether any test of a project is selected.</summary>
-    public bool Has(string project) => Classes is null || NamesOf(project).Any();
+    public bool Has(string project) => Classes is null || GetNames(project).Any();
 
     /// <summary>The filter for a run of one test project.</summary>
-    public string FilterOf(string project)
+    public string GetFilter(string project)
     {
         var wanted = (IsSystem ? "(Category=System)" : "(Category!=System)") + (Filter is null ? "" : $"&({Filter})");
         if (Classes is null)
@@ -55,12 +55,12 @@ internal sealed record TestSelection(string? Filter, IReadOnlyList<string>? Clas
             return wanted;
         }
 
-        var classes = string.Join('|', NamesOf(project).Select(name => $"FullyQualifiedName~{name}"));
+        var classes = string.Join('|', GetNames(project).Select(name => $"FullyQualifiedName~{name}"));
         var length = string.Join('|', Edited.Select(name => $"FullyQualifiedName~{name}.").Prepend(NotLong));
         return $"({classes})&({length})&{wanted}";
     }
 
-    private IEnumerable<string> NamesOf(string project) =>
+    private IEnumerable<string> GetNames(string project) =>
         _always.Concat(Classes!.Select(name => name + "."))
             .Where(name => name.StartsWith(project + ".", StringComparison.Ordinal));
 

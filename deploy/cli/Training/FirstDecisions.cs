@@ -9,7 +9,7 @@ namespace Ecom.Cli.Training;
 /// </summary>
 internal sealed class FirstDecisions(SystemClient client)
 {
-    private static readonly TimeSpan _patience = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan _timeout = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(500);
 
     private static readonly Served _lists = new(
@@ -17,7 +17,7 @@ internal sealed class FirstDecisions(SystemClient client)
         "recommendation",
         "recommendation",
         "/v1/recommendations",
-        answer => answer["model"]?["version"]);
+        response => response["model"]?["version"]);
 
     // The version is null while customers are still waiting for a segment.
     private static readonly Served _segments = new(
@@ -25,7 +25,7 @@ internal sealed class FirstDecisions(SystemClient client)
         "segments",
         "profiling",
         "/v1/segments",
-        answer => answer["customersWaiting"]?.GetValue<long>() == 0 ? answer["modelVersion"] : null);
+        response => response["customersWaiting"]?.GetValue<long>() == 0 ? response["modelVersion"] : null);
 
     /// <exception cref="SetupException">A result is still missing after five minutes.</exception>
     public async Task PrepareAsync(Action<string> report, CancellationToken cancellation)
@@ -48,18 +48,18 @@ internal sealed class FirstDecisions(SystemClient client)
     {
         if (await ChampionAsync() is null)
         {
-            report($"no {served.What}: there is no champion yet");
+            report($"no {served.Name}: there is no champion yet");
             return;
         }
 
-        await WaitAsync($"{served.What} of the champion", ServesAsync, report, cancellation);
+        await WaitAsync($"{served.Name} of the champion", ServesAsync, report, cancellation);
 
         async Task<int?> ChampionAsync() =>
             (int?)(await client.GetAsync("training", $"/v1/models/{served.Model}/champion", cancellation))?["version"];
 
         async Task<bool> ServesAsync() =>
-            await client.GetAsync(served.Service, served.Path, cancellation) is { } answer
-            && (int?)served.VersionOf(answer) == await ChampionAsync();
+            await client.GetAsync(served.Service, served.Path, cancellation) is { } response
+            && (int?)served.GetVersion(response) == await ChampionAsync();
     }
 
     private async Task<bool> FinishedAsync(string service, string path, CancellationToken cancellation)
@@ -69,15 +69,15 @@ internal sealed class FirstDecisions(SystemClient client)
     }
 
     private static async Task WaitAsync(
-        string what, Func<Task<bool>> isThere, Action<string> report, CancellationToken cancellation)
+        string what, Func<Task<bool>> isReady, Action<string> report, CancellationToken cancellation)
     {
         var watch = Stopwatch.StartNew();
-        while (!await isThere())
+        while (!await isReady())
         {
-            if (watch.Elapsed > _patience)
+            if (watch.Elapsed > _timeout)
             {
                 throw new SetupException(
-                    $"After {_patience.TotalMinutes:N0} minutes there are no {what}. See ./ecom logs.");
+                    $"After {_timeout.TotalMinutes:N0} minutes there are no {what}. See ./ecom logs.");
             }
 
             await Task.Delay(_interval, cancellation);
@@ -87,5 +87,5 @@ internal sealed class FirstDecisions(SystemClient client)
     }
 
     private sealed record Served(
-        string What, string Model, string Service, string Path, Func<JsonNode, JsonNode?> VersionOf);
+        string Name, string Model, string Service, string Path, Func<JsonNode, JsonNode?> GetVersion);
 }

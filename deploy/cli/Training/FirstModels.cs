@@ -9,19 +9,19 @@ namespace Ecom.Cli.Training;
 internal sealed class FirstModels(SystemClient client)
 {
     /// <summary>How long the backlog, and any rebuild that it waits for, may make no progress.</summary>
-    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(2);
+    public TimeSpan StallTimeout { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <returns>For each trainer, the reason why its model has no champion; null if it has one.</returns>
     /// <exception cref="SetupException">A service does not respond or makes no progress.</exception>
     public async Task<IReadOnlyDictionary<string, string?>> TrainAsync(
         IReadOnlyList<(string Trainer, string Model)> wanted, Action<string> report, CancellationToken cancellation)
     {
-        var missing = new List<Recipe>();
+        var missing = new List<TrainingConfig>();
         foreach (var (trainer, model) in wanted)
         {
             if (await client.GetAsync("training", $"/v1/models/{model}/champion", cancellation) is null)
             {
-                missing.Add(new Recipe(trainer, MustSucceed: false));
+                missing.Add(new TrainingConfig(trainer, MustSucceed: false));
             }
         }
 
@@ -41,12 +41,12 @@ internal sealed class FirstModels(SystemClient client)
     // A large history may take hours, so time out only when progress stops.
     private async Task DrainAsync(Action<string> report, CancellationToken cancellation)
     {
-        using var standstill = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        standstill.CancelAfter(Patience);
+        using var stall = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        stall.CancelAfter(StallTimeout);
         string? last = null;
         try
         {
-            await new Backlog(client).DrainAsync(Report, standstill.Token);
+            await new Backlog(client).DrainAsync(Report, stall.Token);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
@@ -57,7 +57,7 @@ internal sealed class FirstModels(SystemClient client)
         {
             if (left != last)
             {
-                standstill.CancelAfter(Patience);
+                stall.CancelAfter(StallTimeout);
                 report(last = left);
             }
         }
@@ -71,11 +71,11 @@ internal sealed class FirstModels(SystemClient client)
             return null;
         }
 
-        var refused = await client.GetAsync("training", $"{path}/challenger", cancellation) is { } challenger
+        var rejected = await client.GetAsync("training", $"{path}/challenger", cancellation) is { } challenger
             ? await client.GetAsync("training", $"{path}/versions/{challenger["version"]}", cancellation)
             : null;
-        return refused is null ? "No version was promoted."
-            : (string?)refused["trainer"] == trainer ? $"{refused["verdict"]}"
-            : $"No champion, nor by {refused["trainer"]}: {refused["verdict"]}";
+        return rejected is null ? "No version was promoted."
+            : (string?)rejected["trainer"] == trainer ? $"{rejected["verdict"]}"
+            : $"No champion, nor by {rejected["trainer"]}: {rejected["verdict"]}";
     }
 }

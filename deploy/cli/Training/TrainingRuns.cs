@@ -14,37 +14,37 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
     /// <returns>For each trainer that may fail, the reason why it produced no version; null if it did.</returns>
     /// <exception cref="SetupException">A required run failed.</exception>
     public async Task<IReadOnlyDictionary<string, string?>> RunAsync(
-        IReadOnlyList<Recipe> recipes, Action<string> report, CancellationToken cancellation)
+        IReadOnlyList<TrainingConfig> configs, Action<string> report, CancellationToken cancellation)
     {
         // Queue all runs up front, so that none waits for the next poll.
         var runs = new List<string>();
-        foreach (var recipe in recipes)
+        foreach (var config in configs)
         {
-            runs.Add(await StartAsync(recipe, cancellation));
+            runs.Add(await StartAsync(config, cancellation));
         }
 
         var errors = new Dictionary<string, string?>();
-        foreach (var (recipe, runId) in recipes.Zip(runs))
+        foreach (var (config, runId) in configs.Zip(runs))
         {
             var run = await WaitAsync(runId, report, cancellation);
-            var error = ErrorOf(run, report);
-            if (recipe.Fallback is { } fallback && (string?)run["state"] != "cancelled"
+            var error = GetError(run, report);
+            if (config.Fallback is { } fallback && (string?)run["state"] != "cancelled"
                 && await client.GetAsync("training", $"/v1/models/{run["model"]}/champion", cancellation) is null)
             {
-                report($"{recipe.Trainer} gave no champion: trying {fallback.Trainer}");
+                report($"{config.Trainer} gave no champion: trying {fallback.Trainer}");
                 var second = await WaitAsync(await StartAsync(fallback, cancellation), report, cancellation);
-                error = ErrorOf(second, report) is null ? null : error;
+                error = GetError(second, report) is null ? null : error;
             }
 
-            errors[recipe.Trainer] = error is not null && recipe.MustSucceed
-                ? throw new SetupException($"Training {recipe.Trainer}: {error}")
+            errors[config.Trainer] = error is not null && config.MustSucceed
+                ? throw new SetupException($"Training {config.Trainer}: {error}")
                 : error;
         }
 
         return errors;
     }
 
-    private static string? ErrorOf(JsonNode run, Action<string> report)
+    private static string? GetError(JsonNode run, Action<string> report)
     {
         if (run["state"]!.GetValue<string>() != "succeeded")
         {
@@ -55,12 +55,12 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
         return null;
     }
 
-    private async Task<string> StartAsync(Recipe recipe, CancellationToken cancellation)
+    private async Task<string> StartAsync(TrainingConfig config, CancellationToken cancellation)
     {
         var started = await client.PostAsync(
             "training",
             "/v1/runs",
-            new { trainer = recipe.Trainer, options = recipe.Options ?? new { }, reason },
+            new { trainer = config.Trainer, options = config.Options ?? new { }, reason },
             cancellation);
         return started!["runId"]!.GetValue<string>();
     }

@@ -54,18 +54,18 @@ internal sealed class Comparison
     public bool HasErased { get; init; }
 
     /// <summary>Compares a product's sales figure with the log.</summary>
-    public void AddSales(string service, string product, string fact, double log, double? answer) =>
-        Add(service, Subject.Product, product, fact, HasErased && answer > log ? answer : log, answer);
+    public void AddSales(string service, string product, string fact, double log, double? actual) =>
+        Add(service, Subject.Product, product, fact, HasErased && actual > log ? actual : log, actual);
 
     /// <summary>Compares one value of a service with the log.</summary>
-    public void Add(string service, Subject subject, string id, string fact, double? log, double? answer)
+    public void Add(string service, Subject subject, string id, string fact, double? log, double? actual)
     {
         Interlocked.Increment(ref _compared);
-        if (log != answer)
+        if (log != actual)
         {
             _differences.Enqueue(new Difference
             {
-                Service = service, Subject = subject, Id = id, Fact = fact, Log = log, Answer = answer,
+                Service = service, Subject = subject, Id = id, Fact = fact, Log = log, Answer = actual,
             });
         }
     }

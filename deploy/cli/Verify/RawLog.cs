@@ -15,7 +15,7 @@ namespace Ecom.Cli.Verify;
 /// <param name="truth">Receives every message.</param>
 internal sealed class RawLog(SystemClient client, ShopTruth truth)
 {
-    private const int EventsAtOnce = 2_000;
+    private const int PageSize = 2_000;
     private const int EventsBetweenReports = 50_000;
     private string? _cursor;
 
@@ -23,20 +23,20 @@ internal sealed class RawLog(SystemClient client, ShopTruth truth)
     public long Events { get; private set; }
 
     /// <exception cref="SetupException">Ingestion does not respond or rejects the request.</exception>
-    public async Task FollowAsync(Action<string> report, CancellationToken cancellation)
+    public async Task CatchUpAsync(Action<string> report, CancellationToken cancellation)
     {
         var reported = Events;
-        for (var isThrough = false; !isThrough;)
+        for (var isCaughtUp = false; !isCaughtUp;)
         {
             var after = _cursor is null ? string.Empty : $"&after={Uri.EscapeDataString(_cursor)}";
             var page = await client.GetAsync<Page>(
-                "ingestion", $"/v1/log?limit={EventsAtOnce}&customEvents=true{after}", cancellation);
+                "ingestion", $"/v1/log?limit={PageSize}&customEvents=true{after}", cancellation);
             foreach (var message in page.Messages)
             {
-                Events += Take(message);
+                Events += Apply(message);
             }
 
-            (_cursor, isThrough) = (page.Next, page.CaughtUp);
+            (_cursor, isCaughtUp) = (page.Next, page.CaughtUp);
             if (Events - reported >= EventsBetweenReports)
             {
                 reported = Events;
@@ -45,7 +45,7 @@ internal sealed class RawLog(SystemClient client, ShopTruth truth)
         }
     }
 
-    private int Take(Message message)
+    private int Apply(Message message)
     {
         switch (message.Type[(message.Type.LastIndexOf('.') + 1)..])
         {

@@ -14,7 +14,7 @@ internal sealed record Selection
     public required IReadOnlyList<string> Devices { get; init; }
 
     /// <summary>Draws a random sample of each entity type, or selects all if the sample size is null.</summary>
-    public static Selection Of(ShopTruth truth, int? sample)
+    public static Selection Create(ShopTruth truth, int? sample)
     {
         return new Selection
         {
@@ -27,28 +27,28 @@ internal sealed record Selection
         string[] Draw(IEnumerable<string> all)
         {
             string[] ids = [.. all];
-            if (sample is not { } most || ids.Length <= most)
+            if (sample is not { } max || ids.Length <= max)
             {
                 return ids;
             }
 
             RandomNumberGenerator.Shuffle<string>(ids);
-            return ids[..most];
+            return ids[..max];
         }
     }
 
     /// <summary>Selects the entities that have differences.</summary>
-    public static Selection Of(IReadOnlyCollection<Difference> differences)
+    public static Selection Create(IReadOnlyCollection<Difference> differences)
     {
         return new Selection
         {
-            Customers = Of(Subject.Customer),
-            Products = Of(Subject.Product),
-            Cards = Of(Subject.Card),
-            Devices = Of(Subject.Device),
+            Customers = Create(Subject.Customer),
+            Products = Create(Subject.Product),
+            Cards = Create(Subject.Card),
+            Devices = Create(Subject.Device),
         };
 
-        string[] Of(Subject subject) =>
+        string[] Create(Subject subject) =>
             [.. differences.Where(one => one.Subject == subject).Select(one => one.Id).Distinct()];
     }
 }

@@ -15,12 +15,12 @@ internal sealed class ShopTruth
     private const long LeadMs = 30 * TimeSpan.MillisecondsPerMinute;
 
     private readonly Dictionary<string, List<(long AtMs, string Customer)>> _signIns = [];
-    private readonly Dictionary<string, List<Deed>> _customers = [];
-    private readonly Dictionary<string, List<Deed>> _browsers = [];
+    private readonly Dictionary<string, List<LogEvent>> _customers = [];
+    private readonly Dictionary<string, List<LogEvent>> _browsers = [];
     private readonly Dictionary<string, HashSet<string>> _links = [];
     private readonly Dictionary<string, ProductTruth> _products = [];
-    private readonly Dictionary<string, List<Deed>> _cards = [];
-    private readonly Dictionary<string, List<Deed>> _devices = [];
+    private readonly Dictionary<string, List<LogEvent>> _cards = [];
+    private readonly Dictionary<string, List<LogEvent>> _devices = [];
     private readonly HashSet<string> _cancelled = [];
     private readonly HashSet<string> _payments = [];
     private readonly List<CountedPayment> _robotPayments = [];
@@ -29,29 +29,29 @@ internal sealed class ShopTruth
 
     public IReadOnlyDictionary<string, ProductTruth> Products => _products;
 
-    public IReadOnlyDictionary<string, List<Deed>> Cards => _cards;
+    public IReadOnlyDictionary<string, List<LogEvent>> Cards => _cards;
 
-    public IReadOnlyDictionary<string, List<Deed>> Devices => _devices;
+    public IReadOnlyDictionary<string, List<LogEvent>> Devices => _devices;
 
     public IReadOnlyList<CountedPayment> RobotPayments => _robotPayments;
 
     public bool HasPayment(string paymentId) => _payments.Contains(paymentId);
 
     /// <summary>The browsers on which only this customer has signed in.</summary>
-    public IEnumerable<string> BrowsersOf(string customer) =>
+    public IEnumerable<string> GetBrowsers(string customer) =>
         _links.GetValueOrDefault(customer, []).Where(id => _signIns[id].TrueForAll(one => one.Customer == customer));
 
     /// <summary>The events in a customer's profile, including their part of shared browsers.</summary>
-    public IEnumerable<Deed> InProfile(string customer) => Of(customer).Concat(
-        _links.GetValueOrDefault(customer, []).Except(BrowsersOf(customer))
-            .SelectMany(id => _browsers.GetValueOrDefault(id, []).Where(deed => FindOwner(id, deed) == customer)));
+    public IEnumerable<LogEvent> GetProfileEvents(string customer) => GetEvents(customer).Concat(
+        _links.GetValueOrDefault(customer, []).Except(GetBrowsers(customer))
+            .SelectMany(id => _browsers.GetValueOrDefault(id, []).Where(logEvent => FindOwner(id, logEvent) == customer)));
 
     /// <summary>The events in a customer's features, which leave out anonymous events of shared browsers.</summary>
-    public IEnumerable<Deed> Of(string customer) =>
-        _customers[customer].Concat(BrowsersOf(customer).SelectMany(id => _browsers.GetValueOrDefault(id, [])));
+    public IEnumerable<LogEvent> GetEvents(string customer) =>
+        _customers[customer].Concat(GetBrowsers(customer).SelectMany(id => _browsers.GetValueOrDefault(id, [])));
 
     /// <summary>Returns false for a cancelled order and its refunds.</summary>
-    public bool Stands(Deed deed) => deed.Order is null || !_cancelled.Contains(deed.Order);
+    public bool IsNotCancelled(LogEvent logEvent) => logEvent.Order is null || !_cancelled.Contains(logEvent.Order);
 
     public void Add(InteractionsRecorded message)
     {
@@ -59,11 +59,11 @@ internal sealed class ShopTruth
         {
             var kind = item.Kind switch
             {
-                InteractionKind.ProductViewed => DeedKind.View,
-                InteractionKind.ProductAdded => DeedKind.Cart,
-                _ => DeedKind.Visit,
+                InteractionKind.ProductViewed => LogEventKind.View,
+                InteractionKind.ProductAdded => LogEventKind.Cart,
+                _ => LogEventKind.Visit,
             };
-            Add(item.CustomerId, item.AnonymousId, new Deed(kind, Ms(item.OccurredAt)));
+            Add(item.CustomerId, item.AnonymousId, new LogEvent(kind, Ms(item.OccurredAt)));
         }
     }
 
@@ -75,7 +75,7 @@ internal sealed class ShopTruth
         }
 
         var at = Ms(order.PlacedAt);
-        Add(order.CustomerId, order.AnonymousId, new Deed(DeedKind.Order, at, order.Total.BaseAmount, order.OrderId));
+        Add(order.CustomerId, order.AnonymousId, new LogEvent(LogEventKind.Order, at, order.Total.BaseAmount, order.OrderId));
         foreach (var line in order.Lines)
         {
             Get(_products, line.ProductId).Sales.Add(
@@ -88,7 +88,7 @@ internal sealed class ShopTruth
     public void Add(OrderRefunded refund) => Add(
         refund.CustomerId,
         refund.AnonymousId,
-        new Deed(DeedKind.Refund, Ms(refund.RefundedAt), refund.Total.BaseAmount, refund.OrderId));
+        new LogEvent(LogEventKind.Refund, Ms(refund.RefundedAt), refund.Total.BaseAmount, refund.OrderId));
 
     public void Add(CustomerIdentified identified)
     {
@@ -112,50 +112,50 @@ internal sealed class ShopTruth
     public void Add(PaymentAttempted payment)
     {
         _payments.Add(payment.PaymentId);
-        var deed = new Deed(DeedKind.Payment, Ms(payment.AttemptedAt), payment.Amount.BaseAmount);
+        var logEvent = new LogEvent(LogEventKind.Payment, Ms(payment.AttemptedAt), payment.Amount.BaseAmount);
         if (payment.Source.IsBot)
         {
             _robotPayments.Add(
-                new(deed, payment.CustomerId, payment.AnonymousId, payment.CardHash, payment.Source.DeviceId));
+                new(logEvent, payment.CustomerId, payment.AnonymousId, payment.CardHash, payment.Source.DeviceId));
             return;
         }
 
-        Add(payment.CustomerId, payment.AnonymousId, deed);
+        Add(payment.CustomerId, payment.AnonymousId, logEvent);
         if (payment.CardHash is { } card)
         {
-            Get(_cards, card).Add(deed);
+            Get(_cards, card).Add(logEvent);
         }
 
         if (payment.Source.DeviceId is { } device)
         {
-            Get(_devices, device).Add(deed);
+            Get(_devices, device).Add(logEvent);
         }
     }
 
-    private void Add(string? customer, string? browser, Deed deed)
+    private void Add(string? customer, string? browser, LogEvent logEvent)
     {
         if (customer is not null)
         {
-            Get(_customers, customer).Add(deed);
+            Get(_customers, customer).Add(logEvent);
         }
         else if (browser is not null)
         {
-            Get(_browsers, browser).Add(deed);
+            Get(_browsers, browser).Add(logEvent);
         }
     }
 
-    private string? FindOwner(string browser, Deed deed)
+    private string? FindOwner(string browser, LogEvent logEvent)
     {
-        if (deed is { Kind: DeedKind.Refund, Order: { } order })
+        if (logEvent is { Kind: LogEventKind.Refund, Order: { } order })
         {
-            return _browsers[browser].Where(one => one.Kind == DeedKind.Order && one.Order == order)
+            return _browsers[browser].Where(one => one.Kind == LogEventKind.Order && one.Order == order)
                 .Select(one => FindOwner(browser, one)).FirstOrDefault();
         }
 
         var signIns = _signIns[browser].OrderBy(one => one.AtMs).ThenBy(one => one.Customer, StringComparer.Ordinal);
-        var earlier = signIns.LastOrDefault(one => one.AtMs <= deed.AtMs);
-        var later = signIns.FirstOrDefault(one => one.AtMs > deed.AtMs);
-        return later.AtMs - deed.AtMs <= Math.Min(LeadMs, deed.AtMs - earlier.AtMs)
+        var earlier = signIns.LastOrDefault(one => one.AtMs <= logEvent.AtMs);
+        var later = signIns.FirstOrDefault(one => one.AtMs > logEvent.AtMs);
+        return later.AtMs - logEvent.AtMs <= Math.Min(LeadMs, logEvent.AtMs - earlier.AtMs)
             ? later.Customer ?? earlier.Customer
             : earlier.Customer ?? later.Customer;
     }

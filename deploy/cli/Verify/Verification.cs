@@ -16,7 +16,7 @@ internal sealed class Verification(InstanceDirectory instance, TimeProvider cloc
     private static readonly TimeSpan _pause = TimeSpan.FromSeconds(2);
 
     /// <summary>How long to recheck differences, so that messages in flight can arrive.</summary>
-    public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(30);
+    public TimeSpan RecheckTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <param name="sample">
     /// The maximum number of customers, products, cards and devices to check; null for all.
@@ -30,31 +30,31 @@ internal sealed class Verification(InstanceDirectory instance, TimeProvider cloc
         using var client = new SystemClient(instance);
         var truth = new ShopTruth();
         var log = new RawLog(client, truth);
-        await log.FollowAsync(report, cancellation);
-        var asked = Selection.Of(truth, sample);
-        report($"checking {asked.Customers.Count:N0} customers, {asked.Products.Count:N0} products, "
-            + $"{asked.Cards.Count:N0} cards and {asked.Devices.Count:N0} devices");
-        var first = await CompareAsync(client, truth, asked, cancellation);
+        await log.CatchUpAsync(report, cancellation);
+        var selection = Selection.Create(truth, sample);
+        report($"checking {selection.Customers.Count:N0} customers, {selection.Products.Count:N0} products, "
+            + $"{selection.Cards.Count:N0} cards and {selection.Devices.Count:N0} devices");
+        var first = await CompareAsync(client, truth, selection, cancellation);
         var left = first.Differences;
-        for (var since = clock.GetTimestamp(); left.Count > 0 && clock.GetElapsedTime(since) < Patience;)
+        for (var since = clock.GetTimestamp(); left.Count > 0 && clock.GetElapsedTime(since) < RecheckTimeout;)
         {
             report($"{left.Count:N0} differences: checking again");
             await Task.Delay(_pause, cancellation);
-            await log.FollowAsync(_ => { }, cancellation);
-            left = (await CompareAsync(client, truth, Selection.Of(left), cancellation)).Differences;
+            await log.CatchUpAsync(_ => { }, cancellation);
+            left = (await CompareAsync(client, truth, Selection.Create(left), cancellation)).Differences;
         }
 
         return new VerificationResult(log.Events, first.Compared, left);
     }
 
     private async Task<Comparison> CompareAsync(
-        SystemClient client, ShopTruth truth, Selection asked, CancellationToken cancellation)
+        SystemClient client, ShopTruth truth, Selection selection, CancellationToken cancellation)
     {
-        var comparison = new Comparison { HasErased = await SalesFacts.HasErasedAsync(instance, cancellation) };
+        var comparison = new Comparison { HasErased = await SalesCheck.HasErasedAsync(instance, cancellation) };
         var fraud = await FraudPayments.ReadAsync(instance, truth, cancellation);
-        await new RememberedFacts(client, truth, comparison, clock).CompareAsync(asked, fraud, cancellation);
-        await new ProfileFacts(client, truth, comparison).CompareAsync(asked, cancellation);
-        await new SalesFacts(instance, truth, comparison, clock).CompareAsync(asked, cancellation);
+        await new FeatureCheck(client, truth, comparison, clock).CompareAsync(selection, fraud, cancellation);
+        await new ProfileCheck(client, truth, comparison).CompareAsync(selection, cancellation);
+        await new SalesCheck(instance, truth, comparison, clock).CompareAsync(selection, cancellation);
         return comparison;
     }
 }

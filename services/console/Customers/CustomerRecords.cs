@@ -4,10 +4,10 @@ namespace Ecom.Console.Customers;
 internal sealed record SegmentWorth(string? Segment, int Customers, int Orders, long Spent);
 
 /// <summary>The report on which products in a first order lead to a second order.</summary>
-internal sealed record SecondOrders(int Customers, int Again, IReadOnlyList<FirstBought> Products);
+internal sealed record SecondOrders(int Customers, int Again, IReadOnlyList<FirstOrderProduct> Products);
 
 /// <summary>A product in first orders, with the share of its buyers who ordered again.</summary>
-internal sealed record FirstBought(
+internal sealed record FirstOrderProduct(
     string ProductId, string? Name, int Buyers, double Share, double OthersShare, bool IsCertain);
 
 /// <summary>A customer's profile from the profiling service. Amounts are in minor units of the base currency.</summary>
@@ -24,19 +24,19 @@ internal sealed record CustomerFacts(
     DateTimeOffset? LastSeenAt,
     long Views,
     long Carts,
-    LikedThings? Interests = null,
-    Lasting? Predictions = null,
+    CustomerInterests? Interests = null,
+    LifetimePrediction? Predictions = null,
     IReadOnlyList<Offer>? NextProducts = null);
 
 /// <summary>A customer's interest shares by name. A negative share means dislike.</summary>
-internal sealed record LikedThings(
+internal sealed record CustomerInterests(
     IReadOnlyDictionary<string, double> Categories,
     IReadOnlyDictionary<string, double> Brands,
     string? PriceLevel,
     double? Discounts);
 
 /// <summary>A customer's lifetime predictions for the next year. Unknown values are null.</summary>
-internal sealed record Lasting(double? ExpectedOrders, long? LifetimeValue, double? Active);
+internal sealed record LifetimePrediction(double? ExpectedOrders, long? LifetimeValue, double? Active);
 
 /// <summary>A product to offer.</summary>
 internal sealed record Offer(string ProductId, string? Name, OfferReason Reason);

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Ecom.ServiceDefaults;
+using Ecom.Shops;
 
 namespace Ecom.Console.Layout;
 

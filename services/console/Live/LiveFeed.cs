@@ -17,7 +17,7 @@ internal sealed partial class LiveFeed(
     public const int HistoryLength = 150;
 
     private readonly Queue<RateSample> _history = new();
-    private (DateTimeOffset At, IngestionTotals Totals)? _before;
+    private (DateTimeOffset At, IngestionTotals Totals)? _previous;
     private LiveSnapshot _rates = LiveSnapshot.Empty;
 
     /// <summary>The latest snapshot.</summary>
@@ -36,7 +36,7 @@ internal sealed partial class LiveFeed(
         {
             try
             {
-                await LookAsync(stoppingToken);
+                await PollAsync(stoppingToken);
                 await timer.WaitForNextTickAsync(stoppingToken);
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
@@ -58,27 +58,27 @@ internal sealed partial class LiveFeed(
         if (Changed is null && !(clock.GetUtcNow() - Current.TakenAt < options.Value.PollInterval))
         {
             await using var scope = scopes.CreateAsyncScope();
-            await LookAtAllAsync(scope.ServiceProvider.GetRequiredService<LiveSources>(), cancellation);
+            await PollAllAsync(scope.ServiceProvider.GetRequiredService<LiveSources>(), cancellation);
         }
 
         return Current;
     }
 
-    private async Task LookAsync(CancellationToken cancellation)
+    private async Task PollAsync(CancellationToken cancellation)
     {
         await using var scope = scopes.CreateAsyncScope();
         var sources = scope.ServiceProvider.GetRequiredService<LiveSources>();
         var totals = await sources.ReadTotalsAsync(cancellation);
-        Remember(clock.GetUtcNow(), totals);
+        AddSample(clock.GetUtcNow(), totals);
         _rates = LiveSnapshot.Empty with { Totals = totals, History = [.. _history] };
         if (Changed is not null)
         {
-            await LookAtAllAsync(sources, cancellation);
+            await PollAllAsync(sources, cancellation);
             Changed?.Invoke();
         }
     }
 
-    private async Task LookAtAllAsync(LiveSources sources, CancellationToken cancellation)
+    private async Task PollAllAsync(LiveSources sources, CancellationToken cancellation)
     {
         var services = sources.ReadServicesAsync(cancellation);
         var recent = sources.ReadRecentAsync(cancellation);
@@ -92,21 +92,21 @@ internal sealed partial class LiveFeed(
         };
     }
 
-    private void Remember(DateTimeOffset now, IngestionTotals? totals)
+    private void AddSample(DateTimeOffset now, IngestionTotals? totals)
     {
-        var seconds = _before is { } before ? (now - before.At).TotalSeconds : 0;
+        var seconds = _previous is { } before ? (now - before.At).TotalSeconds : 0;
         _history.Enqueue(new RateSample
         {
             At = now,
-            EventsIn = Rate(totals?.Accepted, _before?.Totals.Accepted, seconds),
-            MessagesOut = Rate(totals?.Published, _before?.Totals.Published, seconds),
+            EventsIn = Rate(totals?.Accepted, _previous?.Totals.Accepted, seconds),
+            MessagesOut = Rate(totals?.Published, _previous?.Totals.Published, seconds),
         });
         while (_history.Count > HistoryLength)
         {
             _history.Dequeue();
         }
 
-        _before = totals is null ? null : (now, totals);
+        _previous = totals is null ? null : (now, totals);
     }
 
     // A counter that decreased belongs to a restarted process.

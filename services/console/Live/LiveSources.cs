@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Console.Live;
@@ -31,10 +31,10 @@ internal sealed class LiveSources(
     /// <summary>Returns the readiness of every service, in the order of the data flow.</summary>
     public Task<ServiceState[]> ReadServicesAsync(CancellationToken cancellation)
     {
-        var apart = options.Value.PollInterval / 2 / _services.Length;
+        var stagger = options.Value.PollInterval / 2 / _services.Length;
         return Task.WhenAll(_services.Select(async (service, index) =>
         {
-            await Task.Delay(index * apart, cancellation);
+            await Task.Delay(index * stagger, cancellation);
             return await ReadServiceAsync(service.Name, service.Setting, cancellation);
         }));
     }
@@ -42,7 +42,7 @@ internal sealed class LiveSources(
     /// <summary>Returns the ingestion totals, or null if ingestion does not respond.</summary>
     public async Task<IngestionTotals?> ReadTotalsAsync(CancellationToken cancellation)
     {
-        var summary = ReadIngestionAsync("v1/summary", Readings.Totals, cancellation);
+        var summary = ReadIngestionAsync("v1/summary", ServiceResponses.Totals, cancellation);
         var metrics = ReadTextAsync("Services:Ingestion", "metrics", cancellation);
         var totals = await summary;
         var published = await metrics is { } page ? MetricsPage.Published(page) : null;
@@ -51,19 +51,19 @@ internal sealed class LiveSources(
 
     /// <summary>Returns the latest events, or null if ingestion does not respond.</summary>
     public Task<IReadOnlyList<RecentEvent>?> ReadRecentAsync(CancellationToken cancellation) =>
-        ReadIngestionAsync("v1/events/recent?limit=20", Readings.Recent, cancellation);
+        ReadIngestionAsync("v1/events/recent?limit=20", ServiceResponses.Recent, cancellation);
 
     /// <summary>Returns the counts of rejected events by reason, or null if ingestion does not respond.</summary>
     public Task<IReadOnlyList<RejectReason>?> ReadRejectsAsync(CancellationToken cancellation) =>
-        ReadIngestionAsync("v1/rejected/summary", Readings.Rejects, cancellation);
+        ReadIngestionAsync("v1/rejected/summary", ServiceResponses.Rejects, cancellation);
 
     private async Task<ServiceState> ReadServiceAsync(string name, string setting, CancellationToken cancellation)
     {
         var started = Stopwatch.GetTimestamp();
-        var answer = await ReadTextAsync(setting, "health/ready", cancellation);
-        if (answer is not null && TryParse(answer, out var health))
+        var body = await ReadTextAsync(setting, "health/ready", cancellation);
+        if (body is not null && TryParse(body, out var health))
         {
-            return Readings.Service(name, health, Stopwatch.GetElapsedTime(started).TotalMilliseconds);
+            return ServiceResponses.Service(name, health, Stopwatch.GetElapsedTime(started).TotalMilliseconds);
         }
 
         return new ServiceState
@@ -78,7 +78,7 @@ internal sealed class LiveSources(
     private async Task<T?> ReadIngestionAsync<T>(
         string path, Func<JsonElement, T> read, CancellationToken cancellation)
         where T : class =>
-        await ReadTextAsync("Services:Ingestion", path, cancellation) is { } answer && TryParse(answer, out var json)
+        await ReadTextAsync("Services:Ingestion", path, cancellation) is { } body && TryParse(body, out var json)
             ? read(json)
             : null;
 

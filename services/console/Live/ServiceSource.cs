@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Console.Live;
@@ -8,10 +8,10 @@ namespace Ecom.Console.Live;
 /// <summary>Queries other services for the planning and marketing pages, using the console's own API key.</summary>
 internal sealed class ServiceSource(HttpClient http, IConfiguration configuration, IOptions<ApiKeyOptions> keys)
 {
-    private readonly List<string> _unanswered = [];
+    private readonly List<string> _failed = [];
 
     /// <summary>The paths whose requests timed out or failed.</summary>
-    public IReadOnlyList<string> Unanswered => _unanswered;
+    public IReadOnlyList<string> Unanswered => _failed;
 
     /// <param name="path">The service name, followed by the request path.</param>
     /// <param name="cancellation">Cancels the request.</param>
@@ -51,7 +51,7 @@ internal sealed class ServiceSource(HttpClient http, IConfiguration configuratio
             cancellation.ThrowIfCancellationRequested();
         }
 
-        _unanswered.Add(path);
+        _failed.Add(path);
         return null;
     }
 }

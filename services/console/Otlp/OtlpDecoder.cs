@@ -102,7 +102,7 @@ internal static class OtlpDecoder
         Attributes = Json(writer => WriteAttributes(writer, span.Attributes, 0)),
         Events = span.Events.Count == 0 ? null : Json(writer => WriteEvents(writer, span.Events)),
         Links = span.Links.Count == 0 ? null : Json(writer => WriteLinks(writer, span.Links)),
-        Refs = ReferencesOf(span.Attributes),
+        Refs = GetReferences(span.Attributes),
     };
 
     private static string ServiceName(Resource? resource)
@@ -113,7 +113,7 @@ internal static class OtlpDecoder
     }
 
     // A batch lists all its orders in one array, while a single event has one value.
-    private static string[] ReferencesOf(RepeatedField<KeyValue> attributes)
+    private static string[] GetReferences(RepeatedField<KeyValue> attributes)
     {
         List<string>? found = null;
         foreach (var attribute in attributes)
@@ -186,13 +186,13 @@ internal static class OtlpDecoder
     private static void WriteEvents(Utf8JsonWriter writer, RepeatedField<SpanEvent> events)
     {
         writer.WriteStartArray();
-        foreach (var happened in events.Take(MaxEvents))
+        foreach (var spanEvent in events.Take(MaxEvents))
         {
             writer.WriteStartObject();
-            writer.WriteString("at", Instant(happened.TimeUnixNano));
-            writer.WriteString("name", Text(happened.Name, MaxNameLength));
+            writer.WriteString("at", Instant(spanEvent.TimeUnixNano));
+            writer.WriteString("name", Text(spanEvent.Name, MaxNameLength));
             writer.WritePropertyName("attributes");
-            WriteAttributes(writer, happened.Attributes, 0);
+            WriteAttributes(writer, spanEvent.Attributes, 0);
             writer.WriteEndObject();
         }
 

@@ -15,7 +15,7 @@ internal sealed class LoginLimit(IOptions<ConsoleOptions> options) : IDisposable
         }));
 
     /// <summary>Returns false if the address has reached its limit for this minute.</summary>
-    public bool TryEnter(IPAddress? address)
+    public bool TryAcquire(IPAddress? address)
     {
         using var lease = _limiter.AttemptAcquire(address ?? IPAddress.None);
         return lease.IsAcquired;

@@ -1,7 +1,7 @@
 using System.Security.Claims;
 using System.Security.Cryptography;
 using System.Text;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Microsoft.AspNetCore.Authentication.Cookies;
 
 namespace Ecom.Console.Sessions;

@@ -1,4 +1,4 @@
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Microsoft.AspNetCore.Components.Authorization;
 using Microsoft.AspNetCore.Components.Server;
 

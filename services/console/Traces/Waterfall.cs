@@ -36,7 +36,7 @@ internal sealed record Waterfall
     }
 
     /// <summary>Returns the offset of another trace's span on this axis. It may lie outside [0, 1].</summary>
-    public double OffsetOf(SpanRecord span) => (span.StartedAt - StartedAt).TotalMicroseconds / DurationUs;
+    public double GetOffset(SpanRecord span) => (span.StartedAt - StartedAt).TotalMicroseconds / DurationUs;
 
     private static List<WaterfallRow> LayOut(SpanRecord[] ordered, DateTimeOffset start, long axis)
     {

@@ -1,6 +1,8 @@
 using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Inventory;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Suppliers;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Demand;
@@ -8,14 +10,14 @@ namespace Ecom.Forecasting.Demand;
 /// <summary>Forecasts the demand for a product using the service's options.</summary>
 internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
 {
-    private const int PlainDays = 56;
+    private const int BaselineDays = 56;
 
     // The baseline: the simple mean that a planner's spreadsheet would use.
-    private readonly RecentMean _plain = new(7, PlainDays);
-    private readonly DemandRecipe _recipe = new(options.Value.HorizonDays, options.Value.BacktestOrigins);
+    private readonly RecentMean _baseline = new(7, BaselineDays);
+    private readonly DemandPlanner _config = new(options.Value.HorizonDays, options.Value.BacktestOrigins);
 
     /// <summary>The number of most recent days that back-tests evaluate.</summary>
-    public int JudgedDays => _recipe.JudgedDays;
+    public int EvaluatedDays => _config.BacktestDays;
 
     /// <param name="product">The product's history.</param>
     /// <param name="shop">The shop's history.</param>
@@ -23,12 +25,12 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
     /// <param name="origin">The last day of data that the forecast uses.</param>
     /// <param name="now">The time of the forecast.</param>
     public ProductForecast Forecast(
-        ProductHistory product, ShopDays shop, ShopKnowledge known, DateOnly origin, DateTimeOffset now)
+        ProductHistory product, ShopDays shop, SharedModels known, DateOnly origin, DateTimeOffset now)
     {
         var (sales, series, prices, supply, _) = product;
         var terms = new OrderTerms(options.Value, supply, sales.LastDay) { EconomicDays = EconomicDays(product) };
-        var policy = terms.PolicyFor(origin, options.Value.HorizonDays);
-        var response = known.Prices.For(sales.ProductId, prices.Category);
+        var policy = terms.GetPolicy(origin, options.Value.HorizonDays);
+        var response = known.Prices.Find(sales.ProductId, prices.Category);
         double[] ratios =
         [
             .. Enumerable.Range(1, options.Value.HorizonDays)
@@ -37,26 +39,26 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
         double[] lists = [.. ratios.Select((_, day) => prices.ListRatioOn(origin.AddDays(day + 1)))];
         bool[] promoted = [.. ratios.Zip(lists, (ratio, list) => ratio < list)];
         var usual = known.Usual(product, shop);
-        var wholeDays = series.Days.Count(day => day <= origin);
-        var plan = _recipe.Plan(
+        var completeDays = series.Days.Count(day => day <= origin);
+        var plan = _config.Plan(
             usual,
-            known.Demand?.For(usual),
+            known.Demand?.GetForecaster(usual),
             policy,
             [
                 .. ratios.Select((_, day) => (response?.FactorAt(ratios[day], promoted[day]) ?? 1)
-                    * known.Events.Of(shop.Events.On(origin.AddDays(day + 1), prices.Category))
+                    * known.Events.GetFactor(shop.Events.On(origin.AddDays(day + 1), prices.Category))
                     * product.CorrectionOn(origin.AddDays(day + 1))
                     * (origin.AddDays(day + 1) > sales.LastDay ? 0 : 1)),
             ],
             product.Method,
-            wholeDays > 0 ? product.Today : null);
+            completeDays > 0 ? product.Today : null);
         var (selected, stock, total) = plan;
         var forecast = selected.Forecast;
         return new ProductForecast
         {
             ProductId = sales.ProductId,
             Origin = origin,
-            UnitsToday = plan.IsRaised || wholeDays == 0 ? (int?)product.Today?.Units : null,
+            UnitsToday = plan.IsRaised || completeDays == 0 ? (int?)product.Today?.Units : null,
             Method = selected.Winner.Method,
             FixedMethod = product.Method,
             Point = forecast.Point,
@@ -65,26 +67,26 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
             Low95 = forecast.Low95,
             High95 = forecast.High95,
             Backtests = [.. selected.Backtests.Select(MethodBacktest.From)],
-            HistoryDays = wholeDays,
+            HistoryDays = completeDays,
             Next28Days = total.Expected,
             TotalLow80 = total.Low80,
             TotalHigh80 = total.High80,
             TotalLow95 = total.Low95,
             TotalHigh95 = total.High95,
             TotalErrors = [.. selected.Winner.Errors.Select(errors => errors.Take(28).Sum()).Reverse()],
-            PlainTotal = _plain.Forecast(series.Units, Math.Min(28, ratios.Length)).Sum(),
-            PlainWeek = _plain.Forecast(series.Units, 7).Sum(),
+            PlainTotal = _baseline.Forecast(series.Units, Math.Min(28, ratios.Length)).Sum(),
+            PlainWeek = _baseline.Forecast(series.Units, 7).Sum(),
             PriceRatios = ratios,
             ListRatios = lists,
             Elasticity = response?.Elasticity,
             ElasticityDeviation = response?.Deviation,
             ElasticityOwnShare = response?.OwnShare,
             Advertising = response?.Advertising,
-            ExpectedPrice = PriceOf(prices, forecast.Point, ratios),
+            ExpectedPrice = GetExpectedPrice(prices, forecast.Point, ratios),
             SafetyStock = stock.SafetyStock,
             ReorderPoint = stock.ReorderPoint,
             OrderUpTo = stock.OrderUpTo,
-            SoldUntil = terms.SoldUntilUnder(policy),
+            SoldUntil = terms.GetSoldUntil(policy),
             LeadTimeDays = policy.LeadTime,
             ServiceLevel = policy.ServiceLevel,
             UnitsSetAside = sales.UnitsSetAside,
@@ -97,7 +99,7 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
     /// Returns the corrections within a forecast's horizon, with the forecast units with and without each. The last
     /// forecast before a correction starts is used. For a correction made after its start, the first forecast is used.
     /// </summary>
-    public static IEnumerable<Correction> Corrected(ProductHistory product, ProductForecast forecast) =>
+    public static IEnumerable<Correction> EvaluateCorrections(ProductHistory product, ProductForecast forecast) =>
         product.Corrections
             .Where(correction => (correction.FirstDay > forecast.Origin || correction.Corrected is null)
                 && correction.FirstDay <= forecast.Origin.AddDays(forecast.Point.Length) && correction.Factor > 0)
@@ -116,7 +118,7 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
             });
 
     // Returns the average expected selling price of a unit.
-    private static long? PriceOf(ProductPrices prices, double[] units, double[] ratios)
+    private static long? GetExpectedPrice(ProductPrices prices, double[] units, double[] ratios)
     {
         var sold = units.Sum();
         var share = sold > 0 ? units.Zip(ratios, (unit, ratio) => unit * ratio).Sum() / sold : ratios.Average();
@@ -127,7 +129,7 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
     private int? EconomicDays(ProductHistory product)
     {
         var units = product.Series.Units;
-        var sold = units.TakeLast(PlainDays).Sum() / Math.Min(PlainDays, units.Length);
+        var sold = units.TakeLast(BaselineDays).Sum() / Math.Min(BaselineDays, units.Length);
         return product.Supply is { OrderCost: { } order } supply
             && (supply.UnitCost ?? product.Prices.Cost) is > 0 and var cost && sold > 0
             ? (int)Math.Min(

@@ -1,7 +1,11 @@
 using System.Runtime.CompilerServices;
 using Ecom.Algorithms.Forecasting;
-using Ecom.Forecasting.Storage;
-using Ecom.ServiceDefaults;
+using Ecom.Forecasting.Events;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Sales;
+using Ecom.Forecasting.Suppliers;
+using Ecom.Shops;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Demand;
@@ -33,7 +37,7 @@ internal sealed class DemandReader(
     /// <summary>The maximum number of products in a batch.</summary>
     public const int BatchSize = 200;
 
-    private string HolidaysOf => options.Value.Holidays is { Length: > 0 } own ? own : shop.Description.Country;
+    private string HolidayCountry => options.Value.Holidays is { Length: > 0 } own ? own : shop.Description.Country;
 
     /// <summary>Reads the shop's data for the full history window.</summary>
     /// <param name="origin">Last day.</param>
@@ -46,7 +50,7 @@ internal sealed class DemandReader(
         Events = new EventCalendar(
         [
             .. await events.ReadAsync(FirstDay(origin), 0, int.MaxValue, cancellation),
-            .. PublicHolidays.Of(HolidaysOf, FirstDay(origin).Year, origin.Year + 2),
+            .. PublicHolidays.GetEvents(HolidayCountry, FirstDay(origin).Year, origin.Year + 2),
         ]),
         UsualUnits = await sales.ReadUsualUnitsAsync(FirstDay(origin), origin, cancellation),
     };
@@ -58,7 +62,7 @@ internal sealed class DemandReader(
     /// <param name="cancellation">Cancels the operation.</param>
     public IAsyncEnumerable<IReadOnlyList<ProductHistory>> ReadAsync(
         string after, DateOnly origin, ShopDays shop, CancellationToken cancellation) =>
-        ReadAsync(after, WindowOf(origin, origin, shop), shop, cancellation);
+        ReadAsync(after, GetWindow(origin, origin, shop), shop, cancellation);
 
     /// <summary>
     /// Reads the demand including the sales so far on the day after the origin, and the products that first sold on
@@ -66,7 +70,7 @@ internal sealed class DemandReader(
     /// </summary>
     public IAsyncEnumerable<IReadOnlyList<ProductHistory>> ReadWithTodayAsync(
         string after, DateOnly origin, ShopDays shop, CancellationToken cancellation) =>
-        ReadAsync(after, WindowOf(origin, origin.AddDays(1), shop), shop, cancellation);
+        ReadAsync(after, GetWindow(origin, origin.AddDays(1), shop), shop, cancellation);
 
     /// <summary>
     /// Reads the given products if they are active, including the sales so far on the day after the origin.
@@ -74,7 +78,7 @@ internal sealed class DemandReader(
     public async Task<IReadOnlyList<ProductHistory>> ReadAsync(
         string[] productIds, DateOnly origin, ShopDays shop, CancellationToken cancellation)
     {
-        var window = WindowOf(origin, origin.AddDays(1), shop);
+        var window = GetWindow(origin, origin.AddDays(1), shop);
         return await CompleteAsync(await sales.ReadAsync(productIds, window, cancellation), window, shop, cancellation);
     }
 
@@ -97,10 +101,10 @@ internal sealed class DemandReader(
         var supply = await supplies.ReadAsync(ids, cancellation);
         var known = await prices.ReadAsync(ids, cancellation);
         var corrected = await corrections.ReadAsync(ids, origin, cancellation);
-        var wanted = await methods.ReadAsync(ids, cancellation);
-        return [.. batch.Select(HistoryOf)];
+        var fixedMethods = await methods.ReadAsync(ids, cancellation);
+        return [.. batch.Select(ToHistory)];
 
-        ProductHistory HistoryOf(ProductSales product)
+        ProductHistory ToHistory(ProductSales product)
         {
             // A product that first sold today has no other day. It is forecast as it will be tomorrow if it sells
             // nothing more.
@@ -112,14 +116,14 @@ internal sealed class DemandReader(
                 supply.GetValueOrDefault(id),
                 corrected[id])
             {
-                Method = wanted.GetValueOrDefault(id)?.Method,
+                Method = fixedMethods.GetValueOrDefault(id)?.Method,
                 Today = product.Days[^1] > origin ? new SalesSoFar(product.Units[^1], product.Orders[^1]) : null,
                 SoldOnlyToday = !product.Days.Any(day => window.SoldSince <= day && day <= origin),
             };
         }
     }
 
-    private SalesWindow WindowOf(DateOnly origin, DateOnly to, ShopDays shop) =>
+    private SalesWindow GetWindow(DateOnly origin, DateOnly to, ShopDays shop) =>
         new(FirstDay(origin), origin.AddDays(-options.Value.ActiveDays), origin, to, shop.UsualUnits);
 
     private DateOnly FirstDay(DateOnly origin) => origin.AddDays(1 - options.Value.HistoryDays);

@@ -1,5 +1,6 @@
 using Ecom.Algorithms.Forecasting;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Sales;
 
 namespace Ecom.Forecasting.Demand;
 
@@ -21,7 +22,7 @@ internal sealed record DemandSeries(double[] Units, double[] Orders, double[] Sh
     /// <param name="stockOuts">When it was out of stock.</param>
     /// <param name="shop">Order lines of the whole shop by day.</param>
     /// <param name="origin">Last day of the series.</param>
-    /// <param name="longest">
+    /// <param name="maxDays">
     /// The maximum number of days to look back. The series is shorter if the first sale was later.
     /// </param>
     public static DemandSeries From(
@@ -29,10 +30,10 @@ internal sealed record DemandSeries(double[] Units, double[] Orders, double[] Sh
         IEnumerable<StockOut> stockOuts,
         IReadOnlyDictionary<DateOnly, long> shop,
         DateOnly origin,
-        int longest)
+        int maxDays)
     {
         var first = sales.Days[0];
-        var start = first > origin.AddDays(1 - longest) ? first : origin.AddDays(1 - longest);
+        var start = first > origin.AddDays(1 - maxDays) ? first : origin.AddDays(1 - maxDays);
         var units = new double[origin.DayNumber - start.DayNumber + 1];
         var orders = new double[units.Length];
         var hadSale = new bool[units.Length];
@@ -47,30 +48,30 @@ internal sealed record DemandSeries(double[] Units, double[] Orders, double[] Sh
             }
         }
 
-        var hadNone = new bool[units.Length];
+        var outOfStock = new bool[units.Length];
         foreach (var stockOut in stockOuts)
         {
-            Mark(hadNone, hadSale, stockOut, start);
+            Mark(outOfStock, hadSale, stockOut, start);
         }
 
-        var (series, places) = StockedDays.Of(units, hadNone);
+        var (series, places) = StockedDays.Filter(units, outOfStock);
         DateOnly[] days = [.. places.Select(start.AddDays)];
         return new DemandSeries(
             series,
-            StockedDays.Of(orders, hadNone).Units,
+            StockedDays.Filter(orders, outOfStock).Units,
             [.. days.Select(day => (double)shop.GetValueOrDefault(day))],
             days);
     }
 
     // A stock-out starts after the last sale, unless the shop reported stock later. A day with sales is never a
     // stock-out.
-    private static void Mark(bool[] hadNone, bool[] hadSale, StockOut stockOut, DateOnly start)
+    private static void Mark(bool[] outOfStock, bool[] hadSale, StockOut stockOut, DateOnly start)
     {
-        var end = Math.Min(hadNone.Length, stockOut.Back is { } back ? back.DayNumber - start.DayNumber : int.MaxValue);
+        var end = Math.Min(outOfStock.Length, stockOut.Back is { } back ? back.DayNumber - start.DayNumber : int.MaxValue);
         var inStock = stockOut.InStock is { } known ? known.DayNumber - start.DayNumber : -1;
         for (var day = end - 1; day > inStock && day >= 0 && !hadSale[day]; day--)
         {
-            hadNone[day] = true;
+            outOfStock[day] = true;
         }
     }
 }

@@ -1,5 +1,5 @@
 using Ecom.Algorithms.Forecasting;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Forecasts;
 
 namespace Ecom.Forecasting.Demand;
 
@@ -7,14 +7,14 @@ namespace Ecom.Forecasting.Demand;
 /// Forecasts one product with every method, as a run would if that method were fixed. Nothing is stored.
 /// </summary>
 internal sealed class MethodComparison(
-    LatestLearning learning,
+    ShopModelCache learning,
     DemandReader demand,
     DemandForecaster forecaster,
     IHostApplicationLifetime lifetime,
     TimeProvider clock) : IDisposable
 {
     // A comparison uses a core for about a second, so concurrent ones must not delay orders and runs.
-    private readonly SemaphoreSlim _turn = new(1);
+    private readonly SemaphoreSlim _gate = new(1);
 
     /// <param name="stored">The product's forecast.</param>
     /// <param name="cancellation">Cancels the comparison before the next method.</param>
@@ -24,30 +24,30 @@ internal sealed class MethodComparison(
     {
         // Learning a large shop can outlast the request. It continues, so that the next request finds it finished.
         var (_, origin, shop, known) =
-            await learning.OfRunAsync(stored.RunId, stored.Origin, lifetime.ApplicationStopping);
+            await learning.GetForRunAsync(stored.RunId, stored.Origin, lifetime.ApplicationStopping);
         if (await demand.ReadAsync([stored.ProductId], origin, shop, cancellation) is not [var product])
         {
             return null;
         }
 
-        await _turn.WaitAsync(cancellation);
+        await _gate.WaitAsync(cancellation);
         try
         {
             return (
-                By(null).Method,
-                [.. DemandMethods.Names.Select(By).Where(forecast => forecast.Method == forecast.FixedMethod)]);
+                ForecastWith(null).Method,
+                [.. DemandMethods.Names.Select(ForecastWith).Where(forecast => forecast.Method == forecast.FixedMethod)]);
         }
         finally
         {
-            _turn.Release();
+            _gate.Release();
         }
 
-        ProductForecast By(string? method)
+        ProductForecast ForecastWith(string? method)
         {
             cancellation.ThrowIfCancellationRequested();
             return forecaster.Forecast(product with { Method = method }, shop, known, origin, clock.GetUtcNow());
         }
     }
 
-    public void Dispose() => _turn.Dispose();
+    public void Dispose() => _gate.Dispose();
 }

@@ -1,5 +1,7 @@
 using Ecom.Algorithms.Forecasting;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Suppliers;
 
 namespace Ecom.Forecasting.Demand;
 

@@ -1,16 +1,17 @@
 using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Pricing;
 using Ecom.Algorithms.Trees;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Events;
+using Ecom.Forecasting.Prices;
 
 namespace Ecom.Forecasting.Demand;
 
 /// <summary>The models that all products of a shop share.</summary>
 /// <param name="Prices">The response of demand to price.</param>
 /// <param name="Demand">The shared demand model, or null if none has been learnt.</param>
-internal sealed record ShopKnowledge(PriceResponses Prices, DemandModel? Demand)
+internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
 {
-    public static ShopKnowledge None { get; } = new(PriceResponses.None, null);
+    public static SharedModels None { get; } = new(PriceResponses.None, null);
 
     /// <summary>The effects of events.</summary>
     public EventEffects Events { get; init; } = EventEffects.None;
@@ -38,7 +39,7 @@ internal sealed record ShopKnowledge(PriceResponses Prices, DemandModel? Demand)
                     shop.Events.On(day, prices.Category) is not null)),
             ],
         };
-        return Prices.For(product.Sales.ProductId, prices.Category) is { } response
+        return Prices.Find(product.Sales.ProductId, prices.Category) is { } response
             ? sold.Without(Array.ConvertAll(past, price => response.FactorAt(price.Ratio, price.IsPromoted)))
             : sold;
     }
@@ -63,12 +64,12 @@ internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandFo
 {
     private (DateOnly Origin, long Lines, long Prices, int Promotions, (int, DateTimeOffset?) Events) _learntFrom;
 
-    private ShopKnowledge _knowledge = ShopKnowledge.None;
+    private SharedModels _models = SharedModels.None;
 
     /// <param name="origin">The last complete day.</param>
     /// <param name="shop">The shop's daily data.</param>
     /// <param name="cancellation">Cancels the operation.</param>
-    public async Task<ShopKnowledge> LearnAsync(DateOnly origin, ShopDays shop, CancellationToken cancellation)
+    public async Task<SharedModels> LearnAsync(DateOnly origin, ShopDays shop, CancellationToken cancellation)
     {
         var state = (
             origin,
@@ -78,7 +79,7 @@ internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandFo
             shop.Events.Version);
         if (state != _learntFrom)
         {
-            var responses = new PriceLearning();
+            var responses = new PriceResponseTrainer();
             await foreach (var product in ReadAsync(origin, shop, cancellation))
             {
                 var past = shop.Calendar.PricesOn(product.Series.Days, product.Prices);
@@ -91,25 +92,25 @@ internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandFo
             }
 
             // The second pass uses the demand that each product would have had at its list price.
-            var known = new ShopKnowledge(responses.Fit(), null);
-            var learning = new DemandLearning();
+            var known = new SharedModels(responses.Fit(), null);
+            var learning = new DemandModelTrainer();
             var events = new EventLearning(shop.Events);
             await foreach (var product in ReadAsync(origin, shop, cancellation))
             {
                 var listed = known.AtListPrice(product, shop);
-                learning.Add(ShopKnowledge.WithoutEvents(listed, product.Series.Days, shop.Events));
+                learning.Add(SharedModels.WithoutEvents(listed, product.Series.Days, shop.Events));
                 events.Add(listed.Units, product.Series.Days, product.Prices.Category);
             }
 
-            _knowledge = known with
+            _models = known with
             {
-                Demand = learning.Fit(forecaster.JudgedDays, cancellation),
+                Demand = learning.Fit(forecaster.EvaluatedDays, cancellation),
                 Events = events.Fit(),
             };
             _learntFrom = state;
         }
 
-        return _knowledge;
+        return _models;
     }
 
     private IAsyncEnumerable<ProductHistory> ReadAsync(

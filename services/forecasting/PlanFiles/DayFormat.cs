@@ -29,7 +29,7 @@ internal sealed partial class DayFormat
 
         var year = date.BeginsWithYear ? date.First : date.Third;
         var order = text.Contains('.', StringComparison.Ordinal) || date.First > 12 ? DateOrder.DayFirst
-            : date.IsOpen ? _order
+            : date.IsAmbiguous ? _order
             : DateOrder.MonthFirst;
         if (order is null)
         {

@@ -16,7 +16,7 @@ internal sealed record FileText(string Text, string Encoding)
     /// <param name="bytes">The file.</param>
     /// <param name="charset">The charset that the sender declared, or null.</param>
     /// <exception cref="BadHttpRequestException">The file is not text, or the charset is unknown.</exception>
-    public static FileText Of(byte[] bytes, string? charset)
+    public static FileText Decode(byte[] bytes, string? charset)
     {
         var name = charset is null || charset.Equals("utf-8", StringComparison.OrdinalIgnoreCase) ? Windows : charset;
         TextEncoding detected;

@@ -1,7 +1,7 @@
+using Ecom.Hosting.Http;
 using Ecom.Import;
 using Ecom.Import.Tables;
-using Ecom.ServiceDefaults.Cleaning;
-using Ecom.ServiceDefaults.Http;
+using Ecom.Shops.Cleaning;
 using Microsoft.Net.Http.Headers;
 
 namespace Ecom.Forecasting.PlanFiles;
@@ -9,32 +9,32 @@ namespace Ecom.Forecasting.PlanFiles;
 /// <summary>An uploaded planning spreadsheet. Valid lines are accepted and invalid ones are reported.</summary>
 internal sealed class PlanFile
 {
-    private const int MostLines = 20_000;
+    private const int MaxLines = 20_000;
 
     // The header may be preceded by a title.
-    private const int HighestHeader = 10;
+    private const int MaxHeaderRow = 10;
 
-    private readonly List<WrongLine> _wrong = [];
+    private readonly List<RejectedLine> _rejected = [];
     private readonly FileText _text;
     private readonly PlanLine[] _lines;
 
     private PlanFile(FileText text, PlanLine[] lines) => (_text, _lines) = (text, lines);
 
     /// <param name="request">The request whose body is the file.</param>
-    /// <param name="needed">The required columns.</param>
-    /// <param name="others">The optional columns.</param>
+    /// <param name="required">The required columns.</param>
+    /// <param name="optional">The optional columns.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     /// <exception cref="BadHttpRequestException">The body is not a valid file with these columns.</exception>
     public static async Task<PlanFile> ReadAsync(
-        HttpRequest request, string[] needed, string[] others, CancellationToken cancellation)
+        HttpRequest request, string[] required, string[] optional, CancellationToken cancellation)
     {
         using var bytes = new MemoryStream();
         await request.Body.CopyToAsync(bytes, cancellation);
         var charset = MediaTypeHeaderValue.TryParse(request.ContentType, out var type) ? type.Charset.Value : null;
-        var text = FileText.Of(bytes.ToArray(), charset?.Trim('"'));
+        var text = FileText.Decode(bytes.ToArray(), charset?.Trim('"'));
         try
         {
-            return new PlanFile(text, [.. LinesOf(text.Text, needed, others)]);
+            return new PlanFile(text, [.. ParseLines(text.Text, required, optional)]);
         }
         catch (SetupException unreadable)
         {
@@ -49,7 +49,7 @@ internal sealed class PlanFile
         {
             if (line.Stray is { } stray)
             {
-                Refuse(line, "line", $"'{stray}' has no column. Put values with a comma or semicolon in quotes.");
+                Reject(line, "line", $"'{stray}' has no column. Put values with a comma or semicolon in quotes.");
                 continue;
             }
 
@@ -58,9 +58,9 @@ internal sealed class PlanFile
             {
                 sent = read(line);
             }
-            catch (WrongFieldException wrong)
+            catch (InvalidFieldException wrong)
             {
-                Refuse(line, wrong.Column, wrong.Message);
+                Reject(line, wrong.Column, wrong.Message);
                 continue;
             }
 
@@ -69,24 +69,24 @@ internal sealed class PlanFile
     }
 
     /// <summary>Reports a line as invalid.</summary>
-    public void Refuse(PlanLine line, string field, string reason) =>
-        _wrong.Add(new WrongLine(line.Number, field, ErrorText.Shorten(reason)));
+    public void Reject(PlanLine line, string field, string reason) =>
+        _rejected.Add(new RejectedLine(line.Number, field, ErrorText.Shorten(reason)));
 
     /// <summary>Returns the result of the import.</summary>
-    public FileAnswer Answer() => new(
-        _lines.Length, _lines.Length - _wrong.Count, _text.Encoding, [.. _wrong.OrderBy(wrong => wrong.Line)]);
+    public FileResponse ToResponse() => new(
+        _lines.Length, _lines.Length - _rejected.Count, _text.Encoding, [.. _rejected.OrderBy(wrong => wrong.Line)]);
 
-    private static IEnumerable<PlanLine> LinesOf(string text, string[] needed, string[] others)
+    private static IEnumerable<PlanLine> ParseLines(string text, string[] required, string[] optional)
     {
-        string[] known = [.. needed, .. others];
+        string[] known = [.. required, .. optional];
         var (separator, header) = TextTable.Separators
-            .SelectMany(one => ReadRows(text, one).Take(HighestHeader).Select(row => (Separator: one, Row: row)))
-            .FirstOrDefault(one => needed.All(column => Names(one.Row, column)));
+            .SelectMany(one => ReadRows(text, one).Take(MaxHeaderRow).Select(row => (Separator: one, Row: row)))
+            .FirstOrDefault(one => required.All(column => HasColumn(one.Row, column)));
         if (header is null)
         {
             throw new BadHttpRequestException(
-                $"The first line must name the columns: {string.Join(", ", needed)}, and optionally "
-                    + $"{string.Join(", ", others)}. Separate them with commas, semicolons or tabs.");
+                $"The first line must name the columns: {string.Join(", ", required)}, and optionally "
+                    + $"{string.Join(", ", optional)}. Separate them with commas, semicolons or tabs.");
         }
 
         string[] columns = [.. header.Fields.Select(name => Array.Find(known, column => IsSame(column, name)) ?? name)];
@@ -101,12 +101,12 @@ internal sealed class PlanFile
                     + $"The known columns are {string.Join(", ", known)}.");
         }
 
-        var rows = ReadRows(text, separator).SkipWhile(row => row.Line <= header.Line).Take(MostLines + 1)
+        var rows = ReadRows(text, separator).SkipWhile(row => row.Line <= header.Line).Take(MaxLines + 1)
             .ToArray();
-        if (rows.Length is 0 or > MostLines)
+        if (rows.Length is 0 or > MaxLines)
         {
             throw new BadHttpRequestException(
-                rows.Length == 0 ? "There are no lines below the header." : $"At most {MostLines} lines per file.");
+                rows.Length == 0 ? "There are no lines below the header." : $"At most {MaxLines} lines per file.");
         }
 
         var days = new DayFormat(rows.SelectMany(row => row.Fields));
@@ -117,7 +117,7 @@ internal sealed class PlanFile
         .Select(row => new Row(row.Line, Array.ConvertAll(row.Fields, field => CleanText.Clean(field) ?? "")))
         .Where(row => Array.Exists(row.Fields, field => field.Length > 0));
 
-    private static bool Names(Row row, string column) =>
+    private static bool HasColumn(Row row, string column) =>
         Array.Exists(row.Fields, name => IsSame(column, name));
 
     // "First day", "first_day" and "FIRSTDAY" are the column firstDay.
@@ -132,10 +132,10 @@ internal sealed class PlanFile
 /// <param name="Taken">The number of lines that were saved or already existed.</param>
 /// <param name="Encoding">The encoding that the file was read with.</param>
 /// <param name="Wrong">The rejected lines.</param>
-internal sealed record FileAnswer(int Lines, int Taken, string Encoding, IReadOnlyList<WrongLine> Wrong);
+internal sealed record FileResponse(int Lines, int Taken, string Encoding, IReadOnlyList<RejectedLine> Wrong);
 
 /// <summary>A rejected line with its line number, the column and the reason.</summary>
 /// <param name="Line">The line number in the file.</param>
 /// <param name="Field">The name of the column.</param>
 /// <param name="Reason">Why the line was rejected.</param>
-internal sealed record WrongLine(int Line, string Field, string Reason);
+internal sealed record RejectedLine(int Line, string Field, string Reason);

@@ -1,15 +1,14 @@
-using Ecom.Forecasting.Endpoints;
-using Ecom.Forecasting.Storage;
-using Ecom.ServiceDefaults;
+using Ecom.Forecasting.Suppliers;
+using Ecom.Shops;
 
 namespace Ecom.Forecasting.PlanFiles;
 
 /// <summary>Imports suppliers and their terms from a file. Terms without a column are unchanged.</summary>
 internal sealed class SupplierFile(PlanFile file, SupplierStore suppliers, ForecastingOptions options, Shop shop)
 {
-    public static string[] Needed { get; } = ["supplier"];
+    public static string[] Required { get; } = ["supplier"];
 
-    public static string[] Others { get; } =
+    public static string[] Optional { get; } =
         ["name", "leadTimeDays", "leadTimeDeviation", "minimumQuantity", "packSize", "orderCost"];
 
     /// <summary>Saves the valid lines and rejects the others.</summary>
@@ -20,9 +19,9 @@ internal sealed class SupplierFile(PlanFile file, SupplierStore suppliers, Forec
     {
         var known = (await suppliers.ReadAsync(null, 0, int.MaxValue, cancellation))
             .ToDictionary(one => one.SupplierId);
-        foreach (var (line, sent) in file.Read(line => Of(line, known, by, at)))
+        foreach (var (line, sent) in file.Read(line => ParseLine(line, known, by, at)))
         {
-            var problems = await SupplyRules.ProblemsOfAsync(sent, suppliers, options, cancellation);
+            var problems = await SupplyRules.ValidateAsync(sent, suppliers, options, cancellation);
             if (problems.Count == 0)
             {
                 await suppliers.SaveAsync(sent, cancellation);
@@ -30,23 +29,23 @@ internal sealed class SupplierFile(PlanFile file, SupplierStore suppliers, Forec
             else
             {
                 var (field, why) = problems.First();
-                file.Refuse(line, field == "supplierId" ? "supplier" : field, why[0]);
+                file.Reject(line, field == "supplierId" ? "supplier" : field, why[0]);
             }
         }
     }
 
-    private Supplier Of(PlanLine line, Dictionary<string, Supplier> known, string by, DateTimeOffset at)
+    private Supplier ParseLine(PlanLine line, Dictionary<string, Supplier> known, string by, DateTimeOffset at)
     {
-        var id = line.NeededText("supplier");
+        var id = line.RequiredText("supplier");
         var before = known.GetValueOrDefault(id);
         return new Supplier
         {
             SupplierId = id,
             Name = Entered("name", line.Text, before?.Name) ?? id,
-            LeadTimeDays = Entered("leadTimeDays", line.Whole, before?.LeadTimeDays),
+            LeadTimeDays = Entered("leadTimeDays", line.Integer, before?.LeadTimeDays),
             LeadTimeDeviation = Entered("leadTimeDeviation", line.Share, before?.LeadTimeDeviation),
-            MinimumQuantity = Entered("minimumQuantity", line.Whole, before?.MinimumQuantity),
-            PackSize = Entered("packSize", line.Whole, before?.PackSize),
+            MinimumQuantity = Entered("minimumQuantity", line.Integer, before?.MinimumQuantity),
+            PackSize = Entered("packSize", line.Integer, before?.PackSize),
             OrderCost = Entered("orderCost", column => line.Money(column, shop.MinorDigits), before?.OrderCost),
             UpdatedAt = at,
             UpdatedBy = by,

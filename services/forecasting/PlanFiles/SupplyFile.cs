@@ -1,6 +1,5 @@
-using Ecom.Forecasting.Endpoints;
-using Ecom.Forecasting.Storage;
-using Ecom.ServiceDefaults;
+using Ecom.Forecasting.Suppliers;
+using Ecom.Shops;
 
 namespace Ecom.Forecasting.PlanFiles;
 
@@ -8,9 +7,9 @@ namespace Ecom.Forecasting.PlanFiles;
 internal sealed class SupplyFile(
     PlanFile file, SupplyStore supplies, SupplierStore suppliers, ForecastingOptions options, Shop shop)
 {
-    public static string[] Needed { get; } = ["productId"];
+    public static string[] Required { get; } = ["productId"];
 
-    public static string[] Others { get; } =
+    public static string[] Optional { get; } =
     [
         "supplier", "leadTimeDays", "leadTimeDeviation", "coverDays", "serviceLevel", "minimumQuantity", "packSize",
         "unitCost", "policy", "orderQuantity", "lastDay", "shortageCost", "holdingCost", "orderCost",
@@ -24,12 +23,12 @@ internal sealed class SupplyFile(
     {
         var known = (await suppliers.ReadAsync(null, 0, int.MaxValue, cancellation))
             .ToDictionary(one => one.SupplierId);
-        foreach (var (line, stated) in file.Read(line => Of(line, by, at)))
+        foreach (var (line, parsed) in file.Read(line => ParseLine(line, by, at)))
         {
-            var sent = await supplies.FindOwnAsync(stated.ProductId, cancellation) is { } before
-                ? Keep(before, line, stated) : stated;
+            var sent = await supplies.FindOwnAsync(parsed.ProductId, cancellation) is { } before
+                ? Merge(before, line, parsed) : parsed;
             var supplier = sent.Supplier is null ? null : known.GetValueOrDefault(sent.Supplier);
-            var problems = SupplyRules.ProblemsOf(sent, supplier?.LeadTimeDays, shop.DayOf(at), options);
+            var problems = SupplyRules.Validate(sent, supplier?.LeadTimeDays, shop.GetDay(at), options);
             if (problems.Count == 0)
             {
                 await supplies.SaveAsync(sent, cancellation);
@@ -37,47 +36,47 @@ internal sealed class SupplyFile(
             else
             {
                 var (field, why) = problems.First();
-                file.Refuse(line, field, why[0]);
+                file.Reject(line, field, why[0]);
             }
         }
     }
 
-    private static ProductSupply Keep(ProductSupply before, PlanLine line, ProductSupply stated)
+    private static ProductSupply Merge(ProductSupply before, PlanLine line, ProductSupply parsed)
     {
-        return stated with
+        return parsed with
         {
-            Supplier = Entered("supplier", stated.Supplier, before.Supplier),
-            LeadTimeDays = Entered("leadTimeDays", stated.LeadTimeDays, before.LeadTimeDays),
-            LeadTimeDeviation = Entered("leadTimeDeviation", stated.LeadTimeDeviation, before.LeadTimeDeviation),
-            CoverDays = Entered("coverDays", stated.CoverDays, before.CoverDays),
-            ServiceLevel = Entered("serviceLevel", stated.ServiceLevel, before.ServiceLevel),
-            MinimumQuantity = Entered("minimumQuantity", stated.MinimumQuantity, before.MinimumQuantity),
-            PackSize = Entered("packSize", stated.PackSize, before.PackSize),
-            UnitCost = Entered("unitCost", stated.UnitCost, before.UnitCost),
-            Policy = Entered("policy", stated.Policy, before.Policy),
-            OrderQuantity = Entered("orderQuantity", stated.OrderQuantity, before.OrderQuantity),
-            LastDay = Entered("lastDay", stated.LastDay, before.LastDay),
-            ShortageCost = Entered("shortageCost", stated.ShortageCost, before.ShortageCost),
-            HoldingCost = Entered("holdingCost", stated.HoldingCost, before.HoldingCost),
-            OrderCost = Entered("orderCost", stated.OrderCost, before.OrderCost),
+            Supplier = Entered("supplier", parsed.Supplier, before.Supplier),
+            LeadTimeDays = Entered("leadTimeDays", parsed.LeadTimeDays, before.LeadTimeDays),
+            LeadTimeDeviation = Entered("leadTimeDeviation", parsed.LeadTimeDeviation, before.LeadTimeDeviation),
+            CoverDays = Entered("coverDays", parsed.CoverDays, before.CoverDays),
+            ServiceLevel = Entered("serviceLevel", parsed.ServiceLevel, before.ServiceLevel),
+            MinimumQuantity = Entered("minimumQuantity", parsed.MinimumQuantity, before.MinimumQuantity),
+            PackSize = Entered("packSize", parsed.PackSize, before.PackSize),
+            UnitCost = Entered("unitCost", parsed.UnitCost, before.UnitCost),
+            Policy = Entered("policy", parsed.Policy, before.Policy),
+            OrderQuantity = Entered("orderQuantity", parsed.OrderQuantity, before.OrderQuantity),
+            LastDay = Entered("lastDay", parsed.LastDay, before.LastDay),
+            ShortageCost = Entered("shortageCost", parsed.ShortageCost, before.ShortageCost),
+            HoldingCost = Entered("holdingCost", parsed.HoldingCost, before.HoldingCost),
+            OrderCost = Entered("orderCost", parsed.OrderCost, before.OrderCost),
         };
 
         T Entered<T>(string column, T now, T then) => line.Has(column) ? now : then;
     }
 
-    private ProductSupply Of(PlanLine line, string by, DateTimeOffset at) => new()
+    private ProductSupply ParseLine(PlanLine line, string by, DateTimeOffset at) => new()
     {
-        ProductId = line.NeededText("productId"),
+        ProductId = line.RequiredText("productId"),
         Supplier = line.Text("supplier"),
-        LeadTimeDays = line.Whole("leadTimeDays"),
+        LeadTimeDays = line.Integer("leadTimeDays"),
         LeadTimeDeviation = line.Share("leadTimeDeviation"),
-        CoverDays = line.Whole("coverDays"),
+        CoverDays = line.Integer("coverDays"),
         ServiceLevel = line.Share("serviceLevel"),
-        MinimumQuantity = line.Whole("minimumQuantity"),
-        PackSize = line.Whole("packSize"),
+        MinimumQuantity = line.Integer("minimumQuantity"),
+        PackSize = line.Integer("packSize"),
         UnitCost = line.Money("unitCost", shop.MinorDigits),
         Policy = line.Text("policy"),
-        OrderQuantity = line.Whole("orderQuantity"),
+        OrderQuantity = line.Integer("orderQuantity"),
         LastDay = line.Day("lastDay"),
         ShortageCost = line.Money("shortageCost", shop.MinorDigits),
         HoldingCost = line.Money("holdingCost", shop.MinorDigits),

@@ -2,7 +2,7 @@ using System.Globalization;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Features;
-using Ecom.Fraud.Scoring;
+using Ecom.Fraud.Decisions;
 
 namespace Ecom.Fraud.Alerts;
 
@@ -20,20 +20,20 @@ internal static class AlertKey
     private static readonly EntityKind[] _kinds =
         [EntityKind.Customer, EntityKind.Card, EntityKind.Device, EntityKind.Ip];
 
-    private static readonly EntityKind[] _strangers = [EntityKind.IpNetwork, EntityKind.Address, EntityKind.Shop];
+    private static readonly EntityKind[] _sharedKinds = [EntityKind.IpNetwork, EntityKind.Address, EntityKind.Shop];
 
     /// <summary>Returns the entity and leading reason of a payment, such as "device:d-7|device_ring".</summary>
     /// <remarks>Falls back to another entity if that one is missing, and to the payment id if there is none.</remarks>
-    public static string BaseOf(
+    public static string GetBase(
         PaymentAttempted payment, IReadOnlyList<FraudReason> reasons, IReadOnlyDictionary<string, EntityKind> entities)
     {
         var code = reasons.Count == 0 ? NoReason
             : reasons[0].Code.StartsWith(ModelReasons.Prefix, StringComparison.Ordinal) ? Model
             : reasons[0].Code;
-        var about = entities.TryGetValue(code, out var stated) ? stated : KindOf(code);
-        foreach (var kind in _kinds.Prepend(about))
+        var preferred = entities.TryGetValue(code, out var configured) ? configured : GetKind(code);
+        foreach (var kind in _kinds.Prepend(preferred))
         {
-            if (IdOf(payment, kind) is { } id)
+            if (GetId(payment, kind) is { } id)
             {
                 return $"{kind.ToString().ToLowerInvariant()}:{id}|{code}";
             }
@@ -45,29 +45,29 @@ internal static class AlertKey
     /// <summary>
     /// Returns the key of a ring's alert, which groups the ring's payments regardless of their reasons.
     /// </summary>
-    public static string OfRing(Guid ringId) => $"ring:{ringId}|campaign";
+    public static string ForRing(Guid ringId) => $"ring:{ringId}|campaign";
 
     /// <summary>Returns the key of the alert for a surge of unrelated payments with the same leading reason.</summary>
-    public static string OfSurge(string code) => $"shop:{ShopEvent.Shop}|{code}";
+    public static string ForSurge(string code) => $"shop:{ShopEvent.Shop}|{code}";
 
     /// <summary>
     /// Returns whether the key's entity (network, address or shop) links different customers over hours or days.
     /// </summary>
-    public static bool IsOfStrangers(string dedupBase) =>
-        _strangers.Any(kind => dedupBase.StartsWith($"{kind}:", StringComparison.OrdinalIgnoreCase));
+    public static bool IsSharedEntity(string dedupBase) =>
+        _sharedKinds.Any(kind => dedupBase.StartsWith($"{kind}:", StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Returns the public key, which includes the start of the window.</summary>
-    public static string Of(string dedupBase, DateTimeOffset windowStart) => string.Create(
+    public static string Create(string dedupBase, DateTimeOffset windowStart) => string.Create(
         CultureInfo.InvariantCulture, $"{dedupBase}|{windowStart.ToUniversalTime():yyyy-MM-ddTHH:mm:ss.FFFZ}");
 
-    private static EntityKind KindOf(string code)
+    private static EntityKind GetKind(string code)
     {
         var word = code.Split('_')[0];
         return _kinds.FirstOrDefault(
             kind => kind.ToString().Equals(word, StringComparison.OrdinalIgnoreCase), EntityKind.Customer);
     }
 
-    private static string? IdOf(PaymentAttempted payment, EntityKind kind) => kind switch
+    private static string? GetId(PaymentAttempted payment, EntityKind kind) => kind switch
     {
         EntityKind.Customer => payment.CustomerId ?? payment.AnonymousId,
         EntityKind.Card => payment.CardHash,

@@ -77,9 +77,9 @@ internal static class EventKinds
     /// Returns the validation error for a selection of kinds, or null if it is valid. An empty selection means all
     /// kinds.
     /// </summary>
-    public static string? ProblemOf(IReadOnlyCollection<string> chosen) =>
+    public static string? Validate(IReadOnlyCollection<string> chosen) =>
         chosen.All(All.Contains) ? null : $"Must be any of: {string.Join(", ", All)}.";
 
-    public static bool Fits(string kind, IReadOnlyCollection<string> chosen) =>
+    public static bool Matches(string kind, IReadOnlyCollection<string> chosen) =>
         chosen.Count == 0 || chosen.Contains(kind);
 }

@@ -11,7 +11,7 @@ internal static class Outcome
     public static IReadOnlyList<string> All { get; } = [ConfirmedFraud, Suspected, FalsePositive, Inconclusive];
 
     /// <summary>Returns the fraud label for an outcome, or null if the outcome is not conclusive.</summary>
-    public static bool? LabelOf(string outcome) => outcome switch
+    public static bool? ToLabel(string outcome) => outcome switch
     {
         ConfirmedFraud => true,
         FalsePositive => false,
@@ -19,7 +19,7 @@ internal static class Outcome
     };
 
     /// <summary>Returns the state of an alert that is closed with the outcome.</summary>
-    public static string StateOf(string outcome) => LabelOf(outcome) switch
+    public static string ToAlertState(string outcome) => ToLabel(outcome) switch
     {
         true => AlertState.Confirmed,
         false => AlertState.Dismissed,

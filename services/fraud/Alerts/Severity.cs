@@ -1,5 +1,5 @@
 using Ecom.Contracts.Fraud;
-using Ecom.ServiceDefaults.Tables;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Fraud.Alerts;
 
@@ -16,7 +16,7 @@ internal static class Severity
     /// <param name="amountAtRisk">The amount in minor units of the base currency.</param>
     /// <param name="currency">The base currency.</param>
     /// <param name="options">The severity thresholds.</param>
-    public static FraudSeverity Of(
+    public static FraudSeverity Compute(
         FraudDecision decision,
         double score,
         int occurrences,
@@ -24,7 +24,7 @@ internal static class Severity
         string currency,
         AlertOptions options)
     {
-        var largeAmount = options.LargeAmount ?? 1_000 * Currencies.MinorUnitsOfEuro(currency);
+        var largeAmount = options.LargeAmount ?? 1_000 * Currencies.MinorUnitsPerEuro(currency);
         var steps = decision == FraudDecision.Block ? 2 : score >= options.MediumScore ? 1 : 0;
         steps += occurrences >= options.ManyOccurrences ? 1 : 0;
         steps += amountAtRisk >= largeAmount ? 1 : 0;
@@ -32,5 +32,5 @@ internal static class Severity
     }
 
     /// <summary>Returns the severity as it is written in routing keys.</summary>
-    public static string Word(FraudSeverity severity) => severity.ToString().ToLowerInvariant();
+    public static string Format(FraudSeverity severity) => severity.ToString().ToLowerInvariant();
 }

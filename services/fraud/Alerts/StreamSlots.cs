@@ -9,16 +9,16 @@ internal sealed class StreamSlots
     public bool IsAnyTaken => Volatile.Read(ref _taken) > 0;
 
     /// <summary>Acquires a slot unless the limit has been reached.</summary>
-    public bool TryTake(int limit)
+    public bool TryAcquire(int limit)
     {
         if (Interlocked.Increment(ref _taken) <= limit)
         {
             return true;
         }
 
-        GiveBack();
+        Release();
         return false;
     }
 
-    public void GiveBack() => Interlocked.Decrement(ref _taken);
+    public void Release() => Interlocked.Decrement(ref _taken);
 }

@@ -1,5 +1,5 @@
 using Ecom.Features;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Features;
 
 namespace Ecom.Fraud.Imports;
 
@@ -14,13 +14,13 @@ namespace Ecom.Fraud.Imports;
 /// </remarks>
 internal sealed class ImportRounds
 {
-    private const int MostPayments = 64;
-    private const int MostSteps = 2_000;
+    private const int MaxPayments = 64;
+    private const int MaxSteps = 2_000;
 
     private readonly List<IReadOnlyList<ImportStep>> _rounds = [];
     private readonly HashSet<string> _payments = [];
-    private readonly HashSet<EntityKey> _paying = [];
-    private readonly HashSet<EntityKey> _awaited = [];
+    private readonly HashSet<EntityKey> _paymentEntities = [];
+    private readonly HashSet<EntityKey> _deferredEntities = [];
     private List<ImportStep> _round = [];
     private List<ImportStep> _next = [];
 
@@ -32,21 +32,21 @@ internal sealed class ImportRounds
     /// The steps in any order. Steps with the same time keep their order, except that payments come first.
     /// </param>
     /// <param name="set">The features being counted.</param>
-    public static IReadOnlyList<IReadOnlyList<ImportStep>> Of(IEnumerable<ImportStep> steps, FeatureSet set)
+    public static IReadOnlyList<IReadOnlyList<ImportStep>> Split(IEnumerable<ImportStep> steps, FeatureSet set)
     {
-        var cut = new ImportRounds();
+        var splitter = new ImportRounds();
         foreach (var step in steps.OrderBy(step => step.AtMs).ThenBy(step => step.Payment is null))
         {
-            cut.Add(step, set);
+            splitter.Add(step, set);
         }
 
-        return [.. cut._rounds.Append(cut._round).Append(cut._next).Where(round => round.Count > 0)];
+        return [.. splitter._rounds.Append(splitter._round).Append(splitter._next).Where(round => round.Count > 0)];
     }
 
     private void Add(ImportStep step, FeatureSet set)
     {
         // A dispute changes entities that most payments share, such as the e-mail domain.
-        if (_round.Count + _next.Count >= MostSteps || (step.Dispute is not null && _payments.Count > 0))
+        if (_round.Count + _next.Count >= MaxSteps || (step.Dispute is not null && _payments.Count > 0))
         {
             EndRound();
         }
@@ -55,22 +55,22 @@ internal sealed class ImportRounds
         {
             // A customer's state includes the state of their browser.
             EntityKey[] own = pending.Event.Anonymous is { } browser
-                ? [.. PaymentVector.LockedOf(pending.Event), new EntityKey(EntityKind.Visitor, browser)]
-                : [.. PaymentVector.LockedOf(pending.Event)];
-            if (_payments.Count == MostPayments || _payments.Contains(pending.Payment.PaymentId)
-                || _paying.Overlaps(own) || _awaited.Overlaps(own))
+                ? [.. PaymentVector.GetLockKeys(pending.Event), new EntityKey(EntityKind.Visitor, browser)]
+                : [.. PaymentVector.GetLockKeys(pending.Event)];
+            if (_payments.Count == MaxPayments || _payments.Contains(pending.Payment.PaymentId)
+                || _paymentEntities.Overlaps(own) || _deferredEntities.Overlaps(own))
             {
                 EndRound();
             }
 
             _payments.Add(pending.Payment.PaymentId);
-            _paying.UnionWith(own);
+            _paymentEntities.UnionWith(own);
         }
 
-        EntityKey[] touched = [.. step.Events.SelectMany(set.Touched)];
-        if (_paying.Overlaps(touched))
+        EntityKey[] affected = [.. step.Events.SelectMany(set.GetAffectedEntities)];
+        if (_paymentEntities.Overlaps(affected))
         {
-            _awaited.UnionWith(touched);
+            _deferredEntities.UnionWith(affected);
             _next.Add(step);
         }
         else
@@ -84,7 +84,7 @@ internal sealed class ImportRounds
         _rounds.Add(_round);
         (_round, _next) = (_next, []);
         _payments.Clear();
-        _paying.Clear();
-        _awaited.Clear();
+        _paymentEntities.Clear();
+        _deferredEntities.Clear();
     }
 }

@@ -3,7 +3,8 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
 using Ecom.Features;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
 
 namespace Ecom.Fraud.Imports;
 
@@ -25,7 +26,7 @@ internal sealed record ImportStep(ImportedMessage Message, long AtMs)
     /// <param name="message">The message.</param>
     /// <param name="content">The deserialized message body.</param>
     /// <param name="set">The features being counted.</param>
-    public static IEnumerable<ImportStep> Of(ImportedMessage message, object content, FeatureSet set)
+    public static IEnumerable<ImportStep> From(ImportedMessage message, object content, FeatureSet set)
     {
         return content switch
         {
@@ -33,20 +34,20 @@ internal sealed record ImportStep(ImportedMessage Message, long AtMs)
                 [new(message, payment.AttemptedAt.ToUnixTimeMilliseconds()) { Payment = new(payment, Arrival.Bus) }],
             PaymentDisputed dispute =>
                 [new(message, dispute.DisputedAt.ToUnixTimeMilliseconds()) { Dispute = dispute }],
-            InteractionsRecorded seen => ShopEvents.From(seen).Where(Counts)
+            InteractionsRecorded seen => ShopEvents.From(seen).Where(IsCounted)
                 .Select(one => new ImportStep(message, one.AtMs) { Events = [one], IsSighting = true }),
-            CustomEventsRecorded own => Whole(ShopEvents.From(own)),
-            OrderPlaced order => Whole(ShopEvents.From(order)),
-            OrderRefunded refund => Whole(ShopEvents.From(refund)),
-            CustomerIdentified identified => Whole(ShopEvents.From(identified)),
+            CustomEventsRecorded own => SingleStep(ShopEvents.From(own)),
+            OrderPlaced order => SingleStep(ShopEvents.From(order)),
+            OrderRefunded refund => SingleStep(ShopEvents.From(refund)),
+            CustomerIdentified identified => SingleStep(ShopEvents.From(identified)),
             _ => throw new ArgumentException($"Unsupported message type {message.Type}.", nameof(content)),
         };
 
-        bool Counts(ShopEvent shopEvent) => FeatureWriter.IsOfSomebody(shopEvent) && set.Touched(shopEvent).Any();
+        bool IsCounted(ShopEvent shopEvent) => FeatureWriter.HasOwner(shopEvent) && set.GetAffectedEntities(shopEvent).Any();
 
         // Events are deduplicated by message id, so they form one step. It has the last event's time, so that no
         // payment sees future events.
-        ImportStep[] Whole(IReadOnlyList<ShopEvent> events) =>
-            events.Any(Counts) ? [new(message, events.Max(one => one.AtMs)) { Events = events }] : [];
+        ImportStep[] SingleStep(IReadOnlyList<ShopEvent> events) =>
+            events.Any(IsCounted) ? [new(message, events.Max(one => one.AtMs)) { Events = events }] : [];
     }
 }

@@ -1,5 +1,5 @@
 using Ecom.Contracts.Payments;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
 
 namespace Ecom.Fraud.Imports;
 

@@ -1,4 +1,4 @@
-using Ecom.Fraud.Rules;
+using Ecom.Fraud.Decisions;
 
 namespace Ecom.Fraud.Lists;
 

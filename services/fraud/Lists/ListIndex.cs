@@ -1,30 +1,30 @@
 using System.Collections.Frozen;
-using Ecom.Fraud.Payments;
-using Ecom.ServiceDefaults.Cleaning;
+using Ecom.Fraud.Decisions;
+using Ecom.Shops.Cleaning;
 
 namespace Ecom.Fraud.Lists;
 
 /// <summary>An immutable in-memory index of the lists that contain each value.</summary>
 internal sealed class ListIndex
 {
-    private const int FewestDigits = 6;
+    private const int MinBinDigits = 6;
 
-    private readonly FrozenDictionary<string, Holding[]> _byValue;
+    private readonly FrozenDictionary<string, Listing[]> _byValue;
 
-    private ListIndex(FrozenDictionary<string, Holding[]> byValue) => _byValue = byValue;
+    private ListIndex(FrozenDictionary<string, Listing[]> byValue) => _byValue = byValue;
 
-    public static ListIndex Of(IEnumerable<ListedValue> values) => new(values
+    public static ListIndex Create(IEnumerable<ListedValue> values) => new(values
         .GroupBy(value => value.Carried, StringComparer.Ordinal)
         .ToFrozenDictionary(
             group => group.Key,
-            group => group.Select(value => new Holding(value.List, value.ExpiresAt))
-                .OrderBy(holding => holding.List, StringComparer.Ordinal).ToArray(),
+            group => group.Select(value => new Listing(value.List, value.ExpiresAt))
+                .OrderBy(listing => listing.List, StringComparer.Ordinal).ToArray(),
             StringComparer.Ordinal));
 
     /// <summary>
     /// Returns the unexpired list entries that match a payment's text features, ordered by list name.
     /// </summary>
-    public IReadOnlyList<ListHit> HitsOf(IReadOnlyDictionary<string, string> texts, DateTimeOffset now)
+    public IReadOnlyList<ListHit> FindHits(IReadOnlyDictionary<string, string> texts, DateTimeOffset now)
     {
         if (_byValue.Count == 0)
         {
@@ -34,10 +34,10 @@ internal sealed class ListIndex
         var hits = new List<ListHit>();
         foreach (var (name, text) in texts)
         {
-            foreach (var holding in FindAll(name, text))
+            foreach (var listing in FindAll(name, text))
             {
-                var hit = new ListHit(holding.List, text);
-                if ((holding.ExpiresAt is null || holding.ExpiresAt > now) && !hits.Contains(hit))
+                var hit = new ListHit(listing.List, text);
+                if ((listing.ExpiresAt is null || listing.ExpiresAt > now) && !hits.Contains(hit))
                 {
                     hits.Add(hit);
                 }
@@ -52,12 +52,12 @@ internal sealed class ListIndex
     }
 
     // A listed BIN matches by prefix: six digits also match a card of which more digits are known.
-    private IEnumerable<Holding> FindAll(string name, string text) => name != "card_bin"
+    private IEnumerable<Listing> FindAll(string name, string text) => name != "card_bin"
         ? _byValue.GetValueOrDefault(text, [])
-        : Enumerable.Range(FewestDigits, Math.Max(0, text.Length - FewestDigits + 1))
+        : Enumerable.Range(MinBinDigits, Math.Max(0, text.Length - MinBinDigits + 1))
             .SelectMany(digits => _byValue.GetValueOrDefault(text[..digits], []));
 
-    private readonly record struct Holding(string List, DateTimeOffset? ExpiresAt);
+    private readonly record struct Listing(string List, DateTimeOffset? ExpiresAt);
 }
 
 /// <summary>The parts of a list entry that are needed to evaluate rules.</summary>
@@ -76,5 +76,5 @@ internal sealed record ListedValue
     /// The value in the form that payments use. Entries from older releases are stored without normalization.
     /// </summary>
     public string Carried =>
-        CleanText.Clean(Value) is { } clean && ListedText.Plain(Entity, clean) is { } plain ? plain : Value;
+        CleanText.Clean(Value) is { } clean && ListedText.Normalize(Entity, clean) is { } plain ? plain : Value;
 }

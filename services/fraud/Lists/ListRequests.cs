@@ -1,8 +1,8 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using Ecom.Fraud.Payments;
-using Ecom.Fraud.Rules;
-using Ecom.ServiceDefaults.Cleaning;
+using Ecom.Fraud.Api;
+using Ecom.Fraud.Decisions;
+using Ecom.Shops.Cleaning;
 
 namespace Ecom.Fraud.Lists;
 
@@ -13,7 +13,7 @@ namespace Ecom.Fraud.Lists;
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ListRequest
 {
-    private const int LongestDescription = 500;
+    private const int MaxDescriptionLength = 500;
 
     /// <summary>The name by which rules refer to the list.</summary>
     [Required]
@@ -31,12 +31,12 @@ internal sealed record ListRequest
     public string? Description { get; init; }
 
     /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
-    public Dictionary<string, string[]> Problems()
+    public Dictionary<string, string[]> Validate()
     {
         var problems = new Dictionary<string, string[]>();
-        if (!RuleCode.IsRight(Name))
+        if (!RuleCode.IsValid(Name))
         {
-            problems["name"] = [RuleCode.Wanted];
+            problems["name"] = [RuleCode.Requirement];
         }
 
         if (!PaymentFacts.TextNames.Contains(Entity))
@@ -49,10 +49,10 @@ internal sealed record ListRequest
             problems["action"] = ["Must be Review, Block or Allow, or absent."];
         }
 
-        if (string.IsNullOrWhiteSpace(Description) || Description.Length > LongestDescription)
+        if (string.IsNullOrWhiteSpace(Description) || Description.Length > MaxDescriptionLength)
         {
             problems["description"] =
-                [$"Required: what the list is for, at most {LongestDescription} characters."];
+                [$"Required: what the list is for, at most {MaxDescriptionLength} characters."];
         }
 
         return problems;

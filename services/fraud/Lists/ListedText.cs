@@ -1,32 +1,32 @@
-using Ecom.ServiceDefaults.Cleaning;
-using Ecom.ServiceDefaults.Privacy;
-using Ecom.ServiceDefaults.Tables;
+using Ecom.Shops.Cleaning;
+using Ecom.Shops.Privacy;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Fraud.Lists;
 
 /// <summary>Converts list values to the form that payments use: normalized, with personal data hashed.</summary>
 internal static class ListedText
 {
-    private const int LongestValue = 255;
+    private const int MaxValueLength = 255;
     private static readonly string[] _hashed =
         ["card", "ip", "ip_network", "email", "billing_address", "shipping_address"];
 
     /// <returns>Null if the value is not valid for the entity.</returns>
-    public static string? Of(string entity, ListEntryRequest request, PersonalData personal)
+    public static string? Parse(string entity, ListEntryRequest request, PersonalData personal)
     {
         if (request.Hash is { } hash)
         {
             return IsHashed(entity) && request.Value is null && IsHash(hash) ? hash : null;
         }
 
-        return request.Value is not { Length: <= LongestValue } value ? null : entity switch
+        return request.Value is not { Length: <= MaxValueLength } value ? null : entity switch
         {
-            "card" => IsStartOfCard(value) ? null : personal.Card(value)?.Hash,
+            "card" => IsCardPrefix(value) ? null : personal.Card(value)?.Hash,
             "ip" => personal.Ip(value)?.Hash,
             "ip_network" => IsLargerNetwork(value) ? null : personal.Ip(value.Split('/')[0])?.Derived,
             "email" => personal.Email(value)?.Hash,
             "billing_address" or "shipping_address" => personal.Address(value)?.Hash,
-            _ => Plain(entity, value),
+            _ => Normalize(entity, value),
         };
     }
 
@@ -38,9 +38,9 @@ internal static class ListedText
 
     /// <summary>Normalizes a clear-text value to the form that payments use.</summary>
     /// <returns>Null if the value is not valid for the entity.</returns>
-    public static string? Plain(string entity, string value) => entity switch
+    public static string? Normalize(string entity, string value) => entity switch
     {
-        "email_domain" => DomainOf(value.ToLowerInvariant()),
+        "email_domain" => ParseDomain(value.ToLowerInvariant()),
         "card_scheme" => value.ToLowerInvariant(),
         "currency" => Currencies.MinorDigits(value.ToUpperInvariant()) is null ? null : value.ToUpperInvariant(),
         "card_country" or "ip_country" or "billing_country" or "shipping_country" => Countries.Code(value),
@@ -53,7 +53,7 @@ internal static class ListedText
     };
 
     /// <summary>Returns the validation message for an invalid value of the entity.</summary>
-    public static string Wanted(string entity) => entity switch
+    public static string GetRequirement(string entity) => entity switch
     {
         "card" => "Required: a full card number, a processor's fingerprint, or ingestion's hash. The first digits "
             + "alone match no card.",
@@ -71,13 +71,13 @@ internal static class ListedText
         "address_check" => "Required: match, partial, mismatch or unchecked.",
         "code_check" => "Required: match, mismatch or unchecked.",
         "authentication" => "Required: authenticated, attempted, failed or unavailable.",
-        _ => $"Required: 1 to {LongestValue} characters.",
+        _ => $"Required: 1 to {MaxValueLength} characters.",
     };
 
-    private static string? DomainOf(string value)
+    private static string? ParseDomain(string value)
     {
         var domain = value.StartsWith('@') ? value[1..] : value;
-        return domain.Length > 0 && !domain.Any(sign => char.IsWhiteSpace(sign) || sign is '@' or '*' or '/' or ',')
+        return domain.Length > 0 && !domain.Any(character => char.IsWhiteSpace(character) || character is '@' or '*' or '/' or ',')
             ? domain
             : null;
     }
@@ -88,6 +88,6 @@ internal static class ListedText
         && bits < (address.Contains(':') ? 48 : 24);
 
     // No processor's fingerprint has so few digits.
-    private static bool IsStartOfCard(string value) =>
+    private static bool IsCardPrefix(string value) =>
         value.TrimEnd('*', ' ') is { Length: < 12 } start && start.All(char.IsAsciiDigit);
 }

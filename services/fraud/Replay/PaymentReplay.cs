@@ -4,21 +4,21 @@ using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Features.Payments;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Labels;
 using Ecom.Fraud.Rings;
-using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
-using Ecom.Fraud.Storage;
 
 namespace Ecom.Fraud.Replay;
 
 /// <summary>Assesses payments in memory with the same features, rings, rules and model as the service.</summary>
 /// <remarks>Not thread-safe. Anonymous visitors are never identified later.</remarks>
-/// <param name="judges">The rules, model and settings to use.</param>
+/// <param name="config">The rules, model and settings to use.</param>
 /// <param name="before">The shop's existing state, which is not modified, or null for none.</param>
-internal sealed class PaymentReplay(ReplayJudges judges, FeatureMemory? before = null)
+internal sealed class PaymentReplay(ReplayConfig config, FeatureMemory? before = null)
 {
-    private readonly RingMemory _rings = new(judges.Rings);
+    private readonly RingMemory _rings = new(config.Rings);
     private readonly Dictionary<string, ShopEvent> _payments = [];
 
     /// <summary>The state built from the processed messages.</summary>
@@ -26,14 +26,14 @@ internal sealed class PaymentReplay(ReplayJudges judges, FeatureMemory? before =
 
     /// <summary>Processes a message from the ingestion log.</summary>
     /// <returns>The result for a payment that is not imported; otherwise null.</returns>
-    public Verdict? Take(object message)
+    public RiskResult? Process(object message)
     {
         switch (message)
         {
             case PaymentAttempted payment:
                 return Decide(payment);
             case PaymentDisputed dispute:
-                Count([PaymentVector.LabelOf(
+                Count([PaymentVector.ToLabelEvent(
                     _payments[dispute.PaymentId], LabelStore.IsFraud(dispute), dispute.DisputedAt)]);
                 return null;
             case OrderPlaced order:
@@ -58,32 +58,32 @@ internal sealed class PaymentReplay(ReplayJudges judges, FeatureMemory? before =
         }
     }
 
-    private Verdict? Decide(PaymentAttempted payment)
+    private RiskResult? Decide(PaymentAttempted payment)
     {
-        var tried = PaymentVector.EventOf(payment);
-        var ring = RingPayment.Of(payment, judges.Rings) is { } tied ? _rings.Add(tied) : null;
-        var verdict = payment.Backfill ? null : Judge(payment, tried, ring);
+        var attempt = PaymentVector.ToEvent(payment);
+        var ring = RingPayment.From(payment, config.Rings) is { } ringPayment ? _rings.Add(ringPayment) : null;
+        var result = payment.Backfill ? null : Evaluate(payment, attempt, ring);
 
         // A blocked payment never reaches the bank, so it has no outcome.
-        Count([verdict?.Decision == FraudDecision.Block ? tried with { Succeeded = null } : tried]);
-        _payments[payment.PaymentId] = tried;
-        return verdict;
+        Count([result?.Decision == FraudDecision.Block ? attempt with { Succeeded = null } : attempt]);
+        _payments[payment.PaymentId] = attempt;
+        return result;
     }
 
-    private Verdict Judge(PaymentAttempted payment, ShopEvent tried, RingPlan? ring)
+    private RiskResult Evaluate(PaymentAttempted payment, ShopEvent attempt, RingPlan? ring)
     {
-        var vector = PaymentVector.Of(
-            tried,
-            [.. PaymentVector.EntitiesOf(tried).Select(Find).OfType<EntityState>()],
-            RingFeatures.Of(ring, judges.Rings.Window));
-        var opinion = judges.Model?.Assess(vector, judges.Costs, payment.Amount.BaseAmount);
+        var vector = PaymentVector.Compute(
+            attempt,
+            [.. PaymentVector.GetEntities(attempt).Select(Find).OfType<EntityState>()],
+            RingFeatures.Compute(ring, config.Rings.Window));
+        var assessment = config.Model?.Assess(vector, config.Costs, payment.Amount.BaseAmount);
         var facts = new PaymentFacts
         {
             Vector = vector,
-            Texts = PaymentFacts.TextsOf(payment),
-            Opinion = opinion?.Opinion,
+            Texts = PaymentFacts.GetTexts(payment),
+            Opinion = assessment?.Prediction,
         };
-        return Judgement.Of(judges.Rules.Judge(facts), opinion);
+        return RiskCombiner.Combine(config.Rules.Evaluate(facts), assessment);
     }
 
     private EntityState? Find(EntityKey entity)
@@ -94,9 +94,9 @@ internal sealed class PaymentReplay(ReplayJudges judges, FeatureMemory? before =
             return own ?? old;
         }
 
-        var whole = new EntityState(FraudFeatures.Set, entity.Kind);
-        whole.Merge(old);
-        whole.Merge(own);
-        return whole;
+        var merged = new EntityState(FraudFeatures.Set, entity.Kind);
+        merged.Merge(old);
+        merged.Merge(own);
+        return merged;
     }
 }

@@ -4,10 +4,10 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
 using Ecom.Features;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rules;
-using Ecom.Fraud.Scoring;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Hosting.Settings;
+using Ecom.Messaging;
 
 namespace Ecom.Fraud.Replay;
 
@@ -28,36 +28,36 @@ internal static class ReplayProcess
     {
         var options = new ConfigurationBuilder().AddEnvironmentVariables().Build()
             .GetSettings<FraudOptions>(FraudOptions.Section).Get<FraudOptions>() ?? new FraudOptions();
-        if (new FraudOptionsCheck().Validate(null, options) is { Failed: true } wrong)
+        if (new FraudOptionsValidator().Validate(null, options) is { Failed: true } invalid)
         {
-            await Console.Error.WriteLineAsync(wrong.FailureMessage);
+            await Console.Error.WriteLineAsync(invalid.FailureMessage);
             return 1;
         }
 
         using var input = new StreamReader(Console.OpenStandardInput());
         await using var output = new StreamWriter(Console.OpenStandardOutput());
-        await RunAsync(ReplayJudges.Of(options, Read(modelFile)), input, output);
+        await RunAsync(ReplayConfig.Create(options, Read(modelFile)), input, output);
         return 0;
     }
 
     /// <summary>Reads messages from the input and writes decisions to the output, one per line.</summary>
-    public static async Task RunAsync(ReplayJudges judges, TextReader input, TextWriter output)
+    public static async Task RunAsync(ReplayConfig config, TextReader input, TextWriter output)
     {
-        var (replay, before) = (new PaymentReplay(judges), (FeatureMemory?)null);
+        var (replay, before) = (new PaymentReplay(config), (FeatureMemory?)null);
         while (await input.ReadLineAsync() is { } line)
         {
             if (line.Length == 0)
             {
                 before ??= replay.Memory;
-                replay = new PaymentReplay(judges, before);
+                replay = new PaymentReplay(config, before);
                 continue;
             }
 
             var message = Read(JsonSerializer.Deserialize<LogMessage>(line, JsonSerializerOptions.Web)!);
-            if (message is not null && replay.Take(message) is { } verdict)
+            if (message is not null && replay.Process(message) is { } result)
             {
                 await output.WriteLineAsync(JsonSerializer.Serialize(
-                    ReplayedDecision.Of(((PaymentAttempted)message).PaymentId, verdict), JsonSerializerOptions.Web));
+                    ReplayedDecision.From(((PaymentAttempted)message).PaymentId, result), JsonSerializerOptions.Web));
             }
         }
     }
@@ -91,9 +91,9 @@ internal static class ReplayProcess
 /// <param name="Reasons">The reason codes and texts, strongest first.</param>
 internal sealed record ReplayedDecision(string PaymentId, string Decision, double Score, IReadOnlyList<string> Reasons)
 {
-    public static ReplayedDecision Of(string paymentId, Verdict verdict) => new(
+    public static ReplayedDecision From(string paymentId, RiskResult result) => new(
         paymentId,
-        verdict.Decision.ToString(),
-        verdict.Score,
-        [.. ShownReasons.Of(verdict.Reasons).Select(reason => $"{reason.Code}: {reason.Text}")]);
+        result.Decision.ToString(),
+        result.Score,
+        [.. ShownReasons.Select(result.Reasons).Select(reason => $"{reason.Code}: {reason.Text}")]);
 }

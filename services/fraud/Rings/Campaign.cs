@@ -9,14 +9,14 @@ internal sealed record Campaign
     public required IReadOnlyList<string> Customers { get; init; }
 
     /// <summary>Returns null if the payment is not linked to other customers or the ring is too small.</summary>
-    public static Campaign? Of(RingPlan? plan, RingOptions options)
+    public static Campaign? Find(RingPlan? plan, RingOptions options)
     {
-        if (plan is not { RingId: { } id, IsTied: true })
+        if (plan is not { RingId: { } id, IsLinked: true })
         {
             return null;
         }
 
-        var counted = RingFeatures.Counted(plan, options.Window);
+        var counted = RingFeatures.GetActiveMembers(plan, options.Window);
         return counted.Count < options.MinCampaignCustomers
             ? null
             : new Campaign { RingId = id, Customers = [.. counted.Select(member => member.CustomerId)] };

@@ -5,26 +5,26 @@ internal static class RingComponents
 {
     /// <summary>Returns the connected components.</summary>
     /// <param name="customers">The customers of one ring.</param>
-    /// <param name="ties">Their edges. Non-binding edges are ignored.</param>
+    /// <param name="edges">Their edges. Non-binding edges are ignored.</param>
     /// <returns>The components, largest first and then by smallest customer id. Each is sorted by id.</returns>
-    public static IReadOnlyList<IReadOnlyList<string>> Of(
-        IReadOnlyCollection<string> customers, IEnumerable<RingTie> ties)
+    public static IReadOnlyList<IReadOnlyList<string>> Find(
+        IReadOnlyCollection<string> customers, IEnumerable<RingEdge> edges)
     {
         string[] ids = [.. customers.Order(StringComparer.Ordinal)];
-        var place = ids.Index().ToDictionary(pair => pair.Item, pair => pair.Index);
+        var indexes = ids.Index().ToDictionary(pair => pair.Item, pair => pair.Index);
         var sets = new DisjointSets(ids.Length);
-        foreach (var shared in ties.Where(tie => tie.Binds).GroupBy(tie => tie.Link))
+        foreach (var shared in edges.Where(edge => edge.Binds).GroupBy(edge => edge.Link))
         {
-            var first = place[shared.First().CustomerId];
-            foreach (var tie in shared.Skip(1))
+            var first = indexes[shared.First().CustomerId];
+            foreach (var edge in shared.Skip(1))
             {
-                sets.Unite(first, place[tie.CustomerId]);
+                sets.Union(first, indexes[edge.CustomerId]);
             }
         }
 
         return
         [
-            .. ids.GroupBy(id => sets.Find(place[id])).Select(part => part.ToArray())
+            .. ids.GroupBy(id => sets.Find(indexes[id])).Select(part => part.ToArray())
                 .OrderByDescending(part => part.Length).ThenBy(part => part[0], StringComparer.Ordinal),
         ];
     }
@@ -39,18 +39,18 @@ internal sealed class DisjointSets(int count)
     private readonly int[] _size = [.. Enumerable.Repeat(1, count)];
 
     /// <summary>Returns the representative of an element's set.</summary>
-    public int Find(int at)
+    public int Find(int element)
     {
-        while (_parent[at] != at)
+        while (_parent[element] != element)
         {
-            at = _parent[at] = _parent[_parent[at]];
+            element = _parent[element] = _parent[_parent[element]];
         }
 
-        return at;
+        return element;
     }
 
     /// <summary>Merges the sets of two elements.</summary>
-    public void Unite(int one, int other)
+    public void Union(int one, int other)
     {
         (one, other) = (Find(one), Find(other));
         if (one == other)

@@ -13,7 +13,7 @@ internal static class RingFeatures
     private static readonly TimeSpan _day = TimeSpan.FromDays(1);
     private static readonly TimeSpan _week = TimeSpan.FromDays(7);
 
-    /// <summary>The feature names, in the order returned by <see cref="Of"/>.</summary>
+    /// <summary>The feature names, in the order returned by <see cref="Compute"/>.</summary>
     /// <remarks>
     /// They are: customers; customers who joined within a day; customers whose first payment was within a day, and
     /// within a week; devices; cards; and seconds since the first customer joined, which is missing if none had.
@@ -27,7 +27,7 @@ internal static class RingFeatures
     /// <summary>Computes the feature values.</summary>
     /// <param name="plan">The payment's changes to the rings. If null, all values are NaN.</param>
     /// <param name="window">How long a customer counts after their last payment.</param>
-    public static double[] Of(RingPlan? plan, TimeSpan window)
+    public static double[] Compute(RingPlan? plan, TimeSpan window)
     {
         if (plan is null)
         {
@@ -35,7 +35,7 @@ internal static class RingFeatures
         }
 
         var (payment, at) = (plan.Payment, plan.Payment.At);
-        var counted = Counted(plan, window);
+        var counted = GetActiveMembers(plan, window);
         var joined = counted.Where(member => member.RingId is not null).Min(member => member.JoinedAt);
         var links = counted.SelectMany(member => member.Links)
             .Where(link => link.LastAt > at - window).Select(link => link.Link)
@@ -53,7 +53,7 @@ internal static class RingFeatures
     }
 
     /// <summary>Returns the customers who count for the features, including the payment's customer.</summary>
-    public static IReadOnlyList<RingMember> Counted(RingPlan plan, TimeSpan window) =>
+    public static IReadOnlyList<RingMember> GetActiveMembers(RingPlan plan, TimeSpan window) =>
     [
         .. plan.Members.Where(member => member.CustomerId == plan.Payment.Customer
             || (member.FirstAt <= plan.Payment.At && member.LastAt > plan.Payment.At - window)),

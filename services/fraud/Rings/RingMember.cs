@@ -29,34 +29,34 @@ internal sealed record RingMember
 /// <param name="Binds">
 /// Whether the edge connects the customer to a ring. False if too many customers shared the link at that time.
 /// </param>
-internal readonly record struct RingTie(EntityKey Link, string CustomerId, bool Binds);
+internal readonly record struct RingEdge(EntityKey Link, string CustomerId, bool Binds);
 
 /// <summary>The stored edges and members near a batch of payments that share no link or customer.</summary>
-internal sealed class RingSurroundings
+internal sealed class RingNeighbourhood
 {
-    private readonly ILookup<EntityKey, RingTie> _ties;
+    private readonly ILookup<EntityKey, RingEdge> _edges;
     private readonly Dictionary<string, RingMember> _members;
     private readonly ILookup<Guid?, RingMember> _rings;
 
-    /// <param name="ties">
+    /// <param name="edges">
     /// The edges that are valid at the payments' times. For a widely shared link, at most its limit plus one.
     /// </param>
     /// <param name="members">
     /// The payments' known customers, the customers of those edges, and all members of their rings.
     /// </param>
-    public RingSurroundings(IEnumerable<RingTie> ties, IEnumerable<RingMember> members)
+    public RingNeighbourhood(IEnumerable<RingEdge> edges, IEnumerable<RingMember> members)
     {
-        _ties = ties.ToLookup(tie => tie.Link);
+        _edges = edges.ToLookup(edge => edge.Link);
         _members = members.ToDictionary(member => member.CustomerId);
         _rings = _members.Values.ToLookup(member => member.RingId);
     }
 
-    public IEnumerable<RingTie> TiesOf(EntityKey link) => _ties[link];
+    public IEnumerable<RingEdge> GetEdges(EntityKey link) => _edges[link];
 
     /// <summary>Returns null if the customer has never paid.</summary>
     public RingMember? Find(string customer) => _members.GetValueOrDefault(customer);
 
     /// <summary>Returns all members of a customer's ring, or only the customer if they are in no ring.</summary>
-    public IReadOnlyCollection<RingMember> RingOf(RingMember member) =>
+    public IReadOnlyCollection<RingMember> GetRing(RingMember member) =>
         member.RingId is null ? [member] : [.. _rings[member.RingId]];
 }

@@ -8,25 +8,25 @@ internal sealed class RingMemory(RingOptions options)
 {
     private readonly Dictionary<string, RingMember> _members = [];
     private readonly Dictionary<Guid, HashSet<string>> _rings = [];
-    private readonly Dictionary<EntityKey, Dictionary<string, (bool Binds, DateTimeOffset At)>> _ties = [];
+    private readonly Dictionary<EntityKey, Dictionary<string, (bool Binds, DateTimeOffset At)>> _edges = [];
     private readonly Dictionary<string, HashSet<EntityKey>> _links = [];
 
     /// <summary>Returns the changes that a payment would make, without applying them.</summary>
     public RingPlan Plan(RingPayment payment)
     {
-        var ties = payment.Links.SelectMany(link => _ties.GetValueOrDefault(link, [])
-            .Where(tie => (tie.Value.At - payment.At).Duration() < options.WindowOf(link.Kind))
-            .Select(tie => new RingTie(link, tie.Key, tie.Value.Binds))).ToArray();
-        var near = ties.Select(tie => tie.CustomerId).Append(payment.Customer).ToHashSet();
-        foreach (var ring in near.Select(RingOf).OfType<Guid>().ToHashSet())
+        var edges = payment.Links.SelectMany(link => _edges.GetValueOrDefault(link, [])
+            .Where(edge => (edge.Value.At - payment.At).Duration() < options.GetWindow(link.Kind))
+            .Select(edge => new RingEdge(link, edge.Key, edge.Value.Binds))).ToArray();
+        var near = edges.Select(edge => edge.CustomerId).Append(payment.Customer).ToHashSet();
+        foreach (var ring in near.Select(FindRingId).OfType<Guid>().ToHashSet())
         {
             near.UnionWith(_rings[ring]);
         }
 
-        return RingPlan.Of(
+        return RingPlan.Create(
             payment,
-            new RingSurroundings(ties, [.. near.Where(_members.ContainsKey)
-                .Select(customer => _members[customer] with { Links = LinksOf(customer) })]),
+            new RingNeighbourhood(edges, [.. near.Where(_members.ContainsKey)
+                .Select(customer => _members[customer] with { Links = GetLinks(customer) })]),
             options);
     }
 
@@ -53,7 +53,7 @@ internal sealed class RingMemory(RingOptions options)
 
         foreach (var (link, binds) in payment.Links.Zip(plan.Binds))
         {
-            Tie(link, payment, binds);
+            AddEdge(link, payment, binds);
         }
 
         return plan;
@@ -67,11 +67,11 @@ internal sealed class RingMemory(RingOptions options)
             .OrderBy(set => string.Join(' ', set), StringComparer.Ordinal),
     ];
 
-    private void Tie(EntityKey link, RingPayment payment, bool binds)
+    private void AddEdge(EntityKey link, RingPayment payment, bool binds)
     {
-        if (!_ties.TryGetValue(link, out var ties))
+        if (!_edges.TryGetValue(link, out var edges))
         {
-            _ties[link] = ties = [];
+            _edges[link] = edges = [];
         }
 
         if (!_links.TryGetValue(payment.Customer, out var links))
@@ -79,17 +79,17 @@ internal sealed class RingMemory(RingOptions options)
             _links[payment.Customer] = links = [];
         }
 
-        var known = ties.GetValueOrDefault(payment.Customer);
-        var holds = known.Binds && known.At > payment.At - options.WindowOf(link.Kind);
-        ties[payment.Customer] = (binds || holds, known.At > payment.At ? known.At : payment.At);
+        var known = edges.GetValueOrDefault(payment.Customer);
+        var stillBinds = known.Binds && known.At > payment.At - options.GetWindow(link.Kind);
+        edges[payment.Customer] = (binds || stillBinds, known.At > payment.At ? known.At : payment.At);
         links.Add(link);
     }
 
-    private Guid? RingOf(string customer) => _members.GetValueOrDefault(customer)?.RingId;
+    private Guid? FindRingId(string customer) => _members.GetValueOrDefault(customer)?.RingId;
 
-    private (EntityKey Link, DateTimeOffset LastAt)[] LinksOf(string customer) =>
+    private (EntityKey Link, DateTimeOffset LastAt)[] GetLinks(string customer) =>
     [
         .. _links.GetValueOrDefault(customer, []).Where(link => link.Kind != EntityKind.Ip)
-            .Select(link => (link, _ties[link][customer].At)),
+            .Select(link => (link, _edges[link][customer].At)),
     ];
 }

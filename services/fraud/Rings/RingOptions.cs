@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using Ecom.Features;
-using Ecom.ServiceDefaults;
+using Ecom.Hosting.Settings;
 
 namespace Ecom.Fraud.Rings;
 
@@ -67,12 +67,12 @@ internal sealed class RingOptions
     public TimeSpan CampaignWindow { get; init; } = TimeSpan.FromDays(1);
 
     /// <summary>Returns how long an entity of the given kind links customers.</summary>
-    public TimeSpan WindowOf(EntityKind kind) => kind == EntityKind.Ip && AddressWindow < Window
+    public TimeSpan GetWindow(EntityKind kind) => kind == EntityKind.Ip && AddressWindow < Window
         ? AddressWindow
         : Window;
 
     /// <summary>Returns the maximum number of customers that an entity of the given kind links.</summary>
-    public int MostOf(EntityKind kind) => kind switch
+    public int GetMaxCustomers(EntityKind kind) => kind switch
     {
         EntityKind.Device => MaxCustomersPerDevice,
         EntityKind.Card => MaxCustomersPerCard,

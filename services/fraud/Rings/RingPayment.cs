@@ -16,7 +16,7 @@ internal sealed record RingPayment(
     private static readonly EntityKind[] _kinds = [EntityKind.Device, EntityKind.Card, EntityKind.Ip];
 
     /// <summary>Returns null if the payment has no customer or nothing that could link it to others.</summary>
-    public static RingPayment? Of(PaymentAttempted payment, RingOptions options)
+    public static RingPayment? From(PaymentAttempted payment, RingOptions options)
     {
         if (payment.CustomerId is not { } customer)
         {
@@ -25,15 +25,15 @@ internal sealed record RingPayment(
 
         EntityKey[] links =
         [
-            .. _kinds.Where(kind => options.MostOf(kind) > 0)
-                .Select(kind => (Kind: kind, Id: IdOf(payment, kind)))
+            .. _kinds.Where(kind => options.GetMaxCustomers(kind) > 0)
+                .Select(kind => (Kind: kind, Id: GetId(payment, kind)))
                 .Where(link => link.Id is not null)
                 .Select(link => new EntityKey(link.Kind, link.Id!)),
         ];
         return links.Length == 0 ? null : new RingPayment(payment.PaymentId, customer, payment.AttemptedAt, links);
     }
 
-    private static string? IdOf(PaymentAttempted payment, EntityKind kind) => kind switch
+    private static string? GetId(PaymentAttempted payment, EntityKind kind) => kind switch
     {
         EntityKind.Device => payment.Source.DeviceId,
         EntityKind.Card => payment.CardHash,

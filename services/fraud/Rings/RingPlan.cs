@@ -36,7 +36,7 @@ internal sealed record RingPlan
     public required IReadOnlyList<RingMember> Members { get; init; }
 
     /// <summary>Whether the payment's device, card or address links it to another customer of the ring.</summary>
-    public required bool IsTied { get; init; }
+    public required bool IsLinked { get; init; }
 
     /// <summary>Whether any customer's ring changes.</summary>
     public bool Changes => Absorbed.Count > 0 || Joining.Count > 0;
@@ -48,58 +48,58 @@ internal sealed record RingPlan
 
     /// <summary>Computes the plan for a payment.</summary>
     /// <param name="payment">The payment.</param>
-    /// <param name="around">The stored edges and members near the payment.</param>
+    /// <param name="nearby">The stored edges and members near the payment.</param>
     /// <param name="options">The ring limits.</param>
-    public static RingPlan Of(RingPayment payment, RingSurroundings around, RingOptions options)
+    public static RingPlan Create(RingPayment payment, RingNeighbourhood nearby, RingOptions options)
     {
-        var own = around.Find(payment.Customer)
+        var own = nearby.Find(payment.Customer)
             ?? new RingMember { CustomerId = payment.Customer, FirstAt = payment.At, LastAt = payment.At };
-        var united = new Dictionary<Set, IReadOnlyCollection<RingMember>> { [Set.Of(own)] = around.RingOf(own) };
-        var count = united.Values.Single().Count;
+        var merged = new Dictionary<Set, IReadOnlyCollection<RingMember>> { [Set.For(own)] = nearby.GetRing(own) };
+        var count = merged.Values.Single().Count;
         var binds = new bool[payment.Links.Count];
-        var isTied = false;
-        foreach (var (at, link) in payment.Links.Index())
+        var isLinked = false;
+        foreach (var (index, link) in payment.Links.Index())
         {
-            var others = around.TiesOf(link).Where(tie => tie.CustomerId != payment.Customer).ToArray();
-            if (others.Length >= options.MostOf(link.Kind))
+            var others = nearby.GetEdges(link).Where(edge => edge.CustomerId != payment.Customer).ToArray();
+            if (others.Length >= options.GetMaxCustomers(link.Kind))
             {
                 continue;
             }
 
-            var near = others.Where(tie => tie.Binds).Select(tie => around.Find(tie.CustomerId)!)
-                .DistinctBy(Set.Of).Where(member => !united.ContainsKey(Set.Of(member)))
-                .ToDictionary(Set.Of, around.RingOf);
+            var near = others.Where(edge => edge.Binds).Select(edge => nearby.Find(edge.CustomerId)!)
+                .DistinctBy(Set.For).Where(member => !merged.ContainsKey(Set.For(member)))
+                .ToDictionary(Set.For, nearby.GetRing);
             var more = near.Values.Sum(set => set.Count);
             if (more > 0 && count + more > options.MaxCustomers)
             {
                 continue;
             }
 
-            near.ToList().ForEach(set => united.Add(set.Key, set.Value));
+            near.ToList().ForEach(set => merged.Add(set.Key, set.Value));
             count += more;
-            binds[at] = true;
-            isTied |= others.Any(tie => tie.Binds);
+            binds[index] = true;
+            isLinked |= others.Any(edge => edge.Binds);
         }
 
-        return Of(payment, united.Values, binds, isTied);
+        return Create(payment, merged.Values, binds, isLinked);
     }
 
-    private static RingPlan Of(
+    private static RingPlan Create(
         RingPayment payment,
-        IReadOnlyCollection<IReadOnlyCollection<RingMember>> united,
+        IReadOnlyCollection<IReadOnlyCollection<RingMember>> merged,
         IReadOnlyList<bool> binds,
-        bool isTied)
+        bool isLinked)
     {
-        var rings = united.Where(set => set.First().RingId is not null)
+        var rings = merged.Where(set => set.First().RingId is not null)
             .OrderByDescending(set => set.Count)
             .ThenBy(set => set.Min(member => member.JoinedAt))
             .ThenBy(set => set.First().RingId)
             .Select(set => set.First().RingId!.Value)
             .ToArray();
         var id = rings.Length > 0 ? rings[0]
-            : united.Count > 1 ? PaymentIds.Ring(payment.PaymentId)
+            : merged.Count > 1 ? PaymentIds.Ring(payment.PaymentId)
             : (Guid?)null;
-        RingMember[] members = [.. united.SelectMany(set => set).OrderBy(m => m.CustomerId, StringComparer.Ordinal)];
+        RingMember[] members = [.. merged.SelectMany(set => set).OrderBy(m => m.CustomerId, StringComparer.Ordinal)];
         return new RingPlan
         {
             Payment = payment,
@@ -110,14 +110,14 @@ internal sealed record RingPlan
                 ? []
                 : [.. members.Where(member => member.RingId is null).Select(member => member.CustomerId)],
             Members = members,
-            IsTied = isTied,
+            IsLinked = isLinked,
         };
     }
 
     // A ring, or a customer that is in none.
     private readonly record struct Set(Guid? RingId, string? Alone)
     {
-        public static Set Of(RingMember member) =>
+        public static Set For(RingMember member) =>
             member.RingId is { } id ? new Set(id, null) : new Set(null, member.CustomerId);
     }
 }

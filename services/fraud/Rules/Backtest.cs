@@ -1,5 +1,5 @@
 using Ecom.Contracts.Fraud;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Scoring;
 using Ecom.Rules.Evaluation;
 
@@ -30,8 +30,8 @@ internal sealed record PastPayment
 /// <summary>Accumulates the results that a rule version would have had on past payments.</summary>
 internal sealed class Backtest(NamedRule rule)
 {
-    private const int MostSamples = 20;
-    private readonly CompiledRule _condition = ShadowRule.Of(rule).Rule;
+    private const int MaxSamples = 20;
+    private readonly CompiledRule _condition = ShadowRule.From(rule).Rule;
     private readonly Dictionary<RuleSet, RuleSet> _changed = [];
     private readonly Dictionary<(FraudDecision From, FraudDecision To), DecisionChange> _changes = [];
     private readonly List<BacktestSample> _samples = [];
@@ -39,8 +39,8 @@ internal sealed class Backtest(NamedRule rule)
     private LabelCounts _then = new();
     private LabelCounts _now = new();
     private long _payments;
-    private long _held;
-    private long _heldAmount;
+    private long _matched;
+    private long _matchedAmount;
     private long _withoutSet;
 
     /// <summary>The number of payments evaluated.</summary>
@@ -51,15 +51,15 @@ internal sealed class Backtest(NamedRule rule)
     /// <param name="decidedBy">The rule set that made the decision, or null if it was not stored.</param>
     public void Add(PastPayment payment, RuleSet? decidedBy)
     {
-        var holds = _condition.Holds(RuleSchema.SlotsOf(payment.Facts).ViewFor(_condition));
+        var matches = _condition.Matches(RuleSchema.ToSlots(payment.Facts).ViewFor(_condition));
         _payments++;
         CountNotStored(payment.Facts);
-        _then = _then.With(payment.FraudThen, holds);
-        _now = _now.With(payment.FraudNow, holds);
-        if (holds)
+        _then = _then.With(payment.FraudThen, matches);
+        _now = _now.With(payment.FraudNow, matches);
+        if (matches)
         {
-            _held++;
-            _heldAmount += payment.BaseAmount;
+            _matched++;
+            _matchedAmount += payment.BaseAmount;
         }
 
         var decision = DecideBy(decidedBy, payment);
@@ -70,13 +70,13 @@ internal sealed class Backtest(NamedRule rule)
                 .With(payment);
         }
 
-        if (_samples.Count < MostSamples && (holds || (decision is not null && decision != payment.Decision)))
+        if (_samples.Count < MaxSamples && (matches || (decision is not null && decision != payment.Decision)))
         {
             _samples.Add(new BacktestSample
             {
                 PaymentId = payment.PaymentId,
                 AttemptedAt = payment.AttemptedAt,
-                Held = holds,
+                Held = matches,
                 Decision = payment.Decision,
                 WouldBe = decision,
                 FraudNow = payment.FraudNow,
@@ -87,8 +87,8 @@ internal sealed class Backtest(NamedRule rule)
     public BacktestResult ToResult() => new()
     {
         Payments = _payments,
-        Held = _held,
-        HeldAmount = _heldAmount,
+        Held = _matched,
+        HeldAmount = _matchedAmount,
         KnownThen = _then,
         KnownNow = _now,
         Changes = [.. _changes.Values.OrderBy(change => change.From).ThenBy(change => change.To)],
@@ -101,7 +101,7 @@ internal sealed class Backtest(NamedRule rule)
     {
         foreach (var name in _condition.Features)
         {
-            if (!facts.Vector.ContainsKey(name) && RuleSchema.IsOfVector(name))
+            if (!facts.Vector.ContainsKey(name) && RuleSchema.IsInVector(name))
             {
                 _notStored[name] = _notStored.GetValueOrDefault(name) + 1;
             }
@@ -122,7 +122,7 @@ internal sealed class Backtest(NamedRule rule)
             _changed[decidedBy] = changed = decidedBy.With(rule);
         }
 
-        return Judgement.DecisionOf(changed.Judge(payment.Facts), payment.Facts.Opinion);
+        return RiskCombiner.Decide(changed.Evaluate(payment.Facts), payment.Facts.Opinion);
     }
 }
 

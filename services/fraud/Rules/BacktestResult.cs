@@ -87,11 +87,11 @@ internal sealed record LabelCounts
     /// <summary>The number of matched payments that have no label yet. Each may be a false positive.</summary>
     public long Unlabelled { get; init; }
 
-    public LabelCounts With(bool? fraud, bool holds) => this with
+    public LabelCounts With(bool? fraud, bool matches) => this with
     {
         Frauds = Frauds + (fraud == true ? 1 : 0),
-        Caught = Caught + (fraud == true && holds ? 1 : 0),
-        FalsePositives = FalsePositives + (fraud == false && holds ? 1 : 0),
-        Unlabelled = Unlabelled + (fraud is null && holds ? 1 : 0),
+        Caught = Caught + (fraud == true && matches ? 1 : 0),
+        FalsePositives = FalsePositives + (fraud == false && matches ? 1 : 0),
+        Unlabelled = Unlabelled + (fraud is null && matches ? 1 : 0),
     };
 }

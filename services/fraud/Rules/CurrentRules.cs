@@ -1,9 +1,8 @@
 using Ecom.Features.Payments;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Lists;
-using Ecom.Fraud.Payments;
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Jobs;
+using Ecom.Hosting.Jobs;
+using Ecom.Shops;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Fraud.Rules;
@@ -13,37 +12,37 @@ namespace Ecom.Fraud.Rules;
 /// so a payment never sees two versions.
 /// </summary>
 internal sealed partial class CurrentRules(
-    RuleChanges changes,
+    ChangeLogStore changes,
     RuleStore rules,
     RuleSetStore sets,
     ListStore lists,
     Shop shop,
     IOptions<FraudOptions> options,
     ILogger<CurrentRules> logger)
-    : Follower("the rules", TimeSpan.FromSeconds(1), logger)
+    : PollingCache("the rules", TimeSpan.FromSeconds(1), logger)
 {
-    private volatile RulesSnapshot? _now;
+    private volatile RulesSnapshot? _snapshot;
 
     /// <summary>The current snapshot.</summary>
-    public RulesSnapshot Now => _now ?? throw new InvalidOperationException("The rules have not been loaded yet.");
+    public RulesSnapshot Now => _snapshot ?? throw new InvalidOperationException("The rules have not been loaded yet.");
 
     /// <summary>Applies the configured rules and loads the snapshot before the first payment is assessed.</summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
-        await FollowAsync(cancellationToken);
+        await RefreshAsync(cancellationToken);
         await base.StartAsync(cancellationToken);
     }
 
-    protected override async Task FollowAsync(CancellationToken cancellation)
+    protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var currency = shop.BaseCurrency;
-        if (_now?.Active.Currency != currency)
+        if (_snapshot?.Active.Currency != currency)
         {
-            await rules.TakeOverAsync(DefaultRules.In(currency, options.Value.Rules), cancellation);
+            await rules.ApplyConfigurationAsync(DefaultRules.ForCurrency(currency, options.Value.Rules), cancellation);
         }
 
         var newest = await changes.ReadNewestAsync(cancellation);
-        if (newest == _now?.Change && _now.Active.Currency == currency)
+        if (newest == _snapshot?.Change && _snapshot.Active.Currency == currency)
         {
             return;
         }
@@ -60,25 +59,25 @@ internal sealed partial class CurrentRules(
             Evidence = DefaultRules.Evidence,
             Rules = [.. live["active"], .. known.Where(list => list.Action is not null).Select(NamedRule.FromList)],
         });
-        if (active.Version != _now?.Active.Version)
+        if (active.Version != _snapshot?.Active.Version)
         {
-            await sets.KeepAsync(active, cancellation);
+            await sets.SaveAsync(active, cancellation);
             LogInForce(active.Version, active.Rules.Count);
         }
 
-        _now = new RulesSnapshot
+        _snapshot = new RulesSnapshot
         {
             Change = newest,
             Active = active,
-            Shadows = [.. live["shadow"].Select(ShadowRule.Of)],
-            Lists = ListIndex.Of(await lists.ReadLiveAsync(cancellation)),
+            Shadows = [.. live["shadow"].Select(ShadowRule.From)],
+            Lists = ListIndex.Create(await lists.ReadLiveAsync(cancellation)),
         };
     }
 
     // A rule may use a feature that no longer exists. It must not prevent the other rules from running.
     private bool IsUsable(StoredRule rule)
     {
-        var problems = rule.ToNamed().Rule.Problems(out _);
+        var problems = rule.ToNamed().Rule.Validate(out _);
         if (problems.Count > 0)
         {
             LogUnusable(rule.Code, rule.Version, string.Join(' ', problems.Values.SelectMany(problem => problem)));
@@ -109,17 +108,17 @@ internal sealed record RulesSnapshot
     public required ListIndex Lists { get; init; }
 
     /// <summary>Returns the shadow rules that match a payment, as code@version.</summary>
-    public IReadOnlyList<string> ShadowsOf(PaymentFacts facts)
+    public IReadOnlyList<string> MatchShadows(PaymentFacts facts)
     {
         if (Shadows.Count == 0)
         {
             return [];
         }
 
-        var slots = RuleSchema.SlotsOf(facts);
+        var slots = RuleSchema.ToSlots(facts);
         return
         [
-            .. Shadows.Where(shadow => shadow.Rule.Holds(slots.ViewFor(shadow.Rule))).Select(shadow => shadow.Name),
+            .. Shadows.Where(shadow => shadow.Rule.Matches(slots.ViewFor(shadow.Rule))).Select(shadow => shadow.Name),
         ];
     }
 }

@@ -1,5 +1,6 @@
-using Ecom.Fraud.Payments;
-using Ecom.ServiceDefaults.Tables;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Fraud.Rules;
 
@@ -12,9 +13,9 @@ namespace Ecom.Fraud.Rules;
 internal static class DefaultRules
 {
     // Amounts in euros.
-    private const long NotCheapAmount = 100;
-    private const long DearAmount = 200;
-    private const long VeryDearAmount = 300;
+    private const long MediumAmount = 100;
+    private const long LargeAmount = 200;
+    private const long VeryLargeAmount = 300;
 
     // At most two cards for every three customers.
     private const string FewCards = "ring_cards_with_this * 3 <= ring_customers_with_this * 2";
@@ -26,11 +27,11 @@ internal static class DefaultRules
         "(coalesce(address_customers_30d_with_this, 1) <= 1 or shipping_address_differs_from_billing >= 1)";
 
     // Many shops send only the billing and shipping countries.
-    private const string GoodsElsewhere =
+    private const string ShipsElsewhere =
         $"coalesce(shipping_address_differs_from_billing, {PaymentVector.ShippingCountryDiffers}) >= 1";
 
     // A new customer or guest with a card that has not been used in this shop.
-    private const string Stranger = $"{PaymentVector.NewCustomer} >= 1 and card_payments_30d <= 0";
+    private const string NewBuyer = $"{PaymentVector.NewCustomer} >= 1 and card_payments_30d <= 0";
 
     /// <summary>
     /// The evidence group of each rule. Within a group, only the strongest matching rule adds to the score.
@@ -53,26 +54,26 @@ internal static class DefaultRules
     }.SelectMany(group => group.Rules, (group, rule) => KeyValuePair.Create(rule, group.Of)).ToDictionary();
 
     /// <param name="euro">The value of one euro in minor units of the shop's currency.</param>
-    public static Dictionary<string, RuleOptions> Make(long euro = 100) => new(
-        [.. OfKnownFrauds(), .. OfTries(euro), .. OfSharing(), .. OfPlaces(euro), .. OfThePayment(euro)],
+    public static Dictionary<string, RuleOptions> Create(long euro = 100) => new(
+        [.. KnownFraudRules(), .. VelocityRules(euro), .. SharingRules(), .. LocationRules(euro), .. PaymentRules(euro)],
         StringComparer.Ordinal);
 
     /// <summary>
     /// Returns the configured rules, with the amounts in unchanged default conditions converted to the shop's currency.
     /// </summary>
-    public static Dictionary<string, RuleOptions> In(
+    public static Dictionary<string, RuleOptions> ForCurrency(
         string currency, IReadOnlyDictionary<string, RuleOptions> configured)
     {
-        var (usual, own) = (Make(), Make(Currencies.MinorUnitsOfEuro(currency)));
+        var (defaults, converted) = (Create(), Create(Currencies.MinorUnitsPerEuro(currency)));
         return configured.ToDictionary(
             rule => rule.Key,
-            rule => usual.GetValueOrDefault(rule.Key)?.When == rule.Value.When
-                ? rule.Value with { When = own[rule.Key].When }
+            rule => defaults.GetValueOrDefault(rule.Key)?.When == rule.Value.When
+                ? rule.Value with { When = converted[rule.Key].When }
                 : rule.Value);
     }
 
     // A single fraud label can be wrong, and a misused account or device returns to its owner. A stolen card does not.
-    private static Dictionary<string, RuleOptions> OfKnownFrauds() => new()
+    private static Dictionary<string, RuleOptions> KnownFraudRules() => new()
     {
         ["card_known_fraud"] = Rule("card_frauds_30d >= 1", 0.8,
             "Known frauds with this card in the last 30 days: {value}.", RuleAction.Review),
@@ -90,7 +91,7 @@ internal static class DefaultRules
             "Known frauds with this card in the last 30 days: {value}.", RuleAction.Block),
     };
 
-    private static Dictionary<string, RuleOptions> OfTries(long euro) => new()
+    private static Dictionary<string, RuleOptions> VelocityRules(long euro) => new()
     {
         ["card_velocity_1h"] = Rule("card_payments_1h >= 4", 0.5,
             "The card was tried {value} times within the last hour."),
@@ -108,19 +109,19 @@ internal static class DefaultRules
         ["card_testing"] = Rule($"device_failures_1h >= 5 and device_mean_amount_1h <= {10 * euro}", 0.9,
             "{value} mostly small payments on the device were refused within the last hour.", RuleAction.Block),
         ["network_card_testing"] = Rule(
-            $"network_failures_1h >= 5 and network_failures_1h * 2 >= network_payments_1h and {Stranger}", 0.6,
+            $"network_failures_1h >= 5 and network_failures_1h * 2 >= network_payments_1h and {NewBuyer}", 0.6,
             "{value} payments from this internet network were refused by the banks within the last hour.",
             RuleAction.Review),
         // If large payments are declined too, the cause is an outage rather than card testing.
         ["shop_card_testing"] = Rule(
             "shop_small_failures_10m >= 8 and shop_small_failures_10m * 3 >= shop_small_payments_10m"
             + " and (shop_failures_10m - shop_small_failures_10m) * 4 <= shop_payments_10m - shop_small_payments_10m"
-            + $" and amount <= {PaymentVector.SmallAmount * euro} and {Stranger}", 0.6,
+            + $" and amount <= {PaymentVector.SmallAmount * euro} and {NewBuyer}", 0.6,
             "{value} small payments in the shop were refused by the banks within 10 minutes: cards are being tested.",
             RuleAction.Review),
     };
 
-    private static Dictionary<string, RuleOptions> OfSharing() => new()
+    private static Dictionary<string, RuleOptions> SharingRules() => new()
     {
         ["card_shared"] = Rule($"card_customers_7d_with_this >= 3 and {NoHousehold}", 0.6,
             "{value} customers tried the card within 7 days."),
@@ -157,7 +158,7 @@ internal static class DefaultRules
             RuleAction.Block),
     };
 
-    private static Dictionary<string, RuleOptions> OfPlaces(long euro) => new()
+    private static Dictionary<string, RuleOptions> LocationRules(long euro) => new()
     {
         ["ip_cards_1h"] = Rule(
             "ip_cards_1h_with_this >= 5 and (ip_failures_1h * 3 >= ip_payments_1h"
@@ -168,13 +169,13 @@ internal static class DefaultRules
         // Parcel lockers and offices receive parcels for many people, but rarely expensive ones for a series of new
         // customers.
         ["address_cards_7d"] = Rule(
-            $"address_cards_7d_with_this >= 3 and amount >= {DearAmount * euro}"
-            + $" and {GoodsElsewhere} and {Stranger}", 0.6,
+            $"address_cards_7d_with_this >= 3 and amount >= {LargeAmount * euro}"
+            + $" and {ShipsElsewhere} and {NewBuyer}", 0.6,
             "New customer: expensive goods go to one postal address for which {value} cards were tried in 7 days.",
             RuleAction.Review),
     };
 
-    private static Dictionary<string, RuleOptions> OfThePayment(long euro) => new()
+    private static Dictionary<string, RuleOptions> PaymentRules(long euro) => new()
     {
         ["amount_unusual"] = Rule($"{PaymentVector.AmountOverHabit} >= 5 and customer_payments_365d >= 3", 0.4,
             "The amount is {value} times what the customer usually pays."),
@@ -183,17 +184,17 @@ internal static class DefaultRules
             "{value} refunds within a year: the customer returned nearly everything.", RuleAction.Review),
         ["account_takeover"] = Rule(
             $"{PaymentVector.AmountOverHabit} >= 3 and customer_payments_365d >= 3 and device_is_new_to_customer >= 1"
-            + $" and {GoodsElsewhere}", 0.6,
+            + $" and {ShipsElsewhere}", 0.6,
             "On a new device the account pays {value} times its usual amount, and the goods go to another address than "
             + "the bill.", RuleAction.Review),
         ["card_abroad_goods_elsewhere"] = Rule(
-            $"(amount >= {NotCheapAmount * euro} or {PaymentVector.ShippingCountryDiffers} >= 1)"
-            + $" and {PaymentVector.CardCountryDiffers} >= 1 and {GoodsElsewhere} and {Stranger}", 0.6,
+            $"(amount >= {MediumAmount * euro} or {PaymentVector.ShippingCountryDiffers} >= 1)"
+            + $" and {PaymentVector.CardCountryDiffers} >= 1 and {ShipsElsewhere} and {NewBuyer}", 0.6,
             "New customer: card from {card_country}, internet connection in {ip_country}, and the goods go to another "
             + "address than the bill.", RuleAction.Review),
-        ["dear_goods_elsewhere"] = Rule($"amount >= {VeryDearAmount * euro} and {GoodsElsewhere} and {Stranger}", 0.5,
+        ["dear_goods_elsewhere"] = Rule($"amount >= {VeryLargeAmount * euro} and {ShipsElsewhere} and {NewBuyer}", 0.5,
             "New customer: goods for {value} go to another address than the bill.", RuleAction.Review),
-        ["dear_at_night"] = Rule($"amount >= {DearAmount * euro} and is_night >= 1 and {Stranger}", 0.5,
+        ["dear_at_night"] = Rule($"amount >= {LargeAmount * euro} and is_night >= 1 and {NewBuyer}", 0.5,
             "New customer: {value} at night.", RuleAction.Review),
         ["card_abroad"] = Rule($"{PaymentVector.CardCountryDiffers} >= 1", 0.3,
             "Card from {card_country}, internet connection in {ip_country}."),

@@ -1,4 +1,4 @@
-using Ecom.Fraud.Scoring;
+using Ecom.Fraud.Features;
 using Ecom.Rules.Syntax;
 
 namespace Ecom.Fraud.Rules;
@@ -9,16 +9,16 @@ internal static class NumberMatching
     private const string Code = "never-matches";
 
     /// <summary>Returns a diagnostic for each part of a rule that requires an impossible value.</summary>
-    public static IEnumerable<Diagnostic> Problems(IEnumerable<Expression> parts)
+    public static IEnumerable<Diagnostic> Validate(IEnumerable<Expression> parts)
     {
         foreach (var part in parts)
         {
-            if (Bound.Of(part) is { } bound && !Range.Of(bound.Feature).Meets(bound))
+            if (Bound.From(part) is { } bound && !Range.ForFeature(bound.Feature).Allows(bound))
             {
                 yield return Diagnostic.At(
-                    bound.Place, Code, $"This never holds: {bound.Feature} is {Range.Of(bound.Feature).Words}.");
+                    bound.Span, Code, $"This never holds: {bound.Feature} is {Range.ForFeature(bound.Feature).Description}.");
             }
-            else if (part is Junction { Operator: LogicalOperator.And } all && Contradiction(all) is { } contradiction)
+            else if (part is Junction { Operator: LogicalOperator.And } all && FindContradiction(all) is { } contradiction)
             {
                 yield return contradiction;
             }
@@ -26,45 +26,45 @@ internal static class NumberMatching
     }
 
     // Finds the first comparison that contradicts the ones before it.
-    private static Diagnostic? Contradiction(Junction all)
+    private static Diagnostic? FindContradiction(Junction all)
     {
         var ranges = new Dictionary<string, Range>();
-        foreach (var bound in all.Operands.Select(Bound.Of).OfType<Bound>())
+        foreach (var bound in all.Operands.Select(Bound.From).OfType<Bound>())
         {
             var range = ranges.GetValueOrDefault(bound.Feature, Range.Any);
-            if (Range.Of(bound.Feature).Meets(bound) && !range.Meets(bound))
+            if (Range.ForFeature(bound.Feature).Allows(bound) && !range.Allows(bound))
             {
                 return Diagnostic.At(
-                    bound.Place, Code, $"This never holds together with what the rule asks of {bound.Feature} before.");
+                    bound.Span, Code, $"This never holds together with what the rule asks of {bound.Feature} before.");
             }
 
-            ranges[bound.Feature] = range.Within(bound);
+            ranges[bound.Feature] = range.Intersect(bound);
         }
 
         return null;
     }
 
     /// <summary>A comparison of a feature with a constant.</summary>
-    private sealed record Bound(string Feature, ComparisonOperator Operator, double Number, SourceSpan Place)
+    private sealed record Bound(string Feature, ComparisonOperator Operator, double Number, SourceSpan Span)
     {
-        public static Bound? Of(Expression part) => part switch
+        public static Bound? From(Expression part) => part switch
         {
             Comparison { Left: FeatureReference feature, Right: var number } comparison
-                when NumberIn(number) is { } value => new(feature.Name, comparison.Operator, value, number.Span),
+                when GetNumber(number) is { } value => new(feature.Name, comparison.Operator, value, number.Span),
             Comparison { Left: var number, Right: FeatureReference feature } comparison
-                when NumberIn(number) is { } value =>
-                new(feature.Name, Turned(comparison.Operator), value, number.Span),
+                when GetNumber(number) is { } value =>
+                new(feature.Name, Mirror(comparison.Operator), value, number.Span),
             _ => null,
         };
 
-        private static double? NumberIn(Expression part) => part switch
+        private static double? GetNumber(Expression part) => part switch
         {
             NumberLiteral number => number.Value,
             Negation { Operand: NumberLiteral number } => -number.Value,
             _ => null,
         };
 
-        private static ComparisonOperator Turned(ComparisonOperator operation) => operation switch
+        private static ComparisonOperator Mirror(ComparisonOperator operation) => operation switch
         {
             ComparisonOperator.Less => ComparisonOperator.Greater,
             ComparisonOperator.AtMost => ComparisonOperator.AtLeast,
@@ -75,53 +75,53 @@ internal static class NumberMatching
     }
 
     /// <summary>An interval of possible values.</summary>
-    private sealed record Range(double Least, double Most, string Words = "")
+    private sealed record Range(double Min, double Max, string Description = "")
     {
         // Whether the bounds are inclusive.
-        private bool HasLeast { get; init; } = true;
+        private bool IncludesMin { get; init; } = true;
 
-        private bool HasMost { get; init; } = true;
+        private bool IncludesMax { get; init; } = true;
 
         public static Range Any { get; } = new(double.NegativeInfinity, double.PositiveInfinity);
 
         /// <summary>Returns the possible range of a feature, based on its unit.</summary>
-        public static Range Of(string feature) => FeatureWords.Meaning(feature, "").Unit switch
+        public static Range ForFeature(string feature) => FeatureDescriptions.Describe(feature, "").Unit switch
         {
             "0 or 1" => new(0, 1, "0 or 1"),
             "from 0 to 1" => new(0, 1, "from 0 to 1"),
             null or "standard deviations" => Any,
-            _ when feature == FeatureWords.Signed => Any,
+            _ when feature == FeatureDescriptions.Signed => Any,
             _ => new(0, double.PositiveInfinity, "never below 0"),
         };
 
-        public bool Meets(Bound bound) => bound.Operator switch
+        public bool Allows(Bound bound) => bound.Operator switch
         {
-            ComparisonOperator.Less => Least < bound.Number,
-            ComparisonOperator.AtMost => Least < bound.Number || (HasLeast && Least == bound.Number),
-            ComparisonOperator.Greater => Most > bound.Number,
-            ComparisonOperator.AtLeast => Most > bound.Number || (HasMost && Most == bound.Number),
-            ComparisonOperator.Equal => (Least < bound.Number || (HasLeast && Least == bound.Number))
-                && (Most > bound.Number || (HasMost && Most == bound.Number)),
+            ComparisonOperator.Less => Min < bound.Number,
+            ComparisonOperator.AtMost => Min < bound.Number || (IncludesMin && Min == bound.Number),
+            ComparisonOperator.Greater => Max > bound.Number,
+            ComparisonOperator.AtLeast => Max > bound.Number || (IncludesMax && Max == bound.Number),
+            ComparisonOperator.Equal => (Min < bound.Number || (IncludesMin && Min == bound.Number))
+                && (Max > bound.Number || (IncludesMax && Max == bound.Number)),
             _ => true,
         };
 
         /// <summary>Returns the intersection of the range with a comparison.</summary>
-        public Range Within(Bound bound)
+        public Range Intersect(Bound bound)
         {
             var (isLower, isUpper) = (
                 bound.Operator is ComparisonOperator.Greater or ComparisonOperator.AtLeast or ComparisonOperator.Equal,
                 bound.Operator is ComparisonOperator.Less or ComparisonOperator.AtMost or ComparisonOperator.Equal);
             var range = this;
-            if (isLower && bound.Number >= Least)
+            if (isLower && bound.Number >= Min)
             {
-                var isOpen = bound.Operator == ComparisonOperator.Greater || (bound.Number == Least && !HasLeast);
-                range = range with { Least = bound.Number, HasLeast = !isOpen };
+                var isOpen = bound.Operator == ComparisonOperator.Greater || (bound.Number == Min && !IncludesMin);
+                range = range with { Min = bound.Number, IncludesMin = !isOpen };
             }
 
-            if (isUpper && bound.Number <= Most)
+            if (isUpper && bound.Number <= Max)
             {
-                var isOpen = bound.Operator == ComparisonOperator.Less || (bound.Number == Most && !HasMost);
-                range = range with { Most = bound.Number, HasMost = !isOpen };
+                var isOpen = bound.Operator == ComparisonOperator.Less || (bound.Number == Max && !IncludesMax);
+                range = range with { Max = bound.Number, IncludesMax = !isOpen };
             }
 
             return range;

@@ -1,3 +1,4 @@
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Lists;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Evaluation;
@@ -7,7 +8,7 @@ namespace Ecom.Fraud.Rules;
 /// <summary>The content of a rule version. It never changes once the version is created.</summary>
 internal sealed record RuleDefinition
 {
-    private const int LongestText = 500;
+    private const int MaxTextLength = 500;
 
     /// <summary>The condition, as written.</summary>
     public required string When { get; init; }
@@ -22,10 +23,10 @@ internal sealed record RuleDefinition
     public required string Text { get; init; }
 
     /// <summary>Compiles the rule and returns the validation errors by field. Empty if the rule is valid.</summary>
-    public Dictionary<string, string[]> Problems(out CompiledRule? compiled)
+    public Dictionary<string, string[]> Validate(out CompiledRule? compiled)
     {
         var problems = new Dictionary<string, string[]>();
-        if (!RuleSchema.LanguageOf(Measure.In(When)).TryCompile(When, out compiled, out var diagnostics))
+        if (!RuleSchema.GetLanguage(Measure.FindAll(When)).TryCompile(When, out compiled, out var diagnostics))
         {
             problems["when"] = [.. diagnostics.Select(diagnostic => diagnostic.ToString())];
         }
@@ -46,9 +47,9 @@ internal sealed record RuleDefinition
             problems["action"] = ["Must be Score, Review, Block or Allow."];
         }
 
-        if (string.IsNullOrWhiteSpace(Text) || Text.Length > LongestText)
+        if (string.IsNullOrWhiteSpace(Text) || Text.Length > MaxTextLength)
         {
-            problems["text"] = [$"Required: an explanation of at most {LongestText} characters."];
+            problems["text"] = [$"Required: an explanation of at most {MaxTextLength} characters."];
         }
 
         return problems;

@@ -1,4 +1,5 @@
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
 using Ecom.Rules;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Evaluation;
@@ -17,7 +18,7 @@ internal static class RuleSchema
     ]));
 
     /// <summary>Returns the language extended with the event counts that a rule uses.</summary>
-    public static RuleLanguage LanguageOf(IEnumerable<Measure> named)
+    public static RuleLanguage GetLanguage(IEnumerable<Measure> named)
     {
         Measure[] counts = [.. named.Where(EventCounts.IsCount)];
         return counts.Length == 0 ? Language : new RuleLanguage(new FeatureSchema(
@@ -30,17 +31,17 @@ internal static class RuleSchema
     /// <summary>
     /// Returns whether a feature is stored in the payment's vector. Text features and model outputs are not.
     /// </summary>
-    public static bool IsOfVector(string name) =>
+    public static bool IsInVector(string name) =>
         name is not (PaymentVector.ModelScore or PaymentVector.ModelAnomaly) && !PaymentFacts.TextNames.Contains(name);
 
     /// <summary>Copies the facts into the slots of the default schema.</summary>
-    public static FactSlots SlotsOf(PaymentFacts facts) => SlotsOf(facts, Language.Schema);
+    public static FactSlots ToSlots(PaymentFacts facts) => ToSlots(facts, Language.Schema);
 
     /// <summary>Copies the facts into the slots of a schema that extends that of <see cref="Language"/>.</summary>
-    public static FactSlots SlotsOf(PaymentFacts facts, FeatureSchema schema)
+    public static FactSlots ToSlots(PaymentFacts facts, FeatureSchema schema)
     {
         var slots = new FactSlots(
-            new double[schema.NumberCount], new string?[schema.TextCount], LookupOf(facts), facts);
+            new double[schema.NumberCount], new string?[schema.TextCount], CreateLookup(facts), facts);
         var known = 0;
         if (facts.Vector is NamedVector vector && vector.Names.Start == PaymentVector.Shape)
         {
@@ -57,21 +58,21 @@ internal static class RuleSchema
             }
             else
             {
-                slots.Numbers[feature.Slot] = NumberOf(facts, feature.Name) ?? double.NaN;
+                slots.Numbers[feature.Slot] = GetNumber(facts, feature.Name) ?? double.NaN;
             }
         }
 
         return slots;
     }
 
-    private static double? NumberOf(PaymentFacts facts, string name) => name switch
+    private static double? GetNumber(PaymentFacts facts, string name) => name switch
     {
         PaymentVector.ModelScore => facts.Opinion?.Score,
         PaymentVector.ModelAnomaly => facts.Opinion?.Anomaly,
         _ => facts.Vector.GetValueOrDefault(name),
     };
 
-    private static ListLookup? LookupOf(PaymentFacts facts) => facts.Listed.Count == 0
+    private static ListLookup? CreateLookup(PaymentFacts facts) => facts.Listed.Count == 0
         ? null
         : (list, value) => facts.Listed.Contains(new ListHit(list, value));
 }
@@ -83,5 +84,5 @@ internal sealed record FactSlots(double[] Numbers, string?[] Texts, ListLookup? 
 
     /// <summary>Returns the feature vector for a rule. A rule that counts events has its own slot layout.</summary>
     public FeatureVector ViewFor(CompiledRule rule) =>
-        rule.Schema == RuleSchema.Language.Schema ? View : RuleSchema.SlotsOf(Facts, rule.Schema).View;
+        rule.Schema == RuleSchema.Language.Schema ? View : RuleSchema.ToSlots(Facts, rule.Schema).View;
 }

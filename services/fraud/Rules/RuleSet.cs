@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ecom.Contracts.Fraud;
-using Ecom.Fraud.Payments;
-using Ecom.Fraud.Scoring;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Evaluation;
 
@@ -13,11 +13,11 @@ namespace Ecom.Fraud.Rules;
 /// <summary>An immutable set of rules. Its result depends only on the rules and the payment's facts.</summary>
 internal sealed class RuleSet
 {
-    private readonly ReadyRule[] _rules;
+    private readonly PreparedRule[] _rules;
     private readonly int _evidenceCount;
     private readonly RuleSetContent _content;
 
-    /// <param name="content">The rules, which must be valid. See <see cref="RuleDefinition.Problems"/>.</param>
+    /// <param name="content">The rules, which must be valid. See <see cref="RuleDefinition.Validate"/>.</param>
     public RuleSet(RuleSetContent content)
     {
         _content = content with
@@ -30,13 +30,13 @@ internal sealed class RuleSet
                     .ThenBy(rule => rule.Code, StringComparer.Ordinal),
             ],
         };
-        string[] evidence = [.. _content.Rules.Select(EvidenceOf).Distinct()];
+        string[] evidence = [.. _content.Rules.Select(GetEvidenceGroup).Distinct()];
         _rules =
         [
-            .. _content.Rules.Select(rule => new ReadyRule(rule, _content.Currency)
+            .. _content.Rules.Select(rule => new PreparedRule(rule, _content.Currency)
             {
-                Evidence = Array.IndexOf(evidence, EvidenceOf(rule)),
-                Action = ActionOf(rule.Rule),
+                Evidence = Array.IndexOf(evidence, GetEvidenceGroup(rule)),
+                Action = GetAction(rule.Rule),
             }),
         ];
         _evidenceCount = evidence.Length;
@@ -48,7 +48,7 @@ internal sealed class RuleSet
     /// <summary>A hash that changes with any rule, threshold or feature.</summary>
     public string Version { get; }
 
-    /// <summary>The serialized content, from which <see cref="OfJson"/> recreates the rule set.</summary>
+    /// <summary>The serialized content, from which <see cref="FromJson"/> recreates the rule set.</summary>
     public string Json { get; }
 
     /// <summary>The rules: allow rules first, then the strongest first.</summary>
@@ -64,10 +64,10 @@ internal sealed class RuleSet
     public double BlockAt => _content.BlockAt;
 
     /// <summary>Restores a stored rule set. Returns null if it uses features that no longer exist.</summary>
-    public static RuleSet? OfJson(string json)
+    public static RuleSet? FromJson(string json)
     {
         var content = JsonSerializer.Deserialize<RuleSetContent>(json)!;
-        return content.Rules.All(rule => rule.Rule.Problems(out _).Count == 0) ? new RuleSet(content) : null;
+        return content.Rules.All(rule => rule.Rule.Validate(out _).Count == 0) ? new RuleSet(content) : null;
     }
 
     /// <summary>Returns a copy with the rule added, replacing any rule with the same code.</summary>
@@ -79,16 +79,16 @@ internal sealed class RuleSet
     /// Within an evidence group, only the strongest matching rule counts. A high score alone never blocks a payment:
     /// only a blocking rule does.
     /// </remarks>
-    public Verdict Judge(PaymentFacts facts)
+    public RiskResult Evaluate(PaymentFacts facts)
     {
-        var slots = RuleSchema.SlotsOf(facts);
+        var slots = RuleSchema.ToSlots(facts);
         var innocence = 1.0;
         var action = RuleAction.Score;
         var reasons = new List<FraudReason>();
         Span<bool> isCounted = stackalloc bool[_evidenceCount];
         foreach (var rule in _rules)
         {
-            if (!rule.Compiled.Holds(slots.ViewFor(rule.Compiled)))
+            if (!rule.Compiled.Matches(slots.ViewFor(rule.Compiled)))
             {
                 continue;
             }
@@ -97,19 +97,19 @@ internal sealed class RuleSet
             innocence *= isCounted[rule.Evidence] ? 1 : 1 - rule.Named.Rule.Weight;
             isCounted[rule.Evidence] = true;
             action = rule.Action > action ? rule.Action : action;
-            reasons.Add(rule.ReasonFor(slots));
+            reasons.Add(rule.CreateReason(slots));
         }
 
         var score = 1 - innocence;
         var byScore = score >= BlockAt && _content.Evidence is null ? FraudDecision.Block
             : score >= ReviewAt ? FraudDecision.Review
             : FraudDecision.Allow;
-        return new Verdict(Decide(action, byScore), score, reasons) { IsCleared = action == RuleAction.Allow };
+        return new RiskResult(Decide(action, byScore), score, reasons) { IsCleared = action == RuleAction.Allow };
     }
 
-    private string EvidenceOf(NamedRule rule) => _content.Evidence?.GetValueOrDefault(rule.Code) ?? rule.Code;
+    private string GetEvidenceGroup(NamedRule rule) => _content.Evidence?.GetValueOrDefault(rule.Code) ?? rule.Code;
 
-    private RuleAction ActionOf(RuleDefinition rule) =>
+    private RuleAction GetAction(RuleDefinition rule) =>
         rule.Action < RuleAction.Block && rule.Weight >= BlockAt && _content.Evidence is not null
             ? RuleAction.Block
             : rule.Action;
@@ -124,26 +124,26 @@ internal sealed class RuleSet
 }
 
 /// <summary>A compiled rule of a rule set, which builds the reason to report when it matches.</summary>
-internal sealed class ReadyRule
+internal sealed class PreparedRule
 {
     // The features that the reason text uses as placeholders, besides value and threshold.
-    private readonly FeatureSlot[] _named;
+    private readonly FeatureSlot[] _placeholders;
     private readonly string? _currency;
     private readonly bool _mayMeasureMoney;
 
-    public ReadyRule(NamedRule rule, string? currency)
+    public PreparedRule(NamedRule rule, string? currency)
     {
         Named = rule;
-        Compiled = rule.Rule.Problems(out var compiled).Count == 0 && compiled is not null
+        Compiled = rule.Rule.Validate(out var compiled).Count == 0 && compiled is not null
             ? compiled
             : throw new ArgumentException($"The rule {rule.Name} is invalid.", nameof(rule));
-        _named =
+        _placeholders =
         [
             .. RuleSchema.Language.Schema.Features.Where(feature =>
                 rule.Rule.Text.Contains($"{{{feature.Name}}}", StringComparison.Ordinal)),
         ];
         _currency = currency;
-        _mayMeasureMoney = currency is not null && Compiled.Features.Any(Words.IsMoney);
+        _mayMeasureMoney = currency is not null && Compiled.Features.Any(ReasonFormat.IsMoney);
     }
 
     public NamedRule Named { get; }
@@ -157,20 +157,20 @@ internal sealed class ReadyRule
     public CompiledRule Compiled { get; }
 
     // A rule without a numeric comparison reports 1 as both value and threshold.
-    public FraudReason ReasonFor(FactSlots slots)
+    public FraudReason CreateReason(FactSlots slots)
     {
         var (value, threshold) = Compiled.Measure(slots.ViewFor(Compiled)) ?? (1, 1);
         var isMoney = _mayMeasureMoney && MeasuresMoney(slots);
         var text = Named.Rule.Text
-            .Replace("{value}", Shown(value, isMoney), StringComparison.Ordinal)
-            .Replace("{threshold}", Shown(threshold, isMoney), StringComparison.Ordinal);
-        foreach (var feature in _named)
+            .Replace("{value}", Format(value, isMoney), StringComparison.Ordinal)
+            .Replace("{threshold}", Format(threshold, isMoney), StringComparison.Ordinal);
+        foreach (var feature in _placeholders)
         {
             text = text.Replace(
                 $"{{{feature.Name}}}",
                 feature.Type == RuleType.Text ? slots.Texts[feature.Slot] ?? "unknown"
                 : double.IsNaN(slots.Numbers[feature.Slot]) ? "unknown"
-                : Shown(slots.Numbers[feature.Slot], _currency is not null && Words.IsMoney(feature.Name)),
+                : Format(slots.Numbers[feature.Slot], _currency is not null && ReasonFormat.IsMoney(feature.Name)),
                 StringComparison.Ordinal);
         }
 
@@ -184,15 +184,15 @@ internal sealed class ReadyRule
         };
     }
 
-    private string Shown(double number, bool isMoney) => isMoney
-        ? Words.Money(number, _currency!)
+    private string Format(double number, bool isMoney) => isMoney
+        ? ReasonFormat.Money(number, _currency!)
         : number.ToString("0.##", CultureInfo.InvariantCulture);
 
     // A ratio of amounts is not money.
     private bool MeasuresMoney(FactSlots slots) => Compiled.Explain(slots.ViewFor(Compiled)).Conditions
         .FirstOrDefault(one => one is { Holds: true, Value: not null, Threshold: not null })
         is { Features: [var feature] } first
-        && Words.IsMoney(feature.Name) && !first.Text.Contains('/', StringComparison.Ordinal);
+        && ReasonFormat.IsMoney(feature.Name) && !first.Text.Contains('/', StringComparison.Ordinal);
 }
 
 /// <summary>The serialized content of a rule set.</summary>

@@ -8,7 +8,7 @@ namespace Ecom.Fraud.Rules;
 internal sealed record ShadowRule(string Name, CompiledRule Rule)
 {
     /// <param name="named">A valid rule.</param>
-    public static ShadowRule Of(NamedRule named) => named.Rule.Problems(out var compiled).Count == 0
+    public static ShadowRule From(NamedRule named) => named.Rule.Validate(out var compiled).Count == 0
         ? new ShadowRule(named.Name, compiled!)
         : throw new ArgumentException($"The rule {named.Name} is invalid.", nameof(named));
 }

@@ -1,3 +1,5 @@
+using Ecom.Fraud.Decisions;
+
 namespace Ecom.Fraud.Rules;
 
 /// <summary>A stored version of a rule.</summary>

@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations;
-using Ecom.ServiceDefaults.Tables;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Fraud.Scoring;
 
@@ -55,7 +55,7 @@ internal sealed class CostOptions
 
     public CostPolicy ToPolicy(double reviewPrice, string currency)
     {
-        var euro = Currencies.MinorUnitsOfEuro(currency);
+        var euro = Currencies.MinorUnitsPerEuro(currency);
         return new CostPolicy
         {
             LossShare = LossShare,

@@ -56,7 +56,7 @@ internal sealed record CostPolicy
     /// <param name="amount">The non-negative payment amount.</param>
     public FraudDecision Decide(double score, long amount) =>
         ReviewGain(score, amount) > ReviewPrice ? FraudDecision.Review
-        : RefusedCost(score, amount) < PassedCost(score, amount) ? FraudDecision.Block
+        : BlockCost(score, amount) < AllowCost(score, amount) ? FraudDecision.Block
         : FraudDecision.Allow;
 
     /// <summary>
@@ -65,12 +65,12 @@ internal sealed record CostPolicy
     /// <param name="score">The probability of fraud, from 0 to 1.</param>
     /// <param name="amount">The non-negative payment amount.</param>
     public double ReviewGain(double score, long amount) =>
-        Math.Min(PassedCost(score, amount), RefusedCost(score, amount))
+        Math.Min(AllowCost(score, amount), BlockCost(score, amount))
         - ReviewCost
-        - ((1 - ReviewCatches) * PassedCost(score, amount))
-        - (DelayShare * RefusedCost(score, amount));
+        - ((1 - ReviewCatches) * AllowCost(score, amount))
+        - (DelayShare * BlockCost(score, amount));
 
-    private double PassedCost(double score, long amount) => score * ((LossShare * amount) + DisputeFee);
+    private double AllowCost(double score, long amount) => score * ((LossShare * amount) + DisputeFee);
 
-    private double RefusedCost(double score, long amount) => (1 - score) * ((InsultShare * amount) + InsultCost);
+    private double BlockCost(double score, long amount) => (1 - score) * ((InsultShare * amount) + InsultCost);
 }

@@ -1,8 +1,7 @@
 using Ecom.Algorithms.Fraud;
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Jobs;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Hosting.Jobs;
+using Ecom.Shops;
+using Ecom.Storage.Artefacts;
 
 namespace Ecom.Fraud.Scoring;
 
@@ -15,17 +14,17 @@ internal sealed partial class CurrentModels(
     ArtefactCache artefacts,
     Shop shop,
     ILogger<CurrentModels> logger)
-    : Follower("the models", TimeSpan.FromSeconds(1), logger)
+    : PollingCache("the models", TimeSpan.FromSeconds(1), logger)
 {
     /// <summary>The model's name in the training service.</summary>
     public const string Name = "fraud";
 
     private readonly LoadedModels _loaded = new(artefacts, shop);
-    private volatile ModelsSnapshot? _now;
+    private volatile ModelsSnapshot? _snapshot;
     private string? _currency;
 
     /// <summary>The current snapshot.</summary>
-    public ModelsSnapshot Now => _now ?? throw new InvalidOperationException("The models have not been loaded yet.");
+    public ModelsSnapshot Now => _snapshot ?? throw new InvalidOperationException("The models have not been loaded yet.");
 
     /// <summary>
     /// Applies the configured costs and loads the models before the first payment is assessed. A model that cannot be
@@ -33,11 +32,11 @@ internal sealed partial class CurrentModels(
     /// </summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
-        await TakeCostsOverAsync(cancellationToken);
-        _now = new ModelsSnapshot { Policy = await policies.ReadCurrentAsync(cancellationToken) };
+        await ApplyCostsAsync(cancellationToken);
+        _snapshot = new ModelsSnapshot { Policy = await policies.ReadCurrentAsync(cancellationToken) };
         try
         {
-            await FollowAsync(cancellationToken);
+            await RefreshAsync(cancellationToken);
         }
         catch (Exception error) when (error is HttpRequestException or InvalidDataException or IOException)
         {
@@ -73,43 +72,43 @@ internal sealed partial class CurrentModels(
     }
 
     // A version keeps serving until the next one is loaded.
-    protected override async Task FollowAsync(CancellationToken cancellation)
+    protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         if (_currency != shop.BaseCurrency)
         {
-            await TakeCostsOverAsync(cancellation);
+            await ApplyCostsAsync(cancellation);
         }
 
         var policy = await policies.ReadCurrentAsync(cancellation);
         var roles = (await models.ReadRolesAsync(cancellation)).ToDictionary(role => role.Role, StringComparer.Ordinal);
         var champion = roles.GetValueOrDefault("champion");
         var challenger = roles.GetValueOrDefault("challenger");
-        _now = Now with { Policy = policy, Fallback = champion?.SuspendedBecause ?? FallbackWithout(champion) };
+        _snapshot = Now with { Policy = policy, Fallback = champion?.SuspendedBecause ?? GetLoadingFallback(champion) };
         if (champion?.Version != Now.Champion?.Version)
         {
             var served = champion is null ? null : await _loaded.LoadAsync(champion.Model, cancellation);
-            _now = Now with { Champion = served, Fallback = champion?.SuspendedBecause };
+            _snapshot = Now with { Champion = served, Fallback = champion?.SuspendedBecause };
             LogServing("champion", served?.Version);
         }
 
         if (challenger?.Version != Now.Challenger?.Version)
         {
             var served = challenger is null ? null : await _loaded.LoadAsync(challenger.Model, cancellation);
-            _now = Now with { Challenger = served };
+            _snapshot = Now with { Challenger = served };
             LogServing("challenger", challenger?.Version);
         }
     }
 
     // The default costs depend on the value of the shop's currency.
-    private async Task TakeCostsOverAsync(CancellationToken cancellation)
+    private async Task ApplyCostsAsync(CancellationToken cancellation)
     {
         var currency = shop.BaseCurrency;
-        await policies.TakeOverAsync(cancellation);
+        await policies.ApplyConfigurationAsync(cancellation);
         _currency = currency;
     }
 
     // The previous version's suspension stays in effect until this version is loaded.
-    private string? FallbackWithout(ModelRole? champion) =>
+    private string? GetLoadingFallback(ModelRole? champion) =>
         champion is null || champion.Version == Now.Champion?.Version ? null
         : Now.Champion is null ? $"Version {champion.Version} of the model is not loaded."
         : Now.Fallback;
@@ -127,7 +126,7 @@ internal sealed partial class CurrentModels(
 /// <summary>Loads model versions from their files, one at a time, and caches them.</summary>
 internal sealed class LoadedModels(ArtefactCache artefacts, Shop shop) : IDisposable
 {
-    private const int MostLoaded = 16;
+    private const int MaxLoaded = 16;
     private readonly SemaphoreSlim _loading = new(1, 1);
     private readonly Dictionary<int, ServedModel> _loaded = [];
 
@@ -139,7 +138,7 @@ internal sealed class LoadedModels(ArtefactCache artefacts, Shop shop) : IDispos
         {
             if (!_loaded.TryGetValue(stored.Version, out var served))
             {
-                if (_loaded.Count >= MostLoaded)
+                if (_loaded.Count >= MaxLoaded)
                 {
                     _loaded.Clear();
                 }

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Features;
 
 namespace Ecom.Fraud.Scoring;
 
@@ -11,7 +11,7 @@ namespace Ecom.Fraud.Scoring;
 internal sealed class DriftSample(
     Func<string[], CancellationToken, Task<IReadOnlyDictionary<string, NamedVector>>> read)
 {
-    private const int PaymentsAtOnce = 250;
+    private const int BatchSize = 250;
 
     private int _version;
     private Dictionary<string, byte[]> _bins = [];
@@ -23,19 +23,19 @@ internal sealed class DriftSample(
         var known = served.Version == _version ? _bins : [];
         _bins = payments.Where(known.ContainsKey).ToDictionary(payment => payment, payment => known[payment]);
         _version = served.Version;
-        foreach (var some in payments.Where(payment => !known.ContainsKey(payment)).Chunk(PaymentsAtOnce))
+        foreach (var batch in payments.Where(payment => !known.ContainsKey(payment)).Chunk(BatchSize))
         {
-            var vectors = await read(some, cancellation);
-            var began = Stopwatch.GetTimestamp();
+            var vectors = await read(batch, cancellation);
+            var started = Stopwatch.GetTimestamp();
             foreach (var (payment, vector) in vectors)
             {
-                _bins[payment] = ModelDrift.BinsOf(served, vector);
+                _bins[payment] = ModelDrift.GetBins(served, vector);
             }
 
             // Pause to leave CPU time for live assessments.
-            await Task.Delay(4 * Stopwatch.GetElapsedTime(began), cancellation);
+            await Task.Delay(4 * Stopwatch.GetElapsedTime(started), cancellation);
         }
 
-        return ModelDrift.Of(served, _bins.Values, now);
+        return ModelDrift.Compute(served, _bins.Values, now);
     }
 }

@@ -6,7 +6,7 @@ namespace Ecom.Fraud.Scoring;
 /// <remarks>The measures are population stability indices. See <see cref="ReferenceBins"/>.</remarks>
 internal sealed record ModelDrift
 {
-    private const int MostFeatures = 10;
+    private const int MaxFeatures = 10;
 
     // An input is missing if it was nearly always present in training and is nearly always absent now.
     private const double MaxMissingInTraining = 0.01;
@@ -42,27 +42,27 @@ internal sealed record ModelDrift
     /// Returns the bin of each feature, then the bin of the score with typical values for missing inputs, then the bin
     /// of the actual score. The payment is scored again because the version may be suspended.
     /// </summary>
-    public static byte[] BinsOf(ServedModel served, IReadOnlyDictionary<string, double?> vector)
+    public static byte[] GetBins(ServedModel served, IReadOnlyDictionary<string, double?> vector)
     {
-        var (reference, row) = (served.Model.Reference, served.RowOf(vector));
+        var (reference, row) = (served.Model.Reference, served.ToRow(vector));
         var bins = new byte[row.Length + 2];
-        bins[^1] = checked((byte)reference.Score.BinOf(served.Model.Score(row)));
+        bins[^1] = checked((byte)reference.Score.FindBin(served.Model.Score(row)));
         var isImputed = false;
         for (var at = 0; at < row.Length; at++)
         {
-            bins[at] = checked((byte)reference.Features[at].BinOf(row[at]));
+            bins[at] = checked((byte)reference.Features[at].FindBin(row[at]));
             if (float.IsNaN(row[at]) && IsExpected(reference.Features[at]))
             {
                 (row[at], isImputed) = ((float)reference.Features[at].Quantile(0.5), true);
             }
         }
 
-        bins[^2] = isImputed ? checked((byte)reference.Score.BinOf(served.Model.Score(row))) : bins[^1];
+        bins[^2] = isImputed ? checked((byte)reference.Score.FindBin(served.Model.Score(row))) : bins[^1];
         return bins;
     }
 
-    /// <summary>Computes the drift of a sample in which each payment is given by its <see cref="BinsOf"/>.</summary>
-    public static ModelDrift Of(ServedModel served, IReadOnlyCollection<byte[]> sample, DateTimeOffset now)
+    /// <summary>Computes the drift of a sample in which each payment is given by its <see cref="GetBins"/>.</summary>
+    public static ModelDrift Compute(ServedModel served, IReadOnlyCollection<byte[]> sample, DateTimeOffset now)
     {
         var (model, reference, payments) = (served.Model, served.Model.Reference, sample.Count);
         var features = reference.Features.Select(bins => new long[bins.Count]).ToArray();
@@ -85,7 +85,7 @@ internal sealed record ModelDrift
             [
                 .. model.Names.Select((name, at) => new FeatureDrift(name, reference.Features[at].Psi(features[at])))
                     .OrderByDescending(drift => drift.Index)
-                    .Take(MostFeatures),
+                    .Take(MaxFeatures),
             ],
             BrokenInputs = payments == 0 || sample.Average(bins => Rank(reference.Score, bins[^2])) >= ElevatedRank
                 ? []
@@ -111,7 +111,7 @@ internal sealed record ModelDrift
     /// Returns the reason to suspend the version, or null. A shift alone is not a reason, because attacks cause shifts
     /// too.
     /// </summary>
-    public string? Objection(ServedModel served, ModelOptions options)
+    public string? GetSuspensionReason(ServedModel served, ModelOptions options)
     {
         if (MeasuredAt - served.Model.TrainedOn.To is var age && age > options.MaxAge)
         {

@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations;
-using Ecom.ServiceDefaults;
+using Ecom.Hosting.Settings;
 
 namespace Ecom.Fraud.Scoring;
 

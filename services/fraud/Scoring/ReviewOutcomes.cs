@@ -14,7 +14,7 @@ internal sealed record ReviewOutcomes(long Stopped, long Reviewed, long Frauds, 
     private const double MinReviewedShare = 0.5;
 
     /// <summary>The reason to suspend the model, or null unless the labels contradict it.</summary>
-    public string? Objection =>
+    public string? SuspensionReason =>
         Reviewed >= MinReviewedShare * Stopped && ExpectedFrauds >= MinExpectedFrauds
         && Frauds < MinConfirmedShare * ExpectedFrauds
             ? FormattableString.Invariant(

@@ -1,5 +1,7 @@
 using Ecom.Algorithms.Fraud;
 using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
 
 namespace Ecom.Fraud.Scoring;
 
@@ -9,14 +11,14 @@ namespace Ecom.Fraud.Scoring;
 /// <param name="currency">The shop's base currency, used for amounts in reasons.</param>
 internal sealed class ServedModel(int version, FraudModel model, string currency)
 {
-    private const int MostReasons = 4;
-    private const double LeastContribution = 0.05;
+    private const int MaxReasons = 4;
+    private const double MinContribution = 0.05;
 
     // For each entity feature, the index of that entity's payment count. The count is missing if the payment has no
     // such entity.
     private readonly int[] _counts =
     [
-        .. model.Names.Select(FeatureWords.EntityOf).Select(entity => entity is null ? -1
+        .. model.Names.Select(FeatureDescriptions.FindEntity).Select(entity => entity is null ? -1
             : model.Names.ToList().FindIndex(name => name.StartsWith($"{entity}_payments_", StringComparison.Ordinal))),
     ];
 
@@ -32,11 +34,11 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
     /// <param name="amount">The amount in minor units of the base currency.</param>
     public Assessment Assess(IReadOnlyDictionary<string, double?> vector, CostPolicy policy, long amount)
     {
-        var row = RowOf(vector);
+        var row = ToRow(vector);
         var contributions = new double[row.Length];
         var score = model.Explain(row, contributions);
         return new Assessment(
-            new ModelOpinion
+            new ModelPrediction
             {
                 Version = version,
                 Score = score,
@@ -49,7 +51,7 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
     }
 
     /// <summary>Returns the vector's values in the order of the model's inputs.</summary>
-    public float[] RowOf(IReadOnlyDictionary<string, double?> vector)
+    public float[] ToRow(IReadOnlyDictionary<string, double?> vector)
     {
         var row = new float[model.Names.Count];
         for (var at = 0; at < row.Length; at++)
@@ -61,27 +63,27 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
     }
 
     /// <summary>Returns the features that raise the score most, largest contribution first.</summary>
-    internal IReadOnlyList<FraudReason> ReasonsOf(float[] row, double[] contributions) =>
+    internal IReadOnlyList<FraudReason> GetReasons(float[] row, double[] contributions) =>
     [
         .. Enumerable.Range(0, row.Length)
-            .Where(at => contributions[at] >= LeastContribution)
+            .Where(at => contributions[at] >= MinContribution)
             .OrderByDescending(at => contributions[at])
-            .Select(at => ReasonOf(at, row, contributions[at]))
+            .Select(at => CreateReason(at, row, contributions[at]))
             .DistinctBy(reason => reason.Text)
-            .Take(MostReasons),
+            .Take(MaxReasons),
     ];
 
-    private FraudReason ReasonOf(int at, float[] row, double contribution)
+    private FraudReason CreateReason(int at, float[] row, double contribution)
     {
         var (name, value) = (model.Names[at], (double)row[at]);
-        var isNamed = _counts[at] < 0 || !float.IsNaN(row[_counts[at]]);
+        var hasEntity = _counts[at] < 0 || !float.IsNaN(row[_counts[at]]);
         var typical = model.Reference.Features[at].Quantile(0.5);
         return new FraudReason
         {
             Code = ModelReasons.Prefix + name,
-            Text = isNamed
-                ? FeatureWords.Sentence(name, value, typical, currency)
-                : FeatureWords.Unnamed(FeatureWords.EntityOf(name)!),
+            Text = hasEntity
+                ? FeatureDescriptions.Sentence(name, value, typical, currency)
+                : FeatureDescriptions.DescribeMissing(FeatureDescriptions.FindEntity(name)!),
             Value = Finite(value),
             Threshold = Finite(typical),
             Contribution = contribution,
@@ -93,10 +95,10 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
 }
 
 /// <summary>A model's prediction for a payment, with its explanation.</summary>
-internal sealed class Assessment(ModelOpinion opinion, ServedModel model, float[] row, double[] contributions)
+internal sealed class Assessment(ModelPrediction prediction, ServedModel model, float[] row, double[] contributions)
 {
-    public ModelOpinion Opinion => opinion;
+    public ModelPrediction Prediction => prediction;
 
     /// <summary>Returns the reasons, strongest first.</summary>
-    public IReadOnlyList<FraudReason> Reasons() => model.ReasonsOf(row, contributions);
+    public IReadOnlyList<FraudReason> Reasons() => model.GetReasons(row, contributions);
 }

@@ -1,5 +1,4 @@
 using System.Net;
-using Ecom.Fraud.Storage;
 
 namespace Ecom.Fraud.Scoring;
 
@@ -9,9 +8,9 @@ internal sealed class TrainingModels(HttpClient training)
     /// <returns>Null if the newest version is the champion or there is no version.</returns>
     public async Task<StoredModel?> FindChallengerAsync(CancellationToken cancellation)
     {
-        using var answer = await training.GetAsync($"v1/models/{CurrentModels.Name}/challenger", cancellation);
-        return answer.StatusCode == HttpStatusCode.NotFound
+        using var response = await training.GetAsync($"v1/models/{CurrentModels.Name}/challenger", cancellation);
+        return response.StatusCode == HttpStatusCode.NotFound
             ? null
-            : await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<StoredModel>(cancellation);
+            : await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<StoredModel>(cancellation);
     }
 }

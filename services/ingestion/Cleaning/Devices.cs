@@ -6,7 +6,7 @@ namespace Ecom.Ingestion.Cleaning;
 internal static partial class Devices
 {
     /// <summary>Returns "mobile", "tablet" or "desktop", or null without a user agent.</summary>
-    public static string? KindOf(string? userAgent) => userAgent switch
+    public static string? FromUserAgent(string? userAgent) => userAgent switch
     {
         null => null,
         _ when Tablet().IsMatch(userAgent) => "tablet",
@@ -17,7 +17,7 @@ internal static partial class Devices
     /// <summary>
     /// Parses a device kind provided by the sender, ignoring case. Returns null if it is not one of the three kinds.
     /// </summary>
-    public static string? Named(string? category) =>
+    public static string? Parse(string? category) =>
         category?.ToLowerInvariant() is ("mobile" or "tablet" or "desktop") and var kind ? kind : null;
 
     // An Android browser without "Mobile" in its user agent is on a tablet. Apps never include that word.

@@ -1,6 +1,6 @@
 using Ecom.Contracts;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Tables;
+using Ecom.Shops;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Ingestion.Cleaning;
 
@@ -11,23 +11,23 @@ namespace Ecom.Ingestion.Cleaning;
 internal sealed class MoneyConverter
 {
     // A larger amount is an error, and sums of such amounts could overflow 64 bits.
-    private const decimal LargestMinorAmount = 1e13m;
+    private const decimal MaxMinorAmount = 1e13m;
 
     private static readonly decimal[] _powers = [1m, 10m, 100m, 1_000m, 10_000m];
 
-    private volatile Table _now;
+    private volatile Table _table;
 
     public MoneyConverter(string baseCurrency, IEnumerable<CurrencyRate> rates) =>
-        _now = new Table(baseCurrency, rates);
+        _table = new Table(baseCurrency, rates);
 
     /// <summary>The shop's base currency.</summary>
-    public string BaseCurrency => _now.BaseCurrency;
+    public string BaseCurrency => _table.BaseCurrency;
 
     /// <summary>Whether any other currency can be converted.</summary>
-    public bool HasRates => _now.Rates.Count > 0;
+    public bool HasRates => _table.Rates.Count > 0;
 
     /// <summary>Replaces the base currency and the rates.</summary>
-    public void Change(string baseCurrency, IEnumerable<CurrencyRate> rates) => _now = new Table(baseCurrency, rates);
+    public void Change(string baseCurrency, IEnumerable<CurrencyRate> rates) => _table = new Table(baseCurrency, rates);
 
     /// <summary>
     /// Returns the units of the base currency per unit of <paramref name="currency"/> on a day, or null if no rate is
@@ -35,13 +35,13 @@ internal sealed class MoneyConverter
     /// </summary>
     public decimal? Rate(string currency, DateTimeOffset at)
     {
-        var now = _now;
-        if (currency == now.BaseCurrency)
+        var table = _table;
+        if (currency == table.BaseCurrency)
         {
             return 1m;
         }
 
-        if (!now.Rates.TryGetValue(currency, out var rates))
+        if (!table.Rates.TryGetValue(currency, out var rates))
         {
             return null;
         }
@@ -63,13 +63,13 @@ internal sealed class MoneyConverter
     /// </summary>
     public static long? ToMinor(decimal major, string currency)
     {
-        if (Math.Abs(major) > LargestMinorAmount)
+        if (Math.Abs(major) > MaxMinorAmount)
         {
             return null;
         }
 
         var minor = decimal.Round(major * _powers[Currencies.MinorDigits(currency) ?? 2], MidpointRounding.ToEven);
-        return Math.Abs(minor) > LargestMinorAmount ? null : (long)minor;
+        return Math.Abs(minor) > MaxMinorAmount ? null : (long)minor;
     }
 
     /// <summary>
@@ -78,15 +78,15 @@ internal sealed class MoneyConverter
     /// </summary>
     public Money ToMoney(long minor, string currency, decimal rate)
     {
-        var now = _now;
+        var table = _table;
         var digits = Currencies.MinorDigits(currency) ?? 2;
-        var inBase = minor * rate * _powers[now.BaseDigits] / _powers[digits];
+        var inBase = minor * rate * _powers[table.BaseDigits] / _powers[digits];
         return new Money
         {
             Amount = minor,
             Currency = currency,
             BaseAmount = (long)decimal.Round(inBase, MidpointRounding.ToEven),
-            BaseCurrency = now.BaseCurrency,
+            BaseCurrency = table.BaseCurrency,
         };
     }
 

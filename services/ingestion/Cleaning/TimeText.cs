@@ -15,11 +15,11 @@ internal static partial class TimeText
     /// </summary>
     public static DateTimeOffset? Parse(string? text)
     {
-        if (text is not null && Count().Match(text) is { Success: true } count)
+        if (text is not null && UnixTimePattern().Match(text) is { Success: true } unix)
         {
             var ticks = decimal.Parse(text, CultureInfo.InvariantCulture) * (
-                count.Groups["seconds"].Success ? TimeSpan.TicksPerSecond
-                : count.Groups["milliseconds"].Success ? TimeSpan.TicksPerMillisecond
+                unix.Groups["seconds"].Success ? TimeSpan.TicksPerSecond
+                : unix.Groups["milliseconds"].Success ? TimeSpan.TicksPerMillisecond
                 : TimeSpan.TicksPerMicrosecond);
             return DateTimeOffset.UnixEpoch.AddTicks((long)ticks);
         }
@@ -29,7 +29,7 @@ internal static partial class TimeText
 
     private static DateTimeOffset? ParseIso(string? text)
     {
-        if (text is null || Form().Match(text) is not { Success: true } found || DayOf(found) is not { } day)
+        if (text is null || IsoPattern().Match(text) is not { Success: true } found || ParseDate(found) is not { } day)
         {
             return null;
         }
@@ -54,7 +54,7 @@ internal static partial class TimeText
         return ticks >= 0 && ticks <= DateTime.MaxValue.Ticks ? new DateTimeOffset(ticks, TimeSpan.Zero) : null;
     }
 
-    private static DateTime? DayOf(Match found)
+    private static DateTime? ParseDate(Match found)
     {
         var year = Number(found, "year");
         if (year is < 1 or > 9998)
@@ -72,8 +72,8 @@ internal static partial class TimeText
 
         if (found.Groups["dayOfYear"].Success)
         {
-            var (dayOfYear, most) = (Number(found, "dayOfYear"), DateTime.IsLeapYear(year) ? 366 : 365);
-            return dayOfYear >= 1 && dayOfYear <= most ? new DateTime(year, 1, 1).AddDays(dayOfYear - 1) : null;
+            var (dayOfYear, max) = (Number(found, "dayOfYear"), DateTime.IsLeapYear(year) ? 366 : 365);
+            return dayOfYear >= 1 && dayOfYear <= max ? new DateTime(year, 1, 1).AddDays(dayOfYear - 1) : null;
         }
 
         var (month, day) = (Number(found, "month"), Number(found, "day"));
@@ -90,12 +90,12 @@ internal static partial class TimeText
     [GeneratedRegex(
         @"^((?<seconds>[0-9]{9,10}(\.[0-9]{1,9})?)|(?<milliseconds>[0-9]{12,13}(\.[0-9]{1,6})?)|[0-9]{15,16})\z",
         RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
-    private static partial Regex Count();
+    private static partial Regex UnixTimePattern();
 
     [GeneratedRegex(
         @"^(?<year>[0-9]{4})(-?(?<month>[0-9]{2})-?(?<day>[0-9]{2})|-?W(?<week>[0-9]{2})-?(?<weekday>[1-7])"
         + @"|-?(?<dayOfYear>[0-9]{3}))([T ](?<hour>[0-9]{2})(:?(?<minute>[0-9]{2})(:?(?<second>[0-9]{2}))?)?"
         + @"([.,](?<fraction>[0-9]+))? ?(Z|(?<sign>[+-])(?<ahead>[0-9]{2})(:?(?<aheadMinutes>[0-9]{2}))?)?)?\z",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
-    private static partial Regex Form();
+    private static partial Regex IsoPattern();
 }

@@ -1,6 +1,6 @@
 using Ecom.Contracts;
-using Ecom.ServiceDefaults.Cleaning;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Shops.Cleaning;
+using Ecom.Shops.Privacy;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace Ecom.Ingestion.Envelopes;
@@ -20,7 +20,7 @@ internal static class Attribution
     public static (MarketingCampaign? Campaign, string? ReferrerHost) Read(
         Fields context, Fields? properties, PersonalData personal)
     {
-        (context, properties) = (context.Describing, properties?.Describing);
+        (context, properties) = (context.Lenient, properties?.Lenient);
         try
         {
             var page = context.Object("page");
@@ -32,7 +32,7 @@ internal static class Attribution
         }
         catch (InvalidOperationException)
         {
-            context.Fault.LeaveOut(new Rejection(Reasons.InvalidText, context.Path, "the name of a field"));
+            context.Errors.Ignore(new Rejection(Reasons.InvalidText, context.Path, "the name of a field"));
             return default;
         }
     }
@@ -57,7 +57,7 @@ internal static class Attribution
                 ?? CleanText.Clean(query?.GetValueOrDefault(parameter) is [var first, ..] ? first : null);
 
             // Advertising platforms have numeric ids that look like card numbers.
-            text = text is null ? null : CleanText.Cut(text, CleanText.LongestDescription);
+            text = text is null ? null : CleanText.Truncate(text, CleanText.MaxDescriptionLength);
             return text is null || text.All(char.IsAsciiDigit) ? text : PersonalValues.Masked(text, personal);
         }
     }
@@ -67,7 +67,7 @@ internal static class Attribution
     {
         foreach (var name in _urlFields)
         {
-            if (page is not null && Fields.TextIn(page.Value(name)) is { } url
+            if (page is not null && Fields.ToText(page.Value(name)) is { } url
                 && url.Contains("utm_", StringComparison.OrdinalIgnoreCase))
             {
                 return url.Replace('?', '&').Replace('#', '&');

@@ -11,23 +11,23 @@ namespace Ecom.Ingestion.Envelopes;
 internal sealed class BatchContext
 {
     // The context is copied into each event of the batch, and is stored with each rejected one.
-    private const int LargestBytes = 8 * 1024;
+    private const int MaxBytes = 8 * 1024;
 
     private readonly JsonElement _shared;
 
-    private BatchContext(JsonElement shared, Rejection? fault)
+    private BatchContext(JsonElement shared, Rejection? error)
     {
         _shared = shared;
-        Fault = fault;
+        Error = error;
     }
 
     /// <summary>Why the context is ignored, or null if it is used.</summary>
-    public Rejection? Fault { get; }
+    public Rejection? Error { get; }
 
     /// <param name="context">One well-formed JSON value, or null if the batch has no context.</param>
-    /// <param name="deepest">The maximum nesting depth of an event.</param>
+    /// <param name="maxDepth">The maximum nesting depth of an event.</param>
     /// <returns>Null if there is nothing to merge.</returns>
-    public static BatchContext? Read(ReadOnlyMemory<byte>? context, int deepest)
+    public static BatchContext? Read(ReadOnlyMemory<byte>? context, int maxDepth)
     {
         if (context is not { } json || json.Span.SequenceEqual("null"u8))
         {
@@ -36,24 +36,24 @@ internal sealed class BatchContext
 
         if (json.Span[0] != (byte)'{')
         {
-            return Without(Reasons.NotAnObject);
+            return Ignored(Reasons.NotAnObject);
         }
 
-        if (json.Length > LargestBytes)
+        if (json.Length > MaxBytes)
         {
-            return Without(Reasons.EventTooLarge, $"{json.Length} bytes, at most {LargestBytes}");
+            return Ignored(Reasons.EventTooLarge, $"{json.Length} bytes, at most {MaxBytes}");
         }
 
         try
         {
             // Wrapped like an event, so that one recursive merge handles every level and the event depth limit applies.
             byte[] shape = [.. "{\"context\":"u8, .. json.Span, (byte)'}'];
-            using var document = JsonDocument.Parse(shape, new JsonDocumentOptions { MaxDepth = deepest });
+            using var document = JsonDocument.Parse(shape, new JsonDocumentOptions { MaxDepth = maxDepth });
             return new BatchContext(document.RootElement.Clone(), null);
         }
         catch (JsonException)
         {
-            return Without(Reasons.EventTooDeep, $"at most {deepest} levels, including those of the event");
+            return Ignored(Reasons.EventTooDeep, $"at most {maxDepth} levels, including those of the event");
         }
     }
 
@@ -62,7 +62,7 @@ internal sealed class BatchContext
     public ReadOnlyMemory<byte> MergeInto(ReadOnlyMemory<byte> json, JsonDocumentOptions options)
     {
         using var document = JsonDocument.Parse(json, options);
-        if (Fault is not null || document.RootElement.ValueKind != JsonValueKind.Object)
+        if (Error is not null || document.RootElement.ValueKind != JsonValueKind.Object)
         {
             return json;
         }
@@ -72,7 +72,7 @@ internal sealed class BatchContext
         return merged.WrittenMemory;
     }
 
-    private static BatchContext Without(string reason, string? detail = null) =>
+    private static BatchContext Ignored(string reason, string? detail = null) =>
         new(default, new Rejection(reason, "$.context", detail));
 
     // Names and values are copied as raw bytes. The event reader reports invalid text.
@@ -84,7 +84,7 @@ internal sealed class BatchContext
         {
             var name = JsonMarshal.GetRawUtf8PropertyName(property);
             var isShared = shared.TryGetProperty(name, out var other);
-            if (isShared && !Fields.IsStated(property.Value))
+            if (isShared && !Fields.HasValue(property.Value))
             {
                 continue;
             }
@@ -103,7 +103,7 @@ internal sealed class BatchContext
         foreach (var property in shared.EnumerateObject())
         {
             var name = JsonMarshal.GetRawUtf8PropertyName(property);
-            if (!own.TryGetProperty(name, out var value) || !Fields.IsStated(value))
+            if (!own.TryGetProperty(name, out var value) || !Fields.HasValue(value))
             {
                 WriteName(to, name, ref isFirst);
                 to.Write(JsonMarshal.GetRawUtf8Value(property.Value));

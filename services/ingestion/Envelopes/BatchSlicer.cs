@@ -16,7 +16,7 @@ internal static class BatchSlicer
     /// <exception cref="JsonException">The body is not JSON, or not an object with an array <c>batch</c>.</exception>
     public static Batch Slice(ReadOnlyMemory<byte> body, string arrayName = "batch")
     {
-        var reader = ReaderOf(body);
+        var reader = CreateReader(body);
         Read(ref reader);
         if (reader.TokenType != JsonTokenType.StartObject)
         {
@@ -64,7 +64,7 @@ internal static class BatchSlicer
     /// <exception cref="JsonException">The body is not a JSON array.</exception>
     public static Batch SliceArray(ReadOnlyMemory<byte> body)
     {
-        var reader = ReaderOf(body);
+        var reader = CreateReader(body);
         var events = SliceArray(ref reader, body, "The body");
         return reader.Read()
             ? throw new JsonException("Something follows the JSON array.")
@@ -75,7 +75,7 @@ internal static class BatchSlicer
     /// <exception cref="JsonException">The body is not JSON.</exception>
     public static string? FindKey(ReadOnlyMemory<byte> body)
     {
-        var reader = ReaderOf(body);
+        var reader = CreateReader(body);
         Read(ref reader);
         if (reader.TokenType != JsonTokenType.StartObject)
         {
@@ -104,7 +104,7 @@ internal static class BatchSlicer
     /// <exception cref="JsonException">The body is not well-formed.</exception>
     public static void Check(ReadOnlyMemory<byte> body)
     {
-        var reader = ReaderOf(body);
+        var reader = CreateReader(body);
         Read(ref reader);
         reader.Skip();
         if (reader.Read())
@@ -114,7 +114,7 @@ internal static class BatchSlicer
     }
 
     // Depth is limited per event, not here. The reader needs one bit per level, so deeply nested input is only scanned.
-    private static Utf8JsonReader ReaderOf(ReadOnlyMemory<byte> body) =>
+    private static Utf8JsonReader CreateReader(ReadOnlyMemory<byte> body) =>
         new(body.Span, new JsonReaderOptions { MaxDepth = int.MaxValue });
 
     private static List<ReadOnlyMemory<byte>> SliceArray(
@@ -153,7 +153,7 @@ internal static class BatchSlicer
             return null;
         }
 
-        return TimeText.Parse(Fields.TextIn(JsonElement.ParseValue(ref reader)));
+        return TimeText.Parse(Fields.ToText(JsonElement.ParseValue(ref reader)));
     }
 
     private static void Read(ref Utf8JsonReader reader)
@@ -172,6 +172,6 @@ internal static class BatchSlicer
 internal sealed record Batch(
     IReadOnlyList<ReadOnlyMemory<byte>> Events, DateTimeOffset? SentAt, ReadOnlyMemory<byte>? Context)
 {
-    /// <inheritdoc cref="Receipt.LeftOut"/>
-    public IReadOnlyList<Rejection> LeftOut { get; init; } = [];
+    /// <inheritdoc cref="Receipt.Ignored"/>
+    public IReadOnlyList<Rejection> Ignored { get; init; } = [];
 }

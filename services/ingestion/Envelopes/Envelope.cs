@@ -1,6 +1,6 @@
 using Ecom.Contracts;
 using Ecom.Ingestion.Cleaning;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Envelopes;
 
@@ -55,25 +55,25 @@ internal sealed record Envelope
             OccurredAt = ReadTime(root, receipt, backfill),
             SentAt = root.Time("sentAt") ?? receipt.SentAt,
             CustomerId = receipt.IsPublic
-                ? Unproven(root)
-                : root.Person("userId", isNamedTwice: anonymousId is not null),
-            AnonymousId = anonymousId ?? (root.Lacks("userId") ? receipt.AnonymousId : null),
+                ? IgnoreUserId(root)
+                : root.Person("userId", hasOtherId: anonymousId is not null),
+            AnonymousId = anonymousId ?? (root.IsMissing("userId") ? receipt.AnonymousId : null),
             Backfill = backfill,
-            Source = ReadSource(context.Describing, properties.Describing, personal, isCustom),
+            Source = ReadSource(context.Lenient, properties.Lenient, personal, isCustom),
             Root = root,
             Properties = properties,
-            Traits = root.Lacks("traits") ? context.Object("traits") : root.Object("traits"),
-            Context = context.Describing,
+            Traits = root.IsMissing("traits") ? context.Object("traits") : root.Object("traits"),
+            Context = context.Lenient,
         };
     }
 
     // Anyone who reads the key from a page could claim to be any customer, and could then see and corrupt that
     // customer's data.
-    private static string? Unproven(Fields root)
+    private static string? IgnoreUserId(Fields root)
     {
-        if (!root.Lacks("userId"))
+        if (!root.IsMissing("userId"))
         {
-            root.Describing.Fail(Reasons.PublicKey, "userId", "a public key cannot name a customer");
+            root.Lenient.Fail(Reasons.PublicKey, "userId", "a public key cannot name a customer");
         }
 
         return null;
@@ -87,16 +87,16 @@ internal sealed record Envelope
 
         // An upstream receiver has already corrected `timestamp`, so `sentAt` must not be applied again.
         var isCorrected = timestamp is not null
-            && (!root.Lacks("receivedAt") || (original is not null && original != timestamp));
+            && (!root.IsMissing("receivedAt") || (original is not null && original != timestamp));
         var sentAt = isCorrected ? null : root.Time("sentAt") ?? receipt.SentAt;
-        var (at, fault) = EventClock.Resolve(
+        var (at, error) = EventClock.Resolve(
             isCorrected ? timestamp : original ?? timestamp, sentAt, receipt.ReceivedAt, backfill);
-        if (fault is null)
+        if (error is null)
         {
             return at;
         }
 
-        root.Fail(fault, isCorrected || original is null ? "timestamp" : "originalTimestamp");
+        root.Fail(error, isCorrected || original is null ? "timestamp" : "originalTimestamp");
         return receipt.ReceivedAt;
     }
 
@@ -113,8 +113,8 @@ internal sealed record Envelope
             IpHash = ip?.Hash,
             IpNetworkHash = ip?.Derived,
             IpCountry = context.Country("country"),
-            DeviceKind = device.Known("category", Devices.Named(device.Text("category")), Reasons.ValueUnknown)
-                ?? Devices.KindOf(context.Text("userAgent")),
+            DeviceKind = device.Known("category", Devices.Parse(device.Text("category")), Reasons.ValueUnknown)
+                ?? Devices.FromUserAgent(context.Text("userAgent")),
             Campaign = campaign,
             ReferrerHost = referrerHost,
             IsBot = Robots.IsRobot(context.Text("userAgent")),

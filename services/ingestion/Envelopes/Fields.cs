@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Ecom.Ingestion.Cleaning;
-using Ecom.ServiceDefaults.Cleaning;
-using Ecom.ServiceDefaults.Tables;
+using Ecom.Shops.Cleaning;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Ingestion.Envelopes;
 
@@ -11,18 +11,18 @@ namespace Ecom.Ingestion.Envelopes;
 /// </summary>
 /// <param name="element">The object, or undefined if it is absent.</param>
 /// <param name="path">JSON path of the object inside the event.</param>
-/// <param name="fault">Collects the errors.</param>
-/// <param name="describes">
+/// <param name="errors">Collects the errors.</param>
+/// <param name="lenient">
 /// Whether the values are only descriptive. An unreadable one is then returned as null and reported as ignored instead
 /// of rejecting the event.
 /// </param>
 /// <param name="unsigned">Whether numbers are read as absolute values.</param>
 internal sealed class Fields(
-    JsonElement element, string path, Fault fault, bool describes = false, bool unsigned = false)
+    JsonElement element, string path, EventErrors errors, bool lenient = false, bool unsigned = false)
 {
     public string Path => path;
 
-    public Fault Fault => fault;
+    public EventErrors Errors => errors;
 
     /// <summary>The raw JSON object.</summary>
     public JsonElement Element => element;
@@ -30,15 +30,15 @@ internal sealed class Fields(
     /// <summary>
     /// A view of the same object in which unreadable values are ignored instead of rejecting the event.
     /// </summary>
-    public Fields Describing => describes ? this : new Fields(element, path, fault, describes: true, unsigned);
+    public Fields Lenient => lenient ? this : new Fields(element, path, errors, lenient: true, unsigned);
 
     /// <summary>A view of the same object that reads numbers as absolute values.</summary>
-    public Fields Unsigned => new(element, path, fault, describes, unsigned: true);
+    public Fields Unsigned => new(element, path, errors, lenient, unsigned: true);
 
     public bool IsUnsigned => unsigned;
 
     /// <summary>Returns whether the field is absent, null or an empty string.</summary>
-    public bool Lacks(string name) => Find(name).ValueKind == JsonValueKind.Undefined;
+    public bool IsMissing(string name) => Find(name).ValueKind == JsonValueKind.Undefined;
 
     /// <summary>Returns whether the field is an object.</summary>
     public bool IsObject(string name) => Find(name).ValueKind == JsonValueKind.Object;
@@ -55,15 +55,15 @@ internal sealed class Fields(
         }
 
         foreach (var property in element.EnumerateObject().Where(
-            property => IsStated(property.Value) || (withNulls && property.Value.ValueKind == JsonValueKind.Null)))
+            property => HasValue(property.Value) || (withNulls && property.Value.ValueKind == JsonValueKind.Null)))
         {
-            if (NameOf(property) is { } name)
+            if (ReadName(property) is { } name)
             {
                 yield return name;
             }
             else
             {
-                fault.LeaveOut(new Rejection(Reasons.InvalidText, path, "the name of a field"));
+                errors.Ignore(new Rejection(Reasons.InvalidText, path, "the name of a field"));
             }
         }
     }
@@ -81,7 +81,7 @@ internal sealed class Fields(
             value = default;
         }
 
-        return new Fields(value, $"{path}.{name}", fault, describes, unsigned);
+        return new Fields(value, $"{path}.{name}", errors, lenient, unsigned);
     }
 
     /// <summary>Returns a nested array, or null if it is absent.</summary>
@@ -118,7 +118,7 @@ internal sealed class Fields(
                 }
 
             case JsonValueKind.Number:
-                return CleanText.Number(value);
+                return CleanText.FormatNumber(value);
             case JsonValueKind.Undefined:
                 return null;
             default:
@@ -129,16 +129,16 @@ internal sealed class Fields(
 
     /// <summary>Returns descriptive text truncated to 500 characters, or null if it is absent.</summary>
     public string? Description(string name) =>
-        Text(name) is { } text ? CleanText.Cut(text, CleanText.LongestDescription) : null;
+        Text(name) is { } text ? CleanText.Truncate(text, CleanText.MaxDescriptionLength) : null;
 
     /// <summary>Text of 1–100 characters; null if absent.</summary>
     public string? ShortText(string name)
     {
         var text = Text(name);
-        if (text is { Length: > CleanText.LongestId })
+        if (text is { Length: > CleanText.MaxIdLength })
         {
-            Fail(Reasons.IdTooLong, name, $"{text.Length} characters, at most {CleanText.LongestId}");
-            return describes ? null : text;
+            Fail(Reasons.IdTooLong, name, $"{text.Length} characters, at most {CleanText.MaxIdLength}");
+            return lenient ? null : text;
         }
 
         return text;
@@ -150,8 +150,8 @@ internal sealed class Fields(
     public string? Id(string name)
     {
         var id = ShortText(name);
-        return id is null ? Lacks(name) ? null : LeaveOut(name)
-            : id.Length > CleanText.LongestId ? id
+        return id is null ? IsMissing(name) ? null : Ignore(name)
+            : id.Length > CleanText.MaxIdLength ? id
             : Identifying(name, id);
     }
 
@@ -159,12 +159,12 @@ internal sealed class Fields(
     /// Returns a person's id. Returns null if it is absent or a generic guest id, which is reported as ignored.
     /// </summary>
     /// <param name="name">Name of the field.</param>
-    /// <param name="isNamedTwice">
+    /// <param name="hasOtherId">
     /// Whether another id also identifies the person. In that case 0 is treated as a guest id.
     /// </param>
-    public string? Person(string name, bool isNamedTwice = false) =>
+    public string? Person(string name, bool hasOtherId = false) =>
         Id(name) is not { } id ? null
-        : Placeholders.IsGuest(id) || (isNamedTwice && Placeholders.IsNumberOfGuest(id)) ? LeaveOut(name)
+        : Placeholders.IsGuest(id) || (hasOtherId && Placeholders.IsGuestNumber(id)) ? Ignore(name)
         : id;
 
     /// <summary>
@@ -174,11 +174,11 @@ internal sealed class Fields(
     public string? Identifying(string name) => Text(name) is { } text ? Identifying(name, text) : null;
 
     private string? Identifying(string name, string text) =>
-        text.Length <= CleanText.LongestId && Placeholders.Contains(text) ? LeaveOut(name) : text;
+        text.Length <= CleanText.MaxIdLength && Placeholders.Contains(text) ? Ignore(name) : text;
 
-    private string? LeaveOut(string name)
+    private string? Ignore(string name)
     {
-        fault.LeaveOut(new Rejection(Reasons.PlaceholderId, $"{path}.{name}", Reasons.PlaceholderDetail));
+        errors.Ignore(new Rejection(Reasons.PlaceholderId, $"{path}.{name}", Reasons.PlaceholderDetail));
         return null;
     }
 
@@ -217,7 +217,7 @@ internal sealed class Fields(
     }
 
     /// <summary>Returns a 32-bit integer, or null if it is absent.</summary>
-    public int? Whole(string name)
+    public int? Integer(string name)
     {
         if (Number(name) is not { } number)
         {
@@ -248,7 +248,7 @@ internal sealed class Fields(
             return null;
         }
 
-        switch (TextIn(value)?.ToLowerInvariant())
+        switch (ToText(value)?.ToLowerInvariant())
         {
             case "true" or "1":
                 return true;
@@ -271,7 +271,7 @@ internal sealed class Fields(
 
         if (value.ValueKind != JsonValueKind.String || !value.TryGetDateTime(out var time))
         {
-            if (TimeText.Parse(TextIn(value)) is { } other)
+            if (TimeText.Parse(ToText(value)) is { } other)
             {
                 return other;
             }
@@ -295,13 +295,13 @@ internal sealed class Fields(
     public void Fail(string reason, string name, string? detail = null)
     {
         var rejection = new Rejection(reason, $"{path}.{name}", detail);
-        if (describes)
+        if (lenient)
         {
-            fault.LeaveOut(rejection);
+            errors.Ignore(rejection);
         }
         else
         {
-            fault.Set(rejection);
+            errors.Reject(rejection);
         }
     }
 
@@ -309,15 +309,15 @@ internal sealed class Fields(
     /// Returns the value parsed from the field <paramref name="name"/>. If the field is present but could not be
     /// parsed, it is reported as ignored.
     /// </summary>
-    public T? Known<T>(string name, T? made, string reason)
+    public T? Known<T>(string name, T? parsed, string reason)
         where T : class
     {
-        if (made is null && !Lacks(name))
+        if (parsed is null && !IsMissing(name))
         {
-            fault.LeaveOut(new Rejection(reason, $"{path}.{name}"));
+            errors.Ignore(new Rejection(reason, $"{path}.{name}"));
         }
 
-        return made;
+        return parsed;
     }
 
     /// <summary>Returns a field's raw value, or undefined if it is missing.</summary>
@@ -326,14 +326,14 @@ internal sealed class Fields(
     /// <summary>
     /// Converts a string, number or Boolean to cleaned text. Returns null for other, unreadable or empty values.
     /// </summary>
-    public static string? TextIn(JsonElement value)
+    public static string? ToText(JsonElement value)
     {
         try
         {
             return value.ValueKind switch
             {
                 JsonValueKind.String => CleanText.Clean(value.GetString()),
-                JsonValueKind.Number => CleanText.Number(value),
+                JsonValueKind.Number => CleanText.FormatNumber(value),
                 JsonValueKind.True => "true",
                 JsonValueKind.False => "false",
                 _ => null,
@@ -346,11 +346,11 @@ internal sealed class Fields(
     }
 
     /// <summary>Returns false for null and the empty string, which count as missing.</summary>
-    public static bool IsStated(JsonElement value) =>
+    public static bool HasValue(JsonElement value) =>
         value.ValueKind != JsonValueKind.Null
         && (value.ValueKind != JsonValueKind.String || !value.ValueEquals(ReadOnlySpan<byte>.Empty));
 
-    private static string? NameOf(JsonProperty property)
+    private static string? ReadName(JsonProperty property)
     {
         try
         {
@@ -365,8 +365,8 @@ internal sealed class Fields(
     // Also finds the camel case form of a name, such as "orderId" for "order_id".
     private JsonElement Find(string name) =>
         element.ValueKind != JsonValueKind.Object ? default
-        : element.TryGetProperty(name, out var value) && IsStated(value) ? value
-        : name.Contains('_', StringComparison.Ordinal) && element.TryGetProperty(CamelCase.Of(name), out value)
-            && IsStated(value) ? value
+        : element.TryGetProperty(name, out var value) && HasValue(value) ? value
+        : name.Contains('_', StringComparison.Ordinal) && element.TryGetProperty(CamelCase.From(name), out value)
+            && HasValue(value) ? value
         : default;
 }

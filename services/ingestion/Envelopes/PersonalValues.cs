@@ -1,12 +1,12 @@
 using System.Text.RegularExpressions;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Envelopes;
 
 /// <summary>Detects personal values by their field name or their format.</summary>
 internal static partial class PersonalValues
 {
-    private const int FewestCardDigits = 14;
+    private const int MinCardDigits = 14;
 
     private static readonly HashSet<string> _masked = new(StringComparer.OrdinalIgnoreCase)
     {
@@ -35,7 +35,7 @@ internal static partial class PersonalValues
             "CARD_NUMBER" or "CARDNUMBER" => personal.CardNumber(clean),
             "CARD_FINGERPRINT" => personal.Card(clean),
             "BILLING_ADDRESS" or "SHIPPING_ADDRESS" => personal.Address(clean),
-            _ => Otherwise(out isPersonal),
+            _ => NotPersonal(out isPersonal),
         };
         return isPersonal;
     }
@@ -55,10 +55,10 @@ internal static partial class PersonalValues
 
     // Barcodes have at most 13 digits, and no card in use has so few.
     private static bool IsCard(string text, PersonalData personal) =>
-        text.Length >= FewestCardDigits && text.Count(char.IsAsciiDigit) >= FewestCardDigits
+        text.Length >= MinCardDigits && text.Count(char.IsAsciiDigit) >= MinCardDigits
         && PersonalData.IsCardNumber(text) && personal.CardNumber(text)?.Derived is not null;
 
-    private static HashedValue? Otherwise(out bool isPersonal)
+    private static HashedValue? NotPersonal(out bool isPersonal)
     {
         isPersonal = false;
         return null;

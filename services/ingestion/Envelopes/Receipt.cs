@@ -22,5 +22,5 @@ internal sealed record Receipt(
     /// <summary>
     /// Request-level fields that are not stored. They are reported as ignored in each event's result.
     /// </summary>
-    public IReadOnlyList<Rejection> LeftOut { get; init; } = [];
+    public IReadOnlyList<Rejection> Ignored { get; init; } = [];
 }

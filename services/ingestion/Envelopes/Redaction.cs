@@ -1,8 +1,8 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json;
-using Ecom.ServiceDefaults.Cleaning;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Shops.Cleaning;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Envelopes;
 

@@ -9,7 +9,7 @@ internal static class BinaryCloudEvents
     public static bool IsBinary(HttpRequest request) => request.Headers.ContainsKey("ce-type");
 
     /// <summary>Builds the event's JSON from a request in binary mode.</summary>
-    public static ReadOnlyMemory<byte> Gather(HttpRequest request, ReadOnlyMemory<byte> data) => RawJson.Write(to =>
+    public static ReadOnlyMemory<byte> ToJson(HttpRequest request, ReadOnlyMemory<byte> data) => RawJson.Write(to =>
     {
         to.WriteStartObject();
         foreach (var (name, value) in request.Headers)

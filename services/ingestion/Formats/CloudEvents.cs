@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Ecom.Ingestion.Vocabulary;
-using Ecom.ServiceDefaults.Cleaning;
+using Ecom.Shops.Cleaning;
 
 namespace Ecom.Ingestion.Formats;
 
@@ -13,13 +13,13 @@ namespace Ecom.Ingestion.Formats;
 /// </summary>
 internal sealed partial class CloudEvents(EventVocabulary vocabulary)
 {
-    public const string One = "application/cloudevents+json";
-    public const string Many = "application/cloudevents-batch+json";
+    public const string EventMediaType = "application/cloudevents+json";
+    public const string BatchMediaType = "application/cloudevents-batch+json";
 
-    private const int MostParts = 6;
+    private const int MaxParts = 6;
 
     // The data fields that describe the sender rather than the event.
-    private static readonly string[] _ofSender = ["userId", "anonymousId", "context", "traits"];
+    private static readonly string[] _senderFields = ["userId", "anonymousId", "context", "traits"];
 
     /// <summary>
     /// Returns the event in Segment's format. Input that is not a CloudEvent is returned unchanged and rejected later.
@@ -40,7 +40,7 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
 
     private ReadOnlyMemory<byte> Translate(JsonElement root)
     {
-        var data = DataOf(root);
+        var data = ReadData(root);
         var type = CleanText.Clean(root.FindText("type"));
         return RawJson.Write(to =>
         {
@@ -55,7 +55,7 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
                 to.Copy("timestamp", root.Find("time"));
             }
 
-            if (IsWhole(data))
+            if (IsSegmentEvent(data))
             {
                 foreach (var (name, value) in data.Entries())
                 {
@@ -72,7 +72,7 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
     }
 
     // Detects a complete Segment event, as opposed to bare properties, one of which may also be named "type".
-    private static bool IsWhole(JsonElement data) => data.FindText("event") is not null || data.FindText("type") switch
+    private static bool IsSegmentEvent(JsonElement data) => data.FindText("event") is not null || data.FindText("type") switch
     {
         null => false,
         "identify" => true,
@@ -81,7 +81,7 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
     };
 
     // JSON may come as text, or as bytes in base64.
-    private static JsonElement DataOf(JsonElement root)
+    private static JsonElement ReadData(JsonElement root)
     {
         var data = root.Find("data");
         try
@@ -98,10 +98,10 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
 
     private void WriteNamed(Utf8JsonWriter to, string? type, JsonElement data)
     {
-        var parts = Version().Replace(type ?? "", "").Split('.', '/', ':').TakeLast(MostParts)
+        var parts = Version().Replace(type ?? "", "").Split('.', '/', ':').TakeLast(MaxParts)
             .Select(part => string.Join(' ', Word().Matches(part).Select(word => word.Value)))
             .Where(part => part.Length > 0).ToArray();
-        var name = NameOf(parts);
+        var name = FindName(parts);
         var last = parts.LastOrDefault()?.Split(' ')[^1].ToLowerInvariant();
         if (name is null && last is ("identify" or "page"))
         {
@@ -113,7 +113,7 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
             to.WriteString("event", name ?? type);
         }
 
-        foreach (var field in _ofSender)
+        foreach (var field in _senderFields)
         {
             to.Copy(field, data.Find(field));
         }
@@ -126,7 +126,7 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
     }
 
     // A name must start at the start of a part: "purchase-order.cancelled" is not about a customer's order.
-    private string? NameOf(string[] parts) => Enumerable.Range(0, parts.Length)
+    private string? FindName(string[] parts) => Enumerable.Range(0, parts.Length)
         .Select(first => string.Join(' ', parts[first..]).ToLowerInvariant() switch
         {
             "wishlist product added" => "Product Added to Wishlist",
@@ -146,7 +146,7 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
 
         to.WriteStartObject("traits");
         foreach (var (name, value) in data.Entries()
-            .Where(field => field.Name is not ("messageId" or "timestamp") && !_ofSender.Contains(field.Name)))
+            .Where(field => field.Name is not ("messageId" or "timestamp") && !_senderFields.Contains(field.Name)))
         {
             to.Copy(name, value);
         }
@@ -162,10 +162,10 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
             return null;
         }
 
-        var whole = $"{id}@{root.FindText("source")}";
-        return whole.Length <= CleanText.LongestId
-            ? whole
-            : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(whole)));
+        var qualified = $"{id}@{root.FindText("source")}";
+        return qualified.Length <= CleanText.MaxIdLength
+            ? qualified
+            : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(qualified)));
     }
 
     // Splits words so that "com.example.order.completed", "shop/OrderCompleted" and "Order Completed" give the same

@@ -15,15 +15,15 @@ internal static class GoogleAnalytics
 
     /// <summary>Translates the events of a request.</summary>
     /// <param name="body">The request.</param>
-    /// <param name="most">
+    /// <param name="max">
     /// The maximum number of events. One more is returned to show that the limit is exceeded.
     /// </param>
     /// <exception cref="JsonException">The body is not such a request.</exception>
-    public static Batch Translate(ReadOnlyMemory<byte> body, int most)
+    public static Batch Translate(ReadOnlyMemory<byte> body, int max)
     {
         try
         {
-            return TranslateAll(body, most);
+            return TranslateAll(body, max);
         }
         catch (InvalidOperationException error)
         {
@@ -31,7 +31,7 @@ internal static class GoogleAnalytics
         }
     }
 
-    private static Batch TranslateAll(ReadOnlyMemory<byte> body, int most)
+    private static Batch TranslateAll(ReadOnlyMemory<byte> body, int max)
     {
         using var document = JsonDocument.Parse(body);
         var root = document.RootElement;
@@ -45,17 +45,17 @@ internal static class GoogleAnalytics
             && all.EnumerateArray().All(HasTime));
         var request = isTimed ? Convert.ToHexStringLower(SHA256.HashData(body.Span))[..32] : null;
         var events = root.Find("events").EnumerateArray()
-            .SelectMany(one => GoogleParameters.ProductsOf(one).Select(product => (one, product)))
-            .Take(most + 1)
+            .SelectMany(one => GoogleParameters.GetProducts(one).Select(product => (one, product)))
+            .Take(max + 1)
             .Select((pair, i) => RawJson.Write(to => WriteEvent(
                 to, root, pair.one, pair.product, request is null ? null : $"{request}-{i}")));
-        if (GoogleUser.IsDescribed(root))
+        if (GoogleUser.HasUserData(root))
         {
             events = events.Append(
                 RawJson.Write(to => WriteIdentify(to, root, request is null ? null : $"{request}-user")));
         }
 
-        return new Batch([.. events], null, null) { LeftOut = GoogleContext.NotKept(root) };
+        return new Batch([.. events], null, null) { Ignored = GoogleContext.FindIgnored(root) };
     }
 
     private static bool HasTime(JsonElement part) => part.Find("timestamp_micros").ValueKind != JsonValueKind.Undefined;
@@ -119,10 +119,10 @@ internal static class GoogleAnalytics
 
         // An invalid time is passed on unchanged for the reader to reject.
         var digits = JsonMarshal.GetRawUtf8Value(microseconds).Trim((byte)'"');
-        if (long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var stated)
-            && stated <= LastMicrosecond)
+        if (long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var micros)
+            && micros <= LastMicrosecond)
         {
-            to.WriteString("timestamp", DateTimeOffset.UnixEpoch.AddTicks(stated * TimeSpan.TicksPerMicrosecond));
+            to.WriteString("timestamp", DateTimeOffset.UnixEpoch.AddTicks(micros * TimeSpan.TicksPerMicrosecond));
         }
         else
         {

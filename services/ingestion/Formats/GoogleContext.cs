@@ -31,7 +31,7 @@ internal static class GoogleContext
     }
 
     /// <summary>Returns the parts of a request that have no place in an event and are ignored.</summary>
-    public static IReadOnlyList<Rejection> NotKept(JsonElement request) =>
+    public static IReadOnlyList<Rejection> FindIgnored(JsonElement request) =>
     [
         .. from read in new[] { _location, _device }
            let value = request.Find(read.Part)

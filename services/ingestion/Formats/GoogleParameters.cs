@@ -12,7 +12,7 @@ internal static class GoogleParameters
     private static readonly FrozenSet<string> _aboutOneProduct = FrozenSet.Create(
         "view_item", "select_item", "add_to_cart", "remove_from_cart", "add_to_wishlist");
 
-    private static readonly FrozenDictionary<string, string> _ofItem = new Dictionary<string, string>
+    private static readonly FrozenDictionary<string, string> _itemFields = new Dictionary<string, string>
     {
         ["item_id"] = "product_id",
         ["item_name"] = "name",
@@ -27,7 +27,7 @@ internal static class GoogleParameters
     /// <summary>
     /// Returns the items that each become an event, or one undefined element if the event is not split.
     /// </summary>
-    public static IEnumerable<JsonElement> ProductsOf(JsonElement one) =>
+    public static IEnumerable<JsonElement> GetProducts(JsonElement one) =>
         one.Find("params").Find("items") is { ValueKind: JsonValueKind.Array } items
         && _aboutOneProduct.Contains(one.FindText("name") ?? "")
             ? items.EnumerateArray().DefaultIfEmpty()
@@ -94,7 +94,7 @@ internal static class GoogleParameters
 
         foreach (var (name, value) in item.Entries().Where(field => !_categories.Contains(field.Name)))
         {
-            to.Copy(_ofItem.GetValueOrDefault(name, name), value);
+            to.Copy(_itemFields.GetValueOrDefault(name, name), value);
         }
 
         var levels = _categories.Select(name => item.FindText(name)).Where(level => !string.IsNullOrEmpty(level))

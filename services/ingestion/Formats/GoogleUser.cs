@@ -17,20 +17,20 @@ internal static class GoogleUser
     private const string Consent = "consent";
 
     /// <summary>Returns whether a request has user properties, user data or consent.</summary>
-    public static bool IsDescribed(JsonElement request) =>
+    public static bool HasUserData(JsonElement request) =>
         request.Find(Properties).IsFilled() || request.Find(Data).IsFilled() || request.Find(Consent).IsFilled();
 
     /// <summary>Writes traits and consent into the open event.</summary>
     public static void Write(Utf8JsonWriter to, JsonElement request)
     {
         to.WriteStartObject("traits");
-        foreach (var (name, property) in EntriesOf(request, Properties))
+        foreach (var (name, property) in GetEntries(request, Properties))
         {
             var value = property.Find("value");
             to.Copy(name, value.ValueKind == JsonValueKind.Undefined ? property : value);
         }
 
-        foreach (var (name, value) in EntriesOf(request, Data))
+        foreach (var (name, value) in GetEntries(request, Data))
         {
             WriteData(to, name, value);
         }
@@ -65,7 +65,7 @@ internal static class GoogleUser
         }
     }
 
-    private static IEnumerable<(string Name, JsonElement Value)> EntriesOf(JsonElement request, string name) =>
+    private static IEnumerable<(string Name, JsonElement Value)> GetEntries(JsonElement request, string name) =>
         request.Find(name) is { ValueKind: not JsonValueKind.Object } other && other.IsFilled()
             ? [(name, other)]
             : request.Find(name).Entries().Where(field => field.Value.IsFilled());

@@ -10,7 +10,7 @@ namespace Ecom.Ingestion.Formats;
 /// </summary>
 internal static class RawJson
 {
-    private const int LongestShared = 1_000;
+    private const int MaxSharedBytes = 1_000;
 
     public static ReadOnlyMemory<byte> Write(Action<Utf8JsonWriter> write)
     {
@@ -31,8 +31,8 @@ internal static class RawJson
     /// <exception cref="JsonException">The value is too long to be copied into each event.</exception>
     public static JsonElement Shared(this JsonElement parent, string name) =>
         parent.Find(name) is var value && value.ValueKind != JsonValueKind.Undefined
-        && JsonMarshal.GetRawUtf8Value(value).Length > LongestShared
-            ? throw new JsonException($"\"{name}\" is longer than {LongestShared} bytes.")
+        && JsonMarshal.GetRawUtf8Value(value).Length > MaxSharedBytes
+            ? throw new JsonException($"\"{name}\" is longer than {MaxSharedBytes} bytes.")
             : value;
 
     /// <summary>Returns the value unless it is empty, and otherwise the other value.</summary>
@@ -79,7 +79,7 @@ internal static class RawJson
 
         foreach (var property in parent.EnumerateObject())
         {
-            if (NameOf(property) is { } name)
+            if (ReadName(property) is { } name)
             {
                 yield return (name, property.Value);
             }
@@ -96,7 +96,7 @@ internal static class RawJson
         }
     }
 
-    private static string? NameOf(JsonProperty property)
+    private static string? ReadName(JsonProperty property)
     {
         try
         {

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Ecom.Contracts.Customers;
 using Ecom.Ingestion.Envelopes;
-using Ecom.ServiceDefaults.Cleaning;
+using Ecom.Shops.Cleaning;
 
 namespace Ecom.Ingestion.Vocabulary;
 
@@ -25,9 +25,9 @@ internal sealed class ConsentReader(Envelope envelope)
         {
             reader.ReadEvent(isIdentify);
         }
-        else if (!envelope.Traits.Lacks("consents"))
+        else if (!envelope.Traits.IsMissing("consents"))
         {
-            envelope.Traits.Describing.Fail(Reasons.TraitNotKept, "consents", "the event has no userId");
+            envelope.Traits.Lenient.Fail(Reasons.TraitNotKept, "consents", "the event has no userId");
         }
 
         return reader._statements;
@@ -40,7 +40,7 @@ internal sealed class ConsentReader(Envelope envelope)
         var noBannerGrant = isIdentify ? "only the trait consents grants consent" : noGrant;
         ReadField(envelope.Traits, "consents", ReadConsents, noGrant);
         ReadField(envelope.Root, "consent", ReadGoogle, noGrant);
-        if (!envelope.Root.Lacks("traits") && context.IsObject("traits"))
+        if (!envelope.Root.IsMissing("traits") && context.IsObject("traits"))
         {
             ReadField(context.Object("traits"), "consents", ReadConsents, noBannerGrant);
         }
@@ -64,12 +64,12 @@ internal sealed class ConsentReader(Envelope envelope)
     private void ReadField(
         Fields parent, string name, Func<Fields, string, IEnumerable<Entry>> parse, string? whyNoGrant)
     {
-        if (parent.Lacks(name))
+        if (parent.IsMissing(name))
         {
             return;
         }
 
-        parent = parent.Describing;
+        parent = parent.Lenient;
         var entries = parse(parent, name).Take(MaxEntries).ToArray();
         if (entries.Length > MaxConsents)
         {
@@ -79,9 +79,9 @@ internal sealed class ConsentReader(Envelope envelope)
 
         foreach (var entry in entries)
         {
-            if (CleanText.Clean(entry.Purpose) is not { Length: > 0 and <= CleanText.LongestId } purpose)
+            if (CleanText.Clean(entry.Purpose) is not { Length: > 0 and <= CleanText.MaxIdLength } purpose)
             {
-                parent.Fail(Reasons.PurposeMissing, name, $"a purpose has 1 to {CleanText.LongestId} characters");
+                parent.Fail(Reasons.PurposeMissing, name, $"a purpose has 1 to {CleanText.MaxIdLength} characters");
             }
             else if (entry.Granted && whyNoGrant is not null)
             {
@@ -105,18 +105,18 @@ internal sealed class ConsentReader(Envelope envelope)
     private static IEnumerable<Entry> ReadConsents(Fields traits, string name) => traits.IsObject(name)
         ? ReadObject(traits.Object(name))
         : Items(traits, name).SelectMany((item, i) =>
-            ReadObject(new Fields(item, $"{traits.Path}.{name}[{i}]", traits.Fault, describes: true)));
+            ReadObject(new Fields(item, $"{traits.Path}.{name}[{i}]", traits.Errors, lenient: true)));
 
     private static IEnumerable<Entry> ReadObject(Fields item)
     {
         if (item.Element.ValueKind != JsonValueKind.Object)
         {
-            item.Fault.LeaveOut(
+            item.Errors.Ignore(
                 new Rejection(Reasons.NotAnObject, item.Path, """as {"purpose":"marketing","granted":true}"""));
             return [];
         }
 
-        if (item.Lacks("purpose") && item.Lacks("granted"))
+        if (item.IsMissing("purpose") && item.IsMissing("granted"))
         {
             return Purposes(item, withNulls: true).Select(name => item.IsObject(name)
                 ? ReadEntry(item.Object(name), name)
@@ -154,7 +154,7 @@ internal sealed class ConsentReader(Envelope envelope)
         var choices = root.Object(name);
         foreach (var purpose in Purposes(choices))
         {
-            var text = Fields.TextIn(choices.Value(purpose));
+            var text = Fields.ToText(choices.Value(purpose));
             var granted = string.Equals(text, "GRANTED", StringComparison.OrdinalIgnoreCase);
             if (granted || ParseChoice(text) is false)
             {
@@ -170,7 +170,7 @@ internal sealed class ConsentReader(Envelope envelope)
     private static IEnumerable<Entry> ReadSegment(Fields context, string name)
     {
         var consent = context.Object(name);
-        var choices = consent.Lacks("categoryPreferences") ? consent : consent.Object("categoryPreferences");
+        var choices = consent.IsMissing("categoryPreferences") ? consent : consent.Object("categoryPreferences");
         foreach (var purpose in Purposes(choices))
         {
             if (ReadChoice(choices, purpose) is { } granted)
@@ -183,13 +183,13 @@ internal sealed class ConsentReader(Envelope envelope)
     private static IEnumerable<Entry> ReadRudderStack(Fields context, string name)
     {
         var consent = context.Object(name);
-        return Items(consent, "deniedConsentIds").Select(id => new Entry(Fields.TextIn(id), false, consent))
-            .Concat(Items(consent, "allowedConsentIds").Select(id => new Entry(Fields.TextIn(id), true, consent)));
+        return Items(consent, "deniedConsentIds").Select(id => new Entry(Fields.ToText(id), false, consent))
+            .Concat(Items(consent, "allowedConsentIds").Select(id => new Entry(Fields.ToText(id), true, consent)));
     }
 
     private static bool? ReadChoice(Fields choices, string purpose)
     {
-        var choice = ParseChoice(Fields.TextIn(choices.Value(purpose)));
+        var choice = ParseChoice(Fields.ToText(choices.Value(purpose)));
         if (choice is null)
         {
             choices.Fail(Reasons.NotABoolean, purpose);

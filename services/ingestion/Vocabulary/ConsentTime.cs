@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Vocabulary;
@@ -20,16 +19,16 @@ internal static partial class ConsentTime
     public static (DateTimeOffset At, DateTimeOffset Bound) Read(Fields entry, bool granted, Envelope envelope)
     {
         var receipt = EventClock.ToMicrosecond(envelope.Receipt.ReceivedAt);
-        if (entry.Lacks("at"))
+        if (entry.IsMissing("at"))
         {
             // A live event with an old timestamp may be late, or come from a clock that is behind.
             var occurred = Min(envelope.OccurredAt, receipt);
             return (occurred, granted || envelope.Backfill ? occurred : receipt);
         }
 
-        var stated = entry.Time("at");
-        var (at, reason) = EventClock.Resolve(stated, envelope.SentAt, receipt, envelope.Backfill);
-        if (stated is null || reason is not null)
+        var provided = entry.Time("at");
+        var (at, reason) = EventClock.Resolve(provided, envelope.SentAt, receipt, envelope.Backfill);
+        if (provided is null || reason is not null)
         {
             entry.Fail(reason ?? Reasons.TimestampInvalid, "at");
             return (receipt, granted ? DateTimeOffset.UnixEpoch : receipt);

@@ -1,7 +1,7 @@
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Ingestion.Envelopes;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Vocabulary;
 
@@ -10,7 +10,7 @@ namespace Ecom.Ingestion.Vocabulary;
 /// </summary>
 internal sealed class CustomEventMapping(PersonalData personal)
 {
-    private static readonly string[] _ofCustomers = ["phone", "createdAt", "created_at"];
+    private static readonly string[] _customerOnlyTraits = ["phone", "createdAt", "created_at"];
 
     private readonly PlainProperties _reader = new(personal);
 
@@ -20,7 +20,7 @@ internal sealed class CustomEventMapping(PersonalData personal)
     /// <summary>Maps a group event, in which someone joins a company or team.</summary>
     public Mapped Grouped(Envelope envelope)
     {
-        var properties = _reader.Read(envelope.Root.Describing.Object("traits"));
+        var properties = _reader.Read(envelope.Root.Lenient.Object("traits"));
         if (envelope.Root.Id("groupId") is { } group)
         {
             properties["group_id"] = group;
@@ -30,21 +30,21 @@ internal sealed class CustomEventMapping(PersonalData personal)
     }
 
     /// <summary>Maps an identify event without a customer id, such as one from a newsletter form.</summary>
-    public static Mapped Introduced(Envelope envelope, CustomerIdentified said)
+    public static Mapped AnonymousIdentified(Envelope envelope, CustomerIdentified identified)
     {
-        foreach (var name in envelope.Traits.Names().Where(_ofCustomers.Contains))
+        foreach (var name in envelope.Traits.Names().Where(_customerOnlyTraits.Contains))
         {
-            envelope.Traits.Describing.Fail(Reasons.TraitNotKept, name, "stored only for a customer with a userId");
+            envelope.Traits.Lenient.Fail(Reasons.TraitNotKept, name, "stored only for a customer with a userId");
         }
 
         (string Name, string? Value)[] known =
         [
-            ("email", said.EmailHash), ("email_domain", said.EmailDomain), ("country", said.Country),
-            ("region", said.Region), ("city", said.City), ("gender", said.Gender),
-            ("birth_year", said.BirthYear?.ToString(System.Globalization.CultureInfo.InvariantCulture)),
-            .. said.Consents.Take(ConsentReader.MaxConsents)
+            ("email", identified.EmailHash), ("email_domain", identified.EmailDomain), ("country", identified.Country),
+            ("region", identified.Region), ("city", identified.City), ("gender", identified.Gender),
+            ("birth_year", identified.BirthYear?.ToString(System.Globalization.CultureInfo.InvariantCulture)),
+            .. identified.Consents.Take(ConsentReader.MaxConsents)
                 .Select(one => ($"consent_{one.Purpose}", (string?)(one.Granted ? "true" : "false"))),
-            .. said.Traits.Select(trait => (trait.Key, (string?)trait.Value)),
+            .. identified.Traits.Select(trait => (trait.Key, (string?)trait.Value)),
         ];
         var properties = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var (name, value) in known.Where(one => one.Value is not null))
@@ -62,7 +62,7 @@ internal sealed class CustomEventMapping(PersonalData personal)
             Name = name,
             CustomerId = envelope.CustomerId,
             AnonymousId = envelope.AnonymousId,
-            ProductId = envelope.Properties.Describing.Id("product_id") ?? envelope.Properties.Describing.Id("sku"),
+            ProductId = envelope.Properties.Lenient.Id("product_id") ?? envelope.Properties.Lenient.Id("sku"),
             Properties = properties,
             Source = envelope.Source,
             OccurredAt = envelope.OccurredAt,

@@ -6,8 +6,8 @@ using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
-using Ecom.ServiceDefaults.Cleaning;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Shops.Cleaning;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Vocabulary;
 
@@ -17,7 +17,7 @@ namespace Ecom.Ingestion.Vocabulary;
 /// </summary>
 internal sealed class EventVocabulary
 {
-    private static readonly string[] _ofOrders =
+    private static readonly string[] _orderFields =
         ["products", "total", "subtotal", "revenue", "discount", "shipping", "tax"];
 
     private readonly FrozenDictionary<string, VocabularyEntry> _tracked;
@@ -27,11 +27,11 @@ internal sealed class EventVocabulary
     private readonly CustomEventMapping _custom;
 
     public EventVocabulary(
-        MoneyConverter converter, PersonalData personal, int mostOrderLines, IReadOnlyCollection<string> keptTraits)
+        MoneyConverter converter, PersonalData personal, int maxOrderLines, IReadOnlyCollection<string> keptTraits)
     {
         var money = new MoneyReader(converter);
         var interactions = new InteractionMapping(money);
-        var lines = new OrderLines(money, personal, mostOrderLines);
+        var lines = new OrderLines(money, personal, maxOrderLines);
         var orders = new OrderMapping(money, lines);
         var refunds = new RefundMapping(money, lines);
         var payments = new PaymentMapping(money, lines, personal);
@@ -51,18 +51,18 @@ internal sealed class EventVocabulary
         {
             // Additional names that plug-ins send, some from the first version of Segment's specification.
             ["Product Added To Cart"] =
-                Unless("product_id", "Product Added To Cart", Behaviour(InteractionKind.ProductAdded)),
+                IfPresent("product_id", "Product Added To Cart", Behaviour(InteractionKind.ProductAdded)),
             ["Product Removed From Cart"] =
-                Unless("product_id", "Product Removed From Cart", Behaviour(InteractionKind.ProductRemoved)),
+                IfPresent("product_id", "Product Removed From Cart", Behaviour(InteractionKind.ProductRemoved)),
             ["Completed Order"] = new(nameof(OrderPlaced), orders.Placed) { HasLines = true },
             ["Order Completed"] = new(nameof(OrderPlaced), orders.Placed) { HasLines = true },
             ["Order Refunded"] =
                 new(nameof(OrderRefunded), envelope => refunds.Refunded(envelope)) { HasLines = true },
-            ["Order Partially Refunded"] = Unless("order_id", "Order Partially Refunded",
-                new(nameof(OrderRefunded), envelope => refunds.Refunded(envelope, isPart: true)) { HasLines = true }),
+            ["Order Partially Refunded"] = IfPresent("order_id", "Order Partially Refunded",
+                new(nameof(OrderRefunded), envelope => refunds.Refunded(envelope, isPartial: true)) { HasLines = true }),
             ["Order Cancelled"] = new(nameof(OrderCancelled), OrderMapping.Cancelled),
             ["Order Canceled"] =
-                Unless("order_id", "Order Canceled", new(nameof(OrderCancelled), OrderMapping.Cancelled)),
+                IfPresent("order_id", "Order Canceled", new(nameof(OrderCancelled), OrderMapping.Cancelled)),
             // Some shops report a cancellation only as a new order status.
             ["Order Updated"] = new(nameof(CustomEvent), envelope => OrderMapping.IsCancelled(envelope)
                 ? OrderMapping.Cancelled(envelope) : Updated(envelope)),
@@ -74,7 +74,7 @@ internal sealed class EventVocabulary
     /// <summary>
     /// Returns how an event name is stored in the log: its kind and, for custom events, its canonical name.
     /// </summary>
-    public (string Kind, string Name) InLog(string name) => (
+    public (string Kind, string Name) GetLogKind(string name) => (
         _tracked.TryGetValue(name, out var entry) ? entry.Kind : nameof(CustomEvent),
         StandardEvents.Custom.FirstOrDefault(plain => StandardEvents.NameComparer.Equals(plain, name)) ?? name);
 
@@ -108,9 +108,9 @@ internal sealed class EventVocabulary
     // An update cannot change what was sold, so new lines and amounts are reported as ignored.
     private Mapped Updated(Envelope envelope)
     {
-        foreach (var stated in _ofOrders.Where(name => !envelope.Properties.Lacks(name)))
+        foreach (var field in _orderFields.Where(name => !envelope.Properties.IsMissing(name)))
         {
-            envelope.Properties.Describing.Fail(Reasons.PropertyNotKept, stated,
+            envelope.Properties.Lenient.Fail(Reasons.PropertyNotKept, field,
                 "an order stays as Order Completed said; send Order Refunded or Order Cancelled for what changed");
         }
 
@@ -120,9 +120,9 @@ internal sealed class EventVocabulary
     // An event such as "Order Placed" with lines is stored but creates no order, so the sender is warned.
     private VocabularyEntry Unknown(string name) => new(nameof(CustomEvent), envelope =>
     {
-        if (!envelope.Properties.Lacks("order_id") && !envelope.Properties.Lacks("products"))
+        if (!envelope.Properties.IsMissing("order_id") && !envelope.Properties.IsMissing("products"))
         {
-            envelope.Root.Describing.Fail(
+            envelope.Root.Lenient.Fail(
                 Reasons.ValueUnknown, "event", "kept as a custom event; only Order Completed makes an order");
         }
 
@@ -130,9 +130,9 @@ internal sealed class EventVocabulary
     });
 
     // For common names outside the specification: without the required field, the event is treated as a custom event.
-    private VocabularyEntry Unless(string needed, string name, VocabularyEntry entry) => entry with
+    private VocabularyEntry IfPresent(string required, string name, VocabularyEntry entry) => entry with
     {
-        Map = envelope => envelope.Properties.Lacks(needed) ? _custom.Tracked(envelope, name) : entry.Map(envelope),
+        Map = envelope => envelope.Properties.IsMissing(required) ? _custom.Tracked(envelope, name) : entry.Map(envelope),
     };
 
     private VocabularyEntry Custom(string name) =>
@@ -140,10 +140,10 @@ internal sealed class EventVocabulary
 
     private static bool IsName(Fields root, string name)
     {
-        if (name.Length > CleanText.LongestId)
+        if (name.Length > CleanText.MaxIdLength)
         {
             root.Fail(
-                Reasons.IdTooLong, "event", $"{name.Length} characters, at most {CleanText.LongestId}: what changes "
+                Reasons.IdTooLong, "event", $"{name.Length} characters, at most {CleanText.MaxIdLength}: what changes "
                     + "from event to event belongs in the properties");
             return false;
         }

@@ -1,6 +1,6 @@
 using Ecom.Contracts.Customers;
 using Ecom.Ingestion.Envelopes;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Vocabulary;
 
@@ -11,14 +11,14 @@ internal sealed class IdentityMapping(PersonalData personal, TraitReader reader)
     {
         // An identify event without a customer id is allowed, and a public key only describes its browser. But if a
         // server sent an invalid customer id, the event is rejected.
-        var fault = envelope.Traits.Fault;
-        if (envelope.CustomerId is null && !envelope.Receipt.IsPublic && fault.WhyWithout("$.userId") is { } lost)
+        var errors = envelope.Traits.Errors;
+        if (envelope.CustomerId is null && !envelope.Receipt.IsPublic && errors.FindIgnored("$.userId") is { } invalidId)
         {
-            fault.Set(lost);
+            errors.Reject(invalidId);
             return new Mapped(nameof(CustomerIdentified), null);
         }
 
-        var traits = envelope.Traits.Describing;
+        var traits = envelope.Traits.Lenient;
         var email = traits.Known("email", personal.Email(traits.Text("email")), Reasons.EmailInvalid);
         var address = Address(traits);
         var (region, city) = TraitReader.Place(traits, address);
@@ -27,16 +27,16 @@ internal sealed class IdentityMapping(PersonalData personal, TraitReader reader)
             EventId = envelope.EventId,
             CustomerId = envelope.CustomerId ?? "",
             AnonymousId = envelope.AnonymousId,
-            Country = traits.Lacks("country") ? address?.Country("country") : traits.Country("country"),
+            Country = traits.IsMissing("country") ? address?.Country("country") : traits.Country("country"),
             Region = region,
             City = city,
             BirthYear = TraitReader.BirthYear(traits, envelope.Receipt.ReceivedAt),
             Gender = TraitReader.Gender(traits),
             Consents = envelope.Consents is [] ? [] : [.. envelope.Consents.Select(statement => statement.Consent)],
-            Traits = reader.Own(traits, address),
+            Traits = reader.Custom(traits, address),
             EmailHash = email?.Hash,
             EmailDomain = email?.Derived,
-            RegisteredAt = traits.Time(traits.Lacks("createdAt") ? "created_at" : "createdAt"),
+            RegisteredAt = traits.Time(traits.IsMissing("createdAt") ? "created_at" : "createdAt"),
             Source = envelope.Source,
             IdentifiedAt = envelope.OccurredAt,
             ReceivedAt = envelope.Receipt.ReceivedAt,
@@ -45,7 +45,7 @@ internal sealed class IdentityMapping(PersonalData personal, TraitReader reader)
             TraceParent = envelope.Receipt.TraceParent,
         };
         return envelope.CustomerId is null
-            ? CustomEventMapping.Introduced(envelope, identified)
+            ? CustomEventMapping.AnonymousIdentified(envelope, identified)
             : new Mapped(nameof(CustomerIdentified), identified)
             {
                 PhoneHash = personal.Opaque(PersonalKind.Phone, traits.Text("phone"))?.Hash,

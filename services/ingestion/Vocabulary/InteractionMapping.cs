@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Ecom.Contracts.Behaviour;
 using Ecom.Ingestion.Envelopes;
-using Ecom.ServiceDefaults.Cleaning;
+using Ecom.Shops.Cleaning;
 
 namespace Ecom.Ingestion.Vocabulary;
 
@@ -10,7 +10,7 @@ namespace Ecom.Ingestion.Vocabulary;
 /// </summary>
 internal sealed class InteractionMapping(MoneyReader money)
 {
-    private const int MostProducts = 100;
+    private const int MaxProducts = 100;
 
     // Neither Segment nor Google specifies a name. "results" comes last because it may list only the first page.
     private static readonly string[] _resultCounts =
@@ -19,7 +19,7 @@ internal sealed class InteractionMapping(MoneyReader money)
     public Mapped Map(Envelope envelope, InteractionKind kind)
     {
         var properties = envelope.Properties;
-        var describing = properties.Describing;
+        var lenient = properties.Lenient;
         var interaction = new Interaction
         {
             EventId = envelope.EventId,
@@ -27,16 +27,16 @@ internal sealed class InteractionMapping(MoneyReader money)
             CustomerId = envelope.CustomerId,
             AnonymousId = envelope.AnonymousId,
             ProductId = IsAboutProduct(kind) ? ProductIds.Read(properties) : null,
-            ProductIds = ShowsProducts(kind) ? ProductsOf(describing) : null,
-            Category = CategoryPath.Clean(describing.Description("category")),
+            ProductIds = ShowsProducts(kind) ? ReadProductIds(lenient) : null,
+            Category = CategoryPath.Clean(lenient.Description("category")),
             Quantity = IsCartChange(kind) ? Quantity(properties) : 1,
-            Price = IsAboutProduct(kind) ? money.Price(describing, "price", envelope.OccurredAt) : null,
+            Price = IsAboutProduct(kind) ? money.Price(lenient, "price", envelope.OccurredAt) : null,
             Rating = kind == InteractionKind.ProductReviewed ? Rating(properties) : null,
             Query = kind == InteractionKind.Searched ? Query(properties) : null,
-            ResultCount = kind == InteractionKind.Searched ? ResultCount(describing) : null,
+            ResultCount = kind == InteractionKind.Searched ? ResultCount(lenient) : null,
             PagePath = kind == InteractionKind.PageViewed ? PagePath(envelope) : null,
             RecommendationId = RecommendationId(properties, kind),
-            Position = NonNegative(describing, "position"),
+            Position = NonNegative(lenient, "position"),
             Source = envelope.Source,
             OccurredAt = envelope.OccurredAt,
             ReceivedAt = envelope.Receipt.ReceivedAt,
@@ -55,7 +55,7 @@ internal sealed class InteractionMapping(MoneyReader money)
     private static bool ShowsProducts(InteractionKind kind) =>
         kind is InteractionKind.ListViewed or InteractionKind.CartViewed or InteractionKind.CheckoutStarted;
 
-    private static string[]? ProductsOf(Fields properties)
+    private static string[]? ReadProductIds(Fields properties)
     {
         if (properties.Array("products") is not { } products)
         {
@@ -66,13 +66,13 @@ internal sealed class InteractionMapping(MoneyReader money)
         [
             .. products.EnumerateArray().Index()
                 .Select(product => new Fields(
-                    product.Item, $"{properties.Path}.products[{product.Index}]", properties.Fault, describes: true))
-                .Select(ProductOf).OfType<string>().Distinct().Take(MostProducts),
+                    product.Item, $"{properties.Path}.products[{product.Index}]", properties.Errors, lenient: true))
+                .Select(ReadProductId).OfType<string>().Distinct().Take(MaxProducts),
         ];
         return ids.Length == 0 && products.GetArrayLength() > 0 ? null : ids;
     }
 
-    private static string? ProductOf(Fields product)
+    private static string? ReadProductId(Fields product)
     {
         var id = ProductIds.Find(product);
         if (id is null)
@@ -88,7 +88,7 @@ internal sealed class InteractionMapping(MoneyReader money)
 
     private static int Quantity(Fields properties)
     {
-        var quantity = properties.Whole("quantity") ?? 1;
+        var quantity = properties.Integer("quantity") ?? 1;
         if (quantity <= 0)
         {
             properties.Fail(Reasons.QuantityNotPositive, "quantity");
@@ -118,9 +118,9 @@ internal sealed class InteractionMapping(MoneyReader money)
         var words = properties.IsObject("query") ? properties.Object("query") : null;
         var query = words is null
             ? properties.Description("query")
-            : CleanText.Cut(
-                string.Join(' ', words.Names().Select(name => Fields.TextIn(words.Value(name))).OfType<string>()),
-                CleanText.LongestDescription);
+            : CleanText.Truncate(
+                string.Join(' ', words.Names().Select(name => Fields.ToText(words.Value(name))).OfType<string>()),
+                CleanText.MaxDescriptionLength);
         if (string.IsNullOrEmpty(query))
         {
             properties.Fail(Reasons.QueryMissing, "query");
@@ -132,7 +132,7 @@ internal sealed class InteractionMapping(MoneyReader money)
     // The query and fragment are dropped, because links in e-mails carry addresses and tokens there.
     private static string? PagePath(Envelope envelope)
     {
-        var (properties, page) = (envelope.Properties.Describing, envelope.Context.Object("page"));
+        var (properties, page) = (envelope.Properties.Lenient, envelope.Context.Object("page"));
         var path = properties.Text("path") ?? page.Text("path")
             ?? (Uri.TryCreate(properties.Text("url") ?? page.Text("url"), UriKind.Absolute, out var url)
                 ? url.AbsolutePath : null);
@@ -142,22 +142,22 @@ internal sealed class InteractionMapping(MoneyReader money)
         }
 
         var end = path.AsSpan().IndexOfAny('?', '#');
-        return CleanText.Cut(end < 0 ? path : path[..end], CleanText.LongestDescription);
+        return CleanText.Truncate(end < 0 ? path : path[..end], CleanText.MaxDescriptionLength);
     }
 
     private static string? RecommendationId(Fields properties, InteractionKind kind) =>
         kind is InteractionKind.RecommendationShown or InteractionKind.RecommendationClicked
             ? properties.RequiredId("recommendation_id", Reasons.RecommendationIdMissing)
-            : properties.Describing.Id("recommendation_id");
+            : properties.Lenient.Id("recommendation_id");
 
     private static int? ResultCount(Fields properties) =>
-        Array.Find(_resultCounts, candidate => !properties.Lacks(candidate)) is not { } name ? null
+        Array.Find(_resultCounts, candidate => !properties.IsMissing(candidate)) is not { } name ? null
         : properties.Value(name) is { ValueKind: JsonValueKind.Array } results ? results.GetArrayLength()
         : NonNegative(properties, name);
 
     private static int? NonNegative(Fields properties, string name)
     {
-        var number = properties.Whole(name);
+        var number = properties.Integer(name);
         if (number is < 0)
         {
             properties.Fail(Reasons.OutOfRange, name, "0 or more");

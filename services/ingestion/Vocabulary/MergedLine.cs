@@ -4,7 +4,7 @@ using Ecom.Contracts.Orders;
 namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>A line as the shop sent it. Amounts are per unit, in minor units of the order's currency.</summary>
-internal sealed record StatedLine(string ProductId, int Quantity, long Price)
+internal sealed record SentLine(string ProductId, int Quantity, long Price)
 {
     /// <summary>Price without the discount; null if unknown.</summary>
     public long? ListPrice { get; init; }
@@ -19,12 +19,12 @@ internal sealed record StatedLine(string ProductId, int Quantity, long Price)
 /// <summary>Combines all lines of one product in an order. Prices are averaged over the units.</summary>
 internal sealed class MergedLine
 {
-    private readonly List<StatedLine> _lines = [];
+    private readonly List<SentLine> _lines = [];
 
     /// <summary>The total paid for all units.</summary>
     public long Amount => _lines.Sum(line => line.Price * line.Quantity);
 
-    public void Add(StatedLine line) => _lines.Add(line);
+    public void Add(SentLine line) => _lines.Add(line);
 
     /// <param name="productId">The product.</param>
     /// <param name="toMoney">Converts minor units to an amount.</param>
@@ -32,16 +32,16 @@ internal sealed class MergedLine
     {
         ProductId = productId,
         Quantity = _lines.Sum(line => line.Quantity),
-        UnitPrice = toMoney(MeanOf(_lines, line => line.Price)),
+        UnitPrice = toMoney(Average(_lines, line => line.Price)),
         // Units without a list price were sold at their list price.
         ListPrice = _lines.Exists(line => line.ListPrice is not null)
-            ? toMoney(MeanOf(_lines, line => line.ListPrice ?? line.Price)) : null,
+            ? toMoney(Average(_lines, line => line.ListPrice ?? line.Price)) : null,
         Cost = _lines.FindAll(line => line.Cost is not null) is { Count: > 0 } known
-            ? toMoney(MeanOf(known, line => line.Cost!.Value)) : null,
+            ? toMoney(Average(known, line => line.Cost!.Value)) : null,
         Coupon = _lines.Find(line => line.Coupon is not null)?.Coupon,
     };
 
-    private static long MeanOf(List<StatedLine> lines, Func<StatedLine, long> amount) => (long)decimal.Round(
+    private static long Average(List<SentLine> lines, Func<SentLine, long> amount) => (long)decimal.Round(
         (decimal)lines.Sum(line => amount(line) * line.Quantity) / lines.Sum(line => (long)line.Quantity),
         MidpointRounding.ToEven);
 }

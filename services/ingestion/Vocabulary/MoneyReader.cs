@@ -1,7 +1,7 @@
 using Ecom.Contracts;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
-using Ecom.ServiceDefaults.Tables;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Ingestion.Vocabulary;
 
@@ -77,16 +77,16 @@ internal sealed class MoneyReader(MoneyConverter converter)
 
     /// <summary>An amount of 0 or more; null if it is absent, or invalid and reported as ignored.</summary>
     public Money? Optional(Fields fields, string name, EventCurrency currency) =>
-        fields.Lacks(name) ? null : Required(fields.Describing, name, currency, positive: false);
+        fields.IsMissing(name) ? null : Required(fields.Lenient, name, currency, positive: false);
 
     /// <summary>Combines an amount in minor units with its value in the base currency.</summary>
-    public Money OfMinor(long minor, EventCurrency currency) => converter.ToMoney(minor, currency.Code, currency.Rate);
+    public Money FromMinor(long minor, EventCurrency currency) => converter.ToMoney(minor, currency.Code, currency.Rate);
 
     private Money? Amount(Fields fields, string name, decimal major, EventCurrency currency)
     {
         if (MoneyConverter.ToMinor(major, currency.Code) is { } minor)
         {
-            return OfMinor(minor, currency);
+            return FromMinor(minor, currency);
         }
 
         fields.Fail(Reasons.AmountTooLarge, name);

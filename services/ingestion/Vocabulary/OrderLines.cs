@@ -3,7 +3,7 @@ using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Vocabulary;
 
@@ -11,11 +11,11 @@ namespace Ecom.Ingestion.Vocabulary;
 /// Reads the lines of an order or refund. An invalid line is rejected individually, and lines of the same product are
 /// merged.
 /// </summary>
-internal sealed class OrderLines(MoneyReader money, PersonalData personal, int mostLines)
+internal sealed class OrderLines(MoneyReader money, PersonalData personal, int maxLines)
 {
     // With these limits, 2,000 lines still fit in 32-bit unit counts and 64-bit amounts.
-    private const int LargestQuantity = 1_000_000;
-    private const long LargestMinorPrice = 4_000_000_000;
+    private const int MaxQuantity = 1_000_000;
+    private const long MaxMinorPrice = 4_000_000_000;
 
     /// <summary>
     /// Finds an event's goods in <c>products</c>, then <c>items</c>, then the event's own product id. Returns null if
@@ -24,7 +24,7 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
     public static IReadOnlyList<JsonElement>? Find(Fields properties) =>
         properties.Array("products") is { } products ? [.. products.EnumerateArray()]
         : Items(properties) is { Length: > 0 } items ? items
-        : !properties.Lacks("product_id") || !properties.Lacks("sku") ? [properties.Element] : null;
+        : !properties.IsMissing("product_id") || !properties.IsMissing("sku") ? [properties.Element] : null;
 
     // Other vocabularies use this name for items of a different shape, which are ignored.
     private static JsonElement[] Items(Fields properties) =>
@@ -51,9 +51,9 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
         }
 
         var count = products.Count;
-        if (count > mostLines)
+        if (count > maxLines)
         {
-            properties.Fail(Reasons.TooManyLines, "products", $"{count} lines, at most {mostLines}");
+            properties.Fail(Reasons.TooManyLines, "products", $"{count} lines, at most {maxLines}");
             return ReadLines.None(count);
         }
 
@@ -64,7 +64,7 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
         }
 
         return new ReadLines(
-            [.. merged.Select(line => line.Value.ToOrderLine(line.Key, minor => money.OfMinor(minor, currency)))],
+            [.. merged.Select(line => line.Value.ToOrderLine(line.Key, minor => money.FromMinor(minor, currency)))],
             merged.Values.Sum(line => line.Amount),
             rejected,
             count);
@@ -73,24 +73,24 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
     /// <summary>Reads a payment's goods and the amount spent on gift cards. Unreadable lines are ignored.</summary>
     public (IReadOnlyList<OrderLine> Lines, Money? GiftCards) Goods(Fields properties, EventCurrency currency)
     {
-        var describing = properties.Describing;
-        if (describing.Array("products") is not { } products || products.GetArrayLength() == 0)
+        var lenient = properties.Lenient;
+        if (lenient.Array("products") is not { } products || products.GetArrayLength() == 0)
         {
             return ([], null);
         }
 
-        var read = Read(describing, currency, new HashSet<string>());
+        var read = Read(lenient, currency, new HashSet<string>());
         foreach (var line in read.Rejected)
         {
-            properties.Fault.LeaveOut(new Rejection(line.Reason, line.Path));
+            properties.Errors.Ignore(new Rejection(line.Reason, line.Path));
         }
 
-        var giftCards = products.EnumerateArray().Take(read.Lines.Count == 0 ? 0 : mostLines)
-            .Where(product => new Fields(product, "", new Fault(), describes: true).Flag("gift_card") == true)
+        var giftCards = products.EnumerateArray().Take(read.Lines.Count == 0 ? 0 : maxLines)
+            .Where(product => new Fields(product, "", new EventErrors(), lenient: true).Flag("gift_card") == true)
             .Select(product => ReadStatedLine(
-                product, new Fields(product, "", new Fault()), currency, new HashSet<string>()))
+                product, new Fields(product, "", new EventErrors()), currency, new HashSet<string>()))
             .Sum(line => line.Price * line.Quantity);
-        return (read.Lines, money.OfMinor(giftCards, currency));
+        return (read.Lines, money.FromMinor(giftCards, currency));
     }
 
     private (OrderedDictionary<string, MergedLine> Merged, List<RejectedLine> Rejected) Merge(
@@ -102,39 +102,39 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
         foreach (var product in products)
         {
             var path = $"{properties.Path}.products[{index++}]";
-            var fault = new Fault();
+            var errors = new EventErrors();
             var line = ReadStatedLine(
-                product, new Fields(product, path, fault, unsigned: properties.IsUnsigned), currency, unpriced);
-            if (fault.Rejection is { } rejection)
+                product, new Fields(product, path, errors, unsigned: properties.IsUnsigned), currency, unpriced);
+            if (errors.Rejection is { } rejection)
             {
                 rejected.Add(new RejectedLine(rejection.Reason, rejection.Path, Redaction.Redact(product, personal)));
                 continue;
             }
 
-            foreach (var value in fault.LeftOut)
+            foreach (var value in errors.Ignored)
             {
-                properties.Fault.LeaveOut(value);
+                properties.Errors.Ignore(value);
             }
 
-            if (!merged.TryGetValue(line.ProductId, out var whole))
+            if (!merged.TryGetValue(line.ProductId, out var combined))
             {
-                merged.Add(line.ProductId, whole = new MergedLine());
+                merged.Add(line.ProductId, combined = new MergedLine());
             }
 
-            whole.Add(line);
+            combined.Add(line);
         }
 
         return (merged, rejected);
     }
 
     /// <summary>Reads a line and records any error in its fields.</summary>
-    private static StatedLine ReadStatedLine(
+    private static SentLine ReadStatedLine(
         JsonElement product, Fields fields, EventCurrency currency, ISet<string>? unpriced)
     {
         if (product.ValueKind != JsonValueKind.Object)
         {
-            fields.Fault.Set(new Rejection(Reasons.NotAnObject, fields.Path));
-            return new StatedLine("", 0, 0);
+            fields.Errors.Reject(new Rejection(Reasons.NotAnObject, fields.Path));
+            return new SentLine("", 0, 0);
         }
 
         if (fields.Text("type") is { } type && !type.Equals("product", StringComparison.OrdinalIgnoreCase))
@@ -146,7 +146,7 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
         var quantity = Quantity(fields);
         var price = fields.Number("price");
         var minor = MoneyConverter.ToMinor(price ?? 0, currency.Code);
-        if (price is null && unpriced is not null && fields.Lacks("price"))
+        if (price is null && unpriced is not null && fields.IsMissing("price"))
         {
             unpriced.Add(id);
         }
@@ -154,7 +154,7 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
         {
             fields.Fail(Reasons.PriceMissing, "price");
         }
-        else if (minor is null or > LargestMinorPrice)
+        else if (minor is null or > MaxMinorPrice)
         {
             fields.Fail(Reasons.AmountTooLarge, "price");
         }
@@ -163,23 +163,23 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
             fields.Fail(Reasons.PriceNotPositive, "price", "0 if it is free");
         }
 
-        var describing = fields.Describing;
-        return new StatedLine(id, quantity, minor ?? 0)
+        var lenient = fields.Lenient;
+        return new SentLine(id, quantity, minor ?? 0)
         {
-            ListPrice = ListPrice(describing, minor ?? 0, currency),
-            Cost = Amount(describing, "cost", currency),
-            Coupon = describing.ShortText("coupon"),
+            ListPrice = ListPrice(lenient, minor ?? 0, currency),
+            Cost = Amount(lenient, "cost", currency),
+            Coupon = lenient.ShortText("coupon"),
         };
     }
 
     private static int Quantity(Fields fields)
     {
-        var quantity = fields.Whole("quantity") ?? 1;
+        var quantity = fields.Integer("quantity") ?? 1;
         if (quantity <= 0)
         {
             fields.Fail(Reasons.QuantityNotPositive, "quantity");
         }
-        else if (quantity > LargestQuantity)
+        else if (quantity > MaxQuantity)
         {
             fields.Fail(Reasons.OutOfRange, "quantity");
         }
@@ -192,14 +192,14 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
     {
         if (Amount(fields, "list_price", currency) is not { } list)
         {
-            var whole = price + Amount(fields, "discount", currency);
-            if (whole > LargestMinorPrice)
+            var combined = price + Amount(fields, "discount", currency);
+            if (combined > MaxMinorPrice)
             {
                 fields.Fail(Reasons.OutOfRange, "discount");
                 return null;
             }
 
-            return whole;
+            return combined;
         }
 
         if (list < price)
@@ -218,7 +218,7 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
             return null;
         }
 
-        if (MoneyConverter.ToMinor(major, currency.Code) is { } minor and >= 0 and <= LargestMinorPrice)
+        if (MoneyConverter.ToMinor(major, currency.Code) is { } minor and >= 0 and <= MaxMinorPrice)
         {
             return minor;
         }

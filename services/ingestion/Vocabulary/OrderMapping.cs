@@ -18,9 +18,9 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
         }
 
         // A sender that takes orders for others may send its own user id, with the customer's id among the traits.
-        if (envelope.Traits.Describing.Text("id") is { } other && other != envelope.CustomerId)
+        if (envelope.Traits.Lenient.Text("id") is { } other && other != envelope.CustomerId)
         {
-            envelope.Traits.Describing.Fail(
+            envelope.Traits.Lenient.Fail(
                 Reasons.TraitNotKept, "id", "the order belongs to userId: send the customer's id there");
         }
 
@@ -35,8 +35,8 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
             Total = _total.Read(properties, lines, currency),
             Tax = money.Optional(properties, "tax", currency),
             Shipping = money.Optional(properties, "shipping", currency),
-            Affiliation = properties.Describing.Description("affiliation"),
-            Country = properties.Describing.Country("country"),
+            Affiliation = properties.Lenient.Description("affiliation"),
+            Country = properties.Lenient.Country("country"),
             Coupons = Coupons(properties),
             Source = envelope.Source,
             PlacedAt = envelope.OccurredAt,
@@ -56,9 +56,9 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
     /// <summary>Returns whether an order update reports a cancellation. A public key cannot cancel orders.</summary>
     public static bool IsCancelled(Envelope envelope)
     {
-        var properties = envelope.Properties.Describing;
+        var properties = envelope.Properties.Lenient;
         var status = properties.ShortText("status") ?? properties.ShortText("order_status");
-        return !envelope.Receipt.IsPublic && !properties.Lacks("order_id")
+        return !envelope.Receipt.IsPublic && !properties.IsMissing("order_id")
             && status?.ToLowerInvariant() is "cancelled" or "canceled" or "voided";
     }
 
@@ -70,7 +70,7 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
             EventId = envelope.EventId,
             OrderId = orderId,
             CustomerId = envelope.CustomerId,
-            Reason = envelope.Properties.Describing.Description("reason"),
+            Reason = envelope.Properties.Lenient.Description("reason"),
             CancelledAt = envelope.OccurredAt,
             ReceivedAt = envelope.Receipt.ReceivedAt,
             Backfill = envelope.Backfill,
@@ -84,6 +84,6 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
 
     // Segment has one coupon field, so shops with several coupons send "A,B".
     private static string[] Coupons(Fields properties) =>
-        properties.Describing.Description("coupon")
+        properties.Lenient.Description("coupon")
             ?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
 }

@@ -10,24 +10,24 @@ namespace Ecom.Ingestion.Vocabulary;
 /// </summary>
 internal sealed class OrderTotal(MoneyReader money)
 {
-    private const long Largest = 10_000_000_000_000;
+    private const long MaxTotal = 10_000_000_000_000;
 
     /// <summary>Returns whether the event provides an amount other than through its lines.</summary>
-    public static bool IsStated(Fields properties) =>
-        !properties.Lacks("total") || !properties.Lacks("subtotal") || !properties.Lacks("revenue");
+    public static bool IsProvided(Fields properties) =>
+        !properties.IsMissing("total") || !properties.IsMissing("subtotal") || !properties.IsMissing("revenue");
 
     /// <summary>Returns the total. Rejects the event if no total can be determined.</summary>
     public Money Read(Fields properties, ReadLines lines, EventCurrency currency, bool mustBePositive = false)
     {
-        var goods = properties.Lacks("total") ? Goods(properties.Describing, lines, currency.Code) : null;
+        var goods = properties.IsMissing("total") ? Goods(properties.Lenient, lines, currency.Code) : null;
         if (goods is null)
         {
-            return money.Required(properties, "total", currency, mustBePositive) ?? money.OfMinor(0, currency);
+            return money.Required(properties, "total", currency, mustBePositive) ?? money.FromMinor(0, currency);
         }
 
-        var total = goods.Value + Part(properties.Describing, "shipping", currency.Code)
-            + Part(properties.Describing, "tax", currency.Code);
-        if (total > Largest)
+        var total = goods.Value + Part(properties.Lenient, "shipping", currency.Code)
+            + Part(properties.Lenient, "tax", currency.Code);
+        if (total > MaxTotal)
         {
             properties.Fail(Reasons.AmountTooLarge, "products");
         }
@@ -36,7 +36,7 @@ internal sealed class OrderTotal(MoneyReader money)
             properties.Fail(Reasons.AmountNotPositive, "total");
         }
 
-        return money.OfMinor(Math.Min(total, Largest), currency);
+        return money.FromMinor(Math.Min(total, MaxTotal), currency);
     }
 
     // Returns the cost of the goods after discounts and before shipping and tax, or null if it is unknown.

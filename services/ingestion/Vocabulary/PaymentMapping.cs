@@ -1,7 +1,7 @@
 using Ecom.Contracts.Payments;
 using Ecom.Ingestion.Envelopes;
-using Ecom.ServiceDefaults.Cleaning;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Shops.Cleaning;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Vocabulary;
 
@@ -20,12 +20,12 @@ internal sealed class PaymentMapping(MoneyReader money, OrderLines orderLines, P
             return new Mapped(nameof(PaymentAttempted), null);
         }
 
-        var describing = properties.Describing;
-        var email = describing.Known("email", personal.Email(describing.Text("email")), Reasons.EmailInvalid);
-        var number = describing.Known(
-            "card_number", personal.CardNumber(describing.Text("card_number")), Reasons.CardNumberInvalid);
-        var card = number ?? describing.Known(
-            "card_fingerprint", personal.Card(describing.Identifying("card_fingerprint")), Reasons.CardNumberInvalid);
+        var lenient = properties.Lenient;
+        var email = lenient.Known("email", personal.Email(lenient.Text("email")), Reasons.EmailInvalid);
+        var number = lenient.Known(
+            "card_number", personal.CardNumber(lenient.Text("card_number")), Reasons.CardNumberInvalid);
+        var card = number ?? lenient.Known(
+            "card_fingerprint", personal.Card(lenient.Identifying("card_fingerprint")), Reasons.CardNumberInvalid);
         var goods = orderLines.Goods(properties, currency);
         var attempted = new PaymentAttempted
         {
@@ -36,25 +36,25 @@ internal sealed class PaymentMapping(MoneyReader money, OrderLines orderLines, P
             AnonymousId = envelope.AnonymousId,
             Amount = amount,
             CardHash = card?.Hash,
-            CardScheme = describing.Description("card_scheme")?.ToLowerInvariant() ?? card?.Derived,
-            CardCountry = describing.Country("card_country"),
+            CardScheme = lenient.Description("card_scheme")?.ToLowerInvariant() ?? card?.Derived,
+            CardCountry = lenient.Country("card_country"),
             EmailDomain = email?.Derived,
             EmailHash = email?.Hash,
-            BillingCountry = describing.Country("billing_country"),
-            ShippingCountry = describing.Country("shipping_country"),
-            BillingAddressHash = AddressHash(describing, "billing_address"),
-            ShippingAddressHash = AddressHash(describing, "shipping_address"),
-            TerminalId = describing.Id("terminal_id") ?? describing.Id("merchant_id"),
-            CardBin = Checked(describing, "card_bin", PaymentChecks.Bin)
-                ?? PaymentChecks.BinOf(describing.Text("card_number")),
-            CardFunding = Checked(describing, "card_funding", PaymentChecks.Funding),
-            AddressCheck = Checked(describing, "avs_result", PaymentChecks.Address),
-            CodeCheck = Checked(describing, "cvc_result", PaymentChecks.Code),
-            Authentication = Checked(describing, "three_ds_result", PaymentChecks.Authentication),
+            BillingCountry = lenient.Country("billing_country"),
+            ShippingCountry = lenient.Country("shipping_country"),
+            BillingAddressHash = AddressHash(lenient, "billing_address"),
+            ShippingAddressHash = AddressHash(lenient, "shipping_address"),
+            TerminalId = lenient.Id("terminal_id") ?? lenient.Id("merchant_id"),
+            CardBin = Checked(lenient, "card_bin", PaymentChecks.Bin)
+                ?? PaymentChecks.ExtractBin(lenient.Text("card_number")),
+            CardFunding = Checked(lenient, "card_funding", PaymentChecks.Funding),
+            AddressCheck = Checked(lenient, "avs_result", PaymentChecks.Address),
+            CodeCheck = Checked(lenient, "cvc_result", PaymentChecks.Code),
+            Authentication = Checked(lenient, "three_ds_result", PaymentChecks.Authentication),
             Goods = goods.Lines,
-            GiftCards = describing.Lacks("gift_card_amount")
+            GiftCards = lenient.IsMissing("gift_card_amount")
                 ? goods.GiftCards
-                : money.Required(describing, "gift_card_amount", currency, positive: false),
+                : money.Required(lenient, "gift_card_amount", currency, positive: false),
             Succeeded = properties.Flag("succeeded"),
             Source = envelope.Source,
             AttemptedAt = envelope.OccurredAt,
@@ -72,7 +72,7 @@ internal sealed class PaymentMapping(MoneyReader money, OrderLines orderLines, P
     public static Mapped Disputed(Envelope envelope)
     {
         var paymentId = envelope.Properties.RequiredId("payment_id", Reasons.PaymentIdMissing);
-        var reason = envelope.Properties.Describing.Description("reason");
+        var reason = envelope.Properties.Lenient.Description("reason");
         return new Mapped(nameof(PaymentDisputed), new PaymentDisputed
         {
             EventId = envelope.EventId,

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Ecom.Ingestion.Envelopes;
-using Ecom.ServiceDefaults.Cleaning;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Shops.Cleaning;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Vocabulary;
 
@@ -14,8 +14,8 @@ namespace Ecom.Ingestion.Vocabulary;
 /// </remarks>
 internal sealed class PlainProperties(PersonalData personal)
 {
-    private const int Most = 50;
-    private const int DeepestName = 3;
+    private const int MaxCount = 50;
+    private const int MaxDepth = 3;
 
     private static readonly string[] _productIds = ["product_id", "sku"];
 
@@ -23,60 +23,60 @@ internal sealed class PlainProperties(PersonalData personal)
     public Dictionary<string, string> Read(Fields fields)
     {
         var kept = new Dictionary<string, string>(StringComparer.Ordinal);
-        var left = new List<string>();
+        var dropped = new List<string>();
         foreach (var name in fields.Names())
         {
-            Add(name, fields.Value(name), depth: 1, kept, left);
+            Add(name, fields.Value(name), depth: 1, kept, dropped);
         }
 
-        foreach (var name in left.Take(Most))
+        foreach (var name in dropped.Take(MaxCount))
         {
-            fields.Describing.Fail(
-                Reasons.PropertyNotKept, name, $"at most {Most} texts, numbers, true or false, with names of at most "
-                    + $"{CleanText.LongestId} characters, and nothing personal such as a name or an address");
+            fields.Lenient.Fail(
+                Reasons.PropertyNotKept, name, $"at most {MaxCount} texts, numbers, true or false, with names of at most "
+                    + $"{CleanText.MaxIdLength} characters, and nothing personal such as a name or an address");
         }
 
         return kept;
     }
 
-    private void Add(string name, JsonElement value, int depth, Dictionary<string, string> kept, List<string> left)
+    private void Add(string name, JsonElement value, int depth, Dictionary<string, string> kept, List<string> dropped)
     {
         // A sender may have flattened its objects: "address.line1" is as personal as "address".
         var parts = name.Split('.');
-        var own = parts[^1];
+        var leaf = parts[^1];
         if (parts.SkipLast(1).Any(PersonalValues.IsPersonal))
         {
-            left.Add(name);
+            dropped.Add(name);
         }
-        else if (value.ValueKind == JsonValueKind.Object && depth < DeepestName && !PersonalValues.IsPersonal(own))
+        else if (value.ValueKind == JsonValueKind.Object && depth < MaxDepth && !PersonalValues.IsPersonal(leaf))
         {
-            var inside = new Fields(value, name, new Fault());
+            var inside = new Fields(value, name, new EventErrors());
             foreach (var inner in inside.Names())
             {
-                Add($"{name}.{inner}", inside.Value(inner), depth + 1, kept, left);
+                Add($"{name}.{inner}", inside.Value(inner), depth + 1, kept, dropped);
             }
         }
-        else if (kept.Count < Most && name.Length <= CleanText.LongestId && CleanText.Clean(name) is { } clean
-            && TextOf(own, value) is { } text)
+        else if (kept.Count < MaxCount && name.Length <= CleanText.MaxIdLength && CleanText.Clean(name) is { } clean
+            && FormatValue(leaf, value) is { } text)
         {
-            kept[clean] = CleanText.Cut(text, CleanText.LongestDescription);
+            kept[clean] = CleanText.Truncate(text, CleanText.MaxDescriptionLength);
         }
         else
         {
-            left.Add(name);
+            dropped.Add(name);
         }
     }
 
-    private string? TextOf(string name, JsonElement value)
+    private string? FormatValue(string name, JsonElement value)
     {
         if (value.ValueKind == JsonValueKind.Array && !PersonalValues.IsPersonal(name))
         {
-            return string.Join(", ", value.EnumerateArray().Select(item => ItemOf(name, item)).OfType<string>())
+            return string.Join(", ", value.EnumerateArray().Select(item => FormatItem(name, item)).OfType<string>())
                 is { Length: > 0 } list ? list : null;
         }
 
         // A Boolean such as "email": true is not personal data.
-        return Fields.TextIn(value) is not { } text ? null
+        return Fields.ToText(value) is not { } text ? null
             : value.ValueKind is JsonValueKind.True or JsonValueKind.False ? text
             : PersonalValues.IsHashed(name, text, personal, out var hashed) ? hashed?.Hash
             : PersonalValues.IsPersonal(name) ? null
@@ -84,19 +84,19 @@ internal sealed class PlainProperties(PersonalData personal)
     }
 
     // A product is represented by its id, and any other object by its values, such as "price:desc".
-    private string? ItemOf(string name, JsonElement item)
+    private string? FormatItem(string name, JsonElement item)
     {
         if (item.ValueKind != JsonValueKind.Object)
         {
-            return item.ValueKind == JsonValueKind.Array ? null : TextOf(name, item);
+            return item.ValueKind == JsonValueKind.Array ? null : FormatValue(name, item);
         }
 
-        var fields = new Fields(item, name, new Fault());
-        return Array.Find(_productIds, id => !fields.Lacks(id)) is { } id
-            ? Fields.TextIn(fields.Value(id))
+        var fields = new Fields(item, name, new EventErrors());
+        return Array.Find(_productIds, id => !fields.IsMissing(id)) is { } id
+            ? Fields.ToText(fields.Value(id))
             : string.Join(':', fields.Names()
                 .Where(inner => fields.Value(inner).ValueKind is not (JsonValueKind.Object or JsonValueKind.Array))
-                .Select(inner => TextOf(inner, fields.Value(inner))).OfType<string>());
+                .Select(inner => FormatValue(inner, fields.Value(inner))).OfType<string>());
     }
 
     // Links in e-mails carry addresses and tokens in their query string.

@@ -13,5 +13,5 @@ internal static class ProductIds
 
     /// <summary>Returns the id, or records an error if it is missing.</summary>
     public static string Read(Fields fields) => Find(fields) ?? fields.RequiredId(
-        fields.Lacks("product_id") && !fields.Lacks("sku") ? "sku" : "product_id", Reasons.ProductIdMissing);
+        fields.IsMissing("product_id") && !fields.IsMissing("sku") ? "sku" : "product_id", Reasons.ProductIdMissing);
 }

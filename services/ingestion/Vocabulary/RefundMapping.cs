@@ -18,13 +18,13 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
     /// and no amount, the prices paid if there are no prices, and the order's currency if there is none.
     /// </summary>
     /// <param name="envelope">The event.</param>
-    /// <param name="isPart">Whether the refund is partial, in which case it must provide goods or an amount.</param>
-    public Mapped Refunded(Envelope envelope, bool isPart = false)
+    /// <param name="isPartial">Whether the refund is partial, in which case it must provide goods or an amount.</param>
+    public Mapped Refunded(Envelope envelope, bool isPartial = false)
     {
         // Some shops send refunds as negative numbers, such as -1 unit or -20.00.
         var properties = envelope.Properties.Unsigned;
-        var statedId = properties.Id("refund_id");
-        var refundId = statedId ?? envelope.MessageId;
+        var providedId = properties.Id("refund_id");
+        var refundId = providedId ?? envelope.MessageId;
         if (money.Currency(properties, envelope.OccurredAt) is not { } currency)
         {
             return new Mapped(nameof(OrderRefunded), null);
@@ -32,13 +32,13 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
 
         var orderId = properties.Id("order_id");
         var unpriced = orderId is null ? null : new HashSet<string>(StringComparer.Ordinal);
-        var amount = OrderTotal.IsStated(properties) ? null : Array.Find(_amounts, name => IsAmount(properties, name));
-        var hasAmount = amount is not null || OrderTotal.IsStated(properties);
+        var amount = OrderTotal.IsProvided(properties) ? null : Array.Find(_amounts, name => IsAmount(properties, name));
+        var hasAmount = amount is not null || OrderTotal.IsProvided(properties);
         var hasLines = ReturnsGoods(properties, hasAmount);
         var lines = hasLines ? orderLines.Read(properties, currency, unpriced) : ReadLines.None(0);
-        var isWhole = orderId is not null && !hasLines && !hasAmount && !isPart;
-        var hasCurrency = !properties.Lacks("currency") || !money.HasOtherCurrencies;
-        var rest = orderId is null ? null : LeftToOrder(isWhole, hasAmount, hasCurrency, unpriced!);
+        var isFull = orderId is not null && !hasLines && !hasAmount && !isPartial;
+        var hasCurrency = !properties.IsMissing("currency") || !money.HasOtherCurrencies;
+        var rest = orderId is null ? null : GetMissingDetails(isFull, hasAmount, hasCurrency, unpriced!);
         var refunded = new OrderRefunded
         {
             EventId = envelope.EventId,
@@ -47,7 +47,7 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
             CustomerId = envelope.CustomerId,
             AnonymousId = envelope.AnonymousId,
             Lines = lines.Lines,
-            Total = isWhole ? money.OfMinor(0, currency) : StatedTotal(properties, amount, lines, hasLines, currency),
+            Total = isFull ? money.FromMinor(0, currency) : ReadTotal(properties, amount, lines, hasLines, currency),
             Tax = money.Optional(properties, "tax", currency),
             Shipping = money.Optional(properties, "shipping", currency),
             RefundedAt = envelope.OccurredAt,
@@ -59,7 +59,7 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
         return new Mapped(nameof(OrderRefunded), refunded)
         {
             // An order can be fully refunded only once. The line break avoids collisions, because no id contains one.
-            BusinessId = statedId ?? (isWhole ? $"{orderId}\n" : null),
+            BusinessId = providedId ?? (isFull ? $"{orderId}\n" : null),
             FromOrder = rest,
             LineCount = lines.Count,
             RejectedLines = lines.Rejected,
@@ -67,19 +67,19 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
     }
 
     // Returns null if the refund needs nothing from its order.
-    private static FromOrder? LeftToOrder(bool isWhole, bool hasAmount, bool hasCurrency, HashSet<string> unpriced) =>
-        isWhole || unpriced.Count > 0 || !hasCurrency ? new FromOrder(isWhole, hasAmount, hasCurrency, unpriced) : null;
+    private static FromOrder? GetMissingDetails(bool isFull, bool hasAmount, bool hasCurrency, HashSet<string> unpriced) =>
+        isFull || unpriced.Count > 0 || !hasCurrency ? new FromOrder(isFull, hasAmount, hasCurrency, unpriced) : null;
 
-    private Money StatedTotal(
+    private Money ReadTotal(
         Fields properties, string? amount, ReadLines lines, bool hasLines, EventCurrency currency) =>
         amount is not null
-            ? money.Required(properties, amount, currency, !hasLines) ?? money.OfMinor(0, currency)
+            ? money.Required(properties, amount, currency, !hasLines) ?? money.FromMinor(0, currency)
             : _total.Read(properties, lines, currency, mustBePositive: !hasLines);
 
     // An unreadable amount is ignored if the refund lists goods. Otherwise it is used, and the refund is rejected.
-    private static bool IsAmount(Fields properties, string name) => properties.Describing.Number(name) is { } amount
+    private static bool IsAmount(Fields properties, string name) => properties.Lenient.Number(name) is { } amount
         ? amount > 0
-        : !properties.Lacks(name) && OrderLines.Find(properties) is not { Count: > 0 };
+        : !properties.IsMissing(name) && OrderLines.Find(properties) is not { Count: > 0 };
 
     // With an amount, a product that is only named explains the refund and is not returned, as in 5.00 for a scratched
     // mug.
@@ -90,12 +90,12 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
             return false;
         }
 
-        if (!hasAmount || !properties.Lacks("products") || goods.All(line => line.TryGetProperty("price", out _)))
+        if (!hasAmount || !properties.IsMissing("products") || goods.All(line => line.TryGetProperty("price", out _)))
         {
             return true;
         }
 
-        properties.Describing.Fail(
+        properties.Lenient.Fail(
             Reasons.ProductsMissing, "products", "treated as money only: list returned goods here");
         return false;
     }

@@ -7,16 +7,16 @@ namespace Ecom.Ingestion.Vocabulary;
 /// Reads the year of birth, gender, location and configured custom traits from an identify event. All other traits are
 /// reported as ignored.
 /// </summary>
-/// <param name="kept">The names of the custom traits to store.</param>
-internal sealed class TraitReader(IReadOnlyCollection<string> kept)
+/// <param name="allowed">The names of the custom traits to store.</param>
+internal sealed class TraitReader(IReadOnlyCollection<string> allowed)
 {
-    private const int OldestAge = 120;
-    private const int MostNamed = 50;
+    private const int MaxAge = 120;
+    private const int MaxReported = 50;
 
-    private static readonly string[] _births =
+    private static readonly string[] _birthFields =
         ["birthYear", "birth_year", "birthday", "birthdate", "birth_date", "dateOfBirth", "date_of_birth"];
 
-    private static readonly HashSet<string> _read = new(_births, StringComparer.Ordinal)
+    private static readonly HashSet<string> _builtIn = new(_birthFields, StringComparer.Ordinal)
     {
         "email", "phone", "createdAt", "created_at", "gender", "consents", "address", "country", "region", "state",
         "city",
@@ -37,30 +37,30 @@ internal sealed class TraitReader(IReadOnlyCollection<string> kept)
     /// <summary>
     /// Returns whether the settings may list this trait. Personal and built-in traits are not allowed.
     /// </summary>
-    public static bool MayKeep(string name) => !_read.Contains(name) && !PersonalValues.IsPersonal(name);
+    public static bool MayKeep(string name) => !_builtIn.Contains(name) && !PersonalValues.IsPersonal(name);
 
     /// <summary>
     /// Reads the year of birth, or null if it is unknown. From a full birthday, only the year is stored.
     /// </summary>
     public static int? BirthYear(Fields traits, DateTimeOffset now)
     {
-        var name = Array.Find(_births, name => !traits.Lacks(name));
+        var name = Array.Find(_birthFields, name => !traits.IsMissing(name));
         if (name is null || Text(traits, name) is not { } text)
         {
             return null;
         }
 
         var today = DateOnly.FromDateTime(now.UtcDateTime);
-        var fault = EarliestBirth(text) switch
+        var error = EarliestBirth(text) switch
         {
             null => "neither a year such as 1985 nor a date such as 1985-03-31",
             { } birth when birth > today => "is in the future",
-            { } birth when birth.Year < today.Year - OldestAge => $"is more than {OldestAge} years ago",
+            { } birth when birth.Year < today.Year - MaxAge => $"is more than {MaxAge} years ago",
             _ => null,
         };
-        if (fault is not null)
+        if (error is not null)
         {
-            traits.Fail(Reasons.BirthYearInvalid, name, fault);
+            traits.Fail(Reasons.BirthYearInvalid, name, error);
             return null;
         }
 
@@ -91,42 +91,42 @@ internal sealed class TraitReader(IReadOnlyCollection<string> kept)
     }
 
     /// <summary>Reads the configured custom traits and reports all unused traits as ignored.</summary>
-    public Dictionary<string, string> Own(Fields traits, Fields? address)
+    public Dictionary<string, string> Custom(Fields traits, Fields? address)
     {
-        var own = new Dictionary<string, string>(StringComparer.Ordinal);
+        var custom = new Dictionary<string, string>(StringComparer.Ordinal);
         var dropped = new List<(Fields Where, string Name)>();
-        foreach (var name in traits.Names().Where(name => !_read.Contains(name)))
+        foreach (var name in traits.Names().Where(name => !_builtIn.Contains(name)))
         {
-            if (!kept.Contains(name))
+            if (!allowed.Contains(name))
             {
                 dropped.Add((traits, name));
             }
             else if (Value(traits, name) is { } value)
             {
-                own[name] = value;
+                custom[name] = value;
             }
         }
 
-        if (address is null && !traits.Lacks("address"))
+        if (address is null && !traits.IsMissing("address"))
         {
             traits.Fail(Reasons.TraitNotKept, "address", "of an object, only country, region and city are kept");
         }
 
         dropped.AddRange(address?.Names().Where(name => !_places.Contains(name)).Select(name => (address, name)) ?? []);
-        foreach (var (where, name) in dropped.Take(MostNamed))
+        foreach (var (where, name) in dropped.Take(MaxReported))
         {
             where.Fail(Reasons.TraitNotKept, name, ReferenceEquals(where, traits) && MayKeep(name)
                 ? "only traits that the setting Ingestion:Traits names are kept"
                 : "never kept");
         }
 
-        if (dropped.Count > MostNamed)
+        if (dropped.Count > MaxReported)
         {
-            traits.Fault.LeaveOut(new Rejection(
-                Reasons.TraitNotKept, traits.Path, $"and {dropped.Count - MostNamed} more that are not kept"));
+            traits.Errors.Ignore(new Rejection(
+                Reasons.TraitNotKept, traits.Path, $"and {dropped.Count - MaxReported} more that are not kept"));
         }
 
-        return own;
+        return custom;
     }
 
     private static string? Value(Fields traits, string name) =>

@@ -19,7 +19,7 @@ internal enum Reach
 /// </summary>
 internal sealed class ConditionReach
 {
-    private const int MostCombinations = 300_000;
+    private const int MaxCombinations = 300_000;
 
     private readonly CompiledRule _rule;
     private readonly (int Slot, bool IsText, double[] Numbers, string?[] Texts)[] _choices;
@@ -28,31 +28,31 @@ internal sealed class ConditionReach
     private readonly int _orders;
     private readonly int _sinceOrder;
     private readonly int _sinceFirstOrder;
-    private bool _holds;
-    private bool _fails;
+    private bool _canMatch;
+    private bool _canFail;
 
     private ConditionReach(CustomerFields fields, CompiledRule rule)
     {
         var schema = fields.Language.Schema;
-        int SlotOf(string name) => rule.Features.Contains(name) ? schema.Find(name)!.Value.Slot : -1;
+        int GetSlot(string name) => rule.Features.Contains(name) ? schema.Find(name)!.Value.Slot : -1;
         _rule = rule;
         _numbers = new double[schema.NumberCount];
         _texts = new string?[schema.TextCount];
-        _orders = SlotOf(CustomerFields.Orders);
-        _sinceOrder = SlotOf(CustomerFields.DaysSinceOrder);
-        _sinceFirstOrder = SlotOf(CustomerFields.DaysSinceFirstOrder);
+        _orders = GetSlot(CustomerFields.Orders);
+        _sinceOrder = GetSlot(CustomerFields.DaysSinceOrder);
+        _sinceFirstOrder = GetSlot(CustomerFields.DaysSinceFirstOrder);
         _choices =
         [
             .. rule.Features.Select(name => fields.All.First(field => field.Name == name)).Select(field => (
                 schema.Find(field.Name)!.Value.Slot, field.Type == RuleType.Text,
-                field.Type == RuleType.Text ? [] : ConditionValues.NumbersOf(rule, field),
-                field.Type == RuleType.Text ? ConditionValues.TextsOf(rule, field) : [])),
+                field.Type == RuleType.Text ? [] : ConditionValues.GetNumbers(rule, field),
+                field.Type == RuleType.Text ? ConditionValues.GetTexts(rule, field) : [])),
         ];
     }
 
-    public static Reach Of(CustomerFields fields, CompiledRule rule)
+    public static Reach Analyse(CustomerFields fields, CompiledRule rule)
     {
-        if (!rule.Parts.All(ConditionValues.IsPlain))
+        if (!rule.Parts.All(ConditionValues.IsSimple))
         {
             return Reach.Some;
         }
@@ -60,18 +60,18 @@ internal sealed class ConditionReach
         var search = new ConditionReach(fields, rule);
         var combinations = search._choices.Aggregate(
             1.0, (product, choice) => product * (choice.Numbers.Length + choice.Texts.Length));
-        if (combinations > MostCombinations)
+        if (combinations > MaxCombinations)
         {
             return Reach.Some;
         }
 
-        search.Try(0);
-        return search._holds ? search._fails ? Reach.Some : Reach.Everybody : Reach.Nobody;
+        search.Search(0);
+        return search._canMatch ? search._canFail ? Reach.Some : Reach.Everybody : Reach.Nobody;
     }
 
-    private void Try(int field)
+    private void Search(int field)
     {
-        if (_holds && _fails)
+        if (_canMatch && _canFail)
         {
             return;
         }
@@ -80,9 +80,9 @@ internal sealed class ConditionReach
         {
             if (IsPossible())
             {
-                var holds = _rule.Holds(new FeatureVector(_numbers, _texts));
-                _holds |= holds;
-                _fails |= !holds;
+                var matches = _rule.Matches(new FeatureVector(_numbers, _texts));
+                _canMatch |= matches;
+                _canFail |= !matches;
             }
 
             return;
@@ -100,7 +100,7 @@ internal sealed class ConditionReach
                 _numbers[slot] = numbers[i];
             }
 
-            Try(field + 1);
+            Search(field + 1);
         }
     }
 

@@ -16,50 +16,50 @@ internal static class ConditionValues
     /// Returns the numbers that a condition compares a field with. Its result can change only at these.
     /// </summary>
     /// <returns>Null if the condition uses arithmetic or compares fields with each other.</returns>
-    public static IReadOnlyList<double>? LimitsOf(CompiledRule rule, string field) => rule.Parts.All(IsPlain)
-        ? [.. ConstantsFor(rule, field).OfType<NumberLiteral>().Select(number => number.Value)]
+    public static IReadOnlyList<double>? GetThresholds(CompiledRule rule, string field) => rule.Parts.All(IsSimple)
+        ? [.. GetConstants(rule, field).OfType<NumberLiteral>().Select(number => number.Value)]
         : null;
 
     /// <summary>Returns whether a part of a condition uses no arithmetic and at most one field.</summary>
-    public static bool IsPlain(Expression part) =>
+    public static bool IsSimple(Expression part) =>
         part is not (Arithmetic or Negation or Call { Function: not ("coalesce" or "is_missing") })
-        && ValuesIn(part).OfType<FeatureReference>().Count() <= 1;
+        && GetValues(part).OfType<FeatureReference>().Count() <= 1;
 
     /// <summary>Returns the numbers to test for a field: the constants and their neighbours.</summary>
-    public static double[] NumbersOf(CompiledRule rule, CustomerField field)
+    public static double[] GetNumbers(CompiledRule rule, CustomerField field)
     {
-        var constants = ConstantsFor(rule, field.Name).OfType<NumberLiteral>().Select(number => number.Value)
-            .Append(0).Append(Large).Append(field.Lowest).Append(field.Highest)
+        var constants = GetConstants(rule, field.Name).OfType<NumberLiteral>().Select(number => number.Value)
+            .Append(0).Append(Large).Append(field.Min).Append(field.Max)
             .Where(double.IsFinite).Distinct().Order().ToArray();
         var between = constants.Zip(constants.Skip(1), (one, next) => (one + next) / 2);
-        var tried = field.IsWhole
+        var candidates = field.IsInteger
             ? constants.SelectMany(at => new[] { Math.Ceiling(at) - 1, Math.Floor(at), Math.Floor(at) + 1 })
             : constants.Concat(between).Prepend(constants[0] - 1).Append(constants[^1] + 1);
         return
         [
-            .. tried.Where(number => number >= field.Lowest && number <= field.Highest).Distinct(),
+            .. candidates.Where(number => number >= field.Min && number <= field.Max).Distinct(),
             .. field.IsAlwaysKnown ? [] : new[] { double.NaN },
         ];
     }
 
     /// <summary>Returns the strings to test for a field: the constants, a few other values, and null.</summary>
-    public static string?[] TextsOf(CompiledRule rule, CustomerField field)
+    public static string?[] GetTexts(CompiledRule rule, CustomerField field)
     {
-        var constants = ConstantsFor(rule, field.Name).OfType<TextLiteral>().Select(text => text.Value);
+        var constants = GetConstants(rule, field.Name).OfType<TextLiteral>().Select(text => text.Value);
         string[] others = [Another, "other", "mobile", .. _uninhabited];
         return [.. constants.Concat(others).Where(field.Allows).Distinct(), null];
     }
 
-    private static IEnumerable<Expression> ConstantsFor(CompiledRule rule, string name) => rule.Parts
-        .Select(ValuesIn)
+    private static IEnumerable<Expression> GetConstants(CompiledRule rule, string name) => rule.Parts
+        .Select(GetValues)
         .Where(values => values.OfType<FeatureReference>().Any(feature => feature.Name == name))
         .SelectMany(values => values);
 
-    private static Expression[] ValuesIn(Expression part) => part switch
+    private static Expression[] GetValues(Expression part) => part switch
     {
-        Comparison comparison => [.. ValuesIn(comparison.Left), .. ValuesIn(comparison.Right)],
-        Membership membership => [.. ValuesIn(membership.Value), .. membership.Items ?? []],
-        Call call => [.. call.Arguments.SelectMany(ValuesIn)],
+        Comparison comparison => [.. GetValues(comparison.Left), .. GetValues(comparison.Right)],
+        Membership membership => [.. GetValues(membership.Value), .. membership.Items ?? []],
+        Call call => [.. call.Arguments.SelectMany(GetValues)],
         _ => [part],
     };
 }

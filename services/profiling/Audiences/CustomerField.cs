@@ -28,24 +28,24 @@ internal sealed record CustomerField
 
     /// <summary>
     /// The SQL expression over <c>p</c> (profiles), <c>g</c> (customer_segments) and <c>s</c> (predictions). <c>{0}</c>
-    /// is replaced with <see cref="Of"/>.
+    /// is replaced with <see cref="Argument"/>.
     /// </summary>
     public required string Sql { get; init; }
 
     /// <summary>The name of the interest, event or trait that the field reads, or null if it has no argument.</summary>
-    public string? Of { get; init; }
+    public string? Argument { get; init; }
 
     /// <summary>Returns whether a string is a possible value of the field.</summary>
     public Func<string, bool> Allows { get; init; } = _ => true;
 
     /// <summary>The minimum value of a numeric field.</summary>
-    public double Lowest { get; init; }
+    public double Min { get; init; }
 
     /// <summary>The maximum value of a numeric field.</summary>
-    public double Highest { get; init; } = double.PositiveInfinity;
+    public double Max { get; init; } = double.PositiveInfinity;
 
     /// <summary>Whether all values are integers.</summary>
-    public bool IsWhole { get; init; } = true;
+    public bool IsInteger { get; init; } = true;
 
     /// <summary>Whether every customer has a value.</summary>
     public bool IsAlwaysKnown { get; init; }

@@ -3,7 +3,7 @@ using Ecom.Contracts.Orders;
 using Ecom.Features;
 using Ecom.Rules;
 using Ecom.Rules.Checking;
-using Ecom.ServiceDefaults.Tables;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Profiling.Audiences;
 
@@ -25,7 +25,7 @@ internal sealed class CustomerFields
         Count(Orders, "orders that were not cancelled", "p.orders"),
         Count("spent", "minor units of the base currency, after refunds", "p.spent - p.refunded") with
         {
-            Lowest = double.NegativeInfinity,
+            Min = double.NegativeInfinity,
         },
         Count("refunded", "minor units refunded", "p.refunded"),
         Count("views", "product views", "p.views"),
@@ -43,22 +43,22 @@ internal sealed class CustomerFields
             Text = "year of birth",
             Form = FieldForm.Number,
             Sql = "p.birth_year",
-            Lowest = 1850,
-            Highest = 2150,
+            Min = 1850,
+            Max = 2150,
         },
-        Word("gender", "female, male or other", "p.gender") with { Allows = _genders.Contains },
-        Word("country", "ISO 3166 code, such as \"FR\"", "p.country") with { Allows = IsCountry },
-        Word("region", "as provided", "p.region"),
-        Word("city", "as provided", "p.city"),
-        Word("segment", $"one of {string.Join(", ", SegmentNames.All)}", "g.segment") with
+        TextField("gender", "female, male or other", "p.gender") with { Allows = _genders.Contains },
+        TextField("country", "ISO 3166 code, such as \"FR\"", "p.country") with { Allows = IsCountry },
+        TextField("region", "as provided", "p.region"),
+        TextField("city", "as provided", "p.city"),
+        TextField("segment", $"one of {string.Join(", ", SegmentNames.All)}", "g.segment") with
         {
             Allows = SegmentNames.All.Contains,
         },
-        Word("price_level", "low, middle or high: their preferred third of prices", "p.interests ->> 'priceLevel'")
+        TextField("price_level", "low, middle or high: their preferred third of prices", "p.interests ->> 'priceLevel'")
             with { Allows = _levels.Contains },
         Share("discount_share", "share of orders with a discount, 0 to 1", "(p.interests ->> 'discounts')::float8"),
         Number("usual_hour", "hour of the day at which they usually visit, 0 to 23", "(p.interests ->> 'hour')::int")
-            with { Highest = 23 },
+            with { Max = 23 },
         Share("buys_30_days", "probability of an order within 30 days, 0 to 1", "s.buys_30_days"),
         Share("buys_90_days", "the same within 90 days", "s.buys_90_days"),
         Share("leaves", "probability that no order comes within 90 days", "1 - s.buys_90_days"),
@@ -66,10 +66,10 @@ internal sealed class CustomerFields
         Share("active", "probability that they have not left for good", "s.active"),
         Number("expected_orders", "days with an order that are expected in a year", "s.expected_orders") with
         {
-            IsWhole = false,
+            IsInteger = false,
         },
         Number("lifetime_value", "value of those orders, in minor units", "s.lifetime_value"),
-        Word("device", "mobile, tablet or desktop: what they use most", "p.interests ->> 'device'") with
+        TextField("device", "mobile, tablet or desktop: what they use most", "p.interests ->> 'device'") with
         {
             Allows = _devices.Contains,
         },
@@ -86,8 +86,8 @@ internal sealed class CustomerFields
     /// </param>
     public CustomerFields(IEnumerable<string> traits, params IEnumerable<string> conditions)
     {
-        var measured = conditions.SelectMany(Measure.In).Distinct().Select(Measured).OfType<CustomerField>();
-        _fields = [.. _standard, .. traits.SelectMany(OfTrait), .. measured];
+        var measured = conditions.SelectMany(Measure.FindAll).Distinct().Select(ForMeasure).OfType<CustomerField>();
+        _fields = [.. _standard, .. traits.SelectMany(ForTrait), .. measured];
         Language = new RuleLanguage(new FeatureSchema(
             _fields.Select(field => KeyValuePair.Create(field.Name, field.Type))));
     }
@@ -97,27 +97,27 @@ internal sealed class CustomerFields
     public RuleLanguage Language { get; }
 
     /// <summary>Creates the field for the interest in a category or brand.</summary>
-    public static CustomerField InterestIn(string name) => new()
+    public static CustomerField ForInterest(string name) => new()
     {
         Name = new Measure(Interest, name).Feature,
         Text = "share of their interest that goes to a category or brand: 0 to 1, below 0 for dislike",
         Form = FieldForm.Number,
         Sql = "coalesce(p.interests -> 'categories' ->> {0}, p.interests -> 'brands' ->> {0}, '0')::float8",
-        Of = name,
-        Lowest = -1,
-        Highest = 1,
-        IsWhole = false,
+        Argument = name,
+        Min = -1,
+        Max = 1,
+        IsInteger = false,
         IsAlwaysKnown = true,
     };
 
     /// <summary>Creates the field that counts an event over a number of days.</summary>
-    public static CustomerField EventsOf(int days, string name) => new()
+    public static CustomerField ForEvents(int days, string name) => new()
     {
-        Name = new Measure(EventsIn(days), name).Feature,
+        Name = new Measure(EventsName(days), name).Feature,
         Text = $"how often a standard or custom event happened; also over {string.Join(", ", EventDays)} days",
         Form = FieldForm.Number,
         Sql = CountEventsSql(days, name),
-        Of = name,
+        Argument = name,
         IsAlwaysKnown = true,
     };
 
@@ -146,27 +146,27 @@ internal sealed class CustomerFields
             : counted;
     }
 
-    private static CustomerField? Measured(Measure measure) =>
-        measure.Name == Interest ? InterestIn(measure.Of)
-        : Array.Find(EventDays, days => EventsIn(days) == measure.Name) is > 0 and var days
-            ? EventsOf(days, measure.Of)
+    private static CustomerField? ForMeasure(Measure measure) =>
+        measure.Name == Interest ? ForInterest(measure.Argument)
+        : Array.Find(EventDays, days => EventsName(days) == measure.Name) is > 0 and var days
+            ? ForEvents(days, measure.Argument)
             : null;
 
-    private static string EventsIn(int days) => $"events_{days}d";
+    private static string EventsName(int days) => $"events_{days}d";
 
     /// <summary>Returns the text and number fields for one of the shop's custom traits.</summary>
-    private static CustomerField[] OfTrait(string trait) =>
+    private static CustomerField[] ForTrait(string trait) =>
     [
-        Word($"trait_{trait}", "custom trait, as text", "p.traits ->> {0}") with { Of = trait },
+        TextField($"trait_{trait}", "custom trait, as text", "p.traits ->> {0}") with { Argument = trait },
         new()
         {
             Name = $"number_{trait}",
             Text = "the same as a number, where it is one",
             Form = FieldForm.NumberInText,
             Sql = "p.traits ->> {0}",
-            Of = trait,
-            Lowest = double.NegativeInfinity,
-            IsWhole = false,
+            Argument = trait,
+            Min = double.NegativeInfinity,
+            IsInteger = false,
         },
     ];
 
@@ -177,9 +177,9 @@ internal sealed class CustomerFields
         Number(name, text, sql) with { IsAlwaysKnown = true };
 
     private static CustomerField Share(string name, string text, string sql) =>
-        Number(name, text, sql) with { Highest = 1, IsWhole = false };
+        Number(name, text, sql) with { Max = 1, IsInteger = false };
 
-    private static CustomerField Word(string name, string text, string sql) =>
+    private static CustomerField TextField(string name, string text, string sql) =>
         new() { Name = name, Text = text, Form = FieldForm.Text, Sql = sql };
 
     private static CustomerField Days(string name, string since, string sql) =>

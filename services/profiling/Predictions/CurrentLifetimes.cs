@@ -1,11 +1,10 @@
-using Ecom.Profiling.Storage;
-using Ecom.ServiceDefaults.Jobs;
+using Ecom.Hosting.Jobs;
 
 namespace Ecom.Profiling.Predictions;
 
 /// <summary>Caches the lifetime models of the latest scoring run on each replica.</summary>
-internal sealed class CurrentLifetimes(ScoredCustomers scored, ILogger<CurrentLifetimes> logger)
-    : Follower("the lifetime models", TimeSpan.FromSeconds(1), logger)
+internal sealed class CurrentLifetimes(ScoredCustomerStore scored, ILogger<CurrentLifetimes> logger)
+    : PollingCache("the lifetime models", TimeSpan.FromSeconds(1), logger)
 {
     private volatile Scoring? _last;
     private volatile LifetimeModels? _models;
@@ -17,16 +16,16 @@ internal sealed class CurrentLifetimes(ScoredCustomers scored, ILogger<CurrentLi
     public LifetimeModels? Models => _models;
 
     /// <summary>Replaces the cached models with those of a scoring run.</summary>
-    public void Take(Scoring? scoring)
+    public void Update(Scoring? scoring)
     {
         if (scoring?.ScoredAt != _last?.ScoredAt)
         {
-            _models = scoring?.Lifetime is { } parameters ? LifetimeModels.Of(parameters) : null;
+            _models = scoring?.Lifetime is { } parameters ? LifetimeModels.FromParameters(parameters) : null;
         }
 
         _last = scoring;
     }
 
-    protected override async Task FollowAsync(CancellationToken cancellation) =>
-        Take(await scored.ReadLastAsync(cancellation));
+    protected override async Task RefreshAsync(CancellationToken cancellation) =>
+        Update(await scored.ReadLastAsync(cancellation));
 }

@@ -1,14 +1,13 @@
 using Ecom.Algorithms.Customers;
-using Ecom.Profiling.Storage;
-using Ecom.ServiceDefaults.Jobs;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Hosting.Jobs;
+using Ecom.Storage.Artefacts;
 
 namespace Ecom.Profiling.Predictions;
 
 /// <summary>Caches the promoted purchase models on each replica and polls for changes every second.</summary>
 internal sealed partial class CurrentPurchases(
     PredictionStore store, ArtefactCache artefacts, ILogger<CurrentPurchases> logger)
-    : Follower("the purchase models", TimeSpan.FromSeconds(1), logger)
+    : PollingCache("the purchase models", TimeSpan.FromSeconds(1), logger)
 {
     public const string Model = "purchases";
 
@@ -17,7 +16,7 @@ internal sealed partial class CurrentPurchases(
     /// <summary>Null until the first models are promoted.</summary>
     public ServedPurchases? Served => _served;
 
-    protected override async Task FollowAsync(CancellationToken cancellation)
+    protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var current = await store.ReadCurrentAsync(Model, cancellation);
         if (current is not null && current.ModelVersion != _served?.Version)

@@ -7,8 +7,8 @@ namespace Ecom.Profiling.Predictions;
 /// <param name="Spending">The model of spend per day with orders.</param>
 internal sealed record LifetimeModels(BetaGeometricModel Buying, SpendModel Spending)
 {
-    private const int FewestCustomers = 200;
-    private const int FewestReturned = 50;
+    private const int MinCustomers = 200;
+    private const int MinRepeatCustomers = 50;
     private const double Week = 7;
     private const double Year = 52;
     private const long Day = 86_400_000;
@@ -20,35 +20,35 @@ internal sealed record LifetimeModels(BetaGeometricModel Buying, SpendModel Spen
     public static (LifetimeModels? Models, string? Fault) Fit(IReadOnlyList<BuyingDays> customers, int today)
     {
         var returned = customers.Where(one => one.Days > 1).ToArray();
-        if (customers.Count < FewestCustomers || returned.Length < FewestReturned)
+        if (customers.Count < MinCustomers || returned.Length < MinRepeatCustomers)
         {
             return (null, $"Too few customers: {customers.Count} ordered, {returned.Length} of them on another day "
-                + $"again. At least {FewestCustomers} and {FewestReturned} are needed.");
+                + $"again. At least {MinCustomers} and {MinRepeatCustomers} are needed.");
         }
 
         var buying = BetaGeometricModel.Fit(
             [.. customers.Select(one => new PurchaseHistory(
                 one.Days - 1, (one.Last - one.First) / Week, (Math.Max(today, one.Last) - one.First) / Week))],
             leavesAfterFirst: true);
-        if (buying.Fault is { } wrong)
+        if (buying.Fault is { } failure)
         {
-            return (null, $"{buying.Name} is {wrong}. Only what orders and visits tell is used.");
+            return (null, $"{buying.Name} is {failure}. Only what orders and visits tell is used.");
         }
 
-        if (returned.Count(one => one.Spent > 0) < FewestReturned)
+        if (returned.Count(one => one.Spent > 0) < MinRepeatCustomers)
         {
             return (null, "Too few customers kept what they ordered.");
         }
 
         var spending = SpendModel.Fit(returned.Select(one => (one.Days, one.Spent / one.Days)));
-        return spending.Fault is { } fault
-            ? (null, $"Gamma-Gamma is {fault}.")
+        return spending.Fault is { } error
+            ? (null, $"Gamma-Gamma is {error}.")
             : (new LifetimeModels(buying, spending), null);
     }
 
     /// <summary>Restores models from <see cref="Parameters"/>.</summary>
-    public static LifetimeModels Of(IReadOnlyDictionary<string, double> parameters) =>
-        new(BetaGeometricModel.Of(parameters, leavesAfterFirst: true), SpendModel.Of(parameters));
+    public static LifetimeModels FromParameters(IReadOnlyDictionary<string, double> parameters) =>
+        new(BetaGeometricModel.FromParameters(parameters, leavesAfterFirst: true), SpendModel.FromParameters(parameters));
 
     /// <summary>Returns all parameters, named as in the literature.</summary>
     public Dictionary<string, double> Parameters() => new(Buying.Parameters.Concat(Spending.Parameters));
@@ -56,7 +56,7 @@ internal sealed record LifetimeModels(BetaGeometricModel Buying, SpendModel Spen
     /// <summary>Predicts a customer's next year. Returns null if the customer has no orders.</summary>
     /// <param name="orders">The customer's orders in chronological order.</param>
     /// <param name="nowMs">The start of the prediction, in Unix milliseconds.</param>
-    public LifetimeOutlook? Tell(ReadOnlySpan<CustomerOrder> orders, long nowMs)
+    public LifetimeOutlook? Predict(ReadOnlySpan<CustomerOrder> orders, long nowMs)
     {
         var (days, last, spent, today) = (0, 0L, 0.0, nowMs / Day);
         foreach (var order in orders)

@@ -14,12 +14,12 @@ internal sealed record Grouping(string Name, string Sql, Bands? Bands = null)
         ["age", "gender", "country", "region", "city", "segment", "orders", "spent"];
 
     /// <param name="name">One of <see cref="Names"/>.</param>
-    /// <param name="fifths">The lower bounds of the second to fifth spend quintiles.</param>
-    public static Grouping Of(string name, IReadOnlyList<long> fifths) => name switch
+    /// <param name="quintiles">The lower bounds of the second to fifth spend quintiles.</param>
+    public static Grouping Create(string name, IReadOnlyList<long> quintiles) => name switch
     {
         "age" => InBands(name, "extract(year from @now at time zone @zone) - birth_year", _ages),
         "orders" => InBands(name, "orders", _orders),
-        "spent" => InBands(name, "greatest(0, spent - refunded)", new Bands([0, 1, .. Rounded(fifths)])),
+        "spent" => InBands(name, "greatest(0, spent - refunded)", new Bands([0, 1, .. Rounded(quintiles)])),
         _ => new Grouping(name, name),
     };
 
@@ -28,10 +28,10 @@ internal sealed record Grouping(string Name, string Sql, Bands? Bands = null)
         value is null || Bands is null ? value : Bands.Names[int.Parse(value, null)];
 
     private static Grouping InBands(string name, string value, Bands bands) => new(
-        name, $"width_bucket(({value})::bigint, array[{string.Join(',', bands.Lowest)}]::bigint[]) - 1", bands);
+        name, $"width_bucket(({value})::bigint, array[{string.Join(',', bands.LowerBounds)}]::bigint[]) - 1", bands);
 
     // Round to two significant digits, so that the bands are easy to read.
-    private static IEnumerable<long> Rounded(IReadOnlyList<long> fifths) => fifths
+    private static IEnumerable<long> Rounded(IReadOnlyList<long> quintiles) => quintiles
         .Select(amount =>
         {
             var unit = (long)Math.Pow(10, Math.Max(0, Math.Floor(Math.Log10(Math.Max(1, amount))) - 1));

@@ -8,10 +8,10 @@ namespace Ecom.Profiling.Reports;
 internal static class HeatMap
 {
     private const int Left = 96;
-    private const int Upper = 44;
-    private const int Narrowest = 58;
-    private const int Letter = 7;
-    private const int Row = 26;
+    private const int Top = 44;
+    private const int MinColumnWidth = 58;
+    private const int CharWidth = 7;
+    private const int RowHeight = 26;
 
     /// <param name="title">The title of the chart.</param>
     /// <param name="columns">The column headings.</param>
@@ -21,8 +21,8 @@ internal static class HeatMap
         IReadOnlyList<string> columns,
         IReadOnlyList<(string Head, IReadOnlyList<(double Share, string Text)?> Cells)> rows)
     {
-        var column = Math.Max(Narrowest, Letter * columns.Select(head => head.Length).DefaultIfEmpty().Max());
-        var (width, height) = (Left + (column * columns.Count) + 4, Upper + (Row * rows.Count) + 4);
+        var column = Math.Max(MinColumnWidth, CharWidth * columns.Select(head => head.Length).DefaultIfEmpty().Max());
+        var (width, height) = (Left + (column * columns.Count) + 4, Top + (RowHeight * rows.Count) + 4);
         var svg = new StringBuilder();
         svg.Append(CultureInfo.InvariantCulture, $"<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\" ");
         svg.Append(CultureInfo.InvariantCulture, $"width=\"{width}\" viewBox=\"0 0 {width} {height}\" ");
@@ -31,12 +31,12 @@ internal static class HeatMap
         Write(0, 14, "start", title);
         foreach (var (at, head) in columns.Index())
         {
-            Write(Left + (column * at) + (column / 2), Upper - 8, "middle", head);
+            Write(Left + (column * at) + (column / 2), Top - 8, "middle", head);
         }
 
         foreach (var (line, (head, cells)) in rows.Index())
         {
-            var y = Upper + (Row * line);
+            var y = Top + (RowHeight * line);
             Write(Left - 8, y + 17, "end", head);
             foreach (var (at, cell) in cells.Index())
             {
@@ -44,7 +44,7 @@ internal static class HeatMap
                 {
                     var x = Left + (column * at);
                     svg.Append(CultureInfo.InvariantCulture, $"<rect x=\"{x}\" y=\"{y}\" width=\"{column - 2}\" ");
-                    svg.Append(CultureInfo.InvariantCulture, $"height=\"{Row - 2}\" rx=\"3\" fill=\"#2a8a96\" ");
+                    svg.Append(CultureInfo.InvariantCulture, $"height=\"{RowHeight - 2}\" rx=\"3\" fill=\"#2a8a96\" ");
                     var shade = 0.06 + (0.44 * Math.Clamp(share, 0, 1));
                     svg.Append(CultureInfo.InvariantCulture, $"fill-opacity=\"{shade:0.##}\"/>");
                     Write(x + (column / 2) - 1, y + 16, "middle", text);

@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Numerics;
-using Ecom.Profiling.Storage;
 
 namespace Ecom.Profiling.Reports;
 
@@ -16,7 +15,7 @@ namespace Ecom.Profiling.Reports;
 internal sealed record SecondOrder(
     string ProductId, string? Name, int Buyers, int Again, double Share, double OthersShare, bool IsCertain)
 {
-    private const double FalseAlarms = 0.05;
+    private const double FalseDiscoveryRate = 0.05;
 
     /// <summary>Compares each product with all others and returns them with the highest repeat rate first.</summary>
     /// <param name="all">The counts for all first orders.</param>
@@ -25,16 +24,16 @@ internal sealed record SecondOrder(
     {
         var compared = products
             .Where(one => one.Buyers < all.Buyers)
-            .Select(one => (One: one, Chance: ChanceOf(one, all)))
+            .Select(one => (One: one, Chance: ComputePValue(one, all)))
             .OrderBy(one => one.Chance)
             .ToArray();
 
         // Among many products, some stand out by chance. This limits the false discovery rate to 5% (Benjamini and
         // Hochberg, Journal of the Royal Statistical Society B, 1995).
-        var certain = 0;
-        foreach (var (at, (_, chance)) in compared.Index())
+        var significant = 0;
+        foreach (var (at, (_, pValue)) in compared.Index())
         {
-            certain = chance <= FalseAlarms * (at + 1) / compared.Length ? at + 1 : certain;
+            significant = pValue <= FalseDiscoveryRate * (at + 1) / compared.Length ? at + 1 : significant;
         }
 
         return [.. compared
@@ -45,17 +44,17 @@ internal sealed record SecondOrder(
                 one.One.Again,
                 (double)one.One.Again / one.One.Buyers,
                 (double)(all.Again - one.One.Again) / (all.Buyers - one.One.Buyers),
-                at < certain))
+                at < significant))
             .OrderByDescending(one => one.Share)
             .ThenBy(one => one.ProductId, StringComparer.Ordinal)];
     }
 
     // A two-sided z-test of two proportions.
-    private static double ChanceOf(FirstProduct one, FirstProduct all)
+    private static double ComputePValue(FirstProduct one, FirstProduct all)
     {
         double others = all.Buyers - one.Buyers;
-        var usual = (double)all.Again / all.Buyers;
-        var deviation = Math.Sqrt(usual * (1 - usual) * ((1.0 / one.Buyers) + (1 / others)));
+        var pooled = (double)all.Again / all.Buyers;
+        var deviation = Math.Sqrt(pooled * (1 - pooled) * ((1.0 / one.Buyers) + (1 / others)));
         var difference = ((double)one.Again / one.Buyers) - ((all.Again - one.Again) / others);
         return deviation == 0 ? 1 : 2 * (1 - NormalDistribution.Cumulative(Math.Abs(difference) / deviation));
     }

@@ -20,17 +20,17 @@ internal sealed class SegmentMoves(SegmentModel model, IReadOnlyList<DateTimeOff
     public void Add(IEnumerable<OrdersBetween> orders)
     {
         var steps = orders.ToDictionary(step => step.Time);
-        var (count, kept, first, last) = (0, 0L, default(DateTimeOffset?), default(DateTimeOffset?));
+        var (count, spent, first, last) = (0, 0L, default(DateTimeOffset?), default(DateTimeOffset?));
         string? before = null;
         for (var time = 0; time < newest.Count; time++)
         {
             if (steps.TryGetValue(time, out var step))
             {
-                (count, kept) = (count + step.Orders, kept + step.Kept);
+                (count, spent) = (count + step.Orders, spent + step.Kept);
                 (first, last) = (first ?? step.First, step.Last ?? last);
             }
 
-            var now = count == 0 ? null : model.Assign(new RfmValues(0, DaysTo(last), count, kept)
+            var now = count == 0 ? null : model.Assign(new RfmValues(0, DaysTo(last), count, spent)
             {
                 AgeDays = DaysTo(first),
             }).Name;
@@ -47,13 +47,13 @@ internal sealed class SegmentMoves(SegmentModel model, IReadOnlyList<DateTimeOff
     }
 
     /// <summary>Returns the customer counts by zero-based period and by segment at its start and end.</summary>
-    public IEnumerable<(int Period, string? From, string To, int Customers)> Counted()
+    public IEnumerable<(int Period, string? From, string To, int Customers)> GetCounts()
     {
-        var places = model.Segments.Index().ToDictionary(one => one.Item.Name, one => one.Index);
+        var indexes = model.Segments.Index().ToDictionary(one => one.Item.Name, one => one.Index);
         return _moves
             .OrderBy(move => move.Key.Period)
-            .ThenBy(move => move.Key.From is { } from ? places[from] : -1)
-            .ThenBy(move => places[move.Key.To])
+            .ThenBy(move => move.Key.From is { } from ? indexes[from] : -1)
+            .ThenBy(move => indexes[move.Key.To])
             .Select(move => (move.Key.Period, move.Key.From, move.Key.To, move.Value));
     }
 }

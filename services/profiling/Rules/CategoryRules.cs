@@ -1,6 +1,5 @@
 using Ecom.Algorithms.Association;
-using Ecom.Profiling.Storage;
-using Ecom.ServiceDefaults.Cleaning;
+using Ecom.Shops.Cleaning;
 
 namespace Ecom.Profiling.Rules;
 
@@ -9,8 +8,8 @@ namespace Ecom.Profiling.Rules;
 /// </summary>
 internal sealed class CategoryRules
 {
-    private const int MostRules = 50_000;
-    private const int MostPerCategory = 20;
+    private const int MaxRules = 50_000;
+    private const int MaxPerCategory = 20;
 
     private readonly RuleBaskets[] _levels;
 
@@ -30,22 +29,22 @@ internal sealed class CategoryRules
 
     /// <summary>Returns the strongest rules of each category, best first.</summary>
     /// <param name="segments">The segments whose baskets are counted. A null entry means all baskets.</param>
-    /// <param name="least">The minimum number of baskets that contain both categories.</param>
+    /// <param name="minCount">The minimum number of baskets that contain both categories.</param>
     /// <param name="confidence">The minimum confidence of a rule.</param>
     /// <param name="cancellation">Stops the search.</param>
     public IEnumerable<MinedRule> Mine(
-        IReadOnlyCollection<string?> segments, int least, double confidence, CancellationToken cancellation)
+        IReadOnlyCollection<string?> segments, int minCount, double confidence, CancellationToken cancellation)
     {
-        var most = MostRules / segments.Count / Math.Max(1, _levels.Sum(level => level.ItemCount));
-        var options = new PairRuleOptions { MinimumCount = least, PerItem = Math.Clamp(most, 1, MostPerCategory) };
+        var max = MaxRules / segments.Count / Math.Max(1, _levels.Sum(level => level.ItemCount));
+        var options = new PairRuleOptions { MinimumCount = minCount, PerItem = Math.Clamp(max, 1, MaxPerCategory) };
         return segments.SelectMany(segment =>
         {
             var found = Array.ConvertAll(_levels, level => PairRules.Find(
-                level.Of(segment).Select(basket => new PairCase(basket, basket)), options, cancellation));
+                level.ForSegment(segment).Select(basket => new PairCase(basket, basket)), options, cancellation));
             var tried = found.Sum(level => level.Tried);
             return _levels.Zip(found)
                 .SelectMany(level => level.Second.Rules.Where(rule => rule.Confidence >= confidence)
-                    .Select(rule => level.First.Name(rule, RuleSource.Exact, tried, segment)))
+                    .Select(rule => level.First.ToRule(rule, RuleSource.Exact, tried, segment)))
                 .OrderByDescending(rule => rule.Confidence)
                 .ThenByDescending(rule => rule.Lift);
         });

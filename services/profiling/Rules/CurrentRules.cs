@@ -1,7 +1,6 @@
 using Ecom.Algorithms.Association;
-using Ecom.Profiling.Storage;
-using Ecom.ServiceDefaults.Cleaning;
-using Ecom.ServiceDefaults.Jobs;
+using Ecom.Hosting.Jobs;
+using Ecom.Shops.Cleaning;
 
 namespace Ecom.Profiling.Rules;
 
@@ -9,7 +8,7 @@ namespace Ecom.Profiling.Rules;
 /// Caches the latest association rules, indexed by product, on each replica and polls for changes every second.
 /// </summary>
 internal sealed class CurrentRules(RuleStore store, ILogger<CurrentRules> logger)
-    : Follower("the rules", TimeSpan.FromSeconds(1), logger)
+    : PollingCache("the rules", TimeSpan.FromSeconds(1), logger)
 {
     private volatile ServedRules _served = ServedRules.None;
     private bool _hasCatalogue;
@@ -19,7 +18,7 @@ internal sealed class CurrentRules(RuleStore store, ILogger<CurrentRules> logger
 
     public ServedRules Served => _served;
 
-    protected override async Task FollowAsync(CancellationToken cancellation)
+    protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var hasCatalogue = _hasCatalogue || await store.HasCatalogueAsync(cancellation);
         var isStale = hasCatalogue != _hasCatalogue
@@ -81,7 +80,7 @@ internal sealed class ServedRules
     public long RunId { get; }
 
     /// <summary>Returns whether the product appears in a rule or in the catalogue.</summary>
-    public bool Knows(string productId) => _indexes.ContainsKey(productId) || _products.ContainsKey(productId);
+    public bool HasProduct(string productId) => _indexes.ContainsKey(productId) || _products.ContainsKey(productId);
 
     /// <summary>
     /// Returns the rules of each source ordered by confidence and then lift. Pair rules are ordered by product instead.
@@ -108,14 +107,14 @@ internal sealed class ServedRules
     }
 
     /// <summary>Returns the name of a rule's item, or the id of a product that is not in the catalogue.</summary>
-    public string NameOf(MinedRule rule, string id) => rule.Between == RuleItems.Categories
+    public string GetName(MinedRule rule, string id) => rule.Between == RuleItems.Categories
         ? CategoryPath.NameOf(id)
         : _products.GetValueOrDefault(id)?.Name ?? id;
 
     /// <summary>Filters rules to those that involve a category or its contents.</summary>
     /// <param name="rules">The rules.</param>
     /// <param name="category">A <see cref="CategoryPath"/>, which may omit its upper levels.</param>
-    public IEnumerable<MinedRule> About(IEnumerable<MinedRule> rules, string category)
+    public IEnumerable<MinedRule> InCategory(IEnumerable<MinedRule> rules, string category)
     {
         var known = new Dictionary<string, bool>();
         return rules.Where(rule => IsWithin(rule, rule.Consequent)

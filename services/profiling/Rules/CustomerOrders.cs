@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Association;
-using Ecom.Profiling.Storage;
 
 namespace Ecom.Profiling.Rules;
 
@@ -14,7 +13,7 @@ internal sealed class CustomerOrders
 
     /// <param name="orders">The orders.</param>
     /// <param name="baskets">The product indexes of each order.</param>
-    public static CustomerOrders Of(IReadOnlyList<PlacedOrder> orders, int[][] baskets) => new(
+    public static CustomerOrders Create(IReadOnlyList<PlacedOrder> orders, int[][] baskets) => new(
     [
         .. orders.Zip(baskets).Where(order => order.First.CustomerId is not null)
             .GroupBy(
@@ -24,7 +23,7 @@ internal sealed class CustomerOrders
     ]);
 
     /// <summary>Returns all products that each customer bought.</summary>
-    public IEnumerable<PairCase> OfCustomers() => _customers
+    public IEnumerable<PairCase> ByCustomer() => _customers
         .Select(orders => orders.SelectMany(order => order.Products).Distinct().ToArray())
         .Select(products => new PairCase(products, products));
 
@@ -39,8 +38,8 @@ internal sealed class CustomerOrders
             return [];
         }
 
-        var over = _customers.Max(orders => orders[^1].At).AddDays(-Days);
-        return _customers.SelectMany(orders => orders.Where(order => order.At <= over).Select(order => new PairCase(
+        var cutoff = _customers.Max(orders => orders[^1].At).AddDays(-Days);
+        return _customers.SelectMany(orders => orders.Where(order => order.At <= cutoff).Select(order => new PairCase(
             order.Products,
             [
                 .. orders.SkipWhile(next => next.At <= order.At)

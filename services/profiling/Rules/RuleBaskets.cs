@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Association;
-using Ecom.Profiling.Storage;
 
 namespace Ecom.Profiling.Rules;
 
@@ -15,19 +14,19 @@ internal sealed class RuleBaskets
     {
         (_orders, _between) = (orders, RuleItems.Products);
         _ids = [.. orders.SelectMany(order => order.Products).Distinct().Order(StringComparer.Ordinal)];
-        var numbers = NumbersOf(_ids);
+        var numbers = IndexIds(_ids);
         All = [.. orders.Select(order => Array.ConvertAll(order.Products, id => numbers[id]))];
     }
 
-    private RuleBaskets(RuleBaskets products, Func<string, string?> categoryOf)
+    private RuleBaskets(RuleBaskets products, Func<string, string?> getCategory)
     {
         (_orders, _between) = (products._orders, RuleItems.Categories);
-        var categories = Array.ConvertAll(products._ids, id => categoryOf(id));
+        var categories = Array.ConvertAll(products._ids, id => getCategory(id));
         _ids = [.. categories.OfType<string>().Distinct().Order(StringComparer.Ordinal)];
-        var numbers = NumbersOf(_ids);
-        var numberOf = Array.ConvertAll(categories, category => category is null ? -1 : numbers[category]);
+        var numbers = IndexIds(_ids);
+        var categoryNumbers = Array.ConvertAll(categories, category => category is null ? -1 : numbers[category]);
         All = Array.ConvertAll(products.All, basket => basket
-            .Select(product => numberOf[product]).Where(number => number >= 0).ToArray());
+            .Select(product => categoryNumbers[product]).Where(number => number >= 0).ToArray());
     }
 
     /// <summary>One basket per order, in the same order. A basket may repeat an item.</summary>
@@ -37,11 +36,11 @@ internal sealed class RuleBaskets
     public int ItemCount => _ids.Length;
 
     /// <summary>Returns the baskets with products replaced by their categories.</summary>
-    /// <param name="categoryOf">Gets a product's category. Products without one are omitted.</param>
-    public RuleBaskets ToCategories(Func<string, string?> categoryOf) => new(this, categoryOf);
+    /// <param name="getCategory">Gets a product's category. Products without one are omitted.</param>
+    public RuleBaskets ToCategories(Func<string, string?> getCategory) => new(this, getCategory);
 
     /// <summary>Returns the baskets of a segment's customers, or all baskets for null.</summary>
-    public int[][] Of(string? segment) =>
+    public int[][] ForSegment(string? segment) =>
         segment is null ? All : [.. All.Where((_, at) => _orders[at].Segments.Contains(segment))];
 
     /// <summary>Converts a rule from item indexes to ids.</summary>
@@ -49,7 +48,7 @@ internal sealed class RuleBaskets
     /// <param name="source">One of <see cref="RuleSource"/>.</param>
     /// <param name="tried">The number of rules tested, used to correct the p-value.</param>
     /// <param name="segment">The segment whose baskets were counted, or null for all baskets.</param>
-    public MinedRule Name(AssociationRule rule, string source, long tried, string? segment = null) => new()
+    public MinedRule ToRule(AssociationRule rule, string source, long tried, string? segment = null) => new()
     {
         Between = _between,
         Segment = segment,
@@ -64,6 +63,6 @@ internal sealed class RuleBaskets
         PValue = Math.Min(1, rule.PValue() * tried),
     };
 
-    private static Dictionary<string, int> NumbersOf(string[] ids) =>
+    private static Dictionary<string, int> IndexIds(string[] ids) =>
         ids.Index().ToDictionary(id => id.Item, id => id.Index);
 }

@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Association;
-using Ecom.Profiling.Storage;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling.Rules;
@@ -26,7 +25,7 @@ internal sealed record MinedRules
 internal sealed class RuleMiner(IOptions<ProfilingOptions> options)
 {
     // Rules from purchase histories are added only for products with fewer basket rules than this.
-    private const int Enough = 10;
+    private const int EnoughRules = 10;
     private const int PairsPerCustomerRule = 5;
 
     /// <summary>Mines the rules of the whole shop and of each segment.</summary>
@@ -40,21 +39,21 @@ internal sealed class RuleMiner(IOptions<ProfilingOptions> options)
     {
         var bought = new RuleBaskets(orders);
         string[] segments = [.. orders.SelectMany(order => order.Segments).Distinct().Order(StringComparer.Ordinal)];
-        var least = LeastOf(bought.All.Length);
-        var learnt = BasketRules.Learn(bought.All, OptionsFor(least), cancellation);
+        var minCount = GetMinCount(bought.All.Length);
+        var learnt = BasketRules.Learn(bought.All, CreateOptions(minCount), cancellation);
         return new MinedRules
         {
             Rules =
             [
-                .. learnt.Exact.Select(rule => bought.Name(rule, RuleSource.Exact, learnt.Tried)),
-                .. learnt.Pairs.Select(rule => bought.Name(rule, RuleSource.Pair, learnt.PairsTried)),
+                .. learnt.Exact.Select(rule => bought.ToRule(rule, RuleSource.Exact, learnt.Tried)),
+                .. learnt.Pairs.Select(rule => bought.ToRule(rule, RuleSource.Pair, learnt.PairsTried)),
                 .. MineHistories(orders, bought, learnt, cancellation),
                 .. MineSegments(bought, segments, learnt.MinimumCount, cancellation),
                 .. new CategoryRules(bought, products).Mine(
                     [null, .. segments], options.Value.MinimumBaskets, options.Value.MinimumConfidence, cancellation),
             ],
             MinimumBaskets = learnt.MinimumCount,
-            LimitReached = options.Value.MinimumSupport is not null && learnt.MinimumCount > least,
+            LimitReached = options.Value.MinimumSupport is not null && learnt.MinimumCount > minCount,
         };
     }
 
@@ -64,9 +63,9 @@ internal sealed class RuleMiner(IOptions<ProfilingOptions> options)
     {
         var known = learnt.Exact.Concat(learnt.Pairs).Where(rule => rule.Antecedent.Length == 1)
             .CountBy(rule => rule.Antecedent[0]).ToDictionary();
-        var histories = CustomerOrders.Of(orders, bought.All);
+        var histories = CustomerOrders.Create(orders, bought.All);
         var shared = PairRules.Find(
-            histories.OfCustomers(), new PairRuleOptions { PerItem = PairsPerCustomerRule }, cancellation);
+            histories.ByCustomer(), new PairRuleOptions { PerItem = PairsPerCustomerRule }, cancellation);
         var later = PairRules.Find(
             histories.Later(),
             new PairRuleOptions
@@ -76,42 +75,42 @@ internal sealed class RuleMiner(IOptions<ProfilingOptions> options)
                 WithItself = true,
             },
             cancellation);
-        return shared.Rules.Where(rule => known.GetValueOrDefault(rule.Antecedent[0]) < Enough)
-            .Select(rule => bought.Name(rule, RuleSource.Customers, shared.Tried))
+        return shared.Rules.Where(rule => known.GetValueOrDefault(rule.Antecedent[0]) < EnoughRules)
+            .Select(rule => bought.ToRule(rule, RuleSource.Customers, shared.Tried))
             .Concat(later.Rules.OrderByDescending(rule => rule.Confidence).ThenByDescending(rule => rule.Lift)
-                .Select(rule => bought.Name(rule, RuleSource.Later, later.Tried)));
+                .Select(rule => bought.ToRule(rule, RuleSource.Later, later.Tried)));
     }
 
     // The segments share one set of limits, so rules and work do not grow with their number. Item sets too rare for the
     // shop-wide rules are skipped, because a low threshold is the most expensive to search.
     private IEnumerable<MinedRule> MineSegments(
-        RuleBaskets bought, string[] segments, int leastOfAll, CancellationToken cancellation) =>
+        RuleBaskets bought, string[] segments, int shopMinCount, CancellationToken cancellation) =>
         segments.SelectMany(segment =>
         {
-            var baskets = bought.Of(segment);
-            var least = (int)((long)leastOfAll * baskets.Length / bought.All.Length);
-            var whole = OptionsFor(Math.Max(least, LeastOf(baskets.Length)));
+            var baskets = bought.ForSegment(segment);
+            var minCount = (int)((long)shopMinCount * baskets.Length / bought.All.Length);
+            var limits = CreateOptions(Math.Max(minCount, GetMinCount(baskets.Length)));
             var learnt = BasketRules.Learn(
                 baskets,
-                whole with
+                limits with
                 {
-                    MaximumItemSets = Math.Max(1, whole.MaximumItemSets / segments.Length),
-                    MaximumRules = whole.MaximumRules / segments.Length,
+                    MaximumItemSets = Math.Max(1, limits.MaximumItemSets / segments.Length),
+                    MaximumRules = limits.MaximumRules / segments.Length,
                     MaximumPairs = 0,
                 },
                 cancellation);
-            return learnt.Exact.Select(rule => bought.Name(rule, RuleSource.Exact, learnt.Tried, segment));
+            return learnt.Exact.Select(rule => bought.ToRule(rule, RuleSource.Exact, learnt.Tried, segment));
         });
 
-    private BasketRuleOptions OptionsFor(int least) => new()
+    private BasketRuleOptions CreateOptions(int minCount) => new()
     {
-        MinimumCount = least,
+        MinimumCount = minCount,
         MinimumConfidence = options.Value.MinimumConfidence,
         MaximumLength = options.Value.MaxItemSetSize,
         MaximumItemSets = options.Value.MaxItemSets,
     };
 
-    private int LeastOf(int baskets) => Math.Max(
+    private int GetMinCount(int baskets) => Math.Max(
         options.Value.MinimumBaskets,
-        options.Value.MinimumSupport is { } share ? ItemSetOptions.CountOf(share, baskets) : 0);
+        options.Value.MinimumSupport is { } share ? ItemSetOptions.SupportToCount(share, baskets) : 0);
 }

@@ -1,21 +1,20 @@
 using Ecom.Algorithms.Segmentation;
-using Ecom.Profiling.Storage;
-using Ecom.ServiceDefaults.Jobs;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Hosting.Jobs;
+using Ecom.Storage.Artefacts;
 
 namespace Ecom.Profiling.Segments;
 
 /// <summary>Caches the promoted segmentation on each replica and polls for changes every second.</summary>
 internal sealed partial class CurrentSegments(
     SegmentStore store, ArtefactCache artefacts, ILogger<CurrentSegments> logger)
-    : Follower("the segmentation", TimeSpan.FromSeconds(1), logger)
+    : PollingCache("the segmentation", TimeSpan.FromSeconds(1), logger)
 {
     private volatile ServedSegments? _served;
 
     /// <summary>Null until the first segmentation is promoted.</summary>
     public ServedSegments? Served => _served;
 
-    protected override async Task FollowAsync(CancellationToken cancellation)
+    protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var current = await store.ReadCurrentAsync(cancellation);
         if (current is not null && current.ModelVersion != _served?.Version)

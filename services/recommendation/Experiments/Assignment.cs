@@ -1,9 +1,10 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
-using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Rules;
+using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Experiments;
 
@@ -11,18 +12,18 @@ namespace Ecom.Recommendation.Experiments;
 internal sealed class RunningExperiment
 {
     private readonly Arm[] _arms;
-    private readonly double[] _ends;
+    private readonly double[] _upperBounds;
     private readonly double _share;
 
     /// <param name="experiment">The experiment.</param>
     /// <param name="placement">The placement's current settings.</param>
     /// <param name="rules">The rules that the arms refer to.</param>
-    /// <param name="shelf">All products.</param>
+    /// <param name="products">All products.</param>
     public RunningExperiment(
         Experiment experiment,
         Placement placement,
         IReadOnlyCollection<Rule> rules,
-        IReadOnlyList<Product>? shelf = null)
+        IReadOnlyList<Product>? products = null)
     {
         Number = experiment.Number;
         Name = experiment.Name;
@@ -39,13 +40,13 @@ internal sealed class RunningExperiment
                 Propensity = arm.Weight / weight,
                 IsStopped = experiment.StoppedArms.Contains(arm.Name),
                 Placement = arm.Settings?.ToPlacement(placement.Name, placement.Version) ?? placement,
-                Rules = arm.Rules is null ? null : RuleSet.Of(
+                Rules = arm.Rules is null ? null : RuleSet.Compile(
                     rules.Where(rule => rule.State != "retired" && arm.Rules.Contains(rule.Number)),
                     placement.Name,
-                    shelf),
+                    products),
             }),
         ];
-        _ends = [.. _arms.Select((_, index) => _arms.Take(index + 1).Sum(arm => arm.Propensity))];
+        _upperBounds = [.. _arms.Select((_, index) => _arms.Take(index + 1).Sum(arm => arm.Propensity))];
     }
 
     /// <summary>Whether an arm has rules that select products from the catalogue.</summary>
@@ -57,7 +58,7 @@ internal sealed class RunningExperiment
 
     /// <summary>Returns the visitor's arm, which is deterministic, or null if the visitor does not take part.</summary>
     /// <param name="unit">The visitor's randomisation unit.</param>
-    public Arm? ArmOf(long unit)
+    public Arm? FindArm(long unit)
     {
         // Two independent draws, so that raising the share adds visitors without moving any to another arm.
         if (Draw(unit, (2 * (ulong)Number) + 1) >= _share)
@@ -67,7 +68,7 @@ internal sealed class RunningExperiment
 
         var draw = Draw(unit, 2 * (ulong)Number);
         var index = 0;
-        while (index < _ends.Length - 1 && draw >= _ends[index])
+        while (index < _upperBounds.Length - 1 && draw >= _upperBounds[index])
         {
             index++;
         }
@@ -82,13 +83,13 @@ internal sealed class RunningExperiment
     /// Returns the randomisation unit: the browser if provided, so that signing in does not change the arm, otherwise
     /// the customer. Returns null if neither is provided.
     /// </summary>
-    public static long? UnitOf(string? customerId, string? anonymousId) =>
-        Visitor.Of(anonymousId is null ? customerId : null, anonymousId) is { } visitor ? UnitOf(visitor) : null;
+    public static long? GetUnit(string? customerId, string? anonymousId) =>
+        Visitor.From(anonymousId is null ? customerId : null, anonymousId) is { } visitor ? GetUnit(visitor) : null;
 
     /// <summary>
     /// Returns the randomisation unit of a <see cref="Visitor"/> key: the first 64 bits of its SHA-256.
     /// </summary>
-    public static long UnitOf(string visitor)
+    public static long GetUnit(string visitor)
     {
         Span<byte> text = stackalloc byte[Encoding.UTF8.GetMaxByteCount(visitor.Length)];
         var length = Encoding.UTF8.GetBytes(visitor, text);

@@ -42,7 +42,7 @@ internal sealed record GuardRail
     public double Tolerance { get; init; }
 
     [JsonIgnore]
-    public bool MoreIsWorse => !VisitorMetrics.Names.Contains(Metric);
+    public bool HigherIsWorse => !VisitorMetrics.Names.Contains(Metric);
 }
 
 /// <summary>The metrics that are measured per visitor.</summary>

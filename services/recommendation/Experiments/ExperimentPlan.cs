@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
+using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Rules;
-using Ecom.Recommendation.Settings;
 
 namespace Ecom.Recommendation.Experiments;
 
@@ -13,7 +13,7 @@ namespace Ecom.Recommendation.Experiments;
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ExperimentPlan
 {
-    private const int MostArms = 8;
+    private const int MaxArms = 8;
 
     /// <summary>The placement whose visitors take part.</summary>
     [Required]
@@ -63,8 +63,8 @@ internal sealed record ExperimentPlan
     public IEnumerable<long> NamedRules => Arms.SelectMany(arm => arm.Rules ?? []).Distinct();
 
     /// <summary>Returns the validation errors by JSON path.</summary>
-    /// <param name="longestAnswer">The maximum number of products in a response.</param>
-    public Dictionary<string, string[]> Check(int longestAnswer)
+    /// <param name="maxCount">The maximum number of products in a response.</param>
+    public Dictionary<string, string[]> Validate(int maxCount)
     {
         var errors = new Dictionary<string, string[]>();
         errors.CheckText("placement", Placement);
@@ -78,7 +78,7 @@ internal sealed record ExperimentPlan
             errors["metric"] = [$"One of: {string.Join(", ", VisitorMetrics.Names)}."];
         }
 
-        CheckArms(errors, longestAnswer);
+        ValidateArms(errors, maxCount);
         foreach (var (index, rail) in GuardRails.Index())
         {
             if (!GuardRail.Names.Contains(rail.Metric))
@@ -92,11 +92,11 @@ internal sealed record ExperimentPlan
         return errors;
     }
 
-    private void CheckArms(Dictionary<string, string[]> errors, int longestAnswer)
+    private void ValidateArms(Dictionary<string, string[]> errors, int maxCount)
     {
-        if (Arms.Count is < 2 or > MostArms)
+        if (Arms.Count is < 2 or > MaxArms)
         {
-            errors["arms"] = [$"2 to {MostArms} arms, the control first."];
+            errors["arms"] = [$"2 to {MaxArms} arms, the control first."];
         }
 
         foreach (var (index, arm) in Arms.Index())
@@ -108,12 +108,12 @@ internal sealed record ExperimentPlan
                 errors[$"arms[{index}].name"] = [$"\"{arm.Name}\" is listed twice."];
             }
 
-            if (arm.Rules is { } rules && (rules.Count > RuleSet.MostRules || rules.Distinct().Count() < rules.Count))
+            if (arm.Rules is { } rules && (rules.Count > RuleSet.MaxRules || rules.Distinct().Count() < rules.Count))
             {
-                errors[$"arms[{index}].rules"] = [$"At most {RuleSet.MostRules} numbers, each once."];
+                errors[$"arms[{index}].rules"] = [$"At most {RuleSet.MaxRules} numbers, each once."];
             }
 
-            foreach (var (path, reasons) in arm.Settings?.Check(longestAnswer) ?? [])
+            foreach (var (path, reasons) in arm.Settings?.Validate(maxCount) ?? [])
             {
                 errors[$"arms[{index}].settings.{path}"] = reasons;
             }

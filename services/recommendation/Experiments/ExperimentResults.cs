@@ -26,7 +26,7 @@ internal sealed record ExperimentResults
     public required IReadOnlyList<ArmResult> Arms { get; init; }
 
     /// <summary>The guard-rail violations, by arm and metric.</summary>
-    public required IReadOnlyList<BrokenRail> BrokenGuardRails { get; init; }
+    public required IReadOnlyList<GuardRailViolation> BrokenGuardRails { get; init; }
 
     /// <summary>
     /// The conclusion from the data: running, mismatch, or the name of the better arm. It does not stop the experiment.
@@ -36,7 +36,7 @@ internal sealed record ExperimentResults
     /// <summary>Computes the results from the arms' counters.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="counts">One entry per arm, in order.</param>
-    public static ExperimentResults Of(Experiment experiment, IReadOnlyList<ArmCounts> counts)
+    public static ExperimentResults Compute(Experiment experiment, IReadOnlyList<ArmCounts> counts)
     {
         var plan = experiment.Plan;
 
@@ -47,7 +47,7 @@ internal sealed record ExperimentResults
 
         // A stopped arm receives no more visitors, so its share is meaningless.
         var isMismatch = experiment.StoppedArms.Count == 0 && ratio < MismatchLevel;
-        var arms = counts.Select(arm => ArmResult.Of(plan, arm, counts[0], alpha)).ToArray();
+        var arms = counts.Select(arm => ArmResult.Create(plan, arm, counts[0], alpha)).ToArray();
         var best = arms.Skip(1)
             .Where(arm => arm.Differences[plan.Metric].Low > 0 && !experiment.StoppedArms.Contains(arm.Arm))
             .MaxBy(arm => arm.Differences[plan.Metric].Difference);
@@ -62,7 +62,7 @@ internal sealed record ExperimentResults
             SampleRatioPValue = ratio,
             SampleRatioMismatch = isMismatch,
             Arms = arms,
-            BrokenGuardRails = [.. Broken(experiment, counts)],
+            BrokenGuardRails = [.. FindViolations(experiment, counts)],
             Verdict = isMismatch ? "mismatch" : best?.Arm ?? (controlWins ? arms[0].Arm : "running"),
         };
     }
@@ -70,7 +70,7 @@ internal sealed record ExperimentResults
     /// <summary>
     /// Returns the guard-rails on which an arm is significantly worse than the control by more than the tolerance.
     /// </summary>
-    private static IEnumerable<BrokenRail> Broken(Experiment experiment, IReadOnlyList<ArmCounts> counts)
+    private static IEnumerable<GuardRailViolation> FindViolations(Experiment experiment, IReadOnlyList<ArmCounts> counts)
     {
         var plan = experiment.Plan;
         var alpha = plan.Alpha / Math.Max(1, plan.GuardRails.Count * (plan.Arms.Count - 1));
@@ -78,11 +78,11 @@ internal sealed record ExperimentResults
         {
             foreach (var (index, arm) in counts.Index().Skip(1))
             {
-                var found = SequentialTest.OfDifference(
+                var found = SequentialTest.DifferenceInterval(
                     counts[0].Sample(rail.Metric), arm.Sample(rail.Metric), alpha, plan.PlannedVisitors);
-                if (rail.MoreIsWorse ? found.Low > rail.Tolerance : found.High < -rail.Tolerance)
+                if (rail.HigherIsWorse ? found.Low > rail.Tolerance : found.High < -rail.Tolerance)
                 {
-                    yield return new BrokenRail
+                    yield return new GuardRailViolation
                     {
                         Arm = plan.Arms[index].Name,
                         Metric = rail.Metric,
@@ -107,7 +107,7 @@ internal sealed record MetricInterval
     /// <summary>The upper bound of the confidence interval.</summary>
     public double? High { get; init; }
 
-    public static MetricInterval Of(ConfidenceInterval interval) => new()
+    public static MetricInterval From(ConfidenceInterval interval) => new()
     {
         Mean = interval.Mean,
         Low = double.IsFinite(interval.Low) ? interval.Low : null,
@@ -132,7 +132,7 @@ internal sealed record MetricDifference
     /// <summary>The always-valid p-value.</summary>
     public required double PValue { get; init; }
 
-    public static MetricDifference Of(SequentialDifference found) => new()
+    public static MetricDifference From(SequentialDifference found) => new()
     {
         Difference = found.Difference,
         Low = double.IsFinite(found.Low) ? found.Low : null,
@@ -142,7 +142,7 @@ internal sealed record MetricDifference
 }
 
 /// <summary>A guard-rail that an arm violated.</summary>
-internal sealed record BrokenRail
+internal sealed record GuardRailViolation
 {
     public required string Arm { get; init; }
 
@@ -175,7 +175,7 @@ internal sealed record ArmResult
     /// <summary>The difference from the control for each metric. It is zero for the control itself.</summary>
     public required IReadOnlyDictionary<string, MetricDifference> Differences { get; init; }
 
-    public static ArmResult Of(ExperimentPlan plan, ArmCounts arm, ArmCounts control, double alpha) => new()
+    public static ArmResult Create(ExperimentPlan plan, ArmCounts arm, ArmCounts control, double alpha) => new()
     {
         Arm = plan.Arms[arm.Arm].Name,
         Visitors = arm.Visitors,
@@ -183,13 +183,13 @@ internal sealed record ArmResult
         Answers = arm.Answers,
         Means = VisitorMetrics.Names.ToDictionary(
             metric => metric,
-            metric => MetricInterval.Of(
-                SequentialTest.OfMean(arm.Sample(metric), alpha, Math.Max(1, plan.PlannedVisitors / 2.0)))),
+            metric => MetricInterval.From(
+                SequentialTest.MeanInterval(arm.Sample(metric), alpha, Math.Max(1, plan.PlannedVisitors / 2.0)))),
         Differences = VisitorMetrics.Names.ToDictionary(
             metric => metric,
             metric => arm.Arm == control.Arm
                 ? new MetricDifference { Difference = 0, Low = 0, High = 0, PValue = 1 }
-                : MetricDifference.Of(SequentialTest.OfDifference(
+                : MetricDifference.From(SequentialTest.DifferenceInterval(
                     control.Sample(metric), arm.Sample(metric), alpha, plan.PlannedVisitors))),
     };
 }
@@ -229,13 +229,13 @@ internal sealed record ArmCounts
     /// <summary>Returns the sample for a per-visitor metric or a share of responses.</summary>
     public ArmSample Sample(string metric) => metric switch
     {
-        "click" => ArmSample.Of(Measured, Clicked, Clicked),
-        "cart" => ArmSample.Of(Measured, Carted, Carted),
-        "buy" => ArmSample.Of(Measured, Bought, Bought),
-        "revenue" => ArmSample.Of(Measured, Revenue, RevenueSquared),
-        "emptyShare" => ArmSample.Of(Answers, Empty, Empty),
-        "slowShare" => ArmSample.Of(Answers, Slow, Slow),
-        "degradedShare" => ArmSample.Of(Answers, Degraded, Degraded),
+        "click" => ArmSample.FromSums(Measured, Clicked, Clicked),
+        "cart" => ArmSample.FromSums(Measured, Carted, Carted),
+        "buy" => ArmSample.FromSums(Measured, Bought, Bought),
+        "revenue" => ArmSample.FromSums(Measured, Revenue, RevenueSquared),
+        "emptyShare" => ArmSample.FromSums(Answers, Empty, Empty),
+        "slowShare" => ArmSample.FromSums(Answers, Slow, Slow),
+        "degradedShare" => ArmSample.FromSums(Answers, Degraded, Degraded),
         _ => throw new ArgumentOutOfRangeException(nameof(metric), metric, "No such metric."),
     };
 }

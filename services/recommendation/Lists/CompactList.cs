@@ -17,12 +17,12 @@ internal readonly ref struct CompactList
 
     // Incremented when the format stays the same but lists are computed differently. Old lists are served until
     // replaced.
-    private const int Making = 2;
-    private const int HeadLength = 12;
+    private const int ContentVersion = 2;
+    private const int HeaderLength = 12;
     private const int ReasonLength = 3;
     private const int ItemLength = 7;
     private const byte NoReason = 255;
-    private const int MostPositions = 1 << 24;
+    private const int MaxPositions = 1 << 24;
 
     private readonly ReadOnlySpan<byte> _reasons;
     private readonly ReadOnlySpan<byte> _items;
@@ -32,40 +32,41 @@ internal readonly ref struct CompactList
     /// </param>
     public CompactList(ReadOnlySpan<byte> value)
     {
-        if (value.Length < HeadLength || value[0] != Version)
+        if (value.Length < HeaderLength || value[0] != Version)
         {
             return;
         }
 
-        Ticket = BinaryPrimitives.ReadInt64LittleEndian(value[1..]);
+        Sequence = BinaryPrimitives.ReadInt64LittleEndian(value[1..]);
         Count = BinaryPrimitives.ReadUInt16LittleEndian(value[9..]);
         var reasons = value[11] * ReasonLength;
-        if (value.Length < HeadLength + reasons + (Count * ItemLength))
+        if (value.Length < HeaderLength + reasons + (Count * ItemLength))
         {
             Count = 0;
             return;
         }
 
-        _reasons = value.Slice(HeadLength, reasons);
-        _items = value[(HeadLength + reasons)..];
+        _reasons = value.Slice(HeaderLength, reasons);
+        _items = value[(HeaderLength + reasons)..];
     }
 
     /// <summary>
     /// Combines a Redis epoch with the list format, so that lists in another format are rebuilt like lost ones.
     /// </summary>
-    public static string InEpoch(string epoch) => $"{epoch}#{Version}.{Making}";
+    public static string VersionedEpoch(string epoch) => $"{epoch}#{Version}.{ContentVersion}";
 
-    /// <summary>Reverses <see cref="InEpoch"/>; returns null for lists of another format.</summary>
+    /// <summary>Reverses <see cref="VersionedEpoch"/>; returns null for lists of another format.</summary>
     public static string? FindRedisEpoch(string? listEpoch)
     {
-        var suffix = InEpoch("");
+        var suffix = VersionedEpoch("");
         return listEpoch?.EndsWith(suffix, StringComparison.Ordinal) == true ? listEpoch[..^suffix.Length] : null;
     }
 
     /// <summary>
-    /// The sequence number of the data that the list was built from. See <see cref="Storage.VisitorStore"/>.
+    /// The sequence number of the data that the list was built from. See
+    /// <see cref="Recommendation.Visitors.VisitorStore"/>.
     /// </summary>
-    public long Ticket { get; }
+    public long Sequence { get; }
 
     public int Count { get; }
 
@@ -86,14 +87,14 @@ internal readonly ref struct CompactList
 
     /// <summary>Encodes at most 65,535 items, best first. Only the first 255 reasons are stored.</summary>
     /// <exception cref="InvalidDataException">A product position does not fit in three bytes.</exception>
-    public static byte[] Encode(long ticket, IReadOnlyList<ModelItem> items)
+    public static byte[] Encode(long sequence, IReadOnlyList<ModelItem> items)
     {
         var reasons = new List<int>();
         foreach (var item in items)
         {
-            if (item.Product >= MostPositions)
+            if (item.Product >= MaxPositions)
             {
-                throw new InvalidDataException($"Lists support at most {MostPositions:N0} products per model.");
+                throw new InvalidDataException($"Lists support at most {MaxPositions:N0} products per model.");
             }
 
             if (item.Because >= 0 && reasons.Count < NoReason && !reasons.Contains(item.Because))
@@ -102,12 +103,12 @@ internal readonly ref struct CompactList
             }
         }
 
-        var value = new byte[HeadLength + (reasons.Count * ReasonLength) + (items.Count * ItemLength)];
+        var value = new byte[HeaderLength + (reasons.Count * ReasonLength) + (items.Count * ItemLength)];
         value[0] = Version;
-        BinaryPrimitives.WriteInt64LittleEndian(value.AsSpan(1), ticket);
+        BinaryPrimitives.WriteInt64LittleEndian(value.AsSpan(1), sequence);
         BinaryPrimitives.WriteUInt16LittleEndian(value.AsSpan(9), checked((ushort)items.Count));
         value[11] = (byte)reasons.Count;
-        var at = HeadLength;
+        var at = HeaderLength;
         foreach (var reason in reasons)
         {
             WritePosition(value.AsSpan(at), reason);

@@ -1,9 +1,10 @@
 using System.Text.Json;
 using Ecom.Algorithms.Recommendation;
-using Ecom.Recommendation.Storage;
-using Ecom.ServiceDefaults.Jobs;
-using Ecom.ServiceDefaults.Storage;
-using RefillCheck = Ecom.ServiceDefaults.Online.RefillCheck;
+using Ecom.Hosting.Jobs;
+using Ecom.Recommendation.Products;
+using Ecom.Storage.Artefacts;
+using Ecom.Storage.Redis;
+using RefillCheck = Ecom.OnlineState.RefillCheck;
 
 namespace Ecom.Recommendation.Lists;
 
@@ -15,7 +16,7 @@ internal sealed partial class CurrentModel(
     Catalogue catalogue,
     RefillCheck refill,
     ILogger<CurrentModel> logger)
-    : Follower("the model", TimeSpan.FromSeconds(1), logger)
+    : PollingCache("the model", TimeSpan.FromSeconds(1), logger)
 {
     private volatile ServedModel? _served;
     private volatile bool _isLost;
@@ -26,17 +27,17 @@ internal sealed partial class CurrentModel(
     /// <summary>Whether Redis lost some of the served lists, and they are being rebuilt.</summary>
     public bool IsLost => _isLost;
 
-    protected override async Task FollowAsync(CancellationToken cancellation)
+    protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var generation = await generations.ReadCurrentAsync(cancellation);
         if (await epochs.TryReadAsync() is { } epoch)
         {
-            _isLost = generation is not null && generation.Epoch != CompactList.InEpoch(epoch);
+            _isLost = generation is not null && generation.Epoch != CompactList.VersionedEpoch(epoch);
         }
 
         if (_isLost && generation is not null)
         {
-            refill.Report((await generations.ReadWantedAsync(cancellation))?.Visitors ?? 0, generation.Visitors);
+            refill.Report((await generations.ReadRequestedAsync(cancellation))?.Visitors ?? 0, generation.Visitors);
         }
         else
         {
@@ -104,28 +105,28 @@ internal sealed class ModelWithIds
     }
 
     /// <summary>Returns the position of a product, or -1 if the model does not know it.</summary>
-    public int PositionOf(string productId) => _indexes.GetValueOrDefault(productId, -1);
+    public int GetPosition(string productId) => _indexes.GetValueOrDefault(productId, -1);
 
     /// <summary>Returns the best products for a weighted history. Products unknown to the model are ignored.</summary>
     /// <param name="history">The products that the visitor interacted with, newest last.</param>
     /// <param name="exclude">The products to exclude.</param>
     /// <param name="count">The maximum number of products from outside the history.</param>
-    /// <param name="ofHistory">The maximum number of products from the history.</param>
+    /// <param name="maxFromHistory">The maximum number of products from the history.</param>
     public IReadOnlyList<ModelItem> Recommend(
         IReadOnlyCollection<(string Product, float Weight)> history,
         IReadOnlyCollection<string> exclude,
         int count,
-        int ofHistory)
+        int maxFromHistory)
     {
         var known = history.Where(one => _indexes.ContainsKey(one.Product)).ToArray();
-        var touched = Array.ConvertAll(known, one => _indexes[one.Product]);
-        var weighed = History.Of(touched, Array.ConvertAll(known, one => one.Weight));
-        var isTouched = _recommender.Best(weighed, count + touched.Length, IndexesOf(exclude))
-            .ToLookup(item => touched.Contains(item.Item));
-        var chosen = isTouched[false].Take(count)
-            .Concat(isTouched[true].Take(ofHistory))
+        var seen = Array.ConvertAll(known, one => _indexes[one.Product]);
+        var weighted = History.Create(seen, Array.ConvertAll(known, one => one.Weight));
+        var isSeen = _recommender.Best(weighted, count + seen.Length, GetIndexes(exclude))
+            .ToLookup(item => seen.Contains(item.Item));
+        var chosen = isSeen[false].Take(count)
+            .Concat(isSeen[true].Take(maxFromHistory))
             .OrderByDescending(item => item.Score);
-        return [.. _recommender.Explain(weighed, [.. chosen]).Select(item =>
+        return [.. _recommender.Explain(weighted, [.. chosen]).Select(item =>
             new ModelItem(item.Item, item.Score, item.Because))];
     }
 
@@ -133,6 +134,6 @@ internal sealed class ModelWithIds
     public IReadOnlyList<ModelItem> SimilarTo(int index, int count) =>
         [.. _recommender.SimilarItems(index, count).Select(item => new ModelItem(item.Item, item.Score, -1))];
 
-    private int[] IndexesOf(IReadOnlyCollection<string> products) =>
+    private int[] GetIndexes(IReadOnlyCollection<string> products) =>
         [.. products.Where(_indexes.ContainsKey).Select(product => _indexes[product])];
 }

@@ -24,14 +24,14 @@ internal static class ListCodec
     });
 
     /// <returns>An empty list if the value is missing or has another version. It is rewritten within seconds.</returns>
-    public static IReadOnlyList<ListItem> Decode(byte[]? value) => ReaderOf(value) is { } reader
+    public static IReadOnlyList<ListItem> Decode(byte[]? value) => CreateReader(value) is { } reader
         ? ReadItems(reader)
         : [];
 
     /// <returns>Null if the value is missing or has another version.</returns>
     public static IReadOnlyList<SegmentItems>? DecodeSegments(byte[]? value)
     {
-        if (ReaderOf(value) is not { } reader)
+        if (CreateReader(value) is not { } reader)
         {
             return null;
         }
@@ -66,7 +66,7 @@ internal static class ListCodec
     }
 
     // Starts after the version byte. A memory stream does not need to be disposed.
-    private static BinaryReader? ReaderOf(byte[]? value) => value is [Version, ..]
+    private static BinaryReader? CreateReader(byte[]? value) => value is [Version, ..]
         ? new BinaryReader(new MemoryStream(value, 1, value.Length - 1), Encoding.UTF8)
         : null;
 

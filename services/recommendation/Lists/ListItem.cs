@@ -1,3 +1,5 @@
+using Ecom.Recommendation.Visitors;
+
 namespace Ecom.Recommendation.Lists;
 
 /// <summary>A product in a list that all visitors share.</summary>

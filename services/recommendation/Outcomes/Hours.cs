@@ -4,6 +4,6 @@ namespace Ecom.Recommendation.Outcomes;
 internal static class Hours
 {
     /// <summary>Returns the start of the hour that contains a time.</summary>
-    public static DateTimeOffset Of(DateTimeOffset time) =>
+    public static DateTimeOffset Floor(DateTimeOffset time) =>
         new(time.UtcTicks - (time.UtcTicks % TimeSpan.TicksPerHour), TimeSpan.Zero);
 }

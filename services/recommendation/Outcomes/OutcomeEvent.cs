@@ -33,10 +33,10 @@ internal sealed record OutcomeEvent
     /// <summary>
     /// Returns the clicks on recommended products and all cart additions, excluding imported history and bots.
     /// </summary>
-    public static IReadOnlyList<OutcomeEvent> Of(InteractionsRecorded message) =>
+    public static IReadOnlyList<OutcomeEvent> From(InteractionsRecorded message) =>
         [.. message.Interactions
             .Where(item => !item.Backfill && !item.Source.IsBot && item.ProductId is not null)
-            .Select(item => (Item: item, Kind: KindOf(item)))
+            .Select(item => (Item: item, Kind: GetKind(item)))
             .Where(found => found.Kind is not null)
             .Select(found => new OutcomeEvent
             {
@@ -50,7 +50,7 @@ internal sealed record OutcomeEvent
             })];
 
     /// <summary>Returns one event for each order line.</summary>
-    public static IReadOnlyList<OutcomeEvent> Of(OrderPlaced order) =>
+    public static IReadOnlyList<OutcomeEvent> From(OrderPlaced order) =>
         order.Backfill || order.Source.IsBot
             ? []
             : [.. order.Lines.Select(line => new OutcomeEvent
@@ -66,7 +66,7 @@ internal sealed record OutcomeEvent
             })];
 
     // A storefront may report the click or only the resulting page view. They count once per response and product.
-    private static string? KindOf(Interaction item) => item.Kind switch
+    private static string? GetKind(Interaction item) => item.Kind switch
     {
         InteractionKind.ProductAdded => "cart",
         InteractionKind.RecommendationClicked or InteractionKind.ProductClicked or InteractionKind.ProductViewed

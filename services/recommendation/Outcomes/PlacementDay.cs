@@ -65,5 +65,5 @@ internal sealed record PlacementDay
     /// <summary>The distinct products shown, as a share of the catalogue.</summary>
     public double Coverage => Math.Min(1, Share(ProductsShown, Catalogue));
 
-    private static double Share(long part, long whole) => whole == 0 ? 0 : (double)part / whole;
+    private static double Share(long part, long total) => total == 0 ? 0 : (double)part / total;
 }

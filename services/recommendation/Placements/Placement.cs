@@ -1,3 +1,5 @@
+using Ecom.Recommendation.Serving;
+
 namespace Ecom.Recommendation.Placements;
 
 /// <summary>A place in the shop that shows recommendations, and how it is filled.</summary>

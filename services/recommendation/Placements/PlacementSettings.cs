@@ -1,6 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using Ecom.Recommendation.Settings;
 
 namespace Ecom.Recommendation.Placements;
 
@@ -57,18 +56,18 @@ internal sealed record PlacementSettings
     public bool Strict { get; init; }
 
     /// <summary>Returns the validation errors by JSON path.</summary>
-    /// <param name="longestAnswer">The maximum number of products in a response.</param>
-    public Dictionary<string, string[]> Check(int longestAnswer)
+    /// <param name="maxCount">The maximum number of products in a response.</param>
+    public Dictionary<string, string[]> Validate(int maxCount)
     {
         var errors = new Dictionary<string, string[]>();
-        CheckSources(errors, "sources", Sources);
-        CheckSources(errors, "fallback", Fallback);
+        ValidateSources(errors, "sources", Sources);
+        ValidateSources(errors, "fallback", Fallback);
         if (Sources is not { Count: > 0 })
         {
             errors["sources"] = [$"At least one of: {string.Join(", ", PlacementSources.Names)}."];
         }
 
-        errors.CheckRange("count", Count, 1, longestAnswer);
+        errors.CheckRange("count", Count, 1, maxCount);
         errors.CheckRange("diversity", Diversity, 0, 1);
         errors.CheckRange("exploration", Exploration, 0, 0.5);
         errors.CheckRange("rotation", Rotation, 0, 1);
@@ -91,7 +90,7 @@ internal sealed record PlacementSettings
         Strict = Strict,
     };
 
-    private static void CheckSources(Dictionary<string, string[]> errors, string path, IReadOnlyList<string>? names)
+    private static void ValidateSources(Dictionary<string, string[]> errors, string path, IReadOnlyList<string>? names)
     {
         foreach (var (index, name) in (names ?? []).Index())
         {
@@ -116,7 +115,7 @@ internal static class PlacementSources
         System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(source.ToString()))];
 
     private static readonly Dictionary<string, ListSource> _byName =
-        Enum.GetValues<ListSource>().ToDictionary(NameOf, StringComparer.Ordinal);
+        Enum.GetValues<ListSource>().ToDictionary(GetName, StringComparer.Ordinal);
 
     public static IReadOnlyList<string> Names => _names;
 
@@ -126,5 +125,5 @@ internal static class PlacementSources
     public static IReadOnlyList<ListSource> Known(IReadOnlyList<string>? names) =>
         [.. (names ?? []).Select(Find).OfType<ListSource>()];
 
-    public static string NameOf(ListSource source) => _names[(int)source];
+    public static string GetName(ListSource source) => _names[(int)source];
 }

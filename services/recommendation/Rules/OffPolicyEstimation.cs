@@ -1,7 +1,7 @@
 using Ecom.Algorithms.Evaluation;
-using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Placements;
-using Ecom.Recommendation.Storage;
+using Ecom.Recommendation.Products;
 
 namespace Ecom.Recommendation.Rules;
 
@@ -13,9 +13,9 @@ namespace Ecom.Recommendation.Rules;
 /// </remarks>
 internal sealed record OffPolicyEstimation
 {
-    private const double FewestEffective = 100;
-    private const double LeastSupport = 0.7;
-    private const double LargestWeight = 1_000;
+    private const double MinEffectiveSize = 100;
+    private const double MinSupport = 0.7;
+    private const double MaxWeight = 1_000;
     private const double NormalQuantile = 1.96;
 
     /// <summary>The number of responses that the estimate is based on.</summary>
@@ -63,8 +63,8 @@ internal sealed record OffPolicyEstimation
     /// <param name="rules">The rules to evaluate.</param>
     /// <param name="catalogue">The current products.</param>
     /// <param name="now">The time used to check rule expiry.</param>
-    public static OffPolicyEstimation Of(
-        IReadOnlyList<AnswerSample> samples,
+    public static OffPolicyEstimation Compute(
+        IReadOnlyList<ResponseSample> samples,
         Placement current,
         Placement target,
         RuleSet rules,
@@ -73,9 +73,9 @@ internal sealed record OffPolicyEstimation
     {
         var usable = samples.Where(sample => sample.Propensities?.Length == sample.Shown.Length).ToArray();
         var decisions = usable
-            .SelectMany(sample => DecisionsOf(sample, Reranked(sample, target), rules, catalogue, now))
+            .SelectMany(sample => GetDecisions(sample, Reranked(sample, target), rules, catalogue, now))
             .ToArray();
-        var found = OffPolicy.Estimate(decisions, LargestWeight);
+        var found = OffPolicy.Estimate(decisions, MaxWeight);
         return new OffPolicyEstimation
         {
             Answers = usable.Length,
@@ -87,15 +87,15 @@ internal sealed record OffPolicyEstimation
             UnnormalisedClickRate = found.Ips,
             EffectiveSize = found.EffectiveSize,
             Support = found.MeanWeight,
-            Refusal = RefusalOf(samples, usable.Length, target.Sources.Except(current.Chain), found),
+            Refusal = FindProblem(samples, usable.Length, target.Sources.Except(current.Chain), found),
         };
     }
 
-    private static string? RefusalOf(
-        IReadOnlyList<AnswerSample> samples, int usable, IEnumerable<ListSource> unknown, OffPolicyEstimate found)
+    private static string? FindProblem(
+        IReadOnlyList<ResponseSample> samples, int usable, IEnumerable<ListSource> unknown, OffPolicyEstimate found)
     {
         var logged = samples.SelectMany(sample => sample.Sources).ToHashSet();
-        var missing = unknown.Select(PlacementSources.NameOf).Where(name => !logged.Contains(name)).ToArray();
+        var missing = unknown.Select(PlacementSources.GetName).Where(name => !logged.Contains(name)).ToArray();
         if (usable == 0)
         {
             return "Last week's responses had no exploration, so nothing can be estimated from them. "
@@ -107,22 +107,22 @@ internal sealed record OffPolicyEstimation
             return $"There are no data for {string.Join(", ", missing)}: run an experiment instead.";
         }
 
-        if (found.EffectiveSize < FewestEffective)
+        if (found.EffectiveSize < MinEffectiveSize)
         {
             return FormattableString.Invariant(
-                $"The effective sample size is {found.EffectiveSize:0} positions; {FewestEffective} are needed.");
+                $"The effective sample size is {found.EffectiveSize:0} positions; {MinEffectiveSize} are needed.");
         }
 
-        return found.MeanWeight is < LeastSupport or > (1 / LeastSupport)
+        return found.MeanWeight is < MinSupport or > (1 / MinSupport)
             ? FormattableString.Invariant(
                 $"The data cover only {found.MeanWeight:0.00} of it: most of these products were never shown.")
             : null;
     }
 
-    private static IEnumerable<LoggedDecision> DecisionsOf(
-        AnswerSample sample, AnswerSample reranked, RuleSet rules, Catalogue catalogue, DateTimeOffset now)
+    private static IEnumerable<LoggedDecision> GetDecisions(
+        ResponseSample sample, ResponseSample reranked, RuleSet rules, Catalogue catalogue, DateTimeOffset now)
     {
-        var target = RuleSimulation.Remake(rules, reranked, catalogue, now);
+        var target = RuleSimulation.Replay(rules, reranked, catalogue, now);
         for (var position = 0; position < sample.Shown.Length; position++)
         {
             var product = sample.Shown[position];
@@ -134,9 +134,9 @@ internal sealed record OffPolicyEstimation
     }
 
     // Orders the candidates by the evaluated placement's lists and drops those from other lists.
-    private static AnswerSample Reranked(AnswerSample sample, Placement target)
+    private static ResponseSample Reranked(ResponseSample sample, Placement target)
     {
-        var order = target.Chain.Append(ListSource.Catalogue).Select(PlacementSources.NameOf).Distinct().ToList();
+        var order = target.Chain.Append(ListSource.Catalogue).Select(PlacementSources.GetName).Distinct().ToList();
         return sample with
         {
             Candidates =

@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using Ecom.Recommendation.Settings;
+using Ecom.Recommendation.Placements;
 
 namespace Ecom.Recommendation.Rules;
 
@@ -12,7 +12,7 @@ namespace Ecom.Recommendation.Rules;
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record RulePlan
 {
-    private const int MostValues = 200;
+    private const int MaxValues = 200;
 
     /// <summary>A short description of the rule's purpose.</summary>
     [Required]
@@ -59,7 +59,7 @@ internal sealed record RulePlan
     /// <summary>Returns the validation errors by JSON path.</summary>
     /// <param name="now">The current time. The rule must expire after it.</param>
     /// <param name="placements">The names of the existing placements.</param>
-    public Dictionary<string, string[]> Check(DateTimeOffset now, IReadOnlyCollection<string> placements)
+    public Dictionary<string, string[]> Validate(DateTimeOffset now, IReadOnlyCollection<string> placements)
     {
         var errors = new Dictionary<string, string[]>();
         errors.CheckText("title", Title);
@@ -87,15 +87,15 @@ internal sealed record RulePlan
         errors.CheckRange("pin", Pin, 1, 200);
         errors.CheckRange("boost", Boost, 0.01, 100);
         errors.CheckRange("promote", Promote, 0.01, 1);
-        CheckCondition(errors);
+        ValidateCondition(errors);
         return errors;
     }
 
-    private void CheckCondition(Dictionary<string, string[]> errors)
+    private void ValidateCondition(Dictionary<string, string[]> errors)
     {
-        CheckValues(errors, "when.products", When.Products);
-        CheckValues(errors, "when.brands", When.Brands);
-        CheckValues(errors, "when.categories", When.Categories);
+        ValidateValues(errors, "when.products", When.Products);
+        ValidateValues(errors, "when.brands", When.Brands);
+        ValidateValues(errors, "when.categories", When.Categories);
         if (When.PriceFrom > When.PriceTo)
         {
             errors["when.priceFrom"] = ["Must not be above when.priceTo."];
@@ -117,11 +117,11 @@ internal sealed record RulePlan
         }
     }
 
-    private static void CheckValues(Dictionary<string, string[]> errors, string path, IReadOnlyList<string>? values)
+    private static void ValidateValues(Dictionary<string, string[]> errors, string path, IReadOnlyList<string>? values)
     {
-        if (values is { Count: > MostValues })
+        if (values is { Count: > MaxValues })
         {
-            errors[path] = [$"At most {MostValues}."];
+            errors[path] = [$"At most {MaxValues}."];
         }
 
         foreach (var (index, value) in (values ?? []).Index())
@@ -150,7 +150,7 @@ internal sealed record Rule
     public required DateTimeOffset ChangedAt { get; init; }
 
     /// <summary>Returns whether the rule is active and has not expired at the given time.</summary>
-    public bool HoldsAt(DateTimeOffset now) => State == "active" && Plan.ExpiresAt > now;
+    public bool IsActiveAt(DateTimeOffset now) => State == "active" && Plan.ExpiresAt > now;
 }
 
 /// <summary>

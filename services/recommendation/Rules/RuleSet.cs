@@ -1,8 +1,7 @@
 using System.Collections.Frozen;
 using System.Numerics;
-using Ecom.Recommendation.Lists;
-using Ecom.Recommendation.Storage;
-using Ecom.ServiceDefaults.Cleaning;
+using Ecom.Recommendation.Products;
+using Ecom.Shops.Cleaning;
 
 namespace Ecom.Recommendation.Rules;
 
@@ -13,32 +12,32 @@ namespace Ecom.Recommendation.Rules;
 internal sealed class RuleSet
 {
     /// <summary>The maximum number of rules per placement, which limits the work per request.</summary>
-    public const int MostRules = 50;
+    public const int MaxRules = 50;
 
     // The maximum number of products selected for one rule. A page rarely shows more.
-    private const int MostFound = 10;
+    private const int MaxSelected = 10;
 
     private readonly CompiledRule[] _rules;
-    private readonly (int Number, CompiledRule Rule)[] _bringing;
-    private readonly Lock _growth = new();
+    private readonly (int Number, CompiledRule Rule)[] _injecting;
+    private readonly Lock _cacheLock = new();
     private volatile Matched?[] _matched = [];
 
     private RuleSet(CompiledRule[] rules)
     {
         _rules = rules;
-        _bringing = [.. rules.Index().Where(one => one.Item.BringsProducts && one.Item.Products.Count > 0)];
-        LooksForProducts = rules.Any(rule => rule.LooksForProducts);
+        _injecting = [.. rules.Index().Where(one => one.Item.InjectsProducts && one.Item.Products.Count > 0)];
+        LooksForProducts = rules.Any(rule => rule.SelectsProducts);
     }
 
     public static RuleSet None { get; } = new([]);
 
     /// <summary>Compiles the rules that apply to a placement.</summary>
-    /// <param name="rules">All rules. Only the <see cref="MostRules"/> with the highest priority are used.</param>
+    /// <param name="rules">All rules. Only the <see cref="MaxRules"/> with the highest priority are used.</param>
     /// <param name="placement">The placement.</param>
-    /// <param name="shelf">
+    /// <param name="products">
     /// All products. Rules that pin by category, brand or price select their products from these.
     /// </param>
-    public static RuleSet Of(IEnumerable<Rule> rules, string placement, IReadOnlyList<Product>? shelf = null)
+    public static RuleSet Compile(IEnumerable<Rule> rules, string placement, IReadOnlyList<Product>? products = null)
     {
         CompiledRule[] compiled =
         [
@@ -46,13 +45,13 @@ internal sealed class RuleSet
                 .Where(rule => rule.Plan.Placements.Count == 0 || rule.Plan.Placements.Contains(placement))
                 .OrderByDescending(rule => rule.Plan.Priority)
                 .ThenBy(rule => rule.Number)
-                .Take(MostRules)
+                .Take(MaxRules)
                 .Select(rule => new CompiledRule(rule)),
         ];
-        var looking = compiled.Where(rule => rule.LooksForProducts).ToArray();
-        foreach (var rule in looking)
+        var selecting = compiled.Where(rule => rule.SelectsProducts).ToArray();
+        foreach (var rule in selecting)
         {
-            rule.Find(shelf ?? [], Math.Max(1, Math.Min(MostFound, MostRules / looking.Length)));
+            rule.Find(products ?? [], Math.Max(1, Math.Min(MaxSelected, MaxRules / selecting.Length)));
         }
 
         return compiled.Length == 0 ? None : new RuleSet(compiled);
@@ -68,15 +67,15 @@ internal sealed class RuleSet
     /// </summary>
     /// <param name="isKnown">Whether the visitor is a known customer.</param>
     /// <param name="now">The current time. Expired rules add no products.</param>
-    /// <param name="served">
+    /// <param name="satisfied">
     /// The rules that do not need their selected products, as a bit mask (bit r for rule r).
     /// </param>
-    public IEnumerable<string> Wanted(bool isKnown, DateTimeOffset now, ulong served = 0)
+    public IEnumerable<string> GetInjected(bool isKnown, DateTimeOffset now, ulong satisfied = 0)
     {
-        var left = MostRules;
-        foreach (var (number, rule) in _bringing)
+        var left = MaxRules;
+        foreach (var (number, rule) in _injecting)
         {
-            if (!rule.HoldsFor(isKnown, now) || (rule.LooksForProducts && (served & (1ul << number)) != 0))
+            if (!rule.AppliesTo(isKnown, now) || (rule.SelectsProducts && (satisfied & (1ul << number)) != 0))
             {
                 continue;
             }
@@ -91,24 +90,24 @@ internal sealed class RuleSet
     /// <summary>
     /// Returns the rules that already match one of the ranked products, as a bit mask (bit r for rule r).
     /// </summary>
-    public ulong ServedBy(ReadOnlySpan<ulong> ranked)
+    public ulong GetSatisfied(ReadOnlySpan<ulong> ranked)
     {
-        var served = 0ul;
-        foreach (var (number, _) in LooksForProducts ? _bringing : [])
+        var satisfied = 0ul;
+        foreach (var (number, _) in LooksForProducts ? _injecting : [])
         {
             foreach (var matches in ranked)
             {
-                served |= matches & (1ul << number);
+                satisfied |= matches & (1ul << number);
             }
         }
 
-        return served;
+        return satisfied;
     }
 
     /// <summary>
     /// Returns the rules that match a product, regardless of visitor and time, as a bit mask (bit r for rule r).
     /// </summary>
-    public ulong MatchesOf(RuleCandidate candidate)
+    public ulong GetMatches(RuleCandidate candidate)
     {
         var matches = 0ul;
         for (var rule = 0; rule < _rules.Length; rule++)
@@ -122,7 +121,7 @@ internal sealed class RuleSet
     /// <summary>
     /// Returns the rules that match a product. The result is cached until the product's master data changes.
     /// </summary>
-    public ulong MatchesOf(Product product, ProductFacts facts)
+    public ulong GetMatches(Product product, ProductFacts facts)
     {
         var all = _matched;
         if (product.Number < all.Length && all[product.Number] is { } known && known.Facts == facts)
@@ -130,8 +129,8 @@ internal sealed class RuleSet
             return known.Rules;
         }
 
-        var matches = MatchesOf(new RuleCandidate(product.Id, facts.Master));
-        lock (_growth)
+        var matches = GetMatches(new RuleCandidate(product.Id, facts.Master));
+        lock (_cacheLock)
         {
             if (product.Number >= _matched.Length)
             {
@@ -157,7 +156,7 @@ internal sealed class RuleSet
         Span<ulong> matches = stackalloc ulong[ranked.Length];
         for (var at = 0; at < matches.Length; at++)
         {
-            matches[at] = MatchesOf(ranked[at]);
+            matches[at] = GetMatches(ranked[at]);
         }
 
         return Arrange(matches, isKnown, now, places, pinned);
@@ -180,36 +179,36 @@ internal sealed class RuleSet
         Span<double> keys = stackalloc double[ranked.Length];
         Span<bool> promoted = stackalloc bool[ranked.Length];
         var share = 0.0;
-        var (holding, pinning) = Holding(isKnown, now);
+        var (active, pinning) = GetActive(isKnown, now);
         for (var at = 0; at < ranked.Length; at++)
         {
             keys[at] = at + 1;
-            for (var left = ranked[at] & holding & ~pinning; left != 0; left &= left - 1)
+            for (var left = ranked[at] & active & ~pinning; left != 0; left &= left - 1)
             {
                 var plan = _rules[BitOperations.TrailingZeroCount(left)].Plan;
                 share = Math.Max(share, plan.Promote ?? 0);
-                Judge(plan, at, keys, promoted);
+                ApplyEffect(plan, at, keys, promoted);
             }
         }
 
         Span<bool> used = stackalloc bool[ranked.Length];
         Span<int> pins = stackalloc int[places.Length];
-        Pin(ranked, holding & pinning, keys, used, pins);
+        Pin(ranked, active & pinning, keys, used, pins);
         return Fill(keys, pins, promoted, share, used, places, pinned);
     }
 
     /// <summary>Returns the number and effect of each rule that applies to a product, highest priority first.</summary>
-    public IEnumerable<RuleVerdict> Explain(RuleCandidate candidate, bool isKnown, DateTimeOffset now) =>
+    public IEnumerable<AppliedRule> Explain(RuleCandidate candidate, bool isKnown, DateTimeOffset now) =>
         _rules
-            .Where(rule => rule.HoldsFor(isKnown, now) && rule.Matches(candidate))
-            .Select(rule => new RuleVerdict
+            .Where(rule => rule.AppliesTo(isKnown, now) && rule.Matches(candidate))
+            .Select(rule => new AppliedRule
             {
                 Rule = rule.Number,
                 Title = rule.Plan.Title,
                 Effect = rule.Plan.Effect,
             });
 
-    private static void Judge(RulePlan plan, int at, Span<double> keys, Span<bool> promoted)
+    private static void ApplyEffect(RulePlan plan, int at, Span<double> keys, Span<bool> promoted)
     {
         if (plan.Exclude is true)
         {
@@ -225,16 +224,16 @@ internal sealed class RuleSet
         }
     }
 
-    private (ulong Holding, ulong Pinning) Holding(bool isKnown, DateTimeOffset now)
+    private (ulong Holding, ulong Pinning) GetActive(bool isKnown, DateTimeOffset now)
     {
-        var (holding, pinning) = (0ul, 0ul);
+        var (active, pinning) = (0ul, 0ul);
         for (var rule = 0; rule < _rules.Length; rule++)
         {
-            holding |= _rules[rule].HoldsFor(isKnown, now) ? 1ul << rule : 0;
+            active |= _rules[rule].AppliesTo(isKnown, now) ? 1ul << rule : 0;
             pinning |= _rules[rule].Plan.Pin is not null ? 1ul << rule : 0;
         }
 
-        return (holding, pinning);
+        return (active, pinning);
     }
 
     // A position gets the best product of the rule with the highest priority. Excluded products are never pinned.
@@ -343,9 +342,9 @@ internal sealed class RuleSet
             Categories = [.. rule.Plan.When.Categories.Select(one => CategoryPath.CleanFilter(one))],
         };
 
-        private readonly FrozenSet<string>? _products = SetOf(rule.Plan.When.Products, StringComparer.Ordinal);
-        private readonly FrozenSet<string>? _brands = SetOf(rule.Plan.When.Brands, StringComparer.OrdinalIgnoreCase);
-        private readonly bool _isOfAnyCategory = rule.Plan.When.Categories.Count == 0;
+        private readonly FrozenSet<string>? _products = ToSet(rule.Plan.When.Products, StringComparer.Ordinal);
+        private readonly FrozenSet<string>? _brands = ToSet(rule.Plan.When.Brands, StringComparer.OrdinalIgnoreCase);
+        private readonly bool _anyCategory = rule.Plan.When.Categories.Count == 0;
 
         public long Number => rule.Number;
 
@@ -354,21 +353,21 @@ internal sealed class RuleSet
         /// <summary>The products that the rule names or, if it names none, the best matches in the catalogue.</summary>
         public IReadOnlyList<string> Products { get; private set; } = rule.Plan.When.Products;
 
-        public bool BringsProducts => rule.Plan.Pin is not null || rule.Plan.Promote is not null;
+        public bool InjectsProducts => rule.Plan.Pin is not null || rule.Plan.Promote is not null;
 
         // A promoted share is filled from the ranked candidates, because searching further would slow every request.
-        public bool LooksForProducts => rule.Plan.Pin is not null && rule.Plan.When.Products.Count == 0;
+        public bool SelectsProducts => rule.Plan.Pin is not null && rule.Plan.When.Products.Count == 0;
 
         /// <summary>Selects the most popular matching products.</summary>
-        public void Find(IEnumerable<Product> shelf, int most) => Products =
+        public void Find(IEnumerable<Product> products, int max) => Products =
         [
-            .. shelf.Where(product => product.Facts is { CanBeSold: true, Master: { } master }
+            .. products.Where(product => product.Facts is { CanBeSold: true, Master: { } master }
                     && Matches(new RuleCandidate(product.Id, master)))
                 .OrderBy(product => product.Rank).ThenBy(product => product.Id, StringComparer.Ordinal)
-                .Take(most).Select(product => product.Id),
+                .Take(max).Select(product => product.Id),
         ];
 
-        public bool HoldsFor(bool isKnown, DateTimeOffset now) =>
+        public bool AppliesTo(bool isKnown, DateTimeOffset now) =>
             rule.Plan.ExpiresAt > now
             && (rule.Plan.When.Visitor is null || (rule.Plan.When.Visitor == "known") == isKnown);
 
@@ -377,12 +376,12 @@ internal sealed class RuleSet
             var master = candidate.Master;
             return (_products is null || _products.Contains(candidate.ProductId))
                 && (_brands is null || (master?.Brand is { } brand && _brands.Contains(brand)))
-                && (_isOfAnyCategory || CategoryPath.IsWithinAny(master?.Category, _when.Categories))
+                && (_anyCategory || CategoryPath.IsWithinAny(master?.Category, _when.Categories))
                 && IsWithin(master?.Price, _when.PriceFrom, _when.PriceTo)
                 && IsWithin(master?.Stock, _when.StockFrom, _when.StockTo);
         }
 
-        private static FrozenSet<string>? SetOf(IReadOnlyList<string> values, StringComparer comparer) =>
+        private static FrozenSet<string>? ToSet(IReadOnlyList<string> values, StringComparer comparer) =>
             values.Count == 0 ? null : values.ToFrozenSet(comparer);
 
         private static bool IsWithin(long? value, long? from, long? to) =>
@@ -396,7 +395,7 @@ internal sealed class RuleSet
 internal readonly record struct RuleCandidate(string ProductId, CatalogueProduct? Master);
 
 /// <summary>The effect of a rule on a product.</summary>
-internal sealed record RuleVerdict
+internal sealed record AppliedRule
 {
     /// <summary>The rule's number.</summary>
     public required long Rule { get; init; }

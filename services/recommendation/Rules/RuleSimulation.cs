@@ -1,13 +1,13 @@
-using Ecom.Recommendation.Lists;
-using Ecom.Recommendation.Storage;
+using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Products;
 
 namespace Ecom.Recommendation.Rules;
 
 /// <summary>The changes that a rule would have made to logged responses.</summary>
 internal sealed record RuleSimulation
 {
-    private const int MostProducts = 20;
-    private const int MostExamples = 5;
+    private const int MaxProducts = 20;
+    private const int MaxExamples = 5;
 
     /// <summary>The number of last week's responses that the rule was simulated on.</summary>
     public required int Answers { get; init; }
@@ -37,22 +37,22 @@ internal sealed record RuleSimulation
     /// <summary>
     /// Replays each response on the current catalogue, first with the active rules and then with the given rule added.
     /// </summary>
-    public static RuleSimulation Of(
+    public static RuleSimulation Run(
         Rule rule,
         IReadOnlyList<Rule> active,
-        IReadOnlyList<AnswerSample> samples,
+        IReadOnlyList<ResponseSample> samples,
         Catalogue catalogue,
         DateTimeOffset now)
     {
-        var others = active.Where(one => one.Number != rule.Number && one.HoldsAt(now)).ToArray();
+        var others = active.Where(one => one.Number != rule.Number && one.IsActiveAt(now)).ToArray();
         var sets = SetsByPlacement(rule, others, samples, catalogue);
         var (gained, lost) = (new Dictionary<string, int>(), new Dictionary<string, int>());
         var examples = new List<RuleExample>();
         var (changed, clicksLost) = (0, 0);
         foreach (var sample in samples)
         {
-            var before = Remake(sets[sample.Placement].Without, sample, catalogue, now);
-            var after = Remake(sets[sample.Placement].With, sample, catalogue, now);
+            var before = Replay(sets[sample.Placement].Without, sample, catalogue, now);
+            var after = Replay(sets[sample.Placement].With, sample, catalogue, now);
             if (before.SequenceEqual(after))
             {
                 continue;
@@ -62,9 +62,9 @@ internal sealed record RuleSimulation
             Add(gained, after.Except(before));
             Add(lost, before.Except(after));
             clicksLost += sample.Clicked.Intersect(before).Except(after).Count();
-            if (examples.Count < MostExamples)
+            if (examples.Count < MaxExamples)
             {
-                examples.Add(ExampleOf(sample, before, after));
+                examples.Add(CreateExample(sample, before, after));
             }
         }
 
@@ -81,12 +81,12 @@ internal sealed record RuleSimulation
     }
 
     /// <summary>Returns the products that a response would have contained under a set of rules.</summary>
-    public static string[] Remake(RuleSet rules, AnswerSample sample, Catalogue catalogue, DateTimeOffset now)
+    public static string[] Replay(RuleSet rules, ResponseSample sample, Catalogue catalogue, DateTimeOffset now)
     {
-        var wanted = rules.Wanted(sample.IsKnown, now).Where(catalogue.CanBeSold);
+        var injected = rules.GetInjected(sample.IsKnown, now).Where(catalogue.CanBeSold);
         RuleCandidate[] candidates =
         [
-            .. sample.Candidates.Union(wanted).Select(id => new RuleCandidate(id, catalogue.Find(id)?.Facts.Master)),
+            .. sample.Candidates.Union(injected).Select(id => new RuleCandidate(id, catalogue.Find(id)?.Facts.Master)),
         ];
         var places = new int[Math.Min(sample.Shown.Length, candidates.Length)];
         var placed = rules.Arrange(candidates, sample.IsKnown, now, places);
@@ -94,14 +94,14 @@ internal sealed record RuleSimulation
     }
 
     private static Dictionary<string, (RuleSet Without, RuleSet With)> SetsByPlacement(
-        Rule rule, Rule[] others, IReadOnlyList<AnswerSample> samples, Catalogue catalogue) =>
+        Rule rule, Rule[] others, IReadOnlyList<ResponseSample> samples, Catalogue catalogue) =>
         samples.Select(sample => sample.Placement).Distinct().ToDictionary(
             placement => placement,
             placement => (
-                Without: RuleSet.Of(others, placement, catalogue.Shelf),
-                With: RuleSet.Of([.. others, rule], placement, catalogue.Shelf)));
+                Without: RuleSet.Compile(others, placement, catalogue.Shelf),
+                With: RuleSet.Compile([.. others, rule], placement, catalogue.Shelf)));
 
-    private static RuleExample ExampleOf(AnswerSample sample, string[] before, string[] after) => new()
+    private static RuleExample CreateExample(ResponseSample sample, string[] before, string[] after) => new()
     {
         RecommendationId = sample.AnswerId,
         Placement = sample.Placement,
@@ -121,11 +121,11 @@ internal sealed record RuleSimulation
         [.. counts
             .OrderByDescending(pair => pair.Value)
             .ThenBy(pair => pair.Key, StringComparer.Ordinal)
-            .Take(MostProducts)
+            .Take(MaxProducts)
             .Select(pair => new ProductCount { ProductId = pair.Key, Answers = pair.Value })];
 
     private static IEnumerable<string> FindConflicts(
-        Rule rule, Rule other, IReadOnlyList<AnswerSample> samples, Catalogue catalogue)
+        Rule rule, Rule other, IReadOnlyList<ResponseSample> samples, Catalogue catalogue)
     {
         var (mine, theirs) = (rule.Plan, other.Plan);
         if (mine.Placements.Count > 0 && theirs.Placements.Count > 0
@@ -145,7 +145,7 @@ internal sealed record RuleSimulation
             yield break;
         }
 
-        var (first, second) = (RuleSet.Of([rule], Any(mine)), RuleSet.Of([other], Any(theirs)));
+        var (first, second) = (RuleSet.Compile([rule], AnyPlacement(mine)), RuleSet.Compile([other], AnyPlacement(theirs)));
         var both = samples.SelectMany(sample => sample.Candidates).Concat(mine.When.Products).Distinct()
             .Select(id => new RuleCandidate(id, catalogue.Find(id)?.Facts.Master))
             .FirstOrDefault(candidate =>
@@ -158,7 +158,7 @@ internal sealed record RuleSimulation
         }
     }
 
-    private static string Any(RulePlan plan) => plan.Placements.Count > 0 ? plan.Placements[0] : string.Empty;
+    private static string AnyPlacement(RulePlan plan) => plan.Placements.Count > 0 ? plan.Placements[0] : string.Empty;
 }
 
 /// <summary>A product and the number of responses that it was added to or removed from.</summary>

@@ -20,7 +20,7 @@ internal sealed record DataFeed
         ServiceTitle = "fraud service",
         Path = "v1/history/payments",
         From = "from",
-        HeadLines = 1,
+        HeaderLines = 1,
     };
 
     /// <summary>Keys of the services that stream, as in <c>Services:&lt;key&gt;</c> of the configuration.</summary>
@@ -40,7 +40,7 @@ internal sealed record DataFeed
     public string From { get; init; } = "after";
 
     /// <summary>The number of header lines before the first row.</summary>
-    public int HeadLines { get; init; }
+    public int HeaderLines { get; init; }
 
     /// <summary>Returns the feed of known customers' visits since the given time.</summary>
     public static DataFeed VisitsSince(DateTimeOffset first) => Interactions with
@@ -49,5 +49,5 @@ internal sealed record DataFeed
     };
 
     /// <summary>Returns the name of the environment variable that holds the service's address.</summary>
-    public static string VariableOf(string service) => $"Services__{service}";
+    public static string GetVariableName(string service) => $"Services__{service}";
 }

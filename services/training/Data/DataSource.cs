@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using Ecom.Training.Runs;
+using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Data;
 
@@ -14,7 +14,7 @@ internal sealed class DataSource(HttpClient http, DataFeed feed)
     private const int Attempts = 3;
 
     /// <summary>Returns a source for another feed of the same service.</summary>
-    public DataSource Of(DataFeed other) => new(http, other);
+    public DataSource WithFeed(DataFeed other) => new(http, other);
 
     /// <summary>Reads every line of the feed.</summary>
     /// <param name="cancellation">Cancels the operation.</param>
@@ -38,16 +38,16 @@ internal sealed class DataSource(HttpClient http, DataFeed feed)
 
     /// <summary>Counts the rows since a given time.</summary>
     /// <param name="from">The inclusive start time.</param>
-    /// <param name="most">The count at which to stop.</param>
+    /// <param name="max">The count at which to stop.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     /// <exception cref="TrainingException">The service is unavailable or rejects the request.</exception>
-    public async Task<int> CountAsync(DateTimeOffset from, int most, CancellationToken cancellation)
+    public async Task<int> CountAsync(DateTimeOffset from, int max, CancellationToken cancellation)
     {
         var first = Uri.EscapeDataString(from.ToString("O", CultureInfo.InvariantCulture));
         using var response = await OpenAsync($"{feed.Path}?{feed.From}={first}", cancellation);
         using var lines = new StreamReader(await response.Content.ReadAsStreamAsync(cancellation));
-        var count = -feed.HeadLines;
-        while (count < most && await lines.ReadLineAsync(cancellation) is { } line)
+        var count = -feed.HeaderLines;
+        while (count < max && await lines.ReadLineAsync(cancellation) is { } line)
         {
             count += line.Length > 0 ? 1 : 0;
         }
@@ -82,7 +82,7 @@ internal sealed class DataSource(HttpClient http, DataFeed feed)
         {
             try
             {
-                return Checked(await http.GetAsync(
+                return EnsureSuccess(await http.GetAsync(
                     path, HttpCompletionOption.ResponseHeadersRead, cancellation));
             }
             catch (HttpRequestException) when (attempt < Attempts)
@@ -99,7 +99,7 @@ internal sealed class DataSource(HttpClient http, DataFeed feed)
         }
     }
 
-    private HttpResponseMessage Checked(HttpResponseMessage response)
+    private HttpResponseMessage EnsureSuccess(HttpResponseMessage response)
     {
         if (response.IsSuccessStatusCode)
         {

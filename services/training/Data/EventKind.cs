@@ -12,7 +12,7 @@ internal static class EventKind
     public const string Review = "review";
 
     /// <summary>Returns the model's name for an event kind. An unknown kind is returned unchanged.</summary>
-    public static string Of(string kind) => kind switch
+    public static string Normalise(string kind) => kind switch
     {
         "ProductViewed" or "ProductClicked" or "RecommendationClicked" => "view",
         "ProductWished" => "favourite",

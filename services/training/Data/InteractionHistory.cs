@@ -3,7 +3,8 @@ using System.Security.Cryptography;
 using System.Text;
 using Ecom.Algorithms.Evaluation;
 using Ecom.Algorithms.Recommendation;
-using Ecom.Training.Runs;
+using Ecom.Training.Products;
+using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Data;
 
@@ -59,7 +60,7 @@ internal sealed record InteractionHistory
                 products.Add(line.ProductId),
                 line.At,
                 line.Weight,
-                kinds.Add(EventKind.Of(line.Kind))));
+                kinds.Add(EventKind.Normalise(line.Kind))));
         }
 
         if (events.Count == 0)
@@ -74,8 +75,8 @@ internal sealed record InteractionHistory
             events.RemoveAll(one => one.At < first);
         }
 
-        var untouched = catalogue.Where(product => product.Active).Select(product => products.Add(product.ProductId));
-        var history = Canonical(events, customers.Ids, products, [.. untouched], kinds.Ids, source);
+        var active = catalogue.Where(product => product.Active).Select(product => products.Add(product.ProductId));
+        var history = Canonical(events, customers.Ids, products, [.. active], kinds.Ids, source);
         return history with { Attributes = CatalogueProduct.Matrix(catalogue, history.Products) };
     }
 

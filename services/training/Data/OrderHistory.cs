@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Ecom.Algorithms.Segmentation;
-using Ecom.Training.Runs;
+using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Data;
 
@@ -76,37 +76,37 @@ internal sealed record OrderHistory
 
         var newest = orders.Max(order => order.At);
         var oldest = historyDays is { } days ? newest - TimeSpan.FromDays(days) : DateTimeOffset.MinValue;
-        var kept = orders
+        var recent = orders
             .Where(order => order.At >= oldest)
             .OrderBy(order => order.At)
             .ThenBy(order => order.OrderId, StringComparer.Ordinal)
             .ToArray();
         return new OrderHistory
         {
-            Customers = Condense(orders, kept, newest.AddTicks(1)),
-            Orders = kept,
+            Customers = ComputeRfm(orders, recent, newest.AddTicks(1)),
+            Orders = recent,
             DataSet = new DataSet
             {
                 Source = source,
-                Rows = kept.Length,
-                Checksum = Checksum(kept),
-                From = kept[0].At,
+                Rows = recent.Length,
+                Checksum = Checksum(recent),
+                From = recent[0].At,
                 To = newest,
             },
         };
     }
 
     // A customer's tenure is computed from all orders, not only from recent ones.
-    private static RfmValues[] Condense(List<OrderLine> all, OrderLine[] kept, DateTimeOffset asOf)
+    private static RfmValues[] ComputeRfm(List<OrderLine> all, OrderLine[] recent, DateTimeOffset asOf)
     {
         var first = all.GroupBy(order => order.CustomerId!, StringComparer.Ordinal)
             .ToDictionary(own => own.Key, own => own.Min(order => order.At), StringComparer.Ordinal);
-        var buyers = kept.GroupBy(order => order.CustomerId!, StringComparer.Ordinal)
+        var buyers = recent.GroupBy(order => order.CustomerId!, StringComparer.Ordinal)
             .Where(own => own.All(order => order.Refunded == 0) || own.Sum(order => order.Kept) > 0)
             .Select(own => own.Key).Order(StringComparer.Ordinal).ToArray();
         var places = buyers.Index().ToDictionary(pair => pair.Item, pair => pair.Index, StringComparer.Ordinal);
         var rows = Rfm.Compute(
-            kept.Where(order => places.ContainsKey(order.CustomerId!))
+            recent.Where(order => places.ContainsKey(order.CustomerId!))
                 .Select(order => new RfmOrder(places[order.CustomerId!], order.At, order.Kept)),
             asOf);
         return Array.ConvertAll(

@@ -3,14 +3,14 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
 using Ecom.Algorithms.Fraud;
-using Ecom.Training.Runs;
+using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Data;
 
 /// <summary>Payments with their timestamped labels, in an order that does not depend on their arrival.</summary>
 internal sealed class PaymentHistory
 {
-    private const int ReportedAtOnce = 50_000;
+    private const int ReportInterval = 50_000;
 
     private readonly Payment[] _payments;
     private readonly float[] _values;
@@ -19,7 +19,7 @@ internal sealed class PaymentHistory
     {
         payments.Sort(Payment.Compare);
         _payments = [.. payments];
-        var checksum = ChecksumOf(names);
+        var checksum = StartChecksum(names);
         _values = new float[(long)names.Count * _payments.Length];
         for (var at = 0; at < _payments.Length; at++)
         {
@@ -82,18 +82,18 @@ internal sealed class PaymentHistory
         Action<int> report,
         CancellationToken cancellation)
     {
-        var (head, payments) = await ReadLinesAsync(lines, source, report, cancellation);
+        var (header, payments) = await ReadLinesAsync(lines, source, report, cancellation);
         if (historyDays is { } days)
         {
             var first = payments.Max(payment => payment.At) - TimeSpan.FromDays(days);
             payments.RemoveAll(payment => payment.At < first);
         }
 
-        var names = head.Names!.ToList();
+        var names = header.Names!.ToList();
         return new PaymentHistory(names, payments, source)
         {
-            Unlabelled = [.. head.Unlabelled!.Select(name => names.IndexOf(name)).Where(at => at >= 0).Order()],
-            LabelMaturity = TimeSpan.FromDays(head.LabelMaturityDays),
+            Unlabelled = [.. header.Unlabelled!.Select(name => names.IndexOf(name)).Where(at => at >= 0).Order()],
+            LabelMaturity = TimeSpan.FromDays(header.LabelMaturityDays),
         };
     }
 
@@ -110,13 +110,13 @@ internal sealed class PaymentHistory
         return new FraudTable
         {
             Names = Names,
-            Values = ValuesOf([.. kept.Select(row => row.Index)]),
+            Values = GetValues([.. kept.Select(row => row.Index)]),
             AtMs = Array.ConvertAll(kept, row => row.Item.AtMs),
             FraudKnownMs = Array.ConvertAll(kept, row => row.Item.FraudKnownMs(instantMs)),
         };
     }
 
-    private ReadOnlyMemory<float> ValuesOf(int[] rows)
+    private ReadOnlyMemory<float> GetValues(int[] rows)
     {
         var width = Names.Count;
         if (rows.Length == 0 || rows[^1] == rows.Length - 1)
@@ -133,7 +133,7 @@ internal sealed class PaymentHistory
         return values;
     }
 
-    private static IncrementalHash ChecksumOf(IEnumerable<string> names)
+    private static IncrementalHash StartChecksum(IEnumerable<string> names)
     {
         var checksum = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         checksum.AppendData(Encoding.UTF8.GetBytes(string.Join('\0', names)));
@@ -145,26 +145,26 @@ internal sealed class PaymentHistory
     private static async Task<(PaymentLine Head, List<Payment> Payments)> ReadLinesAsync(
         IAsyncEnumerable<PaymentLine> lines, string source, Action<int> report, CancellationToken cancellation)
     {
-        PaymentLine? head = null;
+        PaymentLine? header = null;
         var payments = new List<Payment>();
         await foreach (var line in lines.WithCancellation(cancellation))
         {
-            if (head is null)
+            if (header is null)
             {
-                head = line is { Names.Count: > 0, Unlabelled: not null, LabelMaturityDays: > 0 }
+                header = line is { Names.Count: > 0, Unlabelled: not null, LabelMaturityDays: > 0 }
                     ? line
                     : throw new TrainingException(
                         $"{source} does not begin with the names of the features: update the fraud service.");
             }
-            else if (line.Values?.Length != head.Names!.Count)
+            else if (line.Values?.Length != header.Names!.Count)
             {
                 throw new TrainingException($"Row {payments.Count + 2} of {source} has {line.Values?.Length ?? 0} "
-                    + $"values for {head.Names.Count} names. Check the fraud service.");
+                    + $"values for {header.Names.Count} names. Check the fraud service.");
             }
             else if (!line.Refused || line.Labels.Count > 0)
             {
                 payments.Add(new Payment(line));
-                if (payments.Count % ReportedAtOnce == 0)
+                if (payments.Count % ReportInterval == 0)
                 {
                     report(payments.Count);
                 }
@@ -177,7 +177,7 @@ internal sealed class PaymentHistory
                 $"There are no payments yet ({source}). Import a history that has payments, or send events first.");
         }
 
-        return (head!, payments);
+        return (header!, payments);
     }
 }
 

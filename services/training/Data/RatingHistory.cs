@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using Ecom.Training.Runs;
+using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Data;
 
@@ -57,7 +57,7 @@ internal sealed record RatingHistory
 
         var newest = ratings.Max(one => one.At);
         var oldest = historyDays is { } days ? newest - TimeSpan.FromDays(days) : DateTimeOffset.MinValue;
-        RatingLine[] kept =
+        RatingLine[] recent =
         [
             .. ratings.Where(one => one.At >= oldest)
                 .OrderBy(one => one.At)
@@ -67,13 +67,13 @@ internal sealed record RatingHistory
         ];
         return new RatingHistory
         {
-            Ratings = kept,
+            Ratings = recent,
             DataSet = new DataSet
             {
                 Source = source,
-                Rows = kept.Length,
-                Checksum = Checksum(kept),
-                From = kept[0].At,
+                Rows = recent.Length,
+                Checksum = Checksum(recent),
+                From = recent[0].At,
                 To = newest,
             },
         };

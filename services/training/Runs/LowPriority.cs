@@ -53,9 +53,9 @@ internal static class LowPriority
             {
                 await Task.Delay(TimeSpan.FromMilliseconds(110));
             }
-            catch (Exception refusal) when (refusal is IOException or UnauthorizedAccessException)
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                await Console.Error.WriteLineAsync($"This run may slow other services down: {refusal.Message}");
+                await Console.Error.WriteLineAsync($"This run may slow other services down: {error.Message}");
                 return;
             }
         }

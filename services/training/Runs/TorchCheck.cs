@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Ecom.Algorithms.Deep;
-using Ecom.Training.Trainers;
+using Ecom.Training.Tasks;
+using Ecom.Training.Trainers.Recommenders;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Options;
 

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using Ecom.Algorithms.Trees;
 using Ecom.Training.Data;
+using Ecom.Training.Tasks;
 using Ecom.Training.Trainers;
 
 namespace Ecom.Training.Runs;
@@ -58,7 +59,7 @@ internal static class TrainingChild
         var trainer = TrainerCatalogue.Find(task.Trainer)
             ?? throw new TrainingException($"There is no trainer '{task.Trainer}'. Known: {TrainerCatalogue.Names}.");
         var feed = trainer.Feed;
-        var address = Environment.GetEnvironmentVariable(DataFeed.VariableOf(feed.Service))
+        var address = Environment.GetEnvironmentVariable(DataFeed.GetVariableName(feed.Service))
             ?? throw new TrainingException($"Services:{feed.Service}, the address of the {feed.ServiceTitle}, is not "
                 + "configured. Set it and start again.");
         using var http = new HttpClient

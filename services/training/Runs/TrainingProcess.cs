@@ -2,9 +2,10 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.Json;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Ecom.Training.Data;
-using Ecom.Training.Trainers;
+using Ecom.Training.Tasks;
+using Ecom.Training.Trainers.Recommenders;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Training.Runs;
@@ -12,7 +13,7 @@ namespace Ecom.Training.Runs;
 /// <summary>The outcome of a training process.</summary>
 /// <param name="Result">Null when it failed.</param>
 /// <param name="Error">Why it failed.</param>
-internal sealed record TrainingProcessEnd(TrainingResult? Result, string? Error);
+internal sealed record ProcessOutcome(TrainingResult? Result, string? Error);
 
 /// <summary>
 /// Starts this service's executable as a child process for one run, monitors it, and kills it on request.
@@ -26,7 +27,7 @@ internal sealed class TrainingProcess(
     /// <param name="log">Receives the output of the process.</param>
     /// <param name="cancellation">Kills the process and its children.</param>
     /// <exception cref="OperationCanceledException">It was killed.</exception>
-    public async Task<TrainingProcessEnd> RunAsync(
+    public async Task<ProcessOutcome> RunAsync(
         TrainingTask task, Action<TrainingReport> onReport, LogTail log, CancellationToken cancellation)
     {
         using var process = Process.Start(CreateStartInfo("train", "--run", task.RunId.ToString()))
@@ -65,7 +66,7 @@ internal sealed class TrainingProcess(
 
         foreach (var service in DataFeed.Services)
         {
-            start.Environment[DataFeed.VariableOf(service)] = configuration[$"Services:{service}"];
+            start.Environment[DataFeed.GetVariableName(service)] = configuration[$"Services:{service}"];
         }
 
         start.Environment[TrainingChild.KeyVariable] = keys.Value.Own;
@@ -82,14 +83,14 @@ internal sealed class TrainingProcess(
         || variable.StartsWith("Privacy__", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Sends a process its task and reads its reports until it exits.</summary>
-    private static async Task<TrainingProcessEnd> ListenAsync(
+    private static async Task<ProcessOutcome> ListenAsync(
         Process process,
         TrainingTask task,
         Action<TrainingReport> onReport,
         LogTail log,
         CancellationToken cancellation)
     {
-        var end = new TrainingProcessEnd(null, null);
+        var end = new ProcessOutcome(null, null);
         var lastLine = string.Empty;
         var errors = ReadLinesAsync(process.StandardError, log.Add, cancellation);
         var reports = ReadLinesAsync(

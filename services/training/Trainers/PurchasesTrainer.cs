@@ -4,7 +4,7 @@ using Ecom.Algorithms.Classification;
 using Ecom.Algorithms.Customers;
 using Ecom.Algorithms.Trees;
 using Ecom.Training.Data;
-using Ecom.Training.Runs;
+using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Trainers;
 
@@ -52,12 +52,12 @@ internal sealed class PurchasesTrainer : Trainer
         var history = await OrderHistory.ReadAsync(lines, Feed.Path, options.HistoryDays, cancellation);
         progress.Report(0.1, "reading visits");
         var visits = await ReadVisitsAsync(
-            source.Of(DataFeed.VisitsSince(history.DataSet.To.AddDays(-VisitDays))), cancellation);
-        CustomerPast[] customers =
+            source.WithFeed(DataFeed.VisitsSince(history.DataSet.To.AddDays(-VisitDays))), cancellation);
+        CustomerActivity[] customers =
         [
             .. history.Orders.GroupBy(order => order.CustomerId!, StringComparer.Ordinal)
                 .OrderBy(own => own.Key, StringComparer.Ordinal)
-                .Select(own => new CustomerPast([.. own.Select(Order)], visits.GetValueOrDefault(own.Key, []))),
+                .Select(own => new CustomerActivity([.. own.Select(ToOrder)], visits.GetValueOrDefault(own.Key, []))),
         ];
 
         try
@@ -73,7 +73,7 @@ internal sealed class PurchasesTrainer : Trainer
     private TrainingResult Learn(
         TrainingTask task,
         TrainerOptions options,
-        CustomerPast[] customers,
+        CustomerActivity[] customers,
         DataSet dataSet,
         Stream artefact,
         TrainingProgress progress,
@@ -85,9 +85,9 @@ internal sealed class PurchasesTrainer : Trainer
         progress.Report(0.2, $"learning from {customers.Length} customers until 30 days ago");
         var own = Measure(Fit(Soon, cut, options), customers, cut);
         IReadOnlyDictionary<string, double>? champion = null;
-        if (task.Champion is { } recipe)
+        if (task.Champion is { } config)
         {
-            var theirs = ReadOptions(recipe.Options);
+            var theirs = ReadOptions(config.Options);
             champion = theirs.Seed == options.Seed
                 ? own
                 : Measure(Fit(Soon, cut, theirs), customers, cut);
@@ -107,7 +107,7 @@ internal sealed class PurchasesTrainer : Trainer
         };
 
         CustomerModel Fit(int days, long until, TrainerOptions options) =>
-            new CustomerRecipe { Days = days, Seed = options.Seed }.Fit(customers, until, cancellation);
+            new CustomerTrainingConfig { Days = days, Seed = options.Seed }.Fit(customers, until, cancellation);
     }
 
     // The result does not depend on the order of the rows.
@@ -126,33 +126,33 @@ internal sealed class PurchasesTrainer : Trainer
         return visits.ToDictionary(own => own.Key, own => own.Value.ToArray(), StringComparer.Ordinal);
     }
 
-    private static CustomerOrder Order(OrderLine order) => new(
+    private static CustomerOrder ToOrder(OrderLine order) => new(
         order.At.ToUnixTimeMilliseconds(), Math.Max(0, order.Kept), order.Lines.Count, order.Lines.Count);
 
     // Without a model, customers are ranked by their most recent order.
-    private static Dictionary<string, double> Measure(CustomerModel? model, CustomerPast[] customers, long cut)
+    private static Dictionary<string, double> Measure(CustomerModel? model, CustomerActivity[] customers, long cut)
     {
         var known = customers.Where(past => past.Orders[0].AtMs < cut).ToArray();
-        var predicted = Array.ConvertAll<CustomerPast, (double Buys, double Spends)>(known, past =>
+        var predicted = Array.ConvertAll<CustomerActivity, (double Buys, double Spends)>(known, past =>
         {
             var last = (double)past.Orders.Last(order => order.AtMs < cut).AtMs;
             return model?.Score(past.Orders, past.Visits, cut) is { } outlook
                 ? (outlook.Buys, outlook.MeanSpend) : (last, last);
         });
         double[] scores = Array.ConvertAll(predicted, one => one.Buys);
-        bool[] came = Array.ConvertAll(known, past => past.Orders[^1].AtMs >= cut);
-        if (came.Distinct().Count() < 2)
+        bool[] returned = Array.ConvertAll(known, past => past.Orders[^1].AtMs >= cut);
+        if (returned.Distinct().Count() < 2)
         {
             throw new CustomerDataException("All or none of the customers known 30 days ago have ordered since.");
         }
 
         var metrics = new Dictionary<string, double>
         {
-            ["auc"] = BinaryMetrics.Auc(scores, came),
-            ["ap"] = BinaryMetrics.AveragePrecision(scores, came),
+            ["auc"] = BinaryMetrics.Auc(scores, returned),
+            ["ap"] = BinaryMetrics.AveragePrecision(scores, returned),
             ["customers"] = known.Length,
-            ["ordered"] = came.Average(one => one ? 1.0 : 0),
-            ["moneyOfBestTenth"] = MoneyOfBestTenth(known, predicted, cut),
+            ["ordered"] = returned.Average(one => one ? 1.0 : 0),
+            ["moneyOfBestTenth"] = TopDecileShare(known, predicted, cut),
         };
         if (model is not null)
         {
@@ -163,8 +163,8 @@ internal sealed class PurchasesTrainer : Trainer
     }
 
     // The share of revenue since the cut that came from the top tenth by predicted spend. A random ranking gives 0.1.
-    private static double MoneyOfBestTenth(
-        CustomerPast[] known, (double Buys, double Spends)[] predicted, long cut)
+    private static double TopDecileShare(
+        CustomerActivity[] known, (double Buys, double Spends)[] predicted, long cut)
     {
         var spent = Array.ConvertAll(
             known, past => past.Orders.Where(order => order.AtMs >= cut).Sum(order => order.Value));

@@ -3,7 +3,7 @@ using System.Text.Json;
 using Ecom.Algorithms.Evaluation;
 using Ecom.Algorithms.Recommendation;
 using Ecom.Training.Data;
-using Ecom.Training.Runs;
+using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Trainers;
 
@@ -48,31 +48,31 @@ internal sealed class RatingsTrainer : Trainer
         var (known, test) = Split(history.Ratings, options);
 
         progress.Report(0.2, $"fitting {known.Length} ratings");
-        var own = ErrorsOf(Fit(known, options, cancellation), known, test);
+        var own = GetErrors(Fit(known, options, cancellation), known, test);
         progress.Report(0.5, "measuring baselines");
-        var biases = ErrorsOf(Fit(known, options with { Factors = 0 }, cancellation), known, test);
+        var biases = GetErrors(Fit(known, options with { Factors = 0 }, cancellation), known, test);
         var mean = known.Average(one => one.Rating);
-        var ofMean = Array.ConvertAll(test, one => Math.Pow(one.Rating - mean, 2));
+        var meanErrors = Array.ConvertAll(test, one => Math.Pow(one.Rating - mean, 2));
         double[]? champion = null;
-        if (task.Champion is { } recipe)
+        if (task.Champion is { } config)
         {
-            progress.Report(0.6, $"measuring champion {recipe.Version}");
-            var theirs = (RatingsOptions)ReadOptions(recipe.Options);
-            champion = theirs == options ? own : ErrorsOf(Fit(known, theirs, cancellation), known, test);
+            progress.Report(0.6, $"measuring champion {config.Version}");
+            var theirs = (RatingsOptions)ReadOptions(config.Options);
+            champion = theirs == options ? own : GetErrors(Fit(known, theirs, cancellation), known, test);
         }
 
         progress.Report(0.8, $"fitting all {history.Ratings.Length} ratings");
         Fit(history.Ratings, options, cancellation).Write(artefact);
         return new TrainingResult
         {
-            Metrics = MetricsOf(own, ofMean),
+            Metrics = GetMetrics(own, meanErrors),
             Baselines = new Dictionary<string, IReadOnlyDictionary<string, double>>
             {
-                [GlobalMean] = MetricsOf(ofMean, ofMean),
-                [Biases] = MetricsOf(biases, ofMean),
+                [GlobalMean] = GetMetrics(meanErrors, meanErrors),
+                [Biases] = GetMetrics(biases, meanErrors),
             },
-            Champion = champion is null ? null : MetricsOf(champion, ofMean),
-            Gain = champion is null ? null : GainOf(test, own, champion, ofMean.Average(), options.Seed),
+            Champion = champion is null ? null : GetMetrics(champion, meanErrors),
+            Gain = champion is null ? null : GetGain(test, own, champion, meanErrors.Average(), options.Seed),
             DataSet = history.DataSet with { Cut = test[0].At },
         };
     }
@@ -96,7 +96,7 @@ internal sealed class RatingsTrainer : Trainer
     private static RatingModel Fit(RatingLine[] ratings, RatingsOptions options, CancellationToken cancellation)
     {
         var (customers, products) = (new IdIndex(), new IdIndex());
-        var newest = NewestOf(ratings).ToArray();
+        var newest = GetNewest(ratings).ToArray();
         var matrix = Ratings.Create(
             newest.DistinctBy(one => one.Who).Count(),
             newest.DistinctBy(one => one.ProductId).Count(),
@@ -114,21 +114,21 @@ internal sealed class RatingsTrainer : Trainer
     }
 
     // Returns the squared error of each rating in the test set.
-    private static double[] ErrorsOf(RatingModel model, RatingLine[] known, RatingLine[] test)
+    private static double[] GetErrors(RatingModel model, RatingLine[] known, RatingLine[] test)
     {
-        var own = NewestOf(known).ToLookup(one => one.Who, one => (one.ProductId, one.Rating));
+        var own = GetNewest(known).ToLookup(one => one.Who, one => (one.ProductId, one.Rating));
         return Array.ConvertAll(test, one => Math.Pow(one.Rating - model.Predict(own[one.Who], one.ProductId), 2));
     }
 
-    private static Dictionary<string, double> MetricsOf(double[] errors, double[] ofMean) => new()
+    private static Dictionary<string, double> GetMetrics(double[] errors, double[] meanErrors) => new()
     {
-        ["r2"] = ofMean.Average() is > 0 and var variance ? 1 - (errors.Average() / variance) : 0,
+        ["r2"] = meanErrors.Average() is > 0 and var variance ? 1 - (errors.Average() / variance) : 0,
         ["rmse"] = Math.Sqrt(errors.Average()),
         ["ratings"] = errors.Length,
     };
 
     // Resamples by customer, because one customer's ratings are correlated. The mean is the difference in r2.
-    private static ConfidenceInterval GainOf(
+    private static ConfidenceInterval GetGain(
         RatingLine[] test, double[] own, double[] champion, double variance, int seed)
     {
         var gains = test.Index()
@@ -136,11 +136,11 @@ internal sealed class RatingsTrainer : Trainer
             .Select(customer => customer.Sum())
             .ToArray();
         var scale = variance > 0 ? gains.Length / (test.Length * variance) : 0;
-        return Bootstrap.OfMean(Array.ConvertAll(gains, gain => gain * scale), Level, Resamples, seed);
+        return Bootstrap.MeanInterval(Array.ConvertAll(gains, gain => gain * scale), Level, Resamples, seed);
     }
 
     // Only a customer's newest rating of a product counts.
-    private static IEnumerable<RatingLine> NewestOf(RatingLine[] ratings) => ratings
+    private static IEnumerable<RatingLine> GetNewest(RatingLine[] ratings) => ratings
         .GroupBy(one => (one.Who, one.ProductId))
         .Select(pair => pair.Last())
         .OrderBy(one => one.At);

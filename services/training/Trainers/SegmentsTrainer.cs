@@ -2,7 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 using Ecom.Algorithms.Segmentation;
 using Ecom.Training.Data;
-using Ecom.Training.Runs;
+using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Trainers;
 
@@ -48,10 +48,10 @@ internal sealed class SegmentsTrainer : Trainer
         var model = SegmentModel.Train(known, ToSettings(options));
         var own = Measure(model, known, held, options);
         IReadOnlyDictionary<string, double>? champion = null;
-        if (task.Champion is { } recipe)
+        if (task.Champion is { } config)
         {
-            progress.Report(0.5, $"measuring champion {recipe.Version}");
-            var theirs = (SegmentsOptions)ReadOptions(recipe.Options);
+            progress.Report(0.5, $"measuring champion {config.Version}");
+            var theirs = (SegmentsOptions)ReadOptions(config.Options);
             champion = theirs == options
                 ? own
                 : Measure(SegmentModel.Train(known, ToSettings(theirs)), known, held, options);

@@ -1,3 +1,6 @@
+using Ecom.Training.Trainers.Fraud;
+using Ecom.Training.Trainers.Recommenders;
+
 namespace Ecom.Training.Trainers;
 
 /// <summary>Every trainer, by name.</summary>

@@ -31,7 +31,7 @@ public static class AssociationRules
     }
 
     /// <summary>Returns the number of candidate rules, regardless of confidence.</summary>
-    public static long CountTried(FrequentItemSetResult mined)
+    public static long CountCandidates(FrequentItemSetResult mined)
     {
         ArgumentNullException.ThrowIfNull(mined);
         var (nodes, lengths, tried) = (mined.Tree.Nodes, new int[mined.Tree.Count], 0L);
@@ -70,7 +70,7 @@ public static class AssociationRules
                 if (own[without] >= 0 && (double)node.Count / nodes[own[without]].Count is var confidence
                     && confidence >= minimumConfidence)
                 {
-                    var items = ItemsOf(nodes, at, own.Length);
+                    var items = GetItems(nodes, at, own.Length);
                     var right = nodes[places[(-1, items[without])]].Count;
                     yield return new AssociationRule
                     {
@@ -88,7 +88,7 @@ public static class AssociationRules
     }
 
     // Returns the items in search order.
-    private static int[] ItemsOf(ItemSetNode[] nodes, int at, int length)
+    private static int[] GetItems(ItemSetNode[] nodes, int at, int length)
     {
         var items = new int[length];
         for (; at >= 0; at = nodes[at].Parent)

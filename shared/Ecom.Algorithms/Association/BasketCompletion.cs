@@ -22,7 +22,7 @@ public sealed record Completion(int Item, AssociationRule Rule);
 /// </remarks>
 public sealed class BasketCompletion
 {
-    private readonly Dictionary<int, Filed[]> _byItem;
+    private readonly Dictionary<int, IndexedRule[]> _byItem;
 
     /// <summary>Builds the index. O(rules · length).</summary>
     /// <param name="rules">The rules, in any order. Duplicates count twice.</param>
@@ -33,15 +33,15 @@ public sealed class BasketCompletion
         var uses = rules.SelectMany(rule => rule.Antecedent).CountBy(item => item).ToDictionary();
         _byItem = rules.GroupBy(rule => rule.Antecedent.MinBy(item => uses[item])).ToDictionary(
             filed => filed.Key,
-            filed => filed.Select(rule => new Filed(
-                rule.Consequent, Math.Pow(StrengthOf(rule), 6), rule.Antecedent.Length == 1, rule)).ToArray());
+            filed => filed.Select(rule => new IndexedRule(
+                rule.Consequent, Math.Pow(ComputeStrength(rule), 6), rule.Antecedent.Length == 1, rule)).ToArray());
     }
 
     /// <summary>Rules in the index.</summary>
     public int RuleCount { get; }
 
     /// <summary>Returns a rule's strength, which is comparable among rules mined from the same baskets.</summary>
-    public static double StrengthOf(AssociationRule rule)
+    public static double ComputeStrength(AssociationRule rule)
     {
         ArgumentNullException.ThrowIfNull(rule);
         return rule.Count / (rule.AntecedentCount + 5.0) / Math.Pow(rule.Confidence / rule.Lift, 0.1);
@@ -55,7 +55,7 @@ public sealed class BasketCompletion
         ArgumentNullException.ThrowIfNull(basket);
         ArgumentOutOfRangeException.ThrowIfNegative(count);
         HashSet<int> items = [.. basket];
-        var best = new Dictionary<int, (double Score, Filed Reason)>();
+        var best = new Dictionary<int, (double Score, IndexedRule Reason)>();
 
         // Sort, so that the result does not depend on the order of the basket.
         foreach (var item in items.Order())
@@ -83,5 +83,5 @@ public sealed class BasketCompletion
         ];
     }
 
-    private readonly record struct Filed(int Item, double Score, bool IsPair, AssociationRule Rule);
+    private readonly record struct IndexedRule(int Item, double Score, bool IsPair, AssociationRule Rule);
 }

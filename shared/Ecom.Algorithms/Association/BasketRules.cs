@@ -29,7 +29,7 @@ public sealed record BasketRuleOptions
 /// <summary>The association rules mined from a shop's baskets.</summary>
 public sealed record BasketRules
 {
-    private const int MostPerItem = 20;
+    private const int MaxPerItem = 20;
 
     /// <summary>Rules of frequent sets, best first.</summary>
     public required IReadOnlyList<AssociationRule> Exact { get; init; }
@@ -62,11 +62,11 @@ public sealed record BasketRules
             MaximumItemSets = options.MaximumItemSets,
         };
         var mined = FrequentItemSets.Mine(baskets, settings, cancellation);
-        while (settings.MinimumCount < baskets.Count && IsTooMuch(mined, options))
+        while (settings.MinimumCount < baskets.Count && ExceedsLimits(mined, options))
         {
             // Double the count while it is below a thousandth of the baskets, so that large shops need few passes.
-            var (least, leap) = (settings.MinimumCount, settings.MinimumCount < baskets.Count / 1_000);
-            settings = settings with { MinimumCount = leap ? 2 * least : least + ((least + 3) / 4) };
+            var (minCount, leap) = (settings.MinimumCount, settings.MinimumCount < baskets.Count / 1_000);
+            settings = settings with { MinimumCount = leap ? 2 * minCount : minCount + ((minCount + 3) / 4) };
             mined = FrequentItemSets.Mine(baskets, settings, cancellation);
         }
 
@@ -77,22 +77,22 @@ public sealed record BasketRules
             ? new PairRuleResult([], 0)
             : PairRules.Find(
                 baskets.Select(basket => new PairCase(basket, basket)),
-                new PairRuleOptions { PerItem = ShareOf(options.MaximumPairs, baskets) },
+                new PairRuleOptions { PerItem = PairsPerItem(options.MaximumPairs, baskets) },
                 cancellation);
         return new BasketRules
         {
             Exact = exact,
             Pairs = [.. pairs.Rules.Where(rule => !known.Contains((rule.Antecedent[0], rule.Consequent)))],
-            Tried = AssociationRules.CountTried(mined),
+            Tried = AssociationRules.CountCandidates(mined),
             PairsTried = pairs.Tried,
             MinimumCount = settings.MinimumCount,
         };
     }
 
-    private static bool IsTooMuch(FrequentItemSetResult mined, BasketRuleOptions options) =>
+    private static bool ExceedsLimits(FrequentItemSetResult mined, BasketRuleOptions options) =>
         mined.LimitReached
         || AssociationRules.Enumerate(mined, options.MinimumConfidence).Skip(options.MaximumRules).Any();
 
-    private static int ShareOf(int most, IReadOnlyList<int[]> baskets) => Math.Clamp(
-        most / Math.Max(1, baskets.SelectMany(basket => basket).Distinct().Count()), 1, MostPerItem);
+    private static int PairsPerItem(int max, IReadOnlyList<int[]> baskets) => Math.Clamp(
+        max / Math.Max(1, baskets.SelectMany(basket => basket).Distinct().Count()), 1, MaxPerItem);
 }

@@ -9,7 +9,7 @@ internal sealed class BranchSearch(RankedBaskets ranked, ItemSetOptions options,
 {
     private readonly int[] _counts = new int[ranked.Items.Length];
     private readonly int[] _slots = new int[ranked.Items.Length];
-    private readonly List<int> _met = [];
+    private readonly List<int> _seen = [];
     private ItemSetNode[] _nodes = new ItemSetNode[1_024];
     private int _found;
 
@@ -35,13 +35,13 @@ internal sealed class BranchSearch(RankedBaskets ranked, ItemSetOptions options,
             {
                 if (_counts[rank]++ == 0)
                 {
-                    _met.Add(rank);
+                    _seen.Add(rank);
                 }
             }
         }
 
-        _met.Sort();
-        foreach (var rank in _met)
+        _seen.Sort();
+        foreach (var rank in _seen)
         {
             _slots[rank] = _counts[rank] >= options.MinimumCount ? _opened : -1;
             if (_slots[rank] >= 0)
@@ -53,7 +53,7 @@ internal sealed class BranchSearch(RankedBaskets ranked, ItemSetOptions options,
             _counts[rank] = 0;
         }
 
-        _met.Clear();
+        _seen.Clear();
         if (_opened > 1 && options.MaximumLength > 2)
         {
             Fill(rows, first);

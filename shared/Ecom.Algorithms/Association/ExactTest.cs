@@ -17,7 +17,7 @@ internal static class ExactTest
         }
 
         var term = Math.Exp(
-            LogChoices(one, both) + LogChoices(all - one, other - both) - LogChoices(all, other));
+            LogBinomial(one, both) + LogBinomial(all - one, other - both) - LogBinomial(all, other));
         var sum = term;
         for (var count = both; count < Math.Min(one, other) && (term > sum * 1e-16 || sum == 0); count++)
         {
@@ -28,7 +28,7 @@ internal static class ExactTest
         return Math.Min(1, sum);
     }
 
-    private static double LogChoices(int from, int count) =>
+    private static double LogBinomial(int from, int count) =>
         LogFactorial(from) - LogFactorial(count) - LogFactorial(from - count);
 
     // Stirling's series, whose three terms are exact to 1e-13 from 30 on; below by the recurrence.

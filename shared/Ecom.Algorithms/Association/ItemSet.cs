@@ -78,7 +78,7 @@ public sealed record ItemSetOptions
     /// 1.</summary>
     /// <param name="share">Relative support in [0, 1].</param>
     /// <param name="basketCount">Number of baskets.</param>
-    public static int CountOf(double share, int basketCount)
+    public static int SupportToCount(double share, int basketCount)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(share);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(share, 1);

@@ -34,7 +34,7 @@ public sealed record PairRuleResult(IReadOnlyList<AssociationRule> Rules, long T
 /// </remarks>
 public static class PairRules
 {
-    private const int LongestCase = 1_000;
+    private const int MaxCaseLength = 1_000;
 
     /// <summary>Counts pairs and keeps the strongest.</summary>
     /// <param name="cases">The cases to count.</param>
@@ -50,7 +50,7 @@ public static class PairRules
 
         PairCase[] counted =
         [
-            .. cases.Where(one => one.Left.Length <= LongestCase && one.Right.Length <= LongestCase)
+            .. cases.Where(one => one.Left.Length <= MaxCaseLength && one.Right.Length <= MaxCaseLength)
                 .Select(Distinct),
         ];
         var items = 1 + counted.SelectMany(one => one.Left.Concat(one.Right)).DefaultIfEmpty(-1).Max();
@@ -61,15 +61,15 @@ public static class PairRules
         {
             cancellation.ThrowIfCancellationRequested();
             var own = byItem[item] ?? [];
-            var met = CountRight(counted, own, together);
-            tried += met.Count;
-            rules.AddRange(met
+            var seen = CountRight(counted, own, together);
+            tried += seen.Count;
+            rules.AddRange(seen
                 .Where(other => together[other] >= options.MinimumCount && (other != item || options.WithItself))
-                .Select(other => RuleOf(item, other, together[other], own.Count, right[other], counted.Length))
-                .OrderByDescending(BasketCompletion.StrengthOf)
+                .Select(other => CreateRule(item, other, together[other], own.Count, right[other], counted.Length))
+                .OrderByDescending(BasketCompletion.ComputeStrength)
                 .ThenBy(rule => rule.Consequent)
                 .Take(options.PerItem));
-            met.ForEach(other => together[other] = 0);
+            seen.ForEach(other => together[other] = 0);
         }
 
         return new PairRuleResult(rules, tried);
@@ -103,22 +103,22 @@ public static class PairRules
 
     private static List<int> CountRight(PairCase[] cases, List<int> own, int[] together)
     {
-        var met = new List<int>();
+        var seen = new List<int>();
         foreach (var at in own)
         {
             foreach (var other in cases[at].Right)
             {
                 if (together[other]++ == 0)
                 {
-                    met.Add(other);
+                    seen.Add(other);
                 }
             }
         }
 
-        return met;
+        return seen;
     }
 
-    private static AssociationRule RuleOf(int item, int other, int both, int left, int right, int cases) => new()
+    private static AssociationRule CreateRule(int item, int other, int both, int left, int right, int cases) => new()
     {
         Antecedent = [item],
         Consequent = other,

@@ -50,7 +50,7 @@ public static class BinaryMetrics
     /// <summary>Mean negative log-likelihood of probabilities, which are kept 1e-15 away from 0 and 1.</summary>
     public static double LogLoss(ReadOnlySpan<double> probabilities, ReadOnlySpan<bool> labels)
     {
-        Check(probabilities, labels);
+        CheckLengths(probabilities, labels);
         double sum = 0;
         for (var at = 0; at < labels.Length; at++)
         {
@@ -64,7 +64,7 @@ public static class BinaryMetrics
     /// <summary>Mean squared error of probabilities.</summary>
     public static double Brier(ReadOnlySpan<double> probabilities, ReadOnlySpan<bool> labels)
     {
-        Check(probabilities, labels);
+        CheckLengths(probabilities, labels);
         double sum = 0;
         for (var at = 0; at < labels.Length; at++)
         {
@@ -90,16 +90,16 @@ public static class BinaryMetrics
         double share,
         int bins)
     {
-        Check(probabilities, labels);
+        CheckLengths(probabilities, labels);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(share);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(share, 1);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(bins);
         var order = ScoreOrder.Descending(scores, labels);
-        var judged = (int)Math.Round(share * order.Length);
+        var evaluated = (int)Math.Round(share * order.Length);
         double sum = 0;
         for (var bin = 0; bin < bins; bin++)
         {
-            var (begin, end) = ((int)((long)judged * bin / bins), (int)((long)judged * (bin + 1) / bins));
+            var (begin, end) = ((int)((long)evaluated * bin / bins), (int)((long)evaluated * (bin + 1) / bins));
             double predicted = 0;
             for (var at = begin; at < end; at++)
             {
@@ -112,6 +112,6 @@ public static class BinaryMetrics
         return sum / bins;
     }
 
-    private static void Check(ReadOnlySpan<double> scores, ReadOnlySpan<bool> labels) =>
+    private static void CheckLengths(ReadOnlySpan<double> scores, ReadOnlySpan<bool> labels) =>
         ArgumentOutOfRangeException.ThrowIfNotEqual(scores.Length, labels.Length);
 }

@@ -3,7 +3,7 @@ namespace Ecom.Algorithms.Classification;
 /// <summary>The penalised log-loss of standardised rows, and its minimum by Newton's method.</summary>
 internal static class LogisticLoss
 {
-    private const int MostSteps = 100;
+    private const int MaxSteps = 100;
 
     // Newton's method on a convex loss. A step that does not reduce the loss is halved.
     public static double[] Minimise(double[] rows, int features, ReadOnlySpan<double> targets, double penalty)
@@ -12,7 +12,7 @@ internal static class LogisticLoss
         var gradient = new double[features + 1];
         var hessian = new double[(features + 1) * (features + 1)];
         var loss = Evaluate(rows, targets, solution, penalty, gradient, hessian);
-        for (var step = 0; step < MostSteps && Norm(gradient) > 1e-10 * targets.Length; step++)
+        for (var step = 0; step < MaxSteps && Norm(gradient) > 1e-10 * targets.Length; step++)
         {
             var change = Solve(hessian, gradient);
             var size = 1.0;
@@ -55,17 +55,17 @@ internal static class LogisticLoss
 
             var p = 1 / (1 + Math.Exp(-margin));
             loss += Math.Max(margin, 0) - (targets[row] * margin) + Math.Log(1 + Math.Exp(-Math.Abs(margin)));
-            var (slope, bend) = (p - targets[row], p * (1 - p));
+            var (slope, curvature) = (p - targets[row], p * (1 - p));
             for (var at = 0; at <= features; at++)
             {
                 var value = at < features ? values[at] : 1;
                 gradient[at] += slope * value;
                 for (var other = 0; other < at; other++)
                 {
-                    hessian[(at * (features + 1)) + other] += bend * value * values[other];
+                    hessian[(at * (features + 1)) + other] += curvature * value * values[other];
                 }
 
-                hessian[(at * (features + 1)) + at] += bend * value * value;
+                hessian[(at * (features + 1)) + at] += curvature * value * value;
             }
         }
 

@@ -6,14 +6,14 @@ namespace Ecom.Algorithms.Classification;
 /// A logistic regression in its serving form, with one term per feature relative to the training mean.
 /// </summary>
 /// <remarks>
-/// Each value is standardised and clipped to <see cref="Reach"/> standard deviations, so that one outlier cannot
-/// dominate. A missing value is imputed with the mean, and has its own weight if the feature had missing values in
-/// training. Fitted by <see cref="LogisticRegression"/>. Cost: O(features). Deterministic.
+/// Each value is standardised and clipped to <see cref="MaxDeviations"/> standard deviations, so that one outlier
+/// cannot dominate. A missing value is imputed with the mean, and has its own weight if the feature had missing values
+/// in training. Fitted by <see cref="LogisticRegression"/>. Cost: O(features). Deterministic.
 /// </remarks>
 public sealed class LogisticTerms : IMarginModel
 {
     /// <summary>The number of standard deviations at which values are clipped.</summary>
-    public const float Reach = 5;
+    public const float MaxDeviations = 5;
 
     private readonly LogisticTerm[] _terms;
 
@@ -25,7 +25,7 @@ public sealed class LogisticTerms : IMarginModel
     {
         ArgumentNullException.ThrowIfNull(terms);
         ArgumentOutOfRangeException.ThrowIfZero(terms.Count, nameof(terms));
-        if (!double.IsFinite(intercept) || !terms.All(term => term.IsSound))
+        if (!double.IsFinite(intercept) || !terms.All(term => term.IsValid))
         {
             throw new ArgumentException("The terms are invalid.", nameof(terms));
         }
@@ -61,12 +61,12 @@ public sealed class LogisticTerms : IMarginModel
         var scales = new (double Mean, double Scale, double Missing)[features];
         for (var feature = 0; feature < features; feature++)
         {
-            scales[feature] = ScaleOf(rows, features, feature);
+            scales[feature] = ComputeScale(rows, features, feature);
         }
 
         int[] gaps = [.. Enumerable.Range(0, features).Where(feature => scales[feature].Missing is > 0 and < 1)];
         var width = features + gaps.Length;
-        var table = TableOf(rows, labels.Length, scales, gaps);
+        var table = BuildDesignMatrix(rows, labels.Length, scales, gaps);
         var model = LogisticRegression.Fit(table, width, labels, penalty);
         var terms = new LogisticTerm[features];
         var intercept = model.Margin(new float[width]);
@@ -90,7 +90,7 @@ public sealed class LogisticTerms : IMarginModel
         var margin = Intercept;
         for (var feature = 0; feature < row.Length; feature++)
         {
-            margin += TermOf(_terms[feature], row[feature]);
+            margin += Contribution(_terms[feature], row[feature]);
         }
 
         return margin;
@@ -104,7 +104,7 @@ public sealed class LogisticTerms : IMarginModel
         var margin = Intercept;
         for (var feature = 0; feature < row.Length; feature++)
         {
-            contributions[feature] = TermOf(_terms[feature], row[feature]);
+            contributions[feature] = Contribution(_terms[feature], row[feature]);
             margin += contributions[feature];
         }
 
@@ -151,21 +151,21 @@ public sealed class LogisticTerms : IMarginModel
         {
             return new LogisticTerms(intercept, terms);
         }
-        catch (ArgumentException wrong)
+        catch (ArgumentException error)
         {
-            throw new InvalidDataException(wrong.Message, wrong);
+            throw new InvalidDataException(error.Message, error);
         }
     }
 
-    private static double TermOf(in LogisticTerm term, float value) => float.IsNaN(value)
+    private static double Contribution(in LogisticTerm term, float value) => float.IsNaN(value)
         ? term.Missing
         : term.Known + (term.Weight * Deviation(value, term.Mean, term.Scale));
 
     private static double Deviation(float value, double mean, double scale) =>
-        float.IsNaN(value) || scale <= 0 ? 0 : Math.Clamp((value - mean) / scale, -Reach, Reach);
+        float.IsNaN(value) || scale <= 0 ? 0 : Math.Clamp((value - mean) / scale, -MaxDeviations, MaxDeviations);
 
     // The standardised values, followed by a missing-value indicator for each feature that has gaps.
-    private static float[] TableOf(
+    private static float[] BuildDesignMatrix(
         ReadOnlySpan<float> rows, int count, (double Mean, double Scale, double Missing)[] scales, int[] gaps)
     {
         var (features, width) = (scales.Length, scales.Length + gaps.Length);
@@ -188,7 +188,7 @@ public sealed class LogisticTerms : IMarginModel
         return table;
     }
 
-    private static (double Mean, double Scale, double Missing) ScaleOf(
+    private static (double Mean, double Scale, double Missing) ComputeScale(
         ReadOnlySpan<float> rows, int features, int feature)
     {
         var (count, known, mean, squares) = (0, 0, 0.0, 0.0);
@@ -216,6 +216,6 @@ public sealed class LogisticTerms : IMarginModel
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct LogisticTerm(double Mean, double Scale, double Weight, double Known, double Missing)
 {
-    internal bool IsSound => double.IsFinite(Mean) && double.IsFinite(Scale) && Scale >= 0
+    internal bool IsValid => double.IsFinite(Mean) && double.IsFinite(Scale) && Scale >= 0
         && double.IsFinite(Weight) && double.IsFinite(Known) && double.IsFinite(Missing);
 }

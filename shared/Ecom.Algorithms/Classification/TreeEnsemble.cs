@@ -29,14 +29,14 @@ public sealed class TreeEnsemble : IMarginModel
         BaseMargin = start;
         _roots = new int[trees.Count];
         var nodes = new List<TreeNode>();
-        foreach (var (tree, of) in trees.Index())
+        foreach (var (tree, treeNodes) in trees.Index())
         {
             _roots[tree] = nodes.Count;
-            BaseMargin += of[0].Value;
-            foreach (var (at, node) in of.Index())
+            BaseMargin += treeNodes[0].Value;
+            foreach (var (at, node) in treeNodes.Index())
             {
                 if (!double.IsFinite(node.Value) || (!node.IsLeaf
-                    && (node.Feature >= features || node.Left <= at || node.Left + 1 >= of.Count)))
+                    && (node.Feature >= features || node.Left <= at || node.Left + 1 >= treeNodes.Count)))
                 {
                     throw new ArgumentException($"Node {at} of tree {tree} is invalid.", nameof(trees));
                 }
@@ -50,13 +50,13 @@ public sealed class TreeEnsemble : IMarginModel
 
     /// <summary>Returns an ensemble whose margin is the mean of several models' margins.</summary>
     /// <param name="models">At least one, all of the same features.</param>
-    public static TreeEnsemble MeanOf(IReadOnlyList<TreeEnsemble> models)
+    public static TreeEnsemble Average(IReadOnlyList<TreeEnsemble> models)
     {
         ArgumentNullException.ThrowIfNull(models);
         return new TreeEnsemble(
             models[0].Features,
             models.Average(model => model._start),
-            [.. models.SelectMany(model => model._roots.Select((_, tree) => model.NodesOf(tree, 1.0 / models.Count)))]);
+            [.. models.SelectMany(model => model._roots.Select((_, tree) => model.GetNodes(tree, 1.0 / models.Count)))]);
     }
 
     /// <inheritdoc/>
@@ -114,7 +114,7 @@ public sealed class TreeEnsemble : IMarginModel
     }
 
     // With children numbered within the tree.
-    private TreeNode[] NodesOf(int tree, double weight)
+    private TreeNode[] GetNodes(int tree, double weight)
     {
         var root = _roots[tree];
         var end = tree + 1 < _roots.Length ? _roots[tree + 1] : _nodes.Length;
@@ -185,9 +185,9 @@ public sealed class TreeEnsemble : IMarginModel
             return trees.Contains(null!) ? throw new InvalidDataException("A tree is empty.")
                 : new TreeEnsemble(features, start, trees);
         }
-        catch (ArgumentException wrong)
+        catch (ArgumentException error)
         {
-            throw new InvalidDataException(wrong.Message, wrong);
+            throw new InvalidDataException(error.Message, error);
         }
     }
 }

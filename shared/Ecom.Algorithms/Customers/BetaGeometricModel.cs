@@ -12,7 +12,7 @@ namespace Ecom.Algorithms.Customers;
 /// </remarks>
 public sealed class BetaGeometricModel : ILifetimeModel
 {
-    private const double FewestLeavers = 1e-3;
+    private const double MinDropoutRate = 1e-3;
 
     private readonly double _r;
     private readonly double _alpha;
@@ -31,7 +31,7 @@ public sealed class BetaGeometricModel : ILifetimeModel
     /// <summary>Restores a fitted model.</summary>
     /// <param name="parameters">Its <see cref="Parameters"/>.</param>
     /// <param name="leavesAfterFirst">The value that was used for fitting.</param>
-    public static BetaGeometricModel Of(IReadOnlyDictionary<string, double> parameters, bool leavesAfterFirst)
+    public static BetaGeometricModel FromParameters(IReadOnlyDictionary<string, double> parameters, bool leavesAfterFirst)
     {
         ArgumentNullException.ThrowIfNull(parameters);
         return new BetaGeometricModel(
@@ -52,9 +52,9 @@ public sealed class BetaGeometricModel : ILifetimeModel
     public double LogLikelihood { get; }
 
     /// <inheritdoc/>
-    public string? Fault => _a / (_a + _b) is var leaving && leaving < FewestLeavers
+    public string? Fault => _a / (_a + _b) is var leaving && leaving < MinDropoutRate
         ? "degenerate: by this fit no customer ever leaves"
-        : leaving > 1 - FewestLeavers ? "degenerate: by this fit every customer leaves at once" : null;
+        : leaving > 1 - MinDropoutRate ? "degenerate: by this fit every customer leaves at once" : null;
 
     /// <summary>Fits by maximum likelihood.</summary>
     /// <param name="histories">One history per customer.</param>
@@ -70,13 +70,13 @@ public sealed class BetaGeometricModel : ILifetimeModel
 
         var first = leavesAfterFirst ? 1 : 0;
         var (parameters, logLikelihood) = MaximumLikelihood.Fit(
-            tried => new BetaGeometricModel(tried, first, 0).LikelihoodOf(groups),
+            tried => new BetaGeometricModel(tried, first, 0).ComputeLogLikelihood(groups),
             [1, histories.Average(history => history.Age) / 2, 1, 2]);
         return new BetaGeometricModel(parameters, first, logLikelihood);
     }
 
     /// <inheritdoc/>
-    public double ProbabilityAlive(PurchaseHistory history) => 1 / (1 + Math.Exp(LogOddsOfLeft(history)));
+    public double ProbabilityAlive(PurchaseHistory history) => 1 / (1 + Math.Exp(DropoutLogOdds(history)));
 
     /// <inheritdoc/>
     public double ExpectedPurchases(PurchaseHistory history, double time)
@@ -94,7 +94,7 @@ public sealed class BetaGeometricModel : ILifetimeModel
         return all / (a - 1) * (1 - without) * ProbabilityAlive(history);
     }
 
-    private double LogOddsOfLeft(PurchaseHistory history)
+    private double DropoutLogOdds(PurchaseHistory history)
     {
         var chances = history.Repeats + _first;
         return chances == 0 ? double.NegativeInfinity
@@ -102,7 +102,7 @@ public sealed class BetaGeometricModel : ILifetimeModel
                 + ((_r + history.Repeats) * Math.Log((_alpha + history.Age) / (_alpha + history.Last)));
     }
 
-    private double LikelihoodOf((PurchaseHistory History, int Customers)[] groups)
+    private double ComputeLogLikelihood((PurchaseHistory History, int Customers)[] groups)
     {
         var start = (_r * Math.Log(_alpha)) - GammaLn(_r)
             + GammaLn(_a + _b) - GammaLn(_b);
@@ -116,7 +116,7 @@ public sealed class BetaGeometricModel : ILifetimeModel
                     + GammaLn(_b + repeats + _first) - GammaLn(_a + _b + repeats + _first);
             }
 
-            var left = LogOddsOfLeft(history);
+            var left = DropoutLogOdds(history);
             sum += customers * (ofRepeats - ((_r + repeats) * Math.Log(_alpha + history.Age))
                 + Math.Max(left, 0) + Math.Log(1 + Math.Exp(-Math.Abs(left))));
         }

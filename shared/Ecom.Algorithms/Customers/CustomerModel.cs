@@ -132,14 +132,14 @@ public sealed class CustomerModel
                 Spending = TreeEnsemble.Read(reader),
             };
             var width = model.Width;
-            return (width == CustomerRow.Names.Count || width == CustomerRow.OfOrders)
+            return (width == CustomerRow.Names.Count || width == CustomerRow.OrderFeatureCount)
                 && model.BuyingTrees.Features == width && model.Spending.Features == width
                 && days > 0 && spread >= 0 && meanFactor > 0 && season > 0
                     ? model : throw new InvalidDataException("The customer model has different features.");
         }
-        catch (Exception broken) when (broken is EndOfStreamException or FormatException)
+        catch (Exception error) when (error is EndOfStreamException or FormatException)
         {
-            throw new InvalidDataException("This customer model is incomplete.", broken);
+            throw new InvalidDataException("This customer model is incomplete.", error);
         }
     }
 
@@ -158,20 +158,20 @@ public sealed class CustomerModel
         weights.Clear();
         for (var at = 0; at < row.Length; at++)
         {
-            weights[CustomerRow.ReasonOf[at]] += contributions[at];
+            weights[CustomerRow.ReasonIndices[at]] += contributions[at];
         }
 
         var reasons = new CustomerReason[Reasons];
         for (var rank = 0; rank < Reasons; rank++)
         {
-            var most = 0;
+            var strongest = 0;
             for (var at = 1; at < weights.Length; at++)
             {
-                most = Math.Abs(weights[at]) > Math.Abs(weights[most]) ? at : most;
+                strongest = Math.Abs(weights[at]) > Math.Abs(weights[strongest]) ? at : strongest;
             }
 
-            reasons[rank] = new CustomerReason(CustomerRow.Names[most], Math.Exp(row[most]) - 1, weights[most]);
-            weights[most] = 0;
+            reasons[rank] = new CustomerReason(CustomerRow.Names[strongest], Math.Exp(row[strongest]) - 1, weights[strongest]);
+            weights[strongest] = 0;
         }
 
         return reasons;

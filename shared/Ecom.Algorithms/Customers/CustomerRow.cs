@@ -31,10 +31,10 @@ public static class CustomerRow
     /// <summary>
     /// The number of leading features derived from orders alone. A shop without visits uses only these.
     /// </summary>
-    public static int OfOrders => 14 + (2 * _windows.Length);
+    public static int OrderFeatureCount => 14 + (2 * _windows.Length);
 
     // Maps each feature to the one shown in explanations, because several are closely related.
-    internal static ReadOnlySpan<int> ReasonOf =>
+    internal static ReadOnlySpan<int> ReasonIndices =>
         
     [
         0, 1, 2, 2, 4, 5, 5, 5, 8, 8, 2, 0, 0, 2, 16, 16, 16, 16, 20, 20, 20, 20,
@@ -43,7 +43,7 @@ public static class CustomerRow
 
     /// <summary>Fills a row.</summary>
     /// <param name="row">
-    /// Receives one value per entry of <see cref="Names"/>, or only the first <see cref="OfOrders"/>.
+    /// Receives one value per entry of <see cref="Names"/>, or only the first <see cref="OrderFeatureCount"/>.
     /// </param>
     /// <param name="orders">The customer's orders, in chronological order.</param>
     /// <param name="visits">Their visits, in any order.</param>
@@ -54,11 +54,11 @@ public static class CustomerRow
     {
         if (row.Length == Names.Count)
         {
-            FillVisits(row[OfOrders..], visits, nowMs);
-            row = row[..OfOrders];
+            FillVisits(row[OrderFeatureCount..], visits, nowMs);
+            row = row[..OrderFeatureCount];
         }
 
-        ArgumentOutOfRangeException.ThrowIfNotEqual(row.Length, OfOrders);
+        ArgumentOutOfRangeException.ThrowIfNotEqual(row.Length, OrderFeatureCount);
         var count = orders.Length;
         while (count > 0 && orders[count - 1].AtMs >= nowMs)
         {
@@ -94,7 +94,7 @@ public static class CustomerRow
         var gap = sums.Days > 1 ? (first - last) / (sums.Days - 1) : double.NaN;
         ReadOnlySpan<double> values =
         [
-            last, first, count, sums.Days, sums.Value, sums.Value / count, sums.Greatest, known[^1].Value,
+            last, first, count, sums.Days, sums.Value, sums.Value / count, sums.MaxValue, known[^1].Value,
             sums.Lines / count, sums.Units / count, gap, last / Math.Max(gap, 1),
             count > 1 ? (nowMs - known[^2].AtMs) / Day : double.NaN, 100 * sums.Days / (first + 60),
         ];
@@ -146,7 +146,7 @@ internal struct OrderSums
 
     public double Value { get; private set; }
 
-    public double Greatest { get; private set; }
+    public double MaxValue { get; private set; }
 
     public double Lines { get; private set; }
 
@@ -160,7 +160,7 @@ internal struct OrderSums
         Days += day == _lastDay ? 0 : 1;
         _lastDay = day;
         Value += order.Value;
-        Greatest = Math.Max(Greatest, order.Value);
+        MaxValue = Math.Max(MaxValue, order.Value);
         Lines += order.Lines;
         Units += order.Units;
     }

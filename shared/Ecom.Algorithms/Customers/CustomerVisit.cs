@@ -16,4 +16,4 @@ public readonly record struct CustomerVisit(long AtMs, long KnownMs, int Views, 
 /// <summary>A customer's orders and visits.</summary>
 /// <param name="Orders">The orders, in chronological order.</param>
 /// <param name="Visits">The visits, in any order; empty for all customers if the shop records none.</param>
-public sealed record CustomerPast(CustomerOrder[] Orders, CustomerVisit[] Visits);
+public sealed record CustomerActivity(CustomerOrder[] Orders, CustomerVisit[] Visits);

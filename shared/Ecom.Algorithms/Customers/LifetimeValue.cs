@@ -11,7 +11,7 @@ public static class LifetimeValue
     /// <param name="valueOfPurchase">The customer's expected value per purchase.</param>
     /// <param name="time">The horizon, above 0, in the time unit of the histories.</param>
     /// <param name="discount">The discount rate per time unit, not negative, for example 0.002 per week.</param>
-    public static double Of(
+    public static double Compute(
         ILifetimeModel model, PurchaseHistory history, double valueOfPurchase, double time, double discount)
     {
         ArgumentNullException.ThrowIfNull(model);

@@ -5,17 +5,17 @@ namespace Ecom.Algorithms.Customers;
 /// <summary>Finds the positive parameters that maximise a likelihood.</summary>
 /// <remarks>
 /// Searches in log space from several starting points, then restarts from the best until it converges. Parameters stay
-/// within a factor of <see cref="Most"/> of their start, so a diverging fit stops there and can be detected.
+/// within a factor of <see cref="MaxRatio"/> of their start, so a diverging fit stops there and can be detected.
 /// </remarks>
 internal static class MaximumLikelihood
 {
     /// <summary>The maximum factor by which a parameter can differ from its starting value.</summary>
-    public const double Most = 5_000;
+    public const double MaxRatio = 5_000;
 
     private const int RoughCalls = 300;
     private const int ExactCalls = 1_000;
-    private const int MostRestarts = 10;
-    private static readonly double _reach = Math.Log(Most);
+    private const int MaxRestarts = 10;
+    private static readonly double _maxLogRatio = Math.Log(MaxRatio);
 
     /// <param name="logLikelihood">Computes the log-likelihood of given parameters.</param>
     /// <param name="scale">The approximate magnitude of each parameter.</param>
@@ -26,7 +26,7 @@ internal static class MaximumLikelihood
         {
             for (var at = 0; at < logs.Length; at++)
             {
-                if (Math.Abs(logs[at]) > _reach)
+                if (Math.Abs(logs[at]) > _maxLogRatio)
                 {
                     return double.PositiveInfinity;
                 }
@@ -37,24 +37,24 @@ internal static class MaximumLikelihood
             return -logLikelihood(parameters);
         }
 
-        var (best, least) = (new double[scale.Length], double.PositiveInfinity);
+        var (best, minLoss) = (new double[scale.Length], double.PositiveInfinity);
         foreach (var start in (ReadOnlySpan<double>)[0, -1])
         {
             var point = Enumerable.Repeat(start, scale.Length).ToArray();
             var loss = NelderMead.Minimise(Loss, point, 0.7, 1e-8, RoughCalls);
-            (best, least) = loss < least ? (point, loss) : (best, least);
+            (best, minLoss) = loss < minLoss ? (point, loss) : (best, minLoss);
         }
 
-        for (var restart = 0; restart < MostRestarts; restart++)
+        for (var restart = 0; restart < MaxRestarts; restart++)
         {
-            var before = least;
-            least = NelderMead.Minimise(Loss, best, restart % 2 == 0 ? 0.1 : -0.1, 1e-14, ExactCalls);
-            if (before - least < 1e-11 * Math.Abs(least))
+            var before = minLoss;
+            minLoss = NelderMead.Minimise(Loss, best, restart % 2 == 0 ? 0.1 : -0.1, 1e-14, ExactCalls);
+            if (before - minLoss < 1e-11 * Math.Abs(minLoss))
             {
                 break;
             }
         }
 
-        return ([.. best.Select((log, at) => scale[at] * Math.Exp(log))], -least);
+        return ([.. best.Select((log, at) => scale[at] * Math.Exp(log))], -minLoss);
     }
 }

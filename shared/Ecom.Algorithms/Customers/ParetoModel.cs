@@ -11,18 +11,18 @@ namespace Ecom.Algorithms.Customers;
 /// </remarks>
 public sealed class ParetoModel : ILifetimeModel
 {
-    private const double SlowestLoss = 1e-3;
+    private const double MinDropoutRate = 1e-3;
 
     private readonly double _r;
     private readonly double _alpha;
     private readonly double _s;
     private readonly double _beta;
-    private readonly double _longest;
+    private readonly double _maxAge;
 
     internal ParetoModel(double[] parameters, double longest, double logLikelihood)
     {
         (_r, _alpha, _s, _beta) = (parameters[0], parameters[1], parameters[2], parameters[3]);
-        (_longest, LogLikelihood) = (longest, logLikelihood);
+        (_maxAge, LogLikelihood) = (longest, logLikelihood);
     }
 
     /// <inheritdoc/>
@@ -38,7 +38,7 @@ public sealed class ParetoModel : ILifetimeModel
     public double LogLikelihood { get; }
 
     /// <inheritdoc/>
-    public string? Fault => 1 - Math.Pow(_beta / (_beta + _longest), _s) < SlowestLoss
+    public string? Fault => 1 - Math.Pow(_beta / (_beta + _maxAge), _s) < MinDropoutRate
         ? "degenerate: by this fit no customer ever leaves" : null;
 
     /// <summary>Fits by maximum likelihood.</summary>
@@ -55,7 +55,7 @@ public sealed class ParetoModel : ILifetimeModel
         var age = histories.Average(history => history.Age) / 2;
         var longest = histories.Max(history => history.Age);
         var (parameters, logLikelihood) = MaximumLikelihood.Fit(
-            tried => new ParetoModel(tried, longest, 0).LikelihoodOf(groups), [1, age, 1, age]);
+            tried => new ParetoModel(tried, longest, 0).ComputeLogLikelihood(groups), [1, age, 1, age]);
         return new ParetoModel(parameters, longest, logLikelihood);
     }
 
@@ -89,13 +89,13 @@ public sealed class ParetoModel : ILifetimeModel
     {
         var all = _r + _s + history.Repeats + 1;
         return _alpha >= _beta
-            ? Math.Log(Hypergeometric.ValueOfOne(
+            ? Math.Log(Hypergeometric.ContinuedFraction(
                 _r + history.Repeats, all, (_alpha - _beta) / (_alpha + time)))
-            : Math.Log((_alpha + time) / (_beta + time) * Hypergeometric.ValueOfOne(
+            : Math.Log((_alpha + time) / (_beta + time) * Hypergeometric.ContinuedFraction(
                 _s + 1, all, (_beta - _alpha) / (_beta + time)));
     }
 
-    private double LikelihoodOf((PurchaseHistory History, int Customers)[] groups)
+    private double ComputeLogLikelihood((PurchaseHistory History, int Customers)[] groups)
     {
         var start = (_r * Math.Log(_alpha)) + (_s * Math.Log(_beta)) - GammaLn(_r);
         var (sum, repeats, ofRepeats) = (0.0, -1, 0.0);

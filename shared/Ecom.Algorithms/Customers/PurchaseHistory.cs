@@ -15,7 +15,7 @@ public readonly record struct PurchaseHistory(int Repeats, double Last, double A
     /// <param name="days">The days, in any order. Duplicates count once.</param>
     /// <param name="now">The last observed day, which must not precede any purchase.</param>
     /// <param name="unit">The days per time unit, such as 7 for weeks.</param>
-    public static PurchaseHistory Of(IEnumerable<int> days, int now, double unit)
+    public static PurchaseHistory FromDays(IEnumerable<int> days, int now, double unit)
     {
         var bought = days.Distinct().Order().ToArray();
         ArgumentOutOfRangeException.ThrowIfZero(bought.Length, nameof(days));

@@ -7,13 +7,13 @@ namespace Ecom.Algorithms.Customers;
 /// <param name="Later">The long-horizon model.</param>
 public sealed record PurchaseModels(CustomerModel Soon, CustomerModel Later)
 {
-    private const double Furthest = 730;
+    private const double MaxDaysUntilNext = 730;
 
     /// <summary>Predicts a customer's purchases.</summary>
     /// <param name="past">The customer's orders and visits.</param>
     /// <param name="nowMs">The start of the horizon, in Unix milliseconds.</param>
     /// <returns>Null before the first order.</returns>
-    public PurchaseOutlook? Score(CustomerPast past, long nowMs)
+    public PurchaseOutlook? Score(CustomerActivity past, long nowMs)
     {
         ArgumentNullException.ThrowIfNull(past);
         if (Soon.Score(past.Orders, past.Visits, nowMs) is not { } soon
@@ -31,7 +31,7 @@ public sealed record PurchaseModels(CustomerModel Soon, CustomerModel Later)
     /// <param name="past">The customer's orders and visits.</param>
     /// <param name="nowMs">The start of the horizon, in Unix milliseconds.</param>
     /// <returns>Null before the first order.</returns>
-    public PurchaseEstimate? Estimate(CustomerPast past, long nowMs)
+    public PurchaseEstimate? Estimate(CustomerActivity past, long nowMs)
     {
         ArgumentNullException.ThrowIfNull(past);
         Span<float> row = stackalloc float[Math.Max(Soon.Width, Later.Width)];
@@ -85,7 +85,7 @@ public sealed record PurchaseModels(CustomerModel Soon, CustomerModel Later)
         var (near, far) = (Hazard(soon), Hazard(later));
         var shape = Math.Max(0.2, Math.Log(far / near) / Math.Log((double)Later.Days / Soon.Days));
         var days = Later.Days * Math.Pow(Math.Log(2) / far, 1 / shape);
-        return days <= Furthest ? days : null;
+        return days <= MaxDaysUntilNext ? days : null;
 
         static double Hazard(double share) => -Math.Log(1 - Math.Clamp(share, 1e-6, 1 - 1e-6));
     }

@@ -12,7 +12,7 @@ public sealed class Season
     private const int Year = 364;
 
     // A day's deviation from the default profile decays to about a third after this many days.
-    private const double Lasting = 7;
+    private const double DecayDays = 7;
 
     // U.S. Census Bureau, "Quarterly retail e-commerce sales": the ratio of raw to seasonally adjusted sales for
     // October to December, and for the rest of the year.
@@ -31,18 +31,18 @@ public sealed class Season
     /// <param name="nowMs">The cutoff. Only earlier days are used.</param>
     public Season(IReadOnlyList<long> ordersMs, long nowMs)
     {
-        _firstDay = DayOf(ordersMs.Min());
-        _before = new long[Math.Max(2, DayOf(nowMs) - _firstDay + 1)];
-        foreach (var atMs in ordersMs.Where(atMs => DayOf(atMs) < DayOf(nowMs)))
+        _firstDay = ToDay(ordersMs.Min());
+        _before = new long[Math.Max(2, ToDay(nowMs) - _firstDay + 1)];
+        foreach (var atMs in ordersMs.Where(atMs => ToDay(atMs) < ToDay(nowMs)))
         {
-            _before[DayOf(atMs) - _firstDay + 1]++;
+            _before[ToDay(atMs) - _firstDay + 1]++;
         }
 
         _ordinaryBefore = new double[_before.Length];
         for (var day = 1; day < _before.Length; day++)
         {
             _before[day] += _before[day - 1];
-            _ordinaryBefore[day] = _ordinaryBefore[day - 1] + Ordinary(day - 1);
+            _ordinaryBefore[day] = _ordinaryBefore[day - 1] + DefaultIndex(day - 1);
         }
     }
 
@@ -50,7 +50,7 @@ public sealed class Season
     public double IndexOf(long fromMs, int days)
     {
         var (sum, last) = (0.0, _before.Length - 2);
-        for (var day = DayOf(fromMs) - _firstDay; day < DayOf(fromMs) - _firstDay + days; day++)
+        for (var day = ToDay(fromMs) - _firstDay; day < ToDay(fromMs) - _firstDay + days; day++)
         {
             var known = day;
             while (known > last)
@@ -58,31 +58,31 @@ public sealed class Season
                 known -= Year;
             }
 
-            sum += known >= 0 ? IndexOf(known) : Ordinary(day)
-                * (1 + (Oddity(last) * Math.Exp((last - day) / Lasting)) + (Oddity(0) * Math.Exp(known / Lasting)));
+            sum += known >= 0 ? IndexOf(known) : DefaultIndex(day)
+                * (1 + (Excess(last) * Math.Exp((last - day) / DecayDays)) + (Excess(0) * Math.Exp(known / DecayDays)));
         }
 
         return sum / days;
     }
 
     // How much busier a known day was than the default profile predicts.
-    private double Oddity(long day) => (IndexOf(day) / Ordinary(day)) - 1;
+    private double Excess(long day) => (IndexOf(day) / DefaultIndex(day)) - 1;
 
     private double IndexOf(long day)
     {
-        var (first, end) = Known(day - (Year / 2), day + (Year / 2) + 1);
-        var (from, until) = Known(day - 3, day + 4);
+        var (first, end) = ClampToHistory(day - (Year / 2), day + (Year / 2) + 1);
+        var (from, until) = ClampToHistory(day - 3, day + 4);
         double usual = _before[end] - _before[first];
-        return usual == 0 ? Ordinary(day)
+        return usual == 0 ? DefaultIndex(day)
             : (_before[until] - _before[from]) / (double)(until - from)
                 * (_ordinaryBefore[end] - _ordinaryBefore[first]) / usual;
     }
 
-    private (long From, long Until) Known(long from, long until) =>
+    private (long From, long Until) ClampToHistory(long from, long until) =>
         (Math.Max(0, from), Math.Min(_before.Length - 1, until));
 
-    private double Ordinary(long day) =>
+    private double DefaultIndex(long day) =>
         DateTime.UnixEpoch.AddDays(_firstDay + day).Month >= 10 ? LastQuarter : OtherQuarters;
 
-    private static long DayOf(long atMs) => (long)Math.Floor(atMs / Day);
+    private static long ToDay(long atMs) => (long)Math.Floor(atMs / Day);
 }

@@ -35,7 +35,7 @@ public sealed class SpendModel
 
     /// <summary>Restores a fitted model.</summary>
     /// <param name="parameters">Its <see cref="Parameters"/>.</param>
-    public static SpendModel Of(IReadOnlyDictionary<string, double> parameters)
+    public static SpendModel FromParameters(IReadOnlyDictionary<string, double> parameters)
     {
         ArgumentNullException.ThrowIfNull(parameters);
         return new SpendModel([parameters["p"], parameters["q"], parameters["gamma"]], double.NaN);
@@ -55,7 +55,7 @@ public sealed class SpendModel
         }
 
         var (parameters, logLikelihood) = MaximumLikelihood.Fit(
-            tried => LikelihoodOf(known, tried[0], tried[1], tried[2]),
+            tried => ComputeLogLikelihood(known, tried[0], tried[1], tried[2]),
             [3, 3, known.Average(one => one.Mean)]);
         return new SpendModel(parameters, logLikelihood);
     }
@@ -69,7 +69,7 @@ public sealed class SpendModel
         return _p * (_gamma + (purchases * mean)) / ((_p * purchases) + _q - 1);
     }
 
-    private static double LikelihoodOf((int Purchases, double Mean)[] customers, double p, double q, double gamma)
+    private static double ComputeLogLikelihood((int Purchases, double Mean)[] customers, double p, double q, double gamma)
     {
         var sum = customers.Length * ((q * Math.Log(gamma)) - GammaLn(q));
         foreach (var (purchases, mean) in customers)

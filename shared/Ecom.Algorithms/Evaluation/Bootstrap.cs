@@ -15,7 +15,7 @@ public static class Bootstrap
     /// <param name="level">Nominal coverage in (0, 1), for example 0.95.</param>
     /// <param name="resamples">Resamples, at least 1; 1,000 is usual.</param>
     /// <param name="seed">Seed of the resampling.</param>
-    public static ConfidenceInterval OfMean(ReadOnlySpan<double> values, double level, int resamples, int seed)
+    public static ConfidenceInterval MeanInterval(ReadOnlySpan<double> values, double level, int resamples, int seed)
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(level, 0);
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(level, 1);
@@ -46,10 +46,10 @@ public static class Bootstrap
         }
 
         var tail = (1 - level) / 2;
-        return new ConfidenceInterval(mean, At(means, tail), At(means, 1 - tail));
+        return new ConfidenceInterval(mean, Quantile(means, tail), Quantile(means, 1 - tail));
     }
 
-    private static double At(double[] sorted, double share)
+    private static double Quantile(double[] sorted, double share)
     {
         var place = share * (sorted.Length - 1);
         var below = (int)place;

@@ -65,7 +65,7 @@ public static class RankingEvaluation
             throw new ArgumentException("Train and test must have the same users and items.", nameof(test));
         }
 
-        var users = Enumerable.Range(0, test.UserCount).Where(user => test.ItemsOf(user).Length > 0).ToArray();
+        var users = Enumerable.Range(0, test.UserCount).Where(user => test.GetItems(user).Length > 0).ToArray();
         var lists = Ranking.All(
             recommender, train.Histories, users, excluded ?? train.Matrix, k, threads, cancellation);
         return Measure(users, lists, test, k);
@@ -78,7 +78,7 @@ public static class RankingEvaluation
         var covered = new HashSet<int>();
         for (var at = 0; at < users.Length; at++)
         {
-            HashSet<int> relevant = [.. test.ItemsOf(users[at])];
+            HashSet<int> relevant = [.. test.GetItems(users[at])];
             ndcg[at] = RankingMetrics.Ndcg(lists[at], relevant, k);
             hits += RankingMetrics.HitRate(lists[at], relevant, k);
             recall += RankingMetrics.Recall(lists[at], relevant, k);

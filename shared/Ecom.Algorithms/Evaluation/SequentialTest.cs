@@ -10,7 +10,7 @@ public readonly record struct ArmSample(long Count, double Mean, double Variance
     /// <param name="count">Units.</param>
     /// <param name="sum">Sum of their values.</param>
     /// <param name="sumOfSquares">Sum of their squared values.</param>
-    public static ArmSample Of(long count, double sum, double sumOfSquares)
+    public static ArmSample FromSums(long count, double sum, double sumOfSquares)
     {
         var mean = count == 0 ? 0 : sum / count;
         var variance = count < 2 ? 0 : Math.Max(0, (sumOfSquares - (sum * mean)) / (count - 1));
@@ -50,21 +50,21 @@ public readonly record struct SequentialDifference(double Difference, double Low
 /// Source: Waudby-Smith, Arbour, Sinha, Kennedy, Ramdas, "Time-uniform central limit theory and asymptotic confidence
 /// sequences", Annals of Statistics 2024, theorem 2.2: the normal mixture, which is the mSPRT of Johari, Koomen,
 /// Pekelis, Walsh, "Always valid inference", Operations Research 2022, with a mixing variance relative to that of the
-/// data. It is asymptotic: below <see cref="FewestUnits"/> units an arm no interval is given. O(1), deterministic.
+/// data. It is asymptotic: below <see cref="MinUnits"/> units an arm no interval is given. O(1), deterministic.
 /// </remarks>
 public static class SequentialTest
 {
     /// <summary>Units that each arm needs before an interval is given.</summary>
-    public const int FewestUnits = 100;
+    public const int MinUnits = 100;
 
     /// <summary>Interval of one mean.</summary>
     /// <param name="sample">The arm.</param>
     /// <param name="alpha">The probability, in (0, 1), of ever excluding the true value, for example 0.05.</param>
     /// <param name="planned">Units at which the interval is to be narrowest, at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is out of its range.</exception>
-    public static ConfidenceInterval OfMean(ArmSample sample, double alpha, double planned)
+    public static ConfidenceInterval MeanInterval(ArmSample sample, double alpha, double planned)
     {
-        if (sample.Count < FewestUnits)
+        if (sample.Count < MinUnits)
         {
             return new ConfidenceInterval(sample.Mean, double.NegativeInfinity, double.PositiveInfinity);
         }
@@ -79,13 +79,13 @@ public static class SequentialTest
     /// <param name="alpha">The probability, in (0, 1), of ever excluding the true value.</param>
     /// <param name="planned">Units of both arms together at which the interval is to be narrowest, at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is out of its range.</exception>
-    public static SequentialDifference OfDifference(
+    public static SequentialDifference DifferenceInterval(
         ArmSample control, ArmSample treatment, double alpha, double planned)
     {
         // Two arms of n units carry as much information about the difference as one sample of n / 2.
         var rho = Rho(alpha, Math.Max(1, planned / 4));
         var difference = treatment.Mean - control.Mean;
-        if (control.Count < FewestUnits || treatment.Count < FewestUnits)
+        if (control.Count < MinUnits || treatment.Count < MinUnits)
         {
             return new SequentialDifference(difference, double.NegativeInfinity, double.PositiveInfinity, 1);
         }

@@ -9,22 +9,22 @@ namespace Ecom.Algorithms.Forecasting;
 /// </remarks>
 internal sealed class ArimaModel
 {
-    private const int MostSteps = 30;
-    private const int MostTries = 8;
+    private const int MaxSteps = 30;
+    private const int MaxTries = 8;
     private const double Tolerance = 1e-5;
     private const int PeriodsBefore = 20;
     private const int SeasonsBefore = 2;
 
     // Limits on partial autocorrelations: a step is rejected above the first, and a model above the second.
-    private const double MostTried = 0.99;
-    private const double MostLasting = 0.985;
+    private const double MaxStepPartial = 0.99;
+    private const double MaxModelPartial = 0.985;
 
     private readonly double[] _series;
     private readonly int _season;
     private readonly ArimaOrder _order;
-    private readonly int _before;
+    private readonly int _backcastLength;
     private readonly int _padding;
-    private readonly double[] _at;
+    private readonly double[] _coefficients;
 
     /// <summary>Fits a model.</summary>
     /// <param name="series">At least one value.</param>
@@ -33,19 +33,19 @@ internal sealed class ArimaModel
     public ArimaModel(double[] series, int season, ArimaOrder order)
     {
         (_series, _season, _order) = (series, season, order);
-        var hasSeason = order.SeasonOwn + order.SeasonErrors > 0;
-        _before = order.Count == 0 ? 0 : PeriodsBefore + (hasSeason ? SeasonsBefore * season : 0);
+        var hasSeason = order.SeasonalAr + order.SeasonalMa > 0;
+        _backcastLength = order.Count == 0 ? 0 : PeriodsBefore + (hasSeason ? SeasonsBefore * season : 0);
         _padding = Math.Max(
-            order.Own + (season * order.SeasonOwn), order.Errors + (season * order.SeasonErrors));
-        _at = new double[order.Count];
+            order.Ar + (season * order.SeasonalAr), order.Errors + (season * order.SeasonalMa));
+        _coefficients = new double[order.Count];
         if (order.HasMean)
         {
-            _at[^1] = series.Average();
+            _coefficients[^1] = series.Average();
         }
 
         var squares = Fit();
         var (count, all) = (series.Length, order.Count + 1);
-        Criterion = all + 1 >= count || Memory(_at).Most > MostLasting ? double.PositiveInfinity
+        Criterion = all + 1 >= count || Persistence(_coefficients).Most > MaxModelPartial ? double.PositiveInfinity
             : (count * Math.Log(Math.Max(squares / count, 1e-300))) + (2.0 * all * count / (count - all - 1));
     }
 
@@ -53,33 +53,33 @@ internal sealed class ArimaModel
     public double Criterion { get; }
 
     /// <summary>The AR, MA, seasonal AR and seasonal MA coefficients, followed by the mean.</summary>
-    public ReadOnlySpan<double> Coefficients => _at;
+    public ReadOnlySpan<double> Coefficients => _coefficients;
 
     /// <summary>Forecasts the series.</summary>
     public double[] Forecast(int horizon)
     {
-        var (values, _) = Run(_at, horizon);
-        var mean = _order.HasMean ? _at[^1] : 0;
+        var (values, _) = Run(_coefficients, horizon);
+        var mean = _order.HasMean ? _coefficients[^1] : 0;
         return [.. values[^horizon..].Select(value => value + mean)];
     }
 
     // Returns the minimum sum of squared errors and leaves the optimum in _coefficients.
     private double Fit()
     {
-        var errors = Errors(_at);
-        var least = TensorPrimitives.SumOfSquares<double>(errors);
+        var errors = Ma(_coefficients);
+        var minError = TensorPrimitives.SumOfSquares<double>(errors);
         var damping = 0.01;
-        for (var step = 0; step < MostSteps && _at.Length > 0 && least > 1e-300; step++)
+        for (var step = 0; step < MaxSteps && _coefficients.Length > 0 && minError > 1e-300; step++)
         {
-            var (slopes, before) = (Slopes(errors), least);
-            for (var tries = 0; tries < MostTries && least == before; tries++)
+            var (slopes, before) = (Jacobian(errors), minError);
+            for (var tries = 0; tries < MaxTries && minError == before; tries++)
             {
                 var next = Step(slopes, errors, damping);
-                var moved = Memory(next).Most <= MostTried ? Errors(next) : null;
-                if (moved is not null && TensorPrimitives.SumOfSquares<double>(moved) is var sum && sum < least)
+                var moved = Persistence(next).Most <= MaxStepPartial ? Ma(next) : null;
+                if (moved is not null && TensorPrimitives.SumOfSquares<double>(moved) is var sum && sum < minError)
                 {
-                    next.CopyTo(_at, 0);
-                    (errors, least, damping) = (moved, sum, damping / 10);
+                    next.CopyTo(_coefficients, 0);
+                    (errors, minError, damping) = (moved, sum, damping / 10);
                 }
                 else
                 {
@@ -87,28 +87,28 @@ internal sealed class ArimaModel
                 }
             }
 
-            if (before - least <= Tolerance * before)
+            if (before - minError <= Tolerance * before)
             {
                 break;
             }
         }
 
-        return least;
+        return minError;
     }
 
     // The derivative of each error with respect to each coefficient.
-    private double[][] Slopes(double[] errors)
+    private double[][] Jacobian(double[] errors)
     {
-        var slopes = new double[_at.Length][];
+        var slopes = new double[_coefficients.Length][];
         for (var one = 0; one < slopes.Length; one++)
         {
             var isMean = _order.HasMean && one == slopes.Length - 1;
-            var nudge = 1e-5 * (isMean ? TensorPrimitives.Norm<double>(errors) / Math.Sqrt(_series.Length) : 1);
-            double[] near = [.. _at];
-            near[one] += nudge;
-            slopes[one] = Errors(near);
+            var delta = 1e-5 * (isMean ? TensorPrimitives.Norm<double>(errors) / Math.Sqrt(_series.Length) : 1);
+            double[] near = [.. _coefficients];
+            near[one] += delta;
+            slopes[one] = Ma(near);
             TensorPrimitives.Subtract(slopes[one], errors, slopes[one]);
-            TensorPrimitives.Divide(slopes[one], nudge, slopes[one]);
+            TensorPrimitives.Divide(slopes[one], delta, slopes[one]);
         }
 
         return slopes;
@@ -141,7 +141,7 @@ internal sealed class ArimaModel
             }
         }
 
-        return [.. _at.Select((value, one) => value + (rows[one][count] / rows[one][one]))];
+        return [.. _coefficients.Select((value, one) => value + (rows[one][count] / rows[one][one]))];
     }
 
     // Returns the values and errors from the backcast period to the end of the horizon.
@@ -152,27 +152,27 @@ internal sealed class ArimaModel
         var count = _series.Length;
 
         // The model is time-reversible, so it can extend the series into the past.
-        var back = new double[_padding + count + _before];
+        var back = new double[_padding + count + _backcastLength];
         for (var t = 0; t < count; t++)
         {
             back[_padding + t] = _series[count - 1 - t] - mean;
         }
 
-        Continue(own, errors, back, new double[back.Length], _padding + count);
+        Filter(own, errors, back, new double[back.Length], _padding + count);
 
-        var values = new double[_padding + _before + count + horizon];
-        for (var t = 0; t < _before + count; t++)
+        var values = new double[_padding + _backcastLength + count + horizon];
+        for (var t = 0; t < _backcastLength + count; t++)
         {
             values[_padding + t] = back[^(t + 1)];
         }
 
         var made = new double[values.Length];
-        Continue(own, errors, values, made, values.Length - horizon);
+        Filter(own, errors, values, made, values.Length - horizon);
         return (values, made);
     }
 
     // Computes the errors of the known values, then fills in forecasts after them.
-    private void Continue(
+    private void Filter(
         (int Lag, double Weight)[] own, (int Lag, double Weight)[] past, double[] values, double[] errors, int known)
     {
         for (var t = _padding; t < values.Length; t++)
@@ -202,11 +202,11 @@ internal sealed class ArimaModel
     // Multiplies the non-seasonal and seasonal polynomials.
     private ((int, double)[] Own, (int, double)[] Errors) Terms(double[] at)
     {
-        var own = at.AsSpan(0, _order.Own);
-        var errors = at.AsSpan(_order.Own, _order.Errors);
-        var seasonal = at.AsSpan(_order.Own + _order.Errors);
-        return (Product(own, seasonal[.._order.SeasonOwn], -1),
-            Product(errors, seasonal.Slice(_order.SeasonOwn, _order.SeasonErrors), 1));
+        var own = at.AsSpan(0, _order.Ar);
+        var errors = at.AsSpan(_order.Ar, _order.Errors);
+        var seasonal = at.AsSpan(_order.Ar + _order.Errors);
+        return (Product(own, seasonal[.._order.SeasonalAr], -1),
+            Product(errors, seasonal.Slice(_order.SeasonalAr, _order.SeasonalMa), 1));
     }
 
     private (int Lag, double Weight)[] Product(ReadOnlySpan<double> single, ReadOnlySpan<double> seasonal, int sign)
@@ -227,21 +227,21 @@ internal sealed class ArimaModel
     }
 
     // Errors scaled so that their sum of squares tracks the likelihood, which penalises nearly non-stationary models.
-    private double[] Errors(double[] at)
+    private double[] Ma(double[] at)
     {
         var errors = Run(at, 0).Errors;
-        var scale = Math.Exp(Memory(at).Determinant / 2 / _series.Length);
+        var scale = Math.Exp(Persistence(at).Determinant / 2 / _series.Length);
         TensorPrimitives.Multiply<double>(errors, scale, errors);
         return errors;
     }
 
     // The largest partial autocorrelation of any of the polynomials, and the logarithm of the covariances' determinant.
-    private (double Most, double Determinant) Memory(double[] at)
+    private (double Most, double Determinant) Persistence(double[] at)
     {
-        var (most, determinant, from) = (0.0, 0.0, 0);
+        var (max, determinant, from) = (0.0, 0.0, 0);
         foreach (var (count, isOwn, lag) in ((int, bool, int)[])[
-            (_order.Own, true, 1), (_order.Errors, false, 1),
-            (_order.SeasonOwn, true, _season), (_order.SeasonErrors, false, _season)])
+            (_order.Ar, true, 1), (_order.Errors, false, 1),
+            (_order.SeasonalAr, true, _season), (_order.SeasonalMa, false, _season)])
         {
             double[] weights = [.. at.Skip(from).Take(count).Select(weight => isOwn ? weight : -weight)];
             from += count;
@@ -254,7 +254,7 @@ internal sealed class ArimaModel
                     return (double.PositiveInfinity, 0);
                 }
 
-                most = Math.Max(most, Math.Abs(partial));
+                max = Math.Max(max, Math.Abs(partial));
                 var reach = isOwn ? 0 : Math.Pow(square, 1 + (_series.Length / (double)(lag * (last + 1))));
                 determinant += lag * (last + 1) * Math.Log((1 - reach) / (1 - square));
                 var longer = weights[..last];
@@ -265,18 +265,18 @@ internal sealed class ArimaModel
             }
         }
 
-        return (most, determinant);
+        return (max, determinant);
     }
 }
 
 /// <summary>The order of a seasonal ARMA model.</summary>
-/// <param name="Own">The number of autoregressive terms.</param>
+/// <param name="Ar">The number of autoregressive terms.</param>
 /// <param name="Errors">The number of moving-average terms.</param>
-/// <param name="SeasonOwn">The number of seasonal autoregressive terms.</param>
-/// <param name="SeasonErrors">The number of seasonal moving-average terms.</param>
+/// <param name="SeasonalAr">The number of seasonal autoregressive terms.</param>
+/// <param name="SeasonalMa">The number of seasonal moving-average terms.</param>
 /// <param name="HasMean">Whether the model has a non-zero mean.</param>
-internal readonly record struct ArimaOrder(int Own, int Errors, int SeasonOwn, int SeasonErrors, bool HasMean)
+internal readonly record struct ArimaOrder(int Ar, int Errors, int SeasonalAr, int SeasonalMa, bool HasMean)
 {
     /// <summary>The number of coefficients.</summary>
-    public int Count => Own + Errors + SeasonOwn + SeasonErrors + (HasMean ? 1 : 0);
+    public int Count => Ar + Errors + SeasonalAr + SeasonalMa + (HasMean ? 1 : 0);
 }

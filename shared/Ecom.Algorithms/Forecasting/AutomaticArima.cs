@@ -11,18 +11,18 @@ namespace Ecom.Algorithms.Forecasting;
 /// <param name="season">Periods of a season, at least 1 (1: none).</param>
 public sealed class AutomaticArima(int season) : IForecaster
 {
-    private const int ShortestSeries = 12;
+    private const int MinSeriesLength = 12;
 
     // Older values are less relevant and dominate the cost.
-    private const int Longest = 300;
-    private const int MostSeasons = 6;
+    private const int MaxLength = 300;
+    private const int MaxSeasons = 6;
 
-    private const int MostTerms = 5;
-    private const int MostSeasonTerms = 2;
-    private const int MostModels = 60;
+    private const int MaxTerms = 5;
+    private const int MaxSeasonTerms = 2;
+    private const int MaxModels = 60;
 
     // Logarithms can grow without limit: no forecast is more than e² times the largest value.
-    private const double MostGrowth = 2;
+    private const double MaxGrowth = 2;
 
     private static readonly (int Own, int Errors)[] _moves =
         [(-1, 0), (0, -1), (1, 0), (0, 1), (-1, -1), (1, 1), (-1, 1), (1, -1)];
@@ -35,23 +35,23 @@ public sealed class AutomaticArima(int season) : IForecaster
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(season, 1);
         ArgumentOutOfRangeException.ThrowIfNegative(horizon);
-        var known = history.Length > (2 * season) + ShortestSeries ? season : 1;
-        var recent = history[Math.Max(0, history.Length - Math.Max(Longest, MostSeasons * known))..];
-        if (recent.Length < ShortestSeries || recent.IndexOfAnyExcept(recent[0]) < 0)
+        var known = history.Length > (2 * season) + MinSeriesLength ? season : 1;
+        var recent = history[Math.Max(0, history.Length - Math.Max(MaxLength, MaxSeasons * known))..];
+        if (recent.Length < MinSeriesLength || recent.IndexOfAnyExcept(recent[0]) < 0)
         {
             return new Theta(season).Forecast(recent, horizon);
         }
 
         double[] series = [.. recent];
-        if (!IsEvenerInLogs(series, known))
+        if (!NeedsLogTransform(series, known))
         {
-            return Array.ConvertAll(Continue(series, known, horizon), value => Math.Max(0, value));
+            return Array.ConvertAll(FitAndForecast(series, known, horizon), value => Math.Max(0, value));
         }
 
-        var most = Math.Log(series.Max()) + MostGrowth;
+        var max = Math.Log(series.Max()) + MaxGrowth;
         return Array.ConvertAll(
-            Continue(Array.ConvertAll(series, value => Math.Log(value)), known, horizon),
-            value => Math.Exp(Math.Min(value, most)));
+            FitAndForecast(Array.ConvertAll(series, value => Math.Log(value)), known, horizon),
+            value => Math.Exp(Math.Min(value, max)));
     }
 
     /// <summary>The best model that the search finds for a series without trend.</summary>
@@ -60,9 +60,9 @@ public sealed class AutomaticArima(int season) : IForecaster
     /// <param name="mayHaveMean">Whether a mean is tried too.</param>
     internal static ArimaModel Search(double[] series, int season, bool mayHaveMean)
     {
-        var most = Math.Min(MostTerms, series.Length / 3);
-        var mostSeasonal = season > 1 ? Math.Min(MostSeasonTerms, series.Length / 3 / season) : 0;
-        var far = Math.Min(1, mostSeasonal);
+        var max = Math.Min(MaxTerms, series.Length / 3);
+        var maxSeasonal = season > 1 ? Math.Min(MaxSeasonTerms, series.Length / 3 / season) : 0;
+        var far = Math.Min(1, maxSeasonal);
         var order = new ArimaOrder(0, 0, 0, 0, mayHaveMean);
         var best = new ArimaModel(series, season, order);
         var tried = new HashSet<ArimaOrder> { order };
@@ -77,7 +77,7 @@ public sealed class AutomaticArima(int season) : IForecaster
             Try(first);
         }
 
-        while (tried.Count < MostModels && Neighbours(order, mayHaveMean).Any(Try))
+        while (tried.Count < MaxModels && Neighbours(order, mayHaveMean).Any(Try))
         {
             // Continue from the improved model.
         }
@@ -86,9 +86,9 @@ public sealed class AutomaticArima(int season) : IForecaster
 
         bool Try(ArimaOrder next)
         {
-            if (Math.Min(Math.Min(next.Own, next.Errors), Math.Min(next.SeasonOwn, next.SeasonErrors)) < 0
-                || Math.Max(next.Own, next.Errors) > most
-                || Math.Max(next.SeasonOwn, next.SeasonErrors) > mostSeasonal
+            if (Math.Min(Math.Min(next.Ar, next.Errors), Math.Min(next.SeasonalAr, next.SeasonalMa)) < 0
+                || Math.Max(next.Ar, next.Errors) > max
+                || Math.Max(next.SeasonalAr, next.SeasonalMa) > maxSeasonal
                 || !tried.Add(next))
             {
                 return false;
@@ -106,8 +106,8 @@ public sealed class AutomaticArima(int season) : IForecaster
     {
         foreach (var (own, errors) in _moves)
         {
-            yield return order with { SeasonOwn = order.SeasonOwn + own, SeasonErrors = order.SeasonErrors + errors };
-            yield return order with { Own = order.Own + own, Errors = order.Errors + errors };
+            yield return order with { SeasonalAr = order.SeasonalAr + own, SeasonalMa = order.SeasonalMa + errors };
+            yield return order with { Ar = order.Ar + own, Errors = order.Errors + errors };
         }
 
         if (mayHaveMean)
@@ -116,7 +116,7 @@ public sealed class AutomaticArima(int season) : IForecaster
         }
     }
 
-    private static double[] Continue(double[] series, int season, int horizon)
+    private static double[] FitAndForecast(double[] series, int season, int horizon)
     {
         var steps = new Differences(series, season);
         var forecast = Search(steps.Series, season, mayHaveMean: steps.Count < 2).Forecast(horizon);
@@ -125,7 +125,7 @@ public sealed class AutomaticArima(int season) : IForecaster
     }
 
     // Compares the likelihood of the seasonal differences (Box and Cox, "An analysis of transformations", 1964).
-    private static bool IsEvenerInLogs(double[] series, int lag)
+    private static bool NeedsLogTransform(double[] series, int lag)
     {
         if (series.Min() <= 0)
         {
@@ -133,7 +133,7 @@ public sealed class AutomaticArima(int season) : IForecaster
         }
 
         var logs = Array.ConvertAll(series, value => Math.Log(value));
-        return Math.Log(Differences.Variance(Differences.Of(logs, lag))) + (2 * logs.Skip(lag).Average())
-            < Math.Log(Differences.Variance(Differences.Of(series, lag)));
+        return Math.Log(Differences.Variance(Differences.Compute(logs, lag))) + (2 * logs.Skip(lag).Average())
+            < Math.Log(Differences.Variance(Differences.Compute(series, lag)));
     }
 }

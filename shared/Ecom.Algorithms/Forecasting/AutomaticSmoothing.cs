@@ -16,7 +16,7 @@ public sealed class AutomaticSmoothing(int season) : IForecaster
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(season, 1);
         ArgumentOutOfRangeException.ThrowIfNegative(horizon);
-        return history.Length < FittedSmoothing.ShortestSeries || history.IndexOfAnyExcept(history[0]) < 0
+        return history.Length < FittedSmoothing.MinSeriesLength || history.IndexOfAnyExcept(history[0]) < 0
             ? new Theta(season).Forecast(history, horizon)
             : FittedSmoothing.Fit(history, season).Forecast(horizon);
     }

@@ -58,7 +58,7 @@ public sealed record BacktestResult
     /// <summary>Root mean squared error of the total of the first periods ahead, as safety stock needs it.</summary>
     /// <param name="periods">Periods to add up, in [1, horizon].</param>
     /// <returns>Null without origins.</returns>
-    public double? DeviationOfTotal(int periods)
+    public double? TotalRmse(int periods)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(periods, 1);
         return Errors.Length == 0
@@ -75,7 +75,7 @@ public sealed record BacktestResult
     /// <param name="periods">Periods to add up, in [1, horizon].</param>
     /// <param name="level">In (0, 1).</param>
     /// <returns>Null without origins; the greatest excess if there are too few for the level.</returns>
-    public double? ExcessOfTotal(int periods, double level)
+    public double? TotalErrorQuantile(int periods, double level)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(periods, 1);
         double[] totals = [.. Errors.Select(row => row[..periods].Sum()).Order()];

@@ -15,10 +15,10 @@ namespace Ecom.Algorithms.Forecasting;
 /// <param name="season">Periods of a season, at least 1 (1: none is known).</param>
 public sealed class CombinedMethods(int season) : IForecaster
 {
-    private const int LongestSmoothed = 24;
+    private const int MaxSmoothedSeason = 24;
     private const int WeeksOfYear = 52;
-    private const int FewestYears = 3;
-    private const int MostSeasons = 6;
+    private const int MinYears = 3;
+    private const int MaxSeasons = 6;
 
     /// <inheritdoc/>
     public string Name => "combined";
@@ -26,8 +26,8 @@ public sealed class CombinedMethods(int season) : IForecaster
     /// <inheritdoc/>
     public double[] Forecast(ReadOnlySpan<double> history, int horizon)
     {
-        var length = season == 1 && history.Length >= FewestYears * WeeksOfYear ? WeeksOfYear : season;
-        if (length <= LongestSmoothed)
+        var length = season == 1 && history.Length >= MinYears * WeeksOfYear ? WeeksOfYear : season;
+        if (length <= MaxSmoothedSeason)
         {
             return Median(
                 history,
@@ -39,7 +39,7 @@ public sealed class CombinedMethods(int season) : IForecaster
         }
 
         return Median(
-            history[Math.Max(0, history.Length - (MostSeasons * length))..],
+            history[Math.Max(0, history.Length - (MaxSeasons * length))..],
             horizon,
             new AutomaticSmoothing(1),
             new SeveralSeasons(length),

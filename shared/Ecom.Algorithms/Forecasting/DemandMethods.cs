@@ -4,23 +4,23 @@ namespace Ecom.Algorithms.Forecasting;
 
 /// <summary>The daily demand forecasting methods: the candidates for a product, and all that can be pinned.</summary>
 /// <param name="horizon">Days ahead.</param>
-/// <param name="judgedDays">The number of most recent days that the back-test forecasts.</param>
-public sealed class DemandMethods(int horizon, int judgedDays)
+/// <param name="backtestDays">The number of most recent days that the back-test forecasts.</param>
+public sealed class DemandMethods(int horizon, int backtestDays)
 {
     private const int Week = 7;
     private const int Year = 364;
 
     // Fewer days are not enough to classify demand or fit smoothing weights.
-    private const int FewestDays = 56;
+    private const int MinDays = 56;
 
     // A slow seller has sales on fewer than half of this many recent days.
-    private const int LateDays = 112;
+    private const int RecentDays = 112;
 
     // A best seller has this share of the shop's order lines, so no shop has more than about 200.
     private const double LargeShare = 0.005;
 
     private static readonly IForecaster[] _plain =
-        [DemandRecipe.Mean, new RecentMean(Week, 28), new RecentMean(Week, 56), new SeasonalNaive(Week)];
+        [DemandPlanner.Mean, new RecentMean(Week, 28), new RecentMean(Week, 56), new SeasonalNaive(Week)];
 
     private static readonly Theta _theta = new(Week);
 
@@ -59,17 +59,17 @@ public sealed class DemandMethods(int horizon, int judgedDays)
     /// </summary>
     /// <param name="product">The product.</param>
     /// <param name="learnt">The method trained on all products; null if there is none.</param>
-    public IReadOnlyList<IForecaster> For(DemandHistory product, IForecaster? learnt)
+    public IReadOnlyList<IForecaster> GetCandidates(DemandHistory product, IForecaster? learnt)
     {
         ArgumentNullException.ThrowIfNull(product);
-        IForecaster[] suited = SellsSlowly(product.Units) ? _slow
-            : SellsBest(product) && CanRun(product.Units) ? [_theta, Smoothing(product.Units)]
+        IForecaster[] suited = IsSlowSeller(product.Units) ? _slow
+            : IsBestSeller(product) && CanRun(product.Units) ? [_theta, Smoothing(product.Units)]
             : [_theta];
         return [.. learnt is null ? [] : new[] { learnt }, .. _plain, .. suited];
     }
 
     /// <summary>Returns a method by name; null if it is unknown or is trained on all products.</summary>
-    public IForecaster? Named(string name, double[] series)
+    public IForecaster? Find(string name, double[] series)
     {
         ArgumentNullException.ThrowIfNull(series);
         return name switch
@@ -80,25 +80,25 @@ public sealed class DemandMethods(int horizon, int judgedDays)
 
             // Yearly seasonality is used only if the back-test can evaluate it.
             "mstl" => new WeeklyFits(
-                series.Length - judgedDays - Week > 2 * Year ? new SeveralSeasons(Week, Year) : new(Week), series),
+                series.Length - backtestDays - Week > 2 * Year ? new SeveralSeasons(Week, Year) : new(Week), series),
             _ => Array.Find(_fast, method => method.Name == name),
         };
     }
 
     private IForecaster Smoothing(double[] series) => CanRun(series)
-        ? new RunningSmoothing(series, series.Length - judgedDays, Week, horizon)
+        ? new RunningSmoothing(series, series.Length - backtestDays, Week, horizon)
         : new WeeklyFits(new AutomaticSmoothing(Week), series);
 
     // The weights cannot be fitted to a constant series.
     private bool CanRun(double[] series) =>
-        series.Length - judgedDays >= FewestDays && series.AsSpan(..^judgedDays).ContainsAnyExcept(series[0]);
+        series.Length - backtestDays >= MinDays && series.AsSpan(..^backtestDays).ContainsAnyExcept(series[0]);
 
-    private static bool SellsSlowly(double[] units) =>
-        units.Length >= FewestDays && 2 * Last(units, LateDays).Count(0) > Math.Min(units.Length, LateDays);
+    private static bool IsSlowSeller(double[] units) =>
+        units.Length >= MinDays && 2 * Last(units, RecentDays).Count(0) > Math.Min(units.Length, RecentDays);
 
-    private static bool SellsBest(DemandHistory product) =>
-        TensorPrimitives.Sum(Last(product.Orders, FewestDays))
-            > LargeShare * TensorPrimitives.Sum(Last(product.Shop, FewestDays));
+    private static bool IsBestSeller(DemandHistory product) =>
+        TensorPrimitives.Sum(Last(product.Orders, MinDays))
+            > LargeShare * TensorPrimitives.Sum(Last(product.Shop, MinDays));
 
     private static ReadOnlySpan<double> Last(double[] values, int count) =>
         values.AsSpan(Math.Max(0, values.Length - count));

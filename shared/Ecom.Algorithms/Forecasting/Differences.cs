@@ -9,8 +9,8 @@ namespace Ecom.Algorithms.Forecasting;
 /// </remarks>
 internal sealed class Differences
 {
-    private const int ShortestSeries = 8;
-    private const int MostSingle = 2;
+    private const int MinSeriesLength = 8;
+    private const int MaxFirstDifferences = 2;
     private const double StrongSeason = 0.64;
 
     // The KPSS critical value at the 5% level.
@@ -26,12 +26,12 @@ internal sealed class Differences
         Series = series;
         if (season > 1 && SeasonStrength(series, season) > StrongSeason)
         {
-            Take(season);
+            Apply(season);
         }
 
-        for (var single = 0; single < MostSingle && Series.Length > ShortestSeries && HasUnitRoot(Series); single++)
+        for (var single = 0; single < MaxFirstDifferences && Series.Length > MinSeriesLength && HasUnitRoot(Series); single++)
         {
-            Take(1);
+            Apply(1);
         }
     }
 
@@ -42,7 +42,7 @@ internal sealed class Differences
     public int Count => _steps.Count;
 
     /// <summary>Returns the differences at a lag.</summary>
-    public static double[] Of(double[] series, int lag) =>
+    public static double[] Compute(double[] series, int lag) =>
         [.. series.Skip(lag).Zip(series, (value, before) => value - before)];
 
     /// <summary>Returns the population variance.</summary>
@@ -64,19 +64,19 @@ internal sealed class Differences
         }
     }
 
-    private void Take(int lag)
+    private void Apply(int lag)
     {
         _steps.Add((Series, lag));
-        Series = Of(Series, lag);
+        Series = Compute(Series, lag);
     }
 
     // The share of the detrended variance that the season explains.
     private static double SeasonStrength(double[] series, int season)
     {
-        var parts = SeasonalTrend.Of(series, season);
+        var parts = SeasonalTrend.Decompose(series, season);
         double[] seasonal = [.. series.Zip(parts.Trend, (value, trend) => value - trend)];
         double[] rest = [.. seasonal.Zip(parts.Seasons[0].Values, (value, part) => value - part)];
-        return Variance(seasonal) is > 0 and var whole ? 1 - (Variance(rest) / whole) : 0;
+        return Variance(seasonal) is > 0 and var detrendedVariance ? 1 - (Variance(rest) / detrendedVariance) : 0;
     }
 
     private static bool HasUnitRoot(double[] series)

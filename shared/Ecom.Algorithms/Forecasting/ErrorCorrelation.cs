@@ -12,7 +12,7 @@ public sealed class ErrorCorrelation
     // A back-test of a few months misses some shop-wide effects, such as the first Christmas. To allow for them, this
     // share of the total is added as error and the outer interval is widened. Both values were tuned on ten simulated
     // shops.
-    private const double Unseen = 0.18;
+    private const double ShopWideError = 0.18;
     private const double Outer = 2;
 
     private readonly Dictionary<string, Group> _groups = new(StringComparer.Ordinal);
@@ -50,7 +50,7 @@ public sealed class ErrorCorrelation
     /// <param name="sum">Sum of the deviations of its products.</param>
     /// <param name="squares">Sum of their squares.</param>
     /// <param name="correlation">The result of <see cref="Fit"/>.</param>
-    public static double DeviationOf(double sum, double squares, double correlation) =>
+    public static double ComputeDeviation(double sum, double squares, double correlation) =>
         Math.Sqrt(squares + (correlation * Math.Max(0, (sum * sum) - squares)));
 
     /// <summary>Expected demand of several products together, with its intervals.</summary>
@@ -58,10 +58,10 @@ public sealed class ErrorCorrelation
     /// <param name="sum">Sum of the deviations of its products.</param>
     /// <param name="squares">Sum of their squares.</param>
     /// <param name="correlation">Result of <see cref="Fit"/>; null counts as 1.</param>
-    public static TotalForecast TotalOf(double expected, double sum, double squares, double? correlation)
+    public static TotalForecast ComputeTotal(double expected, double sum, double squares, double? correlation)
     {
-        var deviation = DeviationOf(sum, squares, correlation ?? 1);
-        var variance = (deviation * deviation) + (Unseen * Unseen * expected * expected);
+        var deviation = ComputeDeviation(sum, squares, correlation ?? 1);
+        var variance = (deviation * deviation) + (ShopWideError * ShopWideError * expected * expected);
         double At(double share, double widening) => NegativeBinomial.Quantile(expected, widening * variance, share);
         return new TotalForecast(expected, At(0.1, 1), At(0.9, 1), At(0.025, Outer), At(0.975, Outer));
     }

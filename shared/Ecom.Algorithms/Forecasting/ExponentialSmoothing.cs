@@ -10,8 +10,8 @@ namespace Ecom.Algorithms.Forecasting;
 /// </remarks>
 internal sealed record ExponentialSmoothing(double Alpha, double Level)
 {
-    private const double Smallest = 0.001;
-    private const double Largest = 0.999;
+    private const double MinAlpha = 0.001;
+    private const double MaxAlpha = 0.999;
     private const int GridSteps = 10;
     private static readonly double Golden = (Math.Sqrt(5) - 1) / 2;
 
@@ -23,19 +23,19 @@ internal sealed record ExponentialSmoothing(double Alpha, double Level)
             return new ExponentialSmoothing(0.5, series.Length == 1 ? series[0] : (series[0] + series[1]) / 2);
         }
 
-        var step = (Largest - Smallest) / GridSteps;
-        var (best, least) = (0, double.PositiveInfinity);
+        var step = (MaxAlpha - MinAlpha) / GridSteps;
+        var (best, minError) = (0, double.PositiveInfinity);
         for (var at = 0; at <= GridSteps; at++)
         {
-            var error = Run(series, Smallest + (at * step)).SquaredError;
-            if (error < least)
+            var error = Run(series, MinAlpha + (at * step)).SquaredError;
+            if (error < minError)
             {
-                (best, least) = (at, error);
+                (best, minError) = (at, error);
             }
         }
 
-        var low = Smallest + (Math.Max(0, best - 1) * step);
-        var high = Smallest + (Math.Min(GridSteps, best + 1) * step);
+        var low = MinAlpha + (Math.Max(0, best - 1) * step);
+        var high = MinAlpha + (Math.Min(GridSteps, best + 1) * step);
         var alpha = Minimise(series, low, high);
         return new ExponentialSmoothing(alpha, Run(series, alpha).Level);
     }

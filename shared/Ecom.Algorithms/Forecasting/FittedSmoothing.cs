@@ -8,18 +8,18 @@ namespace Ecom.Algorithms.Forecasting;
 public sealed class FittedSmoothing
 {
     /// <summary>The minimum number of values for a fit.</summary>
-    public const int ShortestSeries = 5;
+    public const int MinSeriesLength = 5;
 
     private readonly List<SmoothingModel> _models;
 
     private FittedSmoothing(List<SmoothingModel> models) => _models = models;
 
     /// <summary>Fits every form that suits a series.</summary>
-    /// <param name="history">Oldest first, finite, at least <see cref="ShortestSeries"/> values.</param>
+    /// <param name="history">Oldest first, finite, at least <see cref="MinSeriesLength"/> values.</param>
     /// <param name="season">Periods of a season, at least 1 (1: none).</param>
     public static FittedSmoothing Fit(ReadOnlySpan<double> history, int season)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(history.Length, ShortestSeries, nameof(history));
+        ArgumentOutOfRangeException.ThrowIfLessThan(history.Length, MinSeriesLength, nameof(history));
         ArgumentOutOfRangeException.ThrowIfLessThan(season, 1);
         return new FittedSmoothing([.. SmoothingModel.FitAll([.. history], season)]);
     }
@@ -51,11 +51,11 @@ public sealed class FittedSmoothing
     public double[] Forecast(int horizon)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(horizon);
-        var least = _models.Min(model => model.Criterion);
+        var best = _models.Min(model => model.Criterion);
         var (forecast, weights) = (new double[horizon], 0.0);
         foreach (var model in _models)
         {
-            var weight = double.IsFinite(least) ? Math.Exp((least - model.Criterion) / 2) : 1;
+            var weight = double.IsFinite(best) ? Math.Exp((best - model.Criterion) / 2) : 1;
             if (weight > 0.01)
             {
                 weights += weight;

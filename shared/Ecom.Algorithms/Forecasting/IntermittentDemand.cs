@@ -61,21 +61,21 @@ public sealed class IntermittentDemand(IntermittentMethod method, double weight 
         if (history.IndexOfAnyExceptInRange(double.NegativeInfinity, 0) is var first and >= 0)
         {
             Array.Fill(forecast, method is IntermittentMethod.Adida or IntermittentMethod.Imapa
-                ? OfSums(history)
-                : OfSales(history, first));
+                ? FromAggregates(history)
+                : FromSales(history, first));
         }
 
         return forecast;
     }
 
     // Initialised from the first sale, with the periods up to it as the first interval.
-    private double OfSales(ReadOnlySpan<double> history, int first)
+    private double FromSales(ReadOnlySpan<double> history, int first)
     {
-        var (size, interval, chance, since) = (history[first], first + 1.0, 1 / (first + 1.0), 0);
+        var (size, interval, probability, since) = (history[first], first + 1.0, 1 / (first + 1.0), 0);
         foreach (var units in history[(first + 1)..])
         {
             since++;
-            chance += weight * ((units > 0 ? 1 : 0) - chance);
+            probability += weight * ((units > 0 ? 1 : 0) - probability);
             if (units > 0)
             {
                 size += weight * (units - size);
@@ -86,7 +86,7 @@ public sealed class IntermittentDemand(IntermittentMethod method, double weight 
 
         return method switch
         {
-            IntermittentMethod.Tsb => size * chance,
+            IntermittentMethod.Tsb => size * probability,
 
             // The bias comes from varying intervals, so there is none if every period has a sale.
             IntermittentMethod.Sba when interval > 1 => (1 - (weight / 2)) * size / interval,
@@ -94,7 +94,7 @@ public sealed class IntermittentDemand(IntermittentMethod method, double weight 
         };
     }
 
-    private double OfSums(ReadOnlySpan<double> history)
+    private double FromAggregates(ReadOnlySpan<double> history)
     {
         var (sales, last) = (0, 0);
         for (var t = 0; t < history.Length; t++)
@@ -110,11 +110,11 @@ public sealed class IntermittentDemand(IntermittentMethod method, double weight 
         {
             // Buckets are aligned to the end of the series; the remainder at the start is dropped.
             var count = history.Length / periods;
-            var whole = history[(history.Length - (count * periods))..];
+            var aligned = history[(history.Length - (count * periods))..];
             for (var at = 0; at < count; at++)
             {
                 sums[at] = 0;
-                foreach (var units in whole.Slice(at * periods, periods))
+                foreach (var units in aligned.Slice(at * periods, periods))
                 {
                     sums[at] += units;
                 }

@@ -18,10 +18,12 @@ public static class MethodSelection
     /// <param name="methods">At least one, the baseline first.</param>
     /// <param name="series">Oldest first, finite; any length.</param>
     /// <param name="options">Origins and horizon; the forecast has the same horizon.</param>
-    /// <param name="lead">The relative improvement over the first method that another one needs to be selected.</param>
+    /// <param name="minImprovement">
+    /// The relative improvement over the first method that another one needs to be selected.
+    /// </param>
     /// <exception cref="ArgumentException">No methods, or a value that is not finite.</exception>
     public static SelectedForecast Choose(
-        IReadOnlyList<IForecaster> methods, ReadOnlySpan<double> series, BacktestOptions options, double lead = 0)
+        IReadOnlyList<IForecaster> methods, ReadOnlySpan<double> series, BacktestOptions options, double minImprovement = 0)
     {
         ArgumentNullException.ThrowIfNull(methods);
         ArgumentNullException.ThrowIfNull(options);
@@ -45,7 +47,7 @@ public static class MethodSelection
         }
 
         var best = Enumerable.Range(0, backtests.Length).MinBy(method => backtests[method].Rmse ?? 0);
-        best = backtests[best].Rmse < (1 - lead) * backtests[0].Rmse ? best : 0;
+        best = backtests[best].Rmse < (1 - minImprovement) * backtests[0].Rmse ? best : 0;
         var point = methods[best].Forecast(series, options.Horizon);
         return new SelectedForecast(
             PredictionIntervals.Around(point, backtests[best], series), backtests[best], backtests);

@@ -20,13 +20,13 @@ public sealed record ProductKind(string? Category, double? Price)
 public sealed class NewProducts
 {
     private const int FirstDays = 49;
-    private const int FewestDays = 28;
-    private const int FewestLikes = 10;
-    private const int DaysOfLikes = 14;
-    private const int FewestOwnDays = 3;
+    private const int MinDays = 28;
+    private const int MinPeers = 10;
+    private const int PriorDays = 14;
+    private const int MinOwnDays = 3;
 
-    private readonly List<Beginning> _all = [];
-    private int _longest;
+    private readonly List<Launch> _all = [];
+    private int _maxAge;
 
     /// <summary>Adds a product's history.</summary>
     /// <param name="kind">The product's category and price.</param>
@@ -34,11 +34,11 @@ public sealed class NewProducts
     public void Add(ProductKind kind, ReadOnlySpan<double> units)
     {
         ArgumentNullException.ThrowIfNull(kind);
-        _longest = Math.Max(_longest, units.Length);
-        if (units.Length > FewestDays)
+        _maxAge = Math.Max(_maxAge, units.Length);
+        if (units.Length > MinDays)
         {
             var first = units[1..Math.Min(units.Length, FirstDays + 1)];
-            _all.Add(new Beginning(kind, units.Length, first.Length, TensorPrimitives.Sum(first)));
+            _all.Add(new Launch(kind, units.Length, first.Length, TensorPrimitives.Sum(first)));
         }
     }
 
@@ -46,44 +46,44 @@ public sealed class NewProducts
     /// Returns the forecaster for new products of a kind. It predicts sales even for products that have never sold.
     /// </summary>
     /// <returns>Null if too few launches were observed.</returns>
-    public IForecaster? For(ProductKind kind)
+    public IForecaster? GetForecaster(ProductKind kind)
     {
         ArgumentNullException.ThrowIfNull(kind);
-        bool IsOfCategory(Beginning one) => one.Kind.Category == kind.Category;
-        bool CostsAsMuch(Beginning one) => one.Kind.Price / kind.Price is >= 0.5 and <= 2;
+        bool IsOfCategory(Launch one) => one.Kind.Category == kind.Category;
+        bool HasSimilarPrice(Launch one) => one.Kind.Price / kind.Price is >= 0.5 and <= 2;
 
         // Products that sold from the start of the data may have launched much earlier.
-        Beginning[] seen = [.. _all.Where(one => one.Age <= _longest - FewestDays)];
-        Func<Beginning, bool>[] likes =
-            [one => IsOfCategory(one) && CostsAsMuch(one), IsOfCategory, CostsAsMuch, _ => true];
-        return likes.Select(isLike => seen.Where(isLike).ToArray()).FirstOrDefault(found => found.Length >= FewestLikes)
-            is { } alike ? new OneKind(alike.Sum(one => one.Units) / alike.Sum(one => one.Days)) : null;
+        Launch[] seen = [.. _all.Where(one => one.Age <= _maxAge - MinDays)];
+        Func<Launch, bool>[] peerFilters =
+            [one => IsOfCategory(one) && HasSimilarPrice(one), IsOfCategory, HasSimilarPrice, _ => true];
+        return peerFilters.Select(isPeer => seen.Where(isPeer).ToArray()).FirstOrDefault(found => found.Length >= MinPeers)
+            is { } peers ? new PeerForecaster(peers.Sum(one => one.Units) / peers.Sum(one => one.Days)) : null;
     }
 
     /// <param name="Kind">The product's category and price.</param>
     /// <param name="Age">Days since its first sale.</param>
     /// <param name="Days">The number of launch days used.</param>
     /// <param name="Units">The units sold on those days.</param>
-    private sealed record Beginning(ProductKind Kind, int Age, int Days, double Units);
+    private sealed record Launch(ProductKind Kind, int Age, int Days, double Units);
 
-    private sealed class OneKind(double usual) : IForecaster
+    private sealed class PeerForecaster(double usual) : IForecaster
     {
         public string Name => "new-product";
 
         public double[] Forecast(ReadOnlySpan<double> history, int horizon)
         {
             var own = history.IsEmpty ? history : history[1..];
-            var daysOfLikes = DaysOfLikes * ChanceIn(own);
+            var priorDays = PriorDays * Dispersion(own);
             var forecast = new double[horizon];
             Array.Fill(
-                forecast, (TensorPrimitives.Sum(own) + (daysOfLikes * usual)) / (own.Length + daysOfLikes));
+                forecast, (TensorPrimitives.Sum(own) + (priorDays * usual)) / (own.Length + priorDays));
             return forecast;
         }
 
         // The variance relative to that of a Poisson distribution, capped at 1.
-        private static double ChanceIn(ReadOnlySpan<double> own)
+        private static double Dispersion(ReadOnlySpan<double> own)
         {
-            if (own.Length < FewestOwnDays || TensorPrimitives.Average(own) is not (> 0 and var mean))
+            if (own.Length < MinOwnDays || TensorPrimitives.Average(own) is not (> 0 and var mean))
             {
                 return 1;
             }

@@ -11,7 +11,7 @@ namespace Ecom.Algorithms.Forecasting;
 /// <param name="season">Periods of a season, at least 1 (1: none).</param>
 public sealed class OptimisedTheta(int season) : IForecaster
 {
-    private const int MostCalls = 400;
+    private const int MaxEvaluations = 400;
     private const double Tolerance = 1e-6;
 
     /// <inheritdoc/>
@@ -38,13 +38,13 @@ public sealed class OptimisedTheta(int season) : IForecaster
         // Alpha, theta and the initial level, each mapped from an unconstrained parameter.
         double[] best = [0, 0, 0];
         NelderMead.Minimise(
-            at => Run(series, AlphaOf(at[0]), ThetaOf(at[1]), series[0] + (at[2] * scale), []) / scale / scale,
+            at => Run(series, ToAlpha(at[0]), ToTheta(at[1]), series[0] + (at[2] * scale), []) / scale / scale,
             best,
             0.5,
             Tolerance,
-            MostCalls);
+            MaxEvaluations);
         var forecast = new double[horizon];
-        Run(series, AlphaOf(best[0]), ThetaOf(best[1]), series[0] + (best[2] * scale), forecast);
+        Run(series, ToAlpha(best[0]), ToTheta(best[1]), series[0] + (best[2] * scale), forecast);
         for (var step = 0; step < horizon; step++)
         {
             forecast[step] = Math.Max(
@@ -54,9 +54,9 @@ public sealed class OptimisedTheta(int season) : IForecaster
         return forecast;
     }
 
-    private static double AlphaOf(double free) => 0.1 + (0.89 / (1 + Math.Exp(-free)));
+    private static double ToAlpha(double free) => 0.1 + (0.89 / (1 + Math.Exp(-free)));
 
-    private static double ThetaOf(double free) => 1 + Math.Exp(Math.Min(free, 20));
+    private static double ToTheta(double free) => 1 + Math.Exp(Math.Min(free, 20));
 
     // Returns the squared error over the series, and forecasts recursively beyond its end.
     private static double Run(double[] series, double alpha, double theta, double level, double[] forecast)

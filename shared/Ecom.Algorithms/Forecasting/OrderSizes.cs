@@ -8,9 +8,9 @@ namespace Ecom.Algorithms.Forecasting;
 /// </remarks>
 public sealed class OrderSizes
 {
-    private const int FewestOrders = 3;
-    private const int FewestProducts = 20;
-    private const double LeastVariance = 1e-4;
+    private const int MinOrders = 3;
+    private const int MinProducts = 20;
+    private const double MinVariance = 1e-4;
 
     private readonly List<(double Even, double Odd, double Chance)> _products = [];
 
@@ -20,13 +20,13 @@ public sealed class OrderSizes
         ArgumentNullException.ThrowIfNull(product);
         Span<double> units = [0, 0];
         Span<double> orders = [0, 0];
-        for (var day = Math.Max(0, product.Units.Length - FadingMemory.Days); day < product.Units.Length; day++)
+        for (var day = Math.Max(0, product.Units.Length - ExponentialDecay.Days); day < product.Units.Length; day++)
         {
             units[day % 2] += product.Units[day];
             orders[day % 2] += product.Orders[day];
         }
 
-        if (Math.Min(orders[0], orders[1]) >= FewestOrders && Math.Min(units[0], units[1]) > 0)
+        if (Math.Min(orders[0], orders[1]) >= MinOrders && Math.Min(units[0], units[1]) > 0)
         {
             _products.Add(
                 (Math.Log(units[0] / orders[0]), Math.Log(units[1] / orders[1]), (1 / orders[0]) + (1 / orders[1])));
@@ -36,7 +36,7 @@ public sealed class OrderSizes
     /// <summary>Returns the shop-level prior; null if too few products have sales.</summary>
     public ShopOrderSize? Fit()
     {
-        if (_products.Count < FewestProducts)
+        if (_products.Count < MinProducts)
         {
             return null;
         }
@@ -44,7 +44,7 @@ public sealed class OrderSizes
         var mean = _products.Average(one => (one.Even + one.Odd) / 2);
         var between = _products.Average(one => (one.Even - mean) * (one.Odd - mean));
         var within = _products.Average(one => Math.Pow(one.Even - one.Odd, 2) / one.Chance);
-        return new ShopOrderSize(Math.Exp(mean), within / Math.Max(between, LeastVariance));
+        return new ShopOrderSize(Math.Exp(mean), within / Math.Max(between, MinVariance));
     }
 }
 

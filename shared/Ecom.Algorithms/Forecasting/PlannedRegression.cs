@@ -15,28 +15,28 @@ public sealed class PlannedRegression
 {
     private const double LevelDrift = 0.01;
     private const double EffectDrift = 0.002;
-    private const double MostDeviations = 2;
+    private const double MaxDeviations = 2;
 
     // The prior noise variance, its weight in periods, and the maximum number of periods remembered.
-    private const double UsualNoise = 0.15;
-    private const double FewPeriods = 5;
-    private const double ManyPeriods = 50;
+    private const double PriorNoise = 0.15;
+    private const double PriorPeriods = 5;
+    private const double MaxPeriods = 50;
 
     private readonly double[] _state;
     private readonly double[][] _covariance;
     private readonly double[] _drifts;
-    private double _noises = FewPeriods * UsualNoise;
-    private double _periods = FewPeriods;
+    private double _noises = PriorPeriods * PriorNoise;
+    private double _periods = PriorPeriods;
     private bool _hasBegun;
 
     /// <param name="effects">Effect of each column on the value, common to all series.</param>
-    /// <param name="doubts">Variance of each effect between series.</param>
-    public PlannedRegression(ReadOnlySpan<double> effects, ReadOnlySpan<double> doubts)
+    /// <param name="effectVariances">Variance of each effect between series.</param>
+    public PlannedRegression(ReadOnlySpan<double> effects, ReadOnlySpan<double> effectVariances)
     {
-        ArgumentOutOfRangeException.ThrowIfNotEqual(doubts.Length, effects.Length);
+        ArgumentOutOfRangeException.ThrowIfNotEqual(effectVariances.Length, effects.Length);
         _state = [0, .. effects];
-        double[] variances = [1, .. doubts];
-        _drifts = [LevelDrift, .. doubts];
+        double[] variances = [1, .. effectVariances];
+        _drifts = [LevelDrift, .. effectVariances];
         TensorPrimitives.Multiply(_drifts.AsSpan(1), EffectDrift, _drifts.AsSpan(1));
         _covariance = [.. variances.Select((variance, at) =>
         {
@@ -50,16 +50,16 @@ public sealed class PlannedRegression
     /// <param name="planned">The columns of that period.</param>
     /// <param name="ahead">Periods since the last one that was observed.</param>
     /// <returns>The value, and its variance.</returns>
-    public (double Value, double Variance) Expect(ReadOnlySpan<double> planned, int ahead = 1)
+    public (double Value, double Variance) Predict(ReadOnlySpan<double> planned, int ahead = 1)
     {
-        double[] causes = [1, .. planned];
-        var spread = 1 + TensorPrimitives.Dot<double>(GainsOf(causes), causes);
-        for (var at = 0; at < causes.Length; at++)
+        double[] regressors = [1, .. planned];
+        var spread = 1 + TensorPrimitives.Dot<double>(ComputeGains(regressors), regressors);
+        for (var at = 0; at < regressors.Length; at++)
         {
-            spread += ahead * _drifts[at] * causes[at] * causes[at];
+            spread += ahead * _drifts[at] * regressors[at] * regressors[at];
         }
 
-        return (TensorPrimitives.Dot<double>(_state, causes), spread * _noises / _periods);
+        return (TensorPrimitives.Dot<double>(_state, regressors), spread * _noises / _periods);
     }
 
     /// <summary>Learns from a period.</summary>
@@ -68,7 +68,7 @@ public sealed class PlannedRegression
     /// <param name="since">Periods since the previous one.</param>
     public void Observe(ReadOnlySpan<double> planned, double value, int since = 1)
     {
-        double[] causes = [1, .. planned];
+        double[] regressors = [1, .. planned];
         if (!_hasBegun)
         {
             _state[0] = value - TensorPrimitives.Dot(_state.AsSpan(1), planned);
@@ -80,19 +80,19 @@ public sealed class PlannedRegression
             _covariance[at][at] += since * _drifts[at];
         }
 
-        var gains = GainsOf(causes);
-        var spread = 1 + TensorPrimitives.Dot<double>(gains, causes);
-        var most = MostDeviations * Math.Sqrt(spread * _noises / _periods);
-        var miss = Math.Clamp(value - TensorPrimitives.Dot<double>(_state, causes), -most, most);
-        var forget = Math.Min(1, ManyPeriods / (_periods + 1));
-        (_noises, _periods) = (forget * (_noises + (miss * miss / spread)), forget * (_periods + 1));
-        TensorPrimitives.MultiplyAdd(gains, miss / spread, _state, _state);
+        var gains = ComputeGains(regressors);
+        var spread = 1 + TensorPrimitives.Dot<double>(gains, regressors);
+        var max = MaxDeviations * Math.Sqrt(spread * _noises / _periods);
+        var residual = Math.Clamp(value - TensorPrimitives.Dot<double>(_state, regressors), -max, max);
+        var forget = Math.Min(1, MaxPeriods / (_periods + 1));
+        (_noises, _periods) = (forget * (_noises + (residual * residual / spread)), forget * (_periods + 1));
+        TensorPrimitives.MultiplyAdd(gains, residual / spread, _state, _state);
         for (var at = 0; at < gains.Length; at++)
         {
             TensorPrimitives.MultiplyAdd(gains, -gains[at] / spread, _covariance[at], _covariance[at]);
         }
     }
 
-    private double[] GainsOf(double[] causes) =>
-        Array.ConvertAll(_covariance, row => TensorPrimitives.Dot<double>(row, causes));
+    private double[] ComputeGains(double[] regressors) =>
+        Array.ConvertAll(_covariance, row => TensorPrimitives.Dot<double>(row, regressors));
 }

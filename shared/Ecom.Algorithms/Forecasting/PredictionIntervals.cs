@@ -33,10 +33,10 @@ public static class PredictionIntervals
     // With few origins, errors are assumed to grow as in a random walk. A small power is treated as noise.
     private const double UsualPower = 0.5;
     private const double WeightOfUsualPower = 20;
-    private const double LeastPower = 0.15;
+    private const double MinPower = 0.15;
 
-    private const double MostChange = 2;
-    private const double LeastLevel = 0.02;
+    private const double MaxChange = 2;
+    private const double MinLevel = 0.02;
 
     /// <summary>Puts 80 % and 95 % intervals around a forecast.</summary>
     /// <param name="point">Expected values; as many as the back-test had periods ahead.</param>
@@ -71,7 +71,7 @@ public static class PredictionIntervals
     internal static (double[] Inner, double[] Outer) Margins(
         double[][] errors, ReadOnlySpan<double> history, double change = 1)
     {
-        var growth = GrowthOf(errors);
+        var growth = FitErrorGrowth(errors);
         var pool = new double[errors.Length * growth.Length];
         foreach (var (origin, row) in errors.Index())
         {
@@ -80,8 +80,8 @@ public static class PredictionIntervals
 
         TensorPrimitives.Abs(pool, pool);
         Array.Sort(pool);
-        var judged = history[^(errors.Length + growth.Length - 1)..];
-        var rank = double.Lerp(Inner, InnerWithZeros, (double)judged.Count(0) / judged.Length);
+        var evaluated = history[^(errors.Length + growth.Length - 1)..];
+        var rank = double.Lerp(Inner, InnerWithZeros, (double)evaluated.Count(0) / evaluated.Length);
         var few = Math.Min(1, Math.Pow(FewOrigins / errors.Length, 2));
         var inner = Margin(pool, rank) * (1 + (InnerWidening * few)) * change;
 
@@ -91,7 +91,7 @@ public static class PredictionIntervals
     }
 
     // The typical error at each horizon relative to the first, from a log-log regression.
-    private static double[] GrowthOf(double[][] errors)
+    private static double[] FitErrorGrowth(double[][] errors)
     {
         double[] distances = [.. errors[0].Select((_, step) => Math.Log(step + 1))];
         var (centre, weight) = (distances.Average(), WeightOfUsualPower / errors.Length);
@@ -102,7 +102,7 @@ public static class PredictionIntervals
             apart += (distance - centre) * (distance - centre);
         }
 
-        var power = together / apart < LeastPower ? 0 : Math.Min(1, together / apart);
+        var power = together / apart < MinPower ? 0 : Math.Min(1, together / apart);
         return [.. distances.Select(distance => Math.Exp(power * distance))];
     }
 
@@ -111,12 +111,12 @@ public static class PredictionIntervals
         var forecast = 0.0;
         foreach (var (origin, row) in errors.Index())
         {
-            var came = history.Slice(history.Length - row.Length - (errors.Length - 1 - origin), row.Length);
-            forecast += (TensorPrimitives.Sum(came) - row.Sum()) / (errors.Length * row.Length);
+            var actual = history.Slice(history.Length - row.Length - (errors.Length - 1 - origin), row.Length);
+            forecast += (TensorPrimitives.Sum(actual) - row.Sum()) / (errors.Length * row.Length);
         }
 
         return Math.Clamp(
-            (point.Average() + LeastLevel) / (Math.Max(0, forecast) + LeastLevel), 1 / MostChange, MostChange);
+            (point.Average() + MinLevel) / (Math.Max(0, forecast) + MinLevel), 1 / MaxChange, MaxChange);
     }
 
     // With too few errors for a level, the normal quantile of their size is taken if it is wider.

@@ -13,32 +13,32 @@ namespace Ecom.Algorithms.Forecasting;
 public sealed class RecentMean(int season, params int[] windows) : IForecaster
 {
     // The number of flat pseudo-seasons added to the observed ones.
-    private const int Flat = 4;
+    private const int PriorSeasons = 4;
 
     /// <summary>
     /// Winsorises the largest one in this many seasons, because an exceptional week does not predict the next. The
     /// default, 0, disables it.
     /// </summary>
-    public int OneUnusualIn { get; init; }
+    public int CapOneSeasonIn { get; init; }
 
     /// <inheritdoc/>
     public string Name => windows.Length == 1 ? $"mean-{windows[0]}" : "mean";
 
     /// <inheritdoc/>
-    public double[] Forecast(ReadOnlySpan<double> history, int horizon) => InShape(Level(history), history, horizon);
+    public double[] Forecast(ReadOnlySpan<double> history, int horizon) => ApplySeason(Level(history), history, horizon);
 
     /// <summary>Distributes a level over the coming periods according to the seasonal profile.</summary>
     /// <param name="mean">The deseasonalised expected value per period.</param>
     /// <param name="history">The series, oldest first, from which the profile is estimated.</param>
     /// <param name="horizon">Periods ahead.</param>
-    public double[] InShape(double mean, ReadOnlySpan<double> history, int horizon)
+    public double[] ApplySeason(double mean, ReadOnlySpan<double> history, int horizon)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(season, 1);
         ArgumentOutOfRangeException.ThrowIfNegative(horizon);
         var forecast = new double[horizon];
         if (mean > 0)
         {
-            var shape = ShapeOf(Last(history, windows[^1]));
+            var shape = ComputeShape(Last(history, windows[^1]));
             for (var step = 0; step < horizon; step++)
             {
                 forecast[step] = mean * shape[step % season];
@@ -55,19 +55,19 @@ public sealed class RecentMean(int season, params int[] windows) : IForecaster
         foreach (var window in windows)
         {
             ArgumentOutOfRangeException.ThrowIfLessThan(window, 1, nameof(windows));
-            mean += LevelOf(Last(history, window)) / windows.Length;
+            mean += ComputeLevel(Last(history, window)) / windows.Length;
         }
 
         return mean;
     }
 
     // The mean, or the winsorised mean of complete seasons.
-    private double LevelOf(ReadOnlySpan<double> recent)
+    private double ComputeLevel(ReadOnlySpan<double> recent)
     {
-        var cut = OneUnusualIn > 0 ? recent.Length / season / OneUnusualIn : 0;
+        var cut = CapOneSeasonIn > 0 ? recent.Length / season / CapOneSeasonIn : 0;
         if (cut == 0)
         {
-            return MeanOf(recent);
+            return Mean(recent);
         }
 
         var totals = new double[recent.Length / season];
@@ -78,25 +78,25 @@ public sealed class RecentMean(int season, params int[] windows) : IForecaster
 
         Array.Sort(totals);
         totals.AsSpan(totals.Length - cut).Fill(totals[^(cut + 1)]);
-        return MeanOf(totals) / season;
+        return Mean(totals) / season;
     }
 
     // Factors with mean 1, starting at the period after the history. Only complete seasons are used.
-    private double[] ShapeOf(ReadOnlySpan<double> recent)
+    private double[] ComputeShape(ReadOnlySpan<double> recent)
     {
         var shape = new double[season];
         var seasons = recent.Length / season;
-        var whole = Last(recent, seasons * season);
-        var mean = MeanOf(whole);
+        var complete = Last(recent, seasons * season);
+        var mean = Mean(complete);
         for (var phase = 0; phase < season; phase++)
         {
-            var sum = Flat * mean;
-            for (var at = phase; at < whole.Length; at += season)
+            var sum = PriorSeasons * mean;
+            for (var at = phase; at < complete.Length; at += season)
             {
-                sum += Math.Max(0, whole[at]);
+                sum += Math.Max(0, complete[at]);
             }
 
-            shape[phase] = mean > 0 ? sum / (seasons + Flat) / mean : 1;
+            shape[phase] = mean > 0 ? sum / (seasons + PriorSeasons) / mean : 1;
         }
 
         return shape;
@@ -105,6 +105,6 @@ public sealed class RecentMean(int season, params int[] windows) : IForecaster
     private static ReadOnlySpan<double> Last(ReadOnlySpan<double> history, int count) =>
         history[Math.Max(0, history.Length - count)..];
 
-    private static double MeanOf(ReadOnlySpan<double> values) =>
+    private static double Mean(ReadOnlySpan<double> values) =>
         values.IsEmpty ? 0 : Math.Max(0, TensorPrimitives.Sum(values) / values.Length);
 }

@@ -12,7 +12,7 @@ internal sealed class RunningSmoothing : IForecaster
     /// <param name="series">
     /// The series. Forecasts can be requested only for its prefixes from the first origin on.
     /// </param>
-    /// <param name="first">Values before the first origin, at least <see cref="FittedSmoothing.ShortestSeries"/>.
+    /// <param name="first">Values before the first origin, at least <see cref="FittedSmoothing.MinSeriesLength"/>.
     /// </param>
     /// <param name="season">Periods of a season.</param>
     /// <param name="horizon">The maximum number of periods ahead.</param>

@@ -8,7 +8,7 @@ namespace Ecom.Algorithms.Forecasting;
 internal sealed record SeasonalPattern(double[] Indexes, bool Multiplicative)
 {
     // Dividing by less would blow up noise.
-    private const double SmallestFactor = 0.05;
+    private const double MinFactor = 0.05;
 
     /// <summary>The pattern of a series, or null when it has none that is significant.</summary>
     /// <remarks>
@@ -29,15 +29,15 @@ internal sealed record SeasonalPattern(double[] Indexes, bool Multiplicative)
             positive &= value > 0;
         }
 
-        var pattern = Of(series, season, positive);
-        return positive && pattern.Indexes.Min() < SmallestFactor ? Of(series, season, multiplicative: false) : pattern;
+        var pattern = Estimate(series, season, positive);
+        return positive && pattern.Indexes.Min() < MinFactor ? Estimate(series, season, multiplicative: false) : pattern;
     }
 
     /// <summary>The pattern of a series of more than two seasons, significant or not.</summary>
     /// <param name="series">All greater than 0 for factors.</param>
     /// <param name="season">Periods of a season.</param>
     /// <param name="multiplicative">Whether the indexes are factors.</param>
-    public static SeasonalPattern Of(ReadOnlySpan<double> series, int season, bool multiplicative)
+    public static SeasonalPattern Estimate(ReadOnlySpan<double> series, int season, bool multiplicative)
     {
         var indexes = multiplicative
             ? Average(series, season, (value, trend) => value / trend)

@@ -19,7 +19,7 @@ internal sealed record SeasonalTrend(IReadOnlyList<SeasonalPart> Seasons, double
     /// <summary>Decomposes a series.</summary>
     /// <param name="series">Finite, at least one value.</param>
     /// <param name="seasons">Periods of each season, in any order; 1 is none.</param>
-    public static SeasonalTrend Of(ReadOnlySpan<double> series, params ReadOnlySpan<int> seasons)
+    public static SeasonalTrend Decompose(ReadOnlySpan<double> series, params ReadOnlySpan<int> seasons)
     {
         var parts = new List<SeasonalPart>();
         foreach (var season in seasons)
@@ -71,7 +71,7 @@ internal sealed record SeasonalTrend(IReadOnlyList<SeasonalPart> Seasons, double
             }
 
             // The low-pass filter extracts the trend that remains in the cycles.
-            var low = Loess.Smooth(Means(Means(Means(cycle, season), season), 3), Odd(season), 1);
+            var low = Loess.Smooth(MovingAverage(MovingAverage(MovingAverage(cycle, season), season), 3), Odd(season), 1);
             for (var t = 0; t < length; t++)
             {
                 part.Values[t] = cycle[t + season] - low[t];
@@ -82,7 +82,7 @@ internal sealed record SeasonalTrend(IReadOnlyList<SeasonalPart> Seasons, double
         }
     }
 
-    private static double[] Means(double[] values, int count)
+    private static double[] MovingAverage(double[] values, int count)
     {
         var means = new double[values.Length - count + 1];
         var sum = 0.0;

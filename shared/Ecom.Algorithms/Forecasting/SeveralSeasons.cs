@@ -25,7 +25,7 @@ public sealed class SeveralSeasons(params int[] seasons) : IForecaster
             return new double[horizon];
         }
 
-        var parts = SeasonalTrend.Of(history, seasons).Seasons;
+        var parts = SeasonalTrend.Decompose(history, seasons).Seasons;
         double[] rest = [.. history];
         foreach (var part in parts)
         {

@@ -13,25 +13,25 @@ namespace Ecom.Algorithms.Forecasting;
 /// <param name="product">The product. A forecast from an earlier day uses nothing that came later.</param>
 /// <param name="sizes">Units per order in the whole shop.</param>
 /// <param name="memory">The decay used for the share.</param>
-public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, FadingMemory memory) : IForecaster
+public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, ExponentialDecay memory) : IForecaster
 {
     // A day's units per order are capped at this multiple of the usual size.
-    private const double LargestSize = 3;
+    private const double MaxSizeRatio = 3;
 
     // The shop's daily lines are capped at this multiple of their 75th percentile.
-    private const double BusiestDay = 1.5;
+    private const double MaxDayRatio = 1.5;
 
     private const int FewDays = 14;
     private const int ManyDays = 56;
 
-    private static readonly FadingMemory _ofSize = new(halfLife: 56);
+    private static readonly ExponentialDecay _sizeDecay = new(halfLife: 56);
 
     /// <inheritdoc/>
     public string Name => "shop-share";
 
     /// <inheritdoc/>
     public double[] Forecast(ReadOnlySpan<double> history, int horizon) =>
-        DemandRecipe.Mean.InShape(Level(history.Length), history, horizon);
+        DemandPlanner.Mean.ApplySeason(Level(history.Length), history, horizon);
 
     /// <summary>Expected units of a coming day, whatever its weekday.</summary>
     /// <param name="days">Days of the history that are known.</param>
@@ -40,7 +40,7 @@ public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, Fading
     /// <summary>The product's share of the shop's order lines.</summary>
     /// <param name="days">Days of the history that are known.</param>
     /// <param name="within">The decay to apply.</param>
-    public double ShareOn(int days, FadingMemory within)
+    public double ShareOn(int days, ExponentialDecay within)
     {
         ArgumentNullException.ThrowIfNull(within);
         var all = within.Sum(Last(product.Shop, days));
@@ -51,16 +51,16 @@ public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, Fading
     /// <param name="days">Days of the history that are known.</param>
     public double SizeOn(int days)
     {
-        var (units, orders) = (_ofSize.Sum(Last(product.Units, days)), _ofSize.Sum(Last(product.Orders, days)));
+        var (units, orders) = (_sizeDecay.Sum(Last(product.Units, days)), _sizeDecay.Sum(Last(product.Orders, days)));
         if (units <= 0 || orders <= 0)
         {
             return 0;
         }
 
-        Span<double> cut = stackalloc double[Math.Min(days, FadingMemory.Days)];
-        TensorPrimitives.Multiply(Last(product.Orders, days), LargestSize * units / orders, cut);
+        Span<double> cut = stackalloc double[Math.Min(days, ExponentialDecay.Days)];
+        TensorPrimitives.Multiply(Last(product.Orders, days), MaxSizeRatio * units / orders, cut);
         TensorPrimitives.Min(cut, Last(product.Units, days), cut);
-        return _ofSize.Sum(cut) is > 0 and var usual
+        return _sizeDecay.Sum(cut) is > 0 and var usual
             ? sizes.Pool(usual / orders, TensorPrimitives.Sum(Last(product.Orders, days)))
             : 0;
     }
@@ -80,23 +80,23 @@ public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, Fading
         }
 
         return count == 0 ? 0
-            : (UsualOf(open[..Math.Min(count, FewDays)]) + UsualOf(open[..count])) / 2
+            : (CappedMean(open[..Math.Min(count, FewDays)]) + CappedMean(open[..count])) / 2
                 * (1 - ((double)shop.Count(0) / shop.Length));
     }
 
     // Sorts its argument in place.
-    private static double UsualOf(Span<double> lines)
+    private static double CappedMean(Span<double> lines)
     {
         lines.Sort();
-        var (most, sum) = (BusiestDay * lines[(lines.Length - 1) * 3 / 4], 0.0);
+        var (max, sum) = (MaxDayRatio * lines[(lines.Length - 1) * 3 / 4], 0.0);
         foreach (var day in lines)
         {
-            sum += Math.Min(day, most);
+            sum += Math.Min(day, max);
         }
 
         return sum / lines.Length;
     }
 
     private static ReadOnlySpan<double> Last(ReadOnlySpan<double> values, int days) =>
-        values[Math.Max(0, days - FadingMemory.Days)..days];
+        values[Math.Max(0, days - ExponentialDecay.Days)..days];
 }

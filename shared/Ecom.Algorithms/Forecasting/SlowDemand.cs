@@ -13,9 +13,9 @@ namespace Ecom.Algorithms.Forecasting;
 public sealed class SlowDemand
 {
     private const double Weight = 0.15;
-    private const int Late = 12;
-    private const int Before = 24;
-    private const double MostGrowth = 1.5;
+    private const int ShortWindow = 12;
+    private const int LongWindow = 24;
+    private const double MaxGrowth = 1.5;
 
     private readonly double _growth;
 
@@ -29,17 +29,17 @@ public sealed class SlowDemand
         ArgumentNullException.ThrowIfNull(series);
         ArgumentOutOfRangeException.ThrowIfLessThan(horizon, 1);
         var (expected, sold) = (0.0, 0.0);
-        foreach (var units in series.Where(units => units.Length >= horizon + Late))
+        foreach (var units in series.Where(units => units.Length >= horizon + ShortWindow))
         {
-            expected += horizon * MeanOf(units.AsSpan(..^horizon));
+            expected += horizon * Mean(units.AsSpan(..^horizon));
             sold += TensorPrimitives.Sum(units.AsSpan(^horizon..));
         }
 
-        return new SlowDemand(expected > 0 ? Math.Clamp(sold / expected, 1 / MostGrowth, MostGrowth) : 1);
+        return new SlowDemand(expected > 0 ? Math.Clamp(sold / expected, 1 / MaxGrowth, MaxGrowth) : 1);
     }
 
     /// <summary>Expected units of a coming period.</summary>
-    public double Expected(ReadOnlySpan<double> history) => _growth * MeanOf(history);
+    public double Expected(ReadOnlySpan<double> history) => _growth * Mean(history);
 
     /// <summary>Returns a quantile of the total demand over the coming periods.</summary>
     /// <param name="history">Oldest first, at least one period.</param>
@@ -48,28 +48,28 @@ public sealed class SlowDemand
     public double Quantile(ReadOnlySpan<double> history, double level, int periods = 1)
     {
         var mean = periods * Expected(history);
-        var deviation = TensorPrimitives.StdDev(Last(history, Before));
+        var deviation = TensorPrimitives.StdDev(Last(history, LongWindow));
 
         // The variance is at least that of a Poisson distribution.
         return NegativeBinomial.Quantile(mean, Math.Max(periods * deviation * deviation, 1.0001 * mean), level);
     }
 
-    private static double MeanOf(ReadOnlySpan<double> history)
+    private static double Mean(ReadOnlySpan<double> history)
     {
         if (history.IsEmpty)
         {
             return 0;
         }
 
-        var first = Math.Min(Late, history.Length);
+        var first = Math.Min(ShortWindow, history.Length);
         var smoothed = TensorPrimitives.Average(history[..first]);
         foreach (var units in history[first..])
         {
             smoothed += Weight * (units - smoothed);
         }
 
-        var late = TensorPrimitives.Average(Last(history, Late));
-        return (smoothed + late + TensorPrimitives.Average(Last(history, Before))) / 3;
+        var late = TensorPrimitives.Average(Last(history, ShortWindow));
+        return (smoothed + late + TensorPrimitives.Average(Last(history, LongWindow))) / 3;
     }
 
     private static ReadOnlySpan<double> Last(ReadOnlySpan<double> values, int count) =>

@@ -16,10 +16,10 @@ internal sealed class SlowDemandByWeek : IForecaster
     {
         // Weeks are aligned to the end of the series; the remainder at the start is dropped.
         var weeks = new double[history.Length / Week];
-        var whole = history[(history.Length % Week)..];
-        for (var day = 0; day < whole.Length; day++)
+        var aligned = history[(history.Length % Week)..];
+        for (var day = 0; day < aligned.Length; day++)
         {
-            weeks[day / Week] += whole[day] / Week;
+            weeks[day / Week] += aligned[day] / Week;
         }
 
         var forecast = new double[horizon];

@@ -9,7 +9,7 @@ namespace Ecom.Algorithms.Forecasting;
 /// </remarks>
 internal sealed class SmoothingModel
 {
-    private const int MostCalls = 500;
+    private const int MaxEvaluations = 500;
     private const double Tolerance = 1e-6;
 
     private readonly bool _isErrorRelative;
@@ -26,10 +26,10 @@ internal sealed class SmoothingModel
     {
         (_isErrorRelative, _trend, _season) = (isErrorRelative, trend, seasonal);
         var pattern = seasonal == Component.None ? null
-            : SeasonalPattern.Of(series, season, seasonal == Component.Other);
+            : SeasonalPattern.Estimate(series, season, seasonal == Component.Other);
         var firstSeason = pattern?.Indexes ?? [];
         var early = Math.Min(series.Length, Math.Max(10, 2 * season));
-        _start = LineThrough((pattern?.Remove(series) ?? series).AsSpan(0, early));
+        _start = FitLine((pattern?.Remove(series) ?? series).AsSpan(0, early));
 
         // Alpha and the initial level, followed by the trend and season parameters.
         var free = 2 + (trend == Component.None ? 0 : 2) + (trend == Component.Other ? 1 : 0)
@@ -41,16 +41,16 @@ internal sealed class SmoothingModel
             at =>
             {
                 firstSeason.CopyTo(_indexes, 0);
-                var (weights, state) = Begin(at);
-                return Follow(series, weights, ref state) ? Deviance(state) : double.PositiveInfinity;
+                var (weights, state) = Initialise(at);
+                return Update(series, weights, ref state) ? Deviance(state) : double.PositiveInfinity;
             },
             best,
             0.5,
             Tolerance,
-            MostCalls);
+            MaxEvaluations);
         firstSeason.CopyTo(_indexes, 0);
-        (_weights, _state) = Begin(best);
-        Follow(series, _weights, ref _state);
+        (_weights, _state) = Initialise(best);
+        Update(series, _weights, ref _state);
         _parameters = free + Math.Max(0, firstSeason.Length - 1) + 1;
     }
 
@@ -93,7 +93,7 @@ internal sealed class SmoothingModel
     /// A model that failed on the training series cannot continue either, because it would be evaluated on the new
     /// values alone.
     /// </remarks>
-    public bool Observe(ReadOnlySpan<double> values) => _state.Count > 0 && Follow(values, _weights, ref _state);
+    public bool Observe(ReadOnlySpan<double> values) => _state.Count > 0 && Update(values, _weights, ref _state);
 
     /// <summary>Adds this model's weighted forecast to a sum.</summary>
     /// <param name="weight">This model's weight in the combination.</param>
@@ -110,25 +110,25 @@ internal sealed class SmoothingModel
         }
     }
 
-    private (Weights Weights, State State) Begin(double[] at)
+    private (Weights Weights, State State) Initialise(double[] at)
     {
-        var alpha = 0.0001 + (0.9998 * Share(at[0]));
+        var alpha = 0.0001 + (0.9998 * Sigmoid(at[0]));
         var level = _start.Level * (1 + at[1]);
         var (beta, slope, damping, next) = (0.0, 0.0, 1.0, 2);
         if (_trend != Component.None)
         {
-            beta = alpha * Share(at[next++] - 1);
+            beta = alpha * Sigmoid(at[next++] - 1);
             slope = _start.Slope + (at[next++] * 0.1 * _start.Level);
-            damping = _trend == Component.Other ? 0.8 + (0.18 * Share(at[next++])) : 1;
+            damping = _trend == Component.Other ? 0.8 + (0.18 * Sigmoid(at[next++])) : 1;
         }
 
-        var gamma = _season == Component.None ? 0 : (1 - alpha) * Share(at[next] - 1);
+        var gamma = _season == Component.None ? 0 : (1 - alpha) * Sigmoid(at[next] - 1);
         return (new Weights(alpha, beta, gamma, damping), new State(level, slope, 0, 0, 0));
     }
 
     // One recursion serves additive and multiplicative errors. Returns false if the latter meet a non-positive
     // forecast.
-    private bool Follow(ReadOnlySpan<double> values, Weights weights, ref State state)
+    private bool Update(ReadOnlySpan<double> values, Weights weights, ref State state)
     {
         var (level, slope, squares, logs, count) = state;
         var phase = _indexes.Length == 0 ? 0 : count % _indexes.Length;
@@ -183,9 +183,9 @@ internal sealed class SmoothingModel
     private static double Deviance(in State state) =>
         (state.Count * Math.Log(Math.Max(state.Squares, 1e-300))) + (2 * state.Logs);
 
-    private static double Share(double free) => 1 / (1 + Math.Exp(-free));
+    private static double Sigmoid(double free) => 1 / (1 + Math.Exp(-free));
 
-    private static (double Level, double Slope) LineThrough(ReadOnlySpan<double> values)
+    private static (double Level, double Slope) FitLine(ReadOnlySpan<double> values)
     {
         var centre = (values.Length - 1) / 2.0;
         var (mean, products, squares) = (0.0, 0.0, 0.0);

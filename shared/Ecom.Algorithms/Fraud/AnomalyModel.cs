@@ -48,7 +48,7 @@ public sealed class AnomalyModel
 
     /// <summary>Returns the share of training payments that are less anomalous, 0 to 1.</summary>
     /// <param name="vector">The full feature vector; NaN means missing.</param>
-    public double Share(ReadOnlySpan<float> vector)
+    public double Percentile(ReadOnlySpan<float> vector)
     {
         Span<float> row = stackalloc float[_columns.Length];
         Take(vector, _columns, row);

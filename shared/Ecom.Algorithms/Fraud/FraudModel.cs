@@ -14,10 +14,10 @@ public sealed class FraudModel
 {
     private const uint Magic = 0x4D464345; // "ECFM"
     private const int Version = 2;
-    private const int MostFeatures = 10_000;
-    private const int LongestName = 1_000;
-    private const byte OfTrees = 1;
-    private const byte OfTerms = 2;
+    private const int MaxFeatures = 10_000;
+    private const int MaxNameLength = 1_000;
+    private const byte TreesTag = 1;
+    private const byte TermsTag = 2;
 
     private readonly IMarginModel _margins;
     private readonly AnomalyModel? _anomalies;
@@ -89,7 +89,7 @@ public sealed class FraudModel
     /// <summary>Returns the share of training payments that are less anomalous, regardless of labels.</summary>
     /// <param name="vector">As many values as names; NaN is missing.</param>
     /// <returns>0 to 1; null if there is no anomaly model.</returns>
-    public double? Anomaly(ReadOnlySpan<float> vector) => _anomalies?.Share(vector);
+    public double? Anomaly(ReadOnlySpan<float> vector) => _anomalies?.Percentile(vector);
 
     /// <summary>
     /// Writes the model: "ECFM", version, names, range, calibration, reference, margins, anomalies; little-endian.
@@ -144,9 +144,9 @@ public sealed class FraudModel
         {
             throw new InvalidDataException("The fraud model is cut short.", cut);
         }
-        catch (ArgumentException wrong)
+        catch (ArgumentException error)
         {
-            throw new InvalidDataException($"The fraud model is damaged: {wrong.Message}", wrong);
+            throw new InvalidDataException($"The fraud model is damaged: {error.Message}", error);
         }
     }
 
@@ -155,11 +155,11 @@ public sealed class FraudModel
         switch (_margins)
         {
             case TreeEnsemble trees:
-                writer.Write(OfTrees);
+                writer.Write(TreesTag);
                 trees.Write(writer);
                 break;
             case LogisticTerms terms:
-                writer.Write(OfTerms);
+                writer.Write(TermsTag);
                 terms.Write(writer);
                 break;
             default:
@@ -170,7 +170,7 @@ public sealed class FraudModel
     private static FraudModel ReadParts(BinaryReader reader)
     {
         var count = reader.ReadInt32();
-        if (count is < 1 or > MostFeatures)
+        if (count is < 1 or > MaxFeatures)
         {
             throw new InvalidDataException($"The feature count {count} is invalid.");
         }
@@ -196,8 +196,8 @@ public sealed class FraudModel
         var reference = new FraudReference(features, ReferenceBins.Read(reader));
         IMarginModel margins = reader.ReadByte() switch
         {
-            OfTrees => TreeEnsemble.Read(reader),
-            OfTerms => LogisticTerms.Read(reader),
+            TreesTag => TreeEnsemble.Read(reader),
+            TermsTag => LogisticTerms.Read(reader),
             var kind => throw new InvalidDataException($"A fraud model of kind {kind} is not known."),
         };
         var anomalies = reader.ReadBoolean() ? AnomalyModel.Read(reader, count) : null;
@@ -207,7 +207,7 @@ public sealed class FraudModel
     private static string ReadName(BinaryReader reader)
     {
         var length = reader.ReadInt32();
-        if (length is < 1 or > LongestName)
+        if (length is < 1 or > MaxNameLength)
         {
             throw new InvalidDataException($"The feature name length {length} is invalid.");
         }

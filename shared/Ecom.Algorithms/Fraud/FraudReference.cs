@@ -13,7 +13,7 @@ public sealed record FraudReference(IReadOnlyList<ReferenceBins> Features, Refer
     /// </param>
     /// <param name="margins">The model.</param>
     /// <param name="calibration">From margin to probability.</param>
-    public static FraudReference Of(
+    public static FraudReference Create(
         ReadOnlySpan<float> rows, IMarginModel margins, PlattCalibration calibration)
     {
         ArgumentNullException.ThrowIfNull(margins);
@@ -27,7 +27,7 @@ public sealed record FraudReference(IReadOnlyList<ReferenceBins> Features, Refer
                 values[row] = rows[(row * width) + feature];
             }
 
-            features[feature] = ReferenceBins.Of(values);
+            features[feature] = ReferenceBins.Create(values);
         }
 
         for (var row = 0; row < values.Length; row++)
@@ -35,7 +35,7 @@ public sealed record FraudReference(IReadOnlyList<ReferenceBins> Features, Refer
             values[row] = calibration.Probability(margins.Margin(rows.Slice(row * width, width)));
         }
 
-        return new FraudReference(features, ReferenceBins.Of(values));
+        return new FraudReference(features, ReferenceBins.Create(values));
     }
 }
 

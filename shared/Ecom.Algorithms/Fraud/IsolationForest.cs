@@ -39,7 +39,7 @@ public sealed class IsolationForest
         var size = Math.Min(sample, count);
         var (nodes, roots, random) = (new List<IsolationNode>(), new int[trees], new Random(seed));
         var table = new float[size * features];
-        var most = (int)Math.Ceiling(Math.Log2(size));
+        var maxDepth = (int)Math.Ceiling(Math.Log2(size));
         for (var tree = 0; tree < trees; tree++)
         {
             for (var row = 0; row < size; row++)
@@ -47,13 +47,13 @@ public sealed class IsolationForest
                 var chosen = random.Next(count);
                 for (var feature = 0; feature < features; feature++)
                 {
-                    table[(row * features) + feature] = Known(rows[(chosen * features) + feature]);
+                    table[(row * features) + feature] = ImputeMissing(rows[(chosen * features) + feature]);
                 }
             }
 
             roots[tree] = nodes.Count;
             nodes.Add(default);
-            GrowTree(nodes, roots[tree], table, features, [.. Enumerable.Range(0, size)], 0, most, random);
+            GrowTree(nodes, roots[tree], table, features, [.. Enumerable.Range(0, size)], 0, maxDepth, random);
         }
 
         return new IsolationForest([.. nodes], roots, features, ExpectedPath(size));
@@ -70,7 +70,7 @@ public sealed class IsolationForest
             ref readonly var node = ref _nodes[root];
             while (node.Feature >= 0)
             {
-                node = ref _nodes[Known(row[node.Feature]) < node.Cut ? node.Left : node.Left + 1];
+                node = ref _nodes[ImputeMissing(row[node.Feature]) < node.Cut ? node.Left : node.Left + 1];
             }
 
             length += node.Path;
@@ -131,7 +131,7 @@ public sealed class IsolationForest
             : throw new InvalidDataException("A root of the isolation forest is out of range.");
     }
 
-    private static float Known(float value) => float.IsNaN(value) ? -1 : value;
+    private static float ImputeMissing(float value) => float.IsNaN(value) ? -1 : value;
 
     // The mean path length of an unsuccessful search in a binary tree of this size.
     private static double ExpectedPath(int count) => count switch
@@ -143,9 +143,9 @@ public sealed class IsolationForest
 
     /// <summary>Turns the node at an index into a leaf, or into a split whose children are appended.</summary>
     private static void GrowTree(
-        List<IsolationNode> nodes, int at, float[] table, int features, int[] rows, int depth, int most, Random random)
+        List<IsolationNode> nodes, int at, float[] table, int features, int[] rows, int depth, int maxDepth, Random random)
     {
-        var feature = depth < most && rows.Length > 1 ? Choose(table, features, rows, random) : -1;
+        var feature = depth < maxDepth && rows.Length > 1 ? Choose(table, features, rows, random) : -1;
         if (feature < 0)
         {
             nodes[at] = new IsolationNode(-1, 0, 0, depth + ExpectedPath(rows.Length));
@@ -153,17 +153,17 @@ public sealed class IsolationForest
         }
 
         var values = Array.ConvertAll(rows, row => table[(row * features) + feature]);
-        var (least, greatest) = (values.Min(), values.Max());
-        var cut = least + ((greatest - least) * (1 - random.NextSingle()));
-        cut = cut > least ? cut : greatest;
+        var (min, max) = (values.Min(), values.Max());
+        var cut = min + ((max - min) * (1 - random.NextSingle()));
+        cut = cut > min ? cut : max;
         var left = nodes.Count;
         nodes[at] = new IsolationNode(feature, cut, left, 0);
         nodes.Add(default);
         nodes.Add(default);
         var below = Array.FindAll(rows, row => table[(row * features) + feature] < cut);
         var above = Array.FindAll(rows, row => table[(row * features) + feature] >= cut);
-        GrowTree(nodes, left, table, features, below, depth + 1, most, random);
-        GrowTree(nodes, left + 1, table, features, above, depth + 1, most, random);
+        GrowTree(nodes, left, table, features, below, depth + 1, maxDepth, random);
+        GrowTree(nodes, left + 1, table, features, above, depth + 1, maxDepth, random);
     }
 
     // Picks a random feature that is not constant.

@@ -3,14 +3,14 @@ namespace Ecom.Algorithms.Fraud;
 /// <summary>A training-time distribution, stored as bins of about equal mass plus one for missing values.</summary>
 /// <remarks>
 /// Live values are compared by the population stability index, Σ (live − reference) · ln(live / reference) over the
-/// bins, with shares floored at <see cref="LeastShare"/>. By credit scoring convention, 0.1 indicates a shift and 0.25
+/// bins, with shares floored at <see cref="MinShare"/>. By credit scoring convention, 0.1 indicates a shift and 0.25
 /// a major one (N. Siddiqi, "Credit Risk Scorecards", 2006). Without drift its expectation is about (bins − 1) · (1/n +
 /// 1/m) for n live and m reference values, so small samples are unreliable.
 /// </remarks>
 public sealed class ReferenceBins
 {
     /// <summary>The floor on a bin's share, which keeps an empty bin from making the index infinite.</summary>
-    public const double LeastShare = 1e-4;
+    public const double MinShare = 1e-4;
 
     private readonly double[] _edges;
     private readonly double[] _shares;
@@ -46,7 +46,7 @@ public sealed class ReferenceBins
     /// <param name="bins">
     /// The maximum number of bins for non-missing values, at least 2. Default 10. Equal values share a bin.
     /// </param>
-    public static ReferenceBins Of(Span<double> values, int bins = 10)
+    public static ReferenceBins Create(Span<double> values, int bins = 10)
     {
         ArgumentOutOfRangeException.ThrowIfZero(values.Length, nameof(values));
         ArgumentOutOfRangeException.ThrowIfLessThan(bins, 2);
@@ -72,7 +72,7 @@ public sealed class ReferenceBins
         double[] sorted = [.. edges];
         foreach (var value in values)
         {
-            counts[BinOf(sorted, value)]++;
+            counts[FindBin(sorted, value)]++;
         }
 
         var total = (double)values.Length;
@@ -80,7 +80,7 @@ public sealed class ReferenceBins
     }
 
     /// <summary>The bin of a value: 0 if it is missing.</summary>
-    public int BinOf(double value) => BinOf(_edges, value);
+    public int FindBin(double value) => FindBin(_edges, value);
 
     /// <summary>Returns the edge that approximates a quantile of the non-missing values.</summary>
     /// <param name="share">0 to 1.</param>
@@ -116,8 +116,8 @@ public sealed class ReferenceBins
         double index = 0;
         for (var bin = 0; bin < counts.Length; bin++)
         {
-            var live = Math.Max(counts[bin] / total, LeastShare);
-            var reference = Math.Max(_shares[bin], LeastShare);
+            var live = Math.Max(counts[bin] / total, MinShare);
+            var reference = Math.Max(_shares[bin], MinShare);
             index += (live - reference) * Math.Log(live / reference);
         }
 
@@ -155,7 +155,7 @@ public sealed class ReferenceBins
         }
     }
 
-    private static int BinOf(double[] edges, double value)
+    private static int FindBin(double[] edges, double value)
     {
         if (double.IsNaN(value))
         {

@@ -38,17 +38,17 @@ public sealed record FixedOrders(double ReorderPoint, double Quantity, double Co
             (low, high) = IsShort(middle) ? (middle, high) : (low, middle);
         }
 
-        return For(high, demand);
+        return SolveForQuantity(high, demand);
 
         bool IsShort(double quantity)
         {
-            var orders = For(quantity, demand);
+            var orders = SolveForQuantity(quantity, demand);
             return demand.CostAt(orders.ReorderPoint) < orders.Cost;
         }
     }
 
     /// <summary>The best level for a quantity that is given, such as a pallet.</summary>
-    public static FixedOrders For(double quantity, OrderedDemand demand)
+    public static FixedOrders SolveForQuantity(double quantity, OrderedDemand demand)
     {
         ArgumentNullException.ThrowIfNull(demand);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(quantity);
@@ -62,7 +62,7 @@ public sealed record FixedOrders(double ReorderPoint, double Quantity, double Co
             (low, high) = demand.CostAt(middle) < demand.CostAt(middle + quantity) ? (low, middle) : (middle, high);
         }
 
-        return new FixedOrders(low, quantity, demand.CostOf(low, quantity));
+        return new FixedOrders(low, quantity, demand.PolicyCost(low, quantity));
     }
 }
 
@@ -77,7 +77,7 @@ public sealed record OrderedDemand(
     double OrderCost, double Holding, double Shortage, double Rate, double Mean, double Deviation)
 {
     /// <summary>Returns the cost of an (r, Q) policy per unit of time.</summary>
-    public double CostOf(double reorderPoint, double quantity)
+    public double PolicyCost(double reorderPoint, double quantity)
     {
         var (from, to) = (reorderPoint - Mean, reorderPoint + quantity - Mean);
         var held = Holding * ((to * to) - (from * from)) / 2;

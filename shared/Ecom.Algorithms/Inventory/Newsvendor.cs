@@ -6,7 +6,7 @@ namespace Ecom.Algorithms.Inventory;
 /// <param name="Quantity">Units to have at the start, S.</param>
 /// <param name="CriticalRatio">shortage / (shortage + holding): the probability to meet all demand.</param>
 /// <param name="ExpectedCost">Expected holding and shortage cost at that quantity.</param>
-public sealed record NewsvendorAnswer(double Quantity, double CriticalRatio, double ExpectedCost);
+public sealed record NewsvendorResult(double Quantity, double CriticalRatio, double ExpectedCost);
 
 /// <summary>The newsvendor problem with normal demand.</summary>
 /// <remarks>
@@ -22,7 +22,7 @@ public static class Newsvendor
     /// <param name="shortage">Cost of a unit short, greater than 0.</param>
     /// <param name="mean">Expected demand.</param>
     /// <param name="deviation">Standard deviation of demand, at least 0.</param>
-    public static NewsvendorAnswer Solve(double holding, double shortage, double mean, double deviation)
+    public static NewsvendorResult Solve(double holding, double shortage, double mean, double deviation)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(holding);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(shortage);
@@ -30,7 +30,7 @@ public static class Newsvendor
         var ratio = shortage / (shortage + holding);
         var z = NormalDistribution.Quantile(ratio);
         var cost = (shortage + holding) * NormalDistribution.Density(z) * deviation;
-        return new NewsvendorAnswer(mean + (z * deviation), ratio, cost);
+        return new NewsvendorResult(mean + (z * deviation), ratio, cost);
     }
 
     /// <summary>Expected cost of any quantity: holding · E[left over] + shortage · E[short].</summary>

@@ -22,39 +22,39 @@ public sealed record OrderLevels(int ReorderPoint, int OrderUpTo, double Cost)
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(orderCost);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(holding);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(shortage);
-        var game = new Periods(orderCost, holding, shortage, demand.ToArray());
+        var costs = new CostModel(orderCost, holding, shortage, demand.ToArray());
         var upTo = 0;
-        while (game.CostAt(upTo + 1) < game.CostAt(upTo))
+        while (costs.CostAt(upTo + 1) < costs.CostAt(upTo))
         {
             upTo++;
         }
 
         var level = upTo - 1;
-        while (game.CostOf(level, upTo) > game.CostAt(level))
+        while (costs.PolicyCost(level, upTo) > costs.CostAt(level))
         {
             level--;
         }
 
-        var best = new OrderLevels(level, upTo, game.CostOf(level, upTo));
-        for (var next = upTo + 1; game.CostAt(next) <= best.Cost; next++)
+        var best = new OrderLevels(level, upTo, costs.PolicyCost(level, upTo));
+        for (var next = upTo + 1; costs.CostAt(next) <= best.Cost; next++)
         {
-            if (game.CostOf(level, next) >= best.Cost)
+            if (costs.PolicyCost(level, next) >= best.Cost)
             {
                 continue;
             }
 
-            while (game.CostOf(level, next) <= game.CostAt(level + 1))
+            while (costs.PolicyCost(level, next) <= costs.CostAt(level + 1))
             {
                 level++;
             }
 
-            best = new OrderLevels(level, next, game.CostOf(level, next));
+            best = new OrderLevels(level, next, costs.PolicyCost(level, next));
         }
 
         return best;
     }
 
-    private sealed class Periods
+    private sealed class CostModel
     {
         private readonly double _orderCost;
         private readonly double _holding;
@@ -65,7 +65,7 @@ public sealed record OrderLevels(int ReorderPoint, int OrderUpTo, double Cost)
         // The expected number of periods per order cycle in which stock is this many units below S.
         private readonly List<double> _visits;
 
-        public Periods(double orderCost, double holding, double shortage, double[] demand)
+        public CostModel(double orderCost, double holding, double shortage, double[] demand)
         {
             (_orderCost, _holding, _shortage, _demand) = (orderCost, holding, shortage, demand);
             _mean = demand.Select((probability, units) => probability * units).Sum();
@@ -89,19 +89,19 @@ public sealed record OrderLevels(int ReorderPoint, int OrderUpTo, double Cost)
             return (_holding * left) + (_shortage * (_mean - level + left));
         }
 
-        public double CostOf(int reorderPoint, int orderUpTo)
+        public double PolicyCost(int reorderPoint, int orderUpTo)
         {
             var (cost, periods) = (_orderCost, 0.0);
             for (var below = 0; below < orderUpTo - reorderPoint; below++)
             {
-                cost += VisitsOf(below) * CostAt(orderUpTo - below);
-                periods += VisitsOf(below);
+                cost += ExpectedVisits(below) * CostAt(orderUpTo - below);
+                periods += ExpectedVisits(below);
             }
 
             return cost / periods;
         }
 
-        private double VisitsOf(int below)
+        private double ExpectedVisits(int below)
         {
             while (_visits.Count <= below)
             {

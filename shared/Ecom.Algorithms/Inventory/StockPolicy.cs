@@ -59,7 +59,7 @@ public sealed record StockPolicy(double SafetyStock, double ReorderPoint, double
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfNegative(errorDeviation);
-        return With(
+        return FromSafetyStock(
             Math.Max(0, NormalDistribution.Quantile(options.ServiceLevel)) * errorDeviation, demand, options);
     }
 
@@ -74,7 +74,7 @@ public sealed record StockPolicy(double SafetyStock, double ReorderPoint, double
     /// </param>
     /// <param name="options">The policy.</param>
     /// <exception cref="ArgumentException">The forecast is too short.</exception>
-    public static StockPolicy With(double safetyStock, ReadOnlySpan<double> demand, StockPolicyOptions options)
+    public static StockPolicy FromSafetyStock(double safetyStock, ReadOnlySpan<double> demand, StockPolicyOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfNegative(safetyStock);

@@ -18,7 +18,7 @@ internal static class DenseMatrix
         for (var first = 0; first < k; first += DepthBlock)
         {
             var depth = Math.Min(DepthBlock, k - first);
-            using var packed = PackedMatrix.Of(b.Span[(first * bStep)..], bStep, depth, n);
+            using var packed = PackedMatrix.Pack(b.Span[(first * bStep)..], bStep, depth, n);
             var from = first;
             Parallel.For(0, (m + RowBlock - 1) / RowBlock, parallel, block =>
             {
@@ -41,7 +41,7 @@ internal static class DenseMatrix
     {
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = Math.Max(1, threads) };
         PackedMatrix[] packed = [.. Enumerable.Range(0, (k + DepthBlock - 1) / DepthBlock).Select(block =>
-            PackedMatrix.Of(b.AsSpan(block * DepthBlock * k), k, Math.Min(DepthBlock, k - (block * DepthBlock)), k))];
+            PackedMatrix.Pack(b.AsSpan(block * DepthBlock * k), k, Math.Min(DepthBlock, k - (block * DepthBlock)), k))];
         Parallel.For(0, (m + RowBlock - 1) / RowBlock, parallel, block =>
         {
             var rows = Math.Min(RowBlock, m - (block * RowBlock));

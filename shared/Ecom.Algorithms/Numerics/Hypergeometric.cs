@@ -3,8 +3,8 @@ namespace Ecom.Algorithms.Numerics;
 /// <summary>Gauss's hypergeometric function ₂F₁(a, b; c; z) for z from 0 to below 1.</summary>
 internal static class Hypergeometric
 {
-    private const double Exact = 1e-15;
-    private const int MostTerms = 20_000;
+    private const double Tolerance = 1e-15;
+    private const int MaxTerms = 20_000;
 
     /// <summary>Evaluates the power series, which needs more terms as z approaches 1.</summary>
     /// <param name="a">Any.</param>
@@ -14,7 +14,7 @@ internal static class Hypergeometric
     public static double Value(double a, double b, double c, double z)
     {
         var (sum, term) = (1.0, 1.0);
-        for (var n = 0; n < MostTerms && Math.Abs(term) > Exact * Math.Abs(sum); n++)
+        for (var n = 0; n < MaxTerms && Math.Abs(term) > Tolerance * Math.Abs(sum); n++)
         {
             term *= (a + n) * (b + n) / ((c + n) * (n + 1)) * z;
             sum += term;
@@ -28,10 +28,10 @@ internal static class Hypergeometric
     /// <param name="b">Above 0.</param>
     /// <param name="c">Above <paramref name="b"/> and 1.</param>
     /// <param name="z">0 to below 1.</param>
-    public static double ValueOfOne(double b, double c, double z)
+    public static double ContinuedFraction(double b, double c, double z)
     {
         var (value, step, inverse) = (1.0, 1.0, 1.0);
-        for (var n = 0; n < MostTerms && Math.Abs(step) > Exact * value; n++)
+        for (var n = 0; n < MaxTerms && Math.Abs(step) > Tolerance * value; n++)
         {
             var half = n / 2;
             var factor = n % 2 == 0

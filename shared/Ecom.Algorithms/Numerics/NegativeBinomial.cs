@@ -4,7 +4,7 @@ namespace Ecom.Algorithms.Numerics;
 public static class NegativeBinomial
 {
     // Above this mean, discreteness is negligible and the first probabilities would underflow.
-    private const double MostCounted = 500;
+    private const double MaxExactMean = 500;
 
     /// <summary>The least number that a count exceeds with a probability of at most 1 − p.</summary>
     /// <remarks>
@@ -18,7 +18,7 @@ public static class NegativeBinomial
     {
         ArgumentOutOfRangeException.ThrowIfNegative(mean);
         ArgumentOutOfRangeException.ThrowIfNegative(variance);
-        if (variance <= mean || mean > MostCounted)
+        if (variance <= mean || mean > MaxExactMean)
         {
             return Math.Max(0, mean + (NormalDistribution.Quantile(p) * Math.Sqrt(variance)));
         }

@@ -24,7 +24,7 @@ internal sealed class NelderMead
                 _corners[corner][corner - 1] += step;
             }
 
-            _values[corner] = At(_corners[corner]);
+            _values[corner] = Evaluate(_corners[corner]);
         }
     }
 
@@ -32,14 +32,14 @@ internal sealed class NelderMead
     /// <param name="start">Where to begin; holds the best point afterwards.</param>
     /// <param name="step">First step in each direction.</param>
     /// <param name="tolerance">The relative spread of the simplex values at which the search stops.</param>
-    /// <param name="mostCalls">Maximum number of evaluations.</param>
+    /// <param name="maxCalls">Maximum number of evaluations.</param>
     /// <returns>The minimum found.</returns>
     public static double Minimise(
-        Func<double[], double> function, double[] start, double step, double tolerance, int mostCalls)
+        Func<double[], double> function, double[] start, double step, double tolerance, int maxCalls)
     {
         var search = new NelderMead(function, start, step);
         Array.Sort(search._values, search._corners);
-        while (search._calls < mostCalls
+        while (search._calls < maxCalls
             && search._values[^1] - search._values[0] > tolerance * (Math.Abs(search._values[0]) + tolerance))
         {
             search.Move();
@@ -95,7 +95,7 @@ internal sealed class NelderMead
                 _corners[corner][at] = (_corners[corner][at] + _corners[0][at]) / 2;
             }
 
-            _values[corner] = At(_corners[corner]);
+            _values[corner] = Evaluate(_corners[corner]);
         }
     }
 
@@ -107,10 +107,10 @@ internal sealed class NelderMead
             point[at] = _centre[at] + (distance * (_corners[^1][at] - _centre[at]));
         }
 
-        return (point, At(point));
+        return (point, Evaluate(point));
     }
 
-    private double At(double[] point)
+    private double Evaluate(double[] point)
     {
         _calls++;
         return _function(point) is var value && double.IsFinite(value) ? value : double.MaxValue;

@@ -39,7 +39,7 @@ internal sealed class PackedMatrix : IDisposable
     /// <param name="step">Distance between rows.</param>
     /// <param name="rows">k.</param>
     /// <param name="columns">n.</param>
-    public static PackedMatrix Of(ReadOnlySpan<float> values, int step, int rows, int columns)
+    public static PackedMatrix Pack(ReadOnlySpan<float> values, int step, int rows, int columns)
     {
         var packed = new PackedMatrix(rows, columns, isRented: true);
         for (var panel = 0; panel < packed.PanelCount; panel++)
@@ -63,7 +63,7 @@ internal sealed class PackedMatrix : IDisposable
     /// <param name="step">Distance between rows.</param>
     /// <param name="rows">k, the length of each vector.</param>
     /// <param name="columns">n, the number of vectors.</param>
-    public static PackedMatrix OfTransposed(ReadOnlySpan<float> values, int step, int rows, int columns)
+    public static PackedMatrix PackTransposed(ReadOnlySpan<float> values, int step, int rows, int columns)
     {
         var packed = new PackedMatrix(rows, columns, isRented: false);
         for (var panel = 0; panel < packed.PanelCount; panel++)

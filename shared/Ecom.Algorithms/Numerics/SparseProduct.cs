@@ -11,8 +11,8 @@ internal static class SparseProduct
     {
         Parallel.For(0, matrix.UserCount, new ParallelOptions { MaxDegreeOfParallelism = threads }, row =>
         {
-            var columns = matrix.ItemsOf(row);
-            var weights = matrix.WeightsOf(row);
+            var columns = matrix.GetItems(row);
+            var weights = matrix.GetWeights(row);
             var sum = result.AsSpan(row * width, width);
             sum.Clear();
             for (var at = 0; at < columns.Length; at++)

@@ -9,7 +9,7 @@ internal static class SymmetricEigen
     /// <param name="matrix">n × n values in row-major order.</param>
     /// <param name="n">The number of rows.</param>
     /// <returns>The eigenvalues in descending order, and their vectors as the columns of a row-major matrix.</returns>
-    public static (double[] Values, double[] Vectors) Of(double[] matrix, int n)
+    public static (double[] Values, double[] Vectors) Decompose(double[] matrix, int n)
     {
         var eigen = Matrix<double>.Build.DenseOfRowMajor(n, n, matrix).Evd(Symmetricity.Symmetric);
 

@@ -25,7 +25,7 @@ internal sealed record TruncatedSvd(float[] Values, float[] Vectors, int Length)
     /// <param name="seed">Seed of the start.</param>
     /// <param name="threads">The number of threads. It does not affect the result.</param>
     /// <param name="cancellation">Stops the computation.</param>
-    public static TruncatedSvd Of(
+    public static TruncatedSvd Compute(
         Interactions matrix, int rank, int iterations, int seed, int threads, CancellationToken cancellation)
     {
         var n = matrix.ItemCount;
@@ -60,14 +60,14 @@ internal sealed record TruncatedSvd(float[] Values, float[] Vectors, int Length)
             }
         }
 
-        return Turn(basis, image, n, width, rank, threads);
+        return RayleighRitz(basis, image, n, width, rank, threads);
     }
 
     // Rayleigh-Ritz: XᵀX within the basis is small; its eigenvectors turn the basis into singular vectors.
-    private static TruncatedSvd Turn(float[] basis, float[] image, int n, int width, int rank, int threads)
+    private static TruncatedSvd RayleighRitz(float[] basis, float[] image, int n, int width, int rank, int threads)
     {
         var length = Numerics.Vectors.Padded(rank);
-        var (values, vectors) = SymmetricEigen.Of(CholeskyQr.Gram(basis, image, n, width, threads), width);
+        var (values, vectors) = SymmetricEigen.Decompose(CholeskyQr.Gram(basis, image, n, width, threads), width);
         var turned = new float[width * length];
         var singular = new float[rank];
         for (var column = 0; column < rank; column++)

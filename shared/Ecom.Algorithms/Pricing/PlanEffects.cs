@@ -10,11 +10,11 @@ namespace Ecom.Algorithms.Pricing;
 /// </remarks>
 public static class PlanEffects
 {
-    private const int MostRounds = 200;
-    private const double Still = 1e-9;
+    private const int MaxRounds = 200;
+    private const double Tolerance = 1e-9;
 
     // The ridge, relative to a column's sum of squares, so that a column explained by the fixed effects gets no effect.
-    private const double Doubt = 1e-6;
+    private const double Ridge = 1e-6;
 
     /// <summary>The effect of each column on the value.</summary>
     /// <param name="observations">At least one, all with the same columns.</param>
@@ -30,15 +30,15 @@ public static class PlanEffects
             [.. observations.Select(one => one.Series)], [.. observations.Select(one => one.Period)],
         ];
         var (round, moved) = (0, double.MaxValue);
-        while (moved > Still && round++ < MostRounds)
+        while (moved > Tolerance && round++ < MaxRounds)
         {
-            moved = levels.Max(level => TakeOut(level, rows));
+            moved = levels.Max(level => Demean(level, rows));
         }
 
         var (squares, products) = (Squares(rows, columns), new double[columns]);
         for (var column = 0; column < columns; column++)
         {
-            squares[column, column] += (Doubt * spread[column, column]) + double.Epsilon;
+            squares[column, column] += (Ridge * spread[column, column]) + double.Epsilon;
             products[column] = rows.Sum(row => row[column] * row[columns]);
         }
 
@@ -46,7 +46,7 @@ public static class PlanEffects
     }
 
     // Returns the largest mean removed.
-    private static double TakeOut(int[] level, double[][] rows)
+    private static double Demean(int[] level, double[][] rows)
     {
         var width = rows[0].Length;
         var (sums, counts) = (new double[(level.Max() + 1) * width], new int[level.Max() + 1]);

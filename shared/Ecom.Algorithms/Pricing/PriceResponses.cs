@@ -1,10 +1,10 @@
 namespace Ecom.Algorithms.Pricing;
 
-/// <summary>The price responses that <see cref="PriceLearning"/> estimated for a shop's products.</summary>
+/// <summary>The price responses that <see cref="PriceResponseTrainer"/> estimated for a shop's products.</summary>
 public sealed class PriceResponses
 {
     // An estimate with a larger standard deviation is too uncertain to use.
-    private const double MostDeviation = 1;
+    private const double MaxDeviation = 1;
 
     private readonly Dictionary<string, PriceResponse> _products;
     private readonly Dictionary<string, PriceResponse> _categories;
@@ -23,11 +23,11 @@ public sealed class PriceResponses
     /// Returns a product's estimate, falling back to its category or the shop if its price never changed.
     /// </summary>
     /// <returns>Null if prices changed too rarely for a reliable estimate.</returns>
-    public PriceResponse? For(string productId, string? category)
+    public PriceResponse? Find(string productId, string? category)
     {
         var found = _products.GetValueOrDefault(productId)
             ?? (category is null ? null : _categories.GetValueOrDefault(category))
             ?? _shop;
-        return found?.Deviation <= MostDeviation ? found : null;
+        return found?.Deviation <= MaxDeviation ? found : null;
     }
 }

@@ -14,10 +14,10 @@ public sealed class PriceReversion(double[] others) : IForecaster
 {
     private const int Quarter = 13;
     private const int Year = 52;
-    private const int FewestWeeks = 8;
+    private const int MinWeeks = 8;
 
     // The strength of each regressor's zero-effect prior, in weeks.
-    private static readonly double[] _doubts = [3, 30, 30];
+    private static readonly double[] _priorWeeks = [3, 30, 30];
 
     /// <inheritdoc />
     public string Name => "reverting";
@@ -30,7 +30,7 @@ public sealed class PriceReversion(double[] others) : IForecaster
         for (var ahead = 1; ahead <= horizon && !history.IsEmpty; ahead++)
         {
             var effects = Fit(history, ahead);
-            var now = Causes(history, history.Length - 1, ahead);
+            var now = Regressors(history, history.Length - 1, ahead);
             forecast[ahead - 1] = Math.Max(
                 0, history[^1] + effects.Zip(now, (effect, cause) => effect * cause).Sum());
         }
@@ -40,10 +40,10 @@ public sealed class PriceReversion(double[] others) : IForecaster
 
     private double[] Fit(ReadOnlySpan<double> history, int ahead)
     {
-        var (squares, products, weeks) = (new double[_doubts.Length, _doubts.Length], new double[_doubts.Length], 0);
-        for (var week = FewestWeeks; week + ahead < history.Length; week++, weeks++)
+        var (squares, products, weeks) = (new double[_priorWeeks.Length, _priorWeeks.Length], new double[_priorWeeks.Length], 0);
+        for (var week = MinWeeks; week + ahead < history.Length; week++, weeks++)
         {
-            var causes = Causes(history, week, ahead);
+            var causes = Regressors(history, week, ahead);
             var change = history[week + ahead] - history[week];
             for (var row = 0; row < causes.Length; row++)
             {
@@ -56,16 +56,16 @@ public sealed class PriceReversion(double[] others) : IForecaster
         }
 
         var usual = (squares[0, 0] / Math.Max(1, weeks)) + 1e-9;
-        for (var cause = 0; cause < _doubts.Length; cause++)
+        for (var cause = 0; cause < _priorWeeks.Length; cause++)
         {
-            squares[cause, cause] += _doubts[cause] * usual;
+            squares[cause, cause] += _priorWeeks[cause] * usual;
         }
 
         // The ridge keeps every pivot above 0.
         return LinearSystem.Solve(squares, products);
     }
 
-    private double[] Causes(ReadOnlySpan<double> history, int week, int ahead)
+    private double[] Regressors(ReadOnlySpan<double> history, int week, int ahead)
     {
         var lastYear = week + ahead - Year;
         return

@@ -11,7 +11,7 @@ internal sealed class ShopTraffic
     private const int DaysAround = 21;
 
     // Pseudo-units that shrink a small category towards the shop's seasonality.
-    private const double Pseudo = 20;
+    private const double PriorUnits = 20;
 
     private readonly double[] _atUsual;
     private readonly Dictionary<string, double[]> _categories = [];
@@ -29,7 +29,7 @@ internal sealed class ShopTraffic
             var category = one.Category is null ? null
                 : _categories.TryGetValue(one.Category, out var found) ? found
                 : _categories[one.Category] = new double[longest];
-            var response = known.For(one.ProductId, one.Category);
+            var response = known.Find(one.ProductId, one.Category);
             for (var day = 0; day < one.Units.Length; day++)
             {
                 if (one.Units[day] > 0)
@@ -47,7 +47,7 @@ internal sealed class ShopTraffic
     }
 
     /// <summary>Traffic for one product on each of its days, in any unit.</summary>
-    public double[] For(PricedSales one)
+    public double[] GetTraffic(PricedSales one)
     {
         var days = one.Units.Length;
         var traffic = new double[days];
@@ -64,7 +64,7 @@ internal sealed class ShopTraffic
 
         // Running sums of what the rest of the category and the shop sold without promotions.
         var (others, shop) = (new double[days + 1], new double[days + 1]);
-        var response = _known.For(one.ProductId, one.Category);
+        var response = _known.Find(one.ProductId, one.Category);
         for (var day = 0; day < days; day++)
         {
             var counts = !one.Promoted[day];
@@ -79,7 +79,7 @@ internal sealed class ShopTraffic
             for (var day = 0; day < days; day++)
             {
                 var (from, to) = (Math.Max(0, day - DaysAround), Math.Min(days, day + DaysAround + 1));
-                traffic[day] *= (others[to] - others[from] + Pseudo) / (((shop[to] - shop[from]) * share) + Pseudo);
+                traffic[day] *= (others[to] - others[from] + PriorUnits) / (((shop[to] - shop[from]) * share) + PriorUnits);
             }
         }
 

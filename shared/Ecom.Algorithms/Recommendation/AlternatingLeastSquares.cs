@@ -31,7 +31,7 @@ public sealed class AlternatingLeastSquares : IRecommender
     private readonly float[] _gram;
     private readonly float[] _norms;
     private readonly Lazy<PackedMatrix> _packed;
-    private readonly Lazy<VectorScreen> _screen;
+    private readonly Lazy<QuantisedIndex> _screen;
     private readonly ConcurrentBag<RowSolver> _solvers = [];
 
     // items holds one padded vector per item; gram is α0 YᵀY.
@@ -45,8 +45,8 @@ public sealed class AlternatingLeastSquares : IRecommender
         _frequencyExponent = options.FrequencyExponent;
         _items = items;
         _gram = Gram(items, _length, options.UnobservedWeight, new ParallelOptions());
-        _packed = new Lazy<PackedMatrix>(() => PackedMatrix.OfTransposed(items, _length, _length, itemIds.Length));
-        _screen = new Lazy<VectorScreen>(() => new VectorScreen(items, _length));
+        _packed = new Lazy<PackedMatrix>(() => PackedMatrix.PackTransposed(items, _length, _length, itemIds.Length));
+        _screen = new Lazy<QuantisedIndex>(() => new QuantisedIndex(items, _length));
         _norms = new float[itemIds.Length];
         for (var item = 0; item < _norms.Length; item++)
         {
@@ -110,7 +110,7 @@ public sealed class AlternatingLeastSquares : IRecommender
     public void ScoreMany(HistorySet histories, ReadOnlySpan<int> users, Span<float> scores)
     {
         ArgumentNullException.ThrowIfNull(histories);
-        var (solver, vectors) = (Rented(), new float[users.Length * _length]);
+        var (solver, vectors) = (RentSolver(), new float[users.Length * _length]);
         for (var at = 0; at < users.Length; at++)
         {
             var history = histories.Of(users[at]);
@@ -132,9 +132,9 @@ public sealed class AlternatingLeastSquares : IRecommender
     /// </remarks>
     public ScoredItem[] Best(History history, int count, ReadOnlySpan<int> exclude)
     {
-        if (!VectorScreen.CanScreen(_length))
+        if (!QuantisedIndex.IsSupported(_length))
         {
-            return TopItems.Of(this, history, count, exclude);
+            return TopItems.ScoreAndSelect(this, history, count, exclude);
         }
 
         return history.Length == 0 ? [] : _screen.Value.Best(FoldInPadded(history), count, exclude);
@@ -150,17 +150,17 @@ public sealed class AlternatingLeastSquares : IRecommender
     /// The score is Σ w · yᵢᵀ W⁻¹ yⱼ over the history, so it decomposes exactly by item (Hu et al., section 5).
     /// </remarks>
     public void Contributions(History history, int item, Span<float> contributions) =>
-        ContributionsOfMany(history, [item], contributions);
+        BatchContributions(history, [item], contributions);
 
     /// <inheritdoc/>
-    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         if (history.Length == 0)
         {
             return;
         }
 
-        var solver = Rented();
+        var solver = RentSolver();
         FoldIn(solver, history);
         var solved = new float[Math.Min(items.Length, history.Length) * _length];
 
@@ -283,11 +283,11 @@ public sealed class AlternatingLeastSquares : IRecommender
     private ReadOnlySpan<float> Vector(int item) => _items.AsSpan(item * _length, _length);
 
     // Solvers are pooled, because their pinned arrays are expensive to allocate.
-    private RowSolver Rented() => _solvers.TryTake(out var solver) ? solver : new RowSolver(_factors);
+    private RowSolver RentSolver() => _solvers.TryTake(out var solver) ? solver : new RowSolver(_factors);
 
     private float[] FoldInPadded(History history)
     {
-        var solver = Rented();
+        var solver = RentSolver();
         var user = FoldIn(solver, history);
         _solvers.Add(solver);
         return user;
@@ -295,7 +295,7 @@ public sealed class AlternatingLeastSquares : IRecommender
 
     private float[] FoldIn(RowSolver solver, History history)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         var user = new float[_length];
         var entries = 0f;
         foreach (var weight in history.Weights)
@@ -319,7 +319,7 @@ public sealed class AlternatingLeastSquares : IRecommender
     /// <summary>One half of an iteration: all rows of one side, given the other.</summary>
     private sealed class Sweep(AlternatingLeastSquaresOptions options, CancellationToken cancellation)
     {
-        private const int RowsAtATime = 64;
+        private const int BlockRows = 64;
 
         private readonly int _length = RowSolver.Padded(options.Factors);
         private readonly ParallelOptions _parallel = new()
@@ -331,11 +331,11 @@ public sealed class AlternatingLeastSquares : IRecommender
         public void Update(Interactions rows, float[] others, float[] target)
         {
             var gram = Gram(others, _length, options.UnobservedWeight, _parallel);
-            var blocks = (rows.UserCount + RowsAtATime - 1) / RowsAtATime;
+            var blocks = (rows.UserCount + BlockRows - 1) / BlockRows;
             Parallel.For(0, blocks, _parallel, () => new RowSolver(options.Factors), (block, _, solver) =>
             {
-                var end = Math.Min(rows.UserCount, (block + 1) * RowsAtATime);
-                for (var row = block * RowsAtATime; row < end; row++)
+                var end = Math.Min(rows.UserCount, (block + 1) * BlockRows);
+                for (var row = block * BlockRows; row < end; row++)
                 {
                     Update(solver, rows, row, others, gram, target.AsSpan(row * _length, _length));
                 }
@@ -347,8 +347,8 @@ public sealed class AlternatingLeastSquares : IRecommender
         private void Update(
             RowSolver solver, Interactions rows, int row, float[] others, float[] gram, Span<float> x)
         {
-            var columns = rows.ItemsOf(row);
-            var weights = rows.WeightsOf(row);
+            var columns = rows.GetItems(row);
+            var weights = rows.GetWeights(row);
             if (columns.Length == 0)
             {
                 x.Clear();

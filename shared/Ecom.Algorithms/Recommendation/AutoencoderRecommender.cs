@@ -29,7 +29,7 @@ public sealed class AutoencoderRecommender : IRecommender
     {
         ArgumentNullException.ThrowIfNull(itemIds);
         ArgumentNullException.ThrowIfNull(weights);
-        weights.Check(itemIds.Count);
+        weights.Validate(itemIds.Count);
         _itemIds = [.. itemIds];
         _net = weights;
     }
@@ -47,7 +47,7 @@ public sealed class AutoencoderRecommender : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         if (history.Length == 0)
         {
             scores.Clear();
@@ -64,12 +64,12 @@ public sealed class AutoencoderRecommender : IRecommender
     /// </summary>
     /// <inheritdoc/>
     public void Contributions(History history, int item, Span<float> contributions) =>
-        ContributionsOfMany(history, [item], contributions);
+        BatchContributions(history, [item], contributions);
 
     /// <inheritdoc/>
-    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         contributions.Clear();
         var weights = history.Weights;
         var unit = InverseLength(weights);

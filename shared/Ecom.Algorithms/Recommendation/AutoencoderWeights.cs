@@ -33,7 +33,7 @@ public sealed record AutoencoderWeights
     internal int Hidden => InputBias.Length;
 
     /// <exception cref="ArgumentException">A shape does not fit the others.</exception>
-    internal void Check(int items)
+    internal void Validate(int items)
     {
         var layers = Deeper.Count + 1;
         var fits = (long)items * Hidden == Inputs.Length

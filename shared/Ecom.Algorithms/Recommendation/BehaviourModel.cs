@@ -56,14 +56,14 @@ public sealed class BehaviourModel : IRecommender
     /// <inheritdoc/>
     public IReadOnlyList<string> ItemIds => _itemIds;
 
-    private bool IsApart => _inner.ItemIds.Count > _itemIds.Length;
+    private bool HasSeparateColumns => _inner.ItemIds.Count > _itemIds.Length;
 
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
         var read = Read(history);
-        var own = History.OfDistinct(CollectionsMarshal.AsSpan(read.Items), CollectionsMarshal.AsSpan(read.Weights));
-        if (!IsApart)
+        var own = History.FromDistinct(CollectionsMarshal.AsSpan(read.Items), CollectionsMarshal.AsSpan(read.Weights));
+        if (!HasSeparateColumns)
         {
             _inner.Score(own, scores);
             return;
@@ -87,9 +87,9 @@ public sealed class BehaviourModel : IRecommender
             starts[at + 1] = items.Count;
         }
 
-        var own = HistorySet.OfRows(starts, [.. items], [.. weights]);
+        var own = HistorySet.FromRows(starts, [.. items], [.. weights]);
         int[] rows = [.. Enumerable.Range(0, users.Length)];
-        if (!IsApart)
+        if (!HasSeparateColumns)
         {
             _inner.ScoreMany(own, rows, scores);
             return;
@@ -107,15 +107,15 @@ public sealed class BehaviourModel : IRecommender
     /// <inheritdoc/>
     /// <remarks>If the inner model sums the kinds, an item's contribution is split among them by weight.</remarks>
     public void Contributions(History history, int item, Span<float> contributions) =>
-        ContributionsOfMany(history, [item], contributions);
+        BatchContributions(history, [item], contributions);
 
     /// <inheritdoc/>
-    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         var read = Read(history);
         var parts = new float[items.Length * read.Items.Count];
-        _inner.ContributionsOfMany(
-            History.OfDistinct(CollectionsMarshal.AsSpan(read.Items), CollectionsMarshal.AsSpan(read.Weights)),
+        _inner.BatchContributions(
+            History.FromDistinct(CollectionsMarshal.AsSpan(read.Items), CollectionsMarshal.AsSpan(read.Weights)),
             items,
             parts);
         for (var row = 0; row < items.Length; row++)
@@ -144,7 +144,7 @@ public sealed class BehaviourModel : IRecommender
     {
         ArgumentNullException.ThrowIfNull(writer);
         RecommenderFormat.WriteArray<float>(writer, _weights);
-        writer.Write(IsApart);
+        writer.Write(HasSeparateColumns);
         writer.Write(_inner.Kind);
         _inner.WriteBody(writer);
     }
@@ -174,7 +174,7 @@ public sealed class BehaviourModel : IRecommender
     // Builds the inner model's history and maps each entry to its position there, or to -1 if its kind has no weight.
     private (List<int> Items, List<float> Weights, int[] Places) Read(History history)
     {
-        history.Check(_itemIds.Length * _weights.Length);
+        history.Validate(_itemIds.Length * _weights.Length);
         var (items, weights, places) = (new List<int>(), new List<float>(), new int[history.Length]);
         var known = new Dictionary<int, int>(history.Length);
         for (var at = 0; at < history.Length; at++)
@@ -187,11 +187,11 @@ public sealed class BehaviourModel : IRecommender
             }
 
             ref var place = ref CollectionsMarshal.GetValueRefOrAddDefault(
-                known, IsApart ? history.Items[at] : item, out var isKnown);
+                known, HasSeparateColumns ? history.Items[at] : item, out var isKnown);
             if (!isKnown)
             {
                 place = items.Count;
-                items.Add(IsApart ? history.Items[at] : item);
+                items.Add(HasSeparateColumns ? history.Items[at] : item);
                 weights.Add(0);
             }
 

@@ -10,13 +10,13 @@ internal struct BestItems
     private int _count;
 
     /// <summary>Creates an empty collection.</summary>
-    /// <param name="room">Maximum number to keep.</param>
+    /// <param name="capacity">Maximum number to keep.</param>
     /// <param name="floor">Only scores strictly greater are kept.</param>
     /// <param name="itemCount">How many items there are.</param>
     /// <param name="exclude">Items never to keep.</param>
-    public BestItems(int room, float floor, int itemCount, ReadOnlySpan<int> exclude)
+    public BestItems(int capacity, float floor, int itemCount, ReadOnlySpan<int> exclude)
     {
-        _items = new ScoredItem[room];
+        _items = new ScoredItem[capacity];
         _excluded = Excluded(exclude, itemCount);
         Threshold = floor;
     }

@@ -69,7 +69,7 @@ public sealed class Blend : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        var faded = history.Fade(_recency);
+        var faded = history.Decay(_recency);
         var own = new float[_itemIds.Length];
         scores.Clear();
         for (var member = 0; member < _members.Length; member++)
@@ -84,7 +84,7 @@ public sealed class Blend : IRecommender
     public void ScoreMany(HistorySet histories, ReadOnlySpan<int> users, Span<float> scores)
     {
         ArgumentNullException.ThrowIfNull(histories);
-        var (items, faded) = (_itemIds.Length, histories.Fade(_recency));
+        var (items, faded) = (_itemIds.Length, histories.Decay(_recency));
         // This buffer can be megabytes and is needed thousands of times, so it is pooled to limit garbage.
         var rented = ArrayPool<float>.Shared.Rent(users.Length * items);
         var own = rented.AsSpan(0, users.Length * items);
@@ -105,19 +105,19 @@ public sealed class Blend : IRecommender
 
     /// <inheritdoc/>
     public void Contributions(History history, int item, Span<float> contributions) =>
-        ContributionsOfMany(history, [item], contributions);
+        BatchContributions(history, [item], contributions);
 
     /// <inheritdoc/>
-    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
-        var faded = history.Fade(_recency);
+        var faded = history.Decay(_recency);
         var own = new float[_itemIds.Length];
         var parts = new float[items.Length * history.Length];
         contributions.Clear();
         for (var member = 0; member < _members.Length; member++)
         {
             _members[member].Score(faded, own);
-            _members[member].ContributionsOfMany(faded, items, parts);
+            _members[member].BatchContributions(faded, items, parts);
             var scale = _weights[member] * InverseDeviation(own);
             TensorPrimitives.MultiplyAdd(parts, scale, contributions, contributions);
         }

@@ -65,7 +65,7 @@ public sealed class CoPurchase : IRecommender
         var counts = new int[ids.Length];
         for (var item = 0; item < counts.Length; item++)
         {
-            counts[item] = byItem.ItemsOf(item).Length;
+            counts[item] = byItem.GetItems(item).Length;
         }
 
         var (partners, together) = Partners(units, byItem, counts, options, cancellation);
@@ -82,11 +82,11 @@ public sealed class CoPurchase : IRecommender
     }
 
     /// <summary>The partners of an item, best first, with the counts.</summary>
-    public IReadOnlyList<CoPurchasePartner> PartnersOf(int item)
+    public IReadOnlyList<CoPurchasePartner> GetPartners(int item)
     {
-        var items = _partners.ItemsOf(item);
-        var scores = _partners.ValuesOf(item);
-        var counts = _together.ValuesOf(item);
+        var items = _partners.GetItems(item);
+        var scores = _partners.GetValues(item);
+        var counts = _together.GetValues(item);
         var list = new CoPurchasePartner[items.Length];
         for (var at = 0; at < list.Length; at++)
         {
@@ -102,7 +102,7 @@ public sealed class CoPurchase : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         scores.Clear();
         for (var at = 0; at < history.Length; at++)
         {
@@ -171,16 +171,16 @@ public sealed class CoPurchase : IRecommender
             others.ForEach(other => pairs[other] = 0);
         }
 
-        return (NeighbourRows.Of(partners), NeighbourRows.Of(together));
+        return (NeighbourRows.Create(partners), NeighbourRows.Create(together));
     }
 
     // Fills in the co-occurrence counts of an item's partners and returns the partners in ascending order.
     private static List<int> CountPairs(int item, Interactions units, Interactions byItem, int[] pairs)
     {
         var others = new List<int>();
-        foreach (var unit in byItem.ItemsOf(item))
+        foreach (var unit in byItem.GetItems(item))
         {
-            foreach (var other in units.ItemsOf(unit))
+            foreach (var other in units.GetItems(unit))
             {
                 if (other != item && pairs[other]++ == 0)
                 {

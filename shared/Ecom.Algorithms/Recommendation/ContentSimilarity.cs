@@ -50,18 +50,18 @@ public sealed class ContentSimilarity : IRecommender
         ArgumentNullException.ThrowIfNull(attributes);
         var ids = Popularity.CheckedIds(itemIds, attributes.UserCount);
         var holders = attributes.Transpose();
-        var rarity = new float[attributes.ItemCount];
-        for (var attribute = 0; attribute < rarity.Length; attribute++)
+        var idf = new float[attributes.ItemCount];
+        for (var attribute = 0; attribute < idf.Length; attribute++)
         {
-            rarity[attribute] = MathF.Log((float)ids.Length / Math.Max(1, holders.ItemsOf(attribute).Length));
+            idf[attribute] = MathF.Log((float)ids.Length / Math.Max(1, holders.GetItems(attribute).Length));
         }
 
-        var weighed = attributes.Reweigh((_, attribute, weight) => weight * rarity[attribute]);
+        var weighed = attributes.Reweigh((_, attribute, weight) => weight * idf[attribute]);
         var lengths = new float[ids.Length];
         for (var item = 0; item < ids.Length; item++)
         {
             var sum = 0.0;
-            foreach (var weight in weighed.WeightsOf(item))
+            foreach (var weight in weighed.GetWeights(item))
             {
                 sum += (double)weight * weight;
             }
@@ -76,11 +76,11 @@ public sealed class ContentSimilarity : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         scores.Clear();
         for (var at = 0; at < history.Length; at++)
         {
-            AddLikeness(history.Items[at], history.Weights[at], scores);
+            AddSimilarity(history.Items[at], history.Weights[at], scores);
         }
     }
 
@@ -97,7 +97,7 @@ public sealed class ContentSimilarity : IRecommender
     public void Similar(int item, Span<float> scores)
     {
         scores.Clear();
-        AddLikeness(item, 1, scores);
+        AddSimilarity(item, 1, scores);
     }
 
     /// <inheritdoc/>
@@ -126,7 +126,7 @@ public sealed class ContentSimilarity : IRecommender
             itemIds, Interactions.Create(itemIds.Length, attributes, rows, columns, weights));
     }
 
-    private void AddLikeness(int item, float weight, Span<float> scores)
+    private void AddSimilarity(int item, float weight, Span<float> scores)
     {
         var (first, next) = (_vectors.Starts[item], _vectors.Starts[item + 1]);
         for (var entry = first; entry < next; entry++)

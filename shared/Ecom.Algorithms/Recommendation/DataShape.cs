@@ -19,7 +19,7 @@ public sealed record DataShape
     public required double PairsByItem { get; init; }
 
     /// <summary>Counts a matrix. O(entries).</summary>
-    public static DataShape Of(Interactions matrix)
+    public static DataShape Measure(Interactions matrix)
     {
         ArgumentNullException.ThrowIfNull(matrix);
         var degrees = new int[matrix.ItemCount];
@@ -33,7 +33,7 @@ public sealed record DataShape
             Users = matrix.UserCount,
             Items = matrix.ItemCount,
             Entries = matrix.Count,
-            PairsByUser = Enumerable.Range(0, matrix.UserCount).Sum(user => Square(matrix.ItemsOf(user).Length)),
+            PairsByUser = Enumerable.Range(0, matrix.UserCount).Sum(user => Square(matrix.GetItems(user).Length)),
             PairsByItem = degrees.Sum(degree => Square(degree)),
         };
     }

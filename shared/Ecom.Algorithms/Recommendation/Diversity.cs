@@ -32,16 +32,18 @@ public struct Diversity
 
     // At full strength, in standard deviations; the ratio of the two was chosen on validation data.
     private const float Reward = 4;
-    private const float Alikeness = 1;
-    private const float Fading = 0.9f;
+    private const float SimilarityPenalty = 1;
+    private const float RewardDecay = 0.9f;
 
-    private readonly float _priceOfLikeness;
-    private float _rewardOfPopular;
-    private float _rewardOfOthers;
+    private readonly float _similarityPenalty;
+    private float _popularReward;
+    private float _longTailReward;
 
     /// <summary>Begins a list.</summary>
     /// <param name="strength">0 (the order stays) to 1.</param>
-    /// <param name="deviation">Standard deviation of the candidates' relevance: see <see cref="DeviationOf"/>.</param>
+    /// <param name="deviation">
+    /// Standard deviation of the candidates' relevance: see <see cref="ComputeDeviation"/>.
+    /// </param>
     /// <exception cref="ArgumentOutOfRangeException">The strength is not within 0 to 1.</exception>
     public Diversity(double strength, float deviation)
     {
@@ -51,55 +53,55 @@ public struct Diversity
         }
 
         var scale = (float)strength * deviation;
-        _priceOfLikeness = scale * Alikeness;
-        _rewardOfPopular = _rewardOfOthers = scale * Reward;
+        _similarityPenalty = scale * SimilarityPenalty;
+        _popularReward = _longTailReward = scale * Reward;
     }
 
     /// <summary>Returns a candidate's utility at the next position.</summary>
     /// <param name="relevance">Higher is better.</param>
     /// <param name="isPopular">Whether it is one of the few most popular products.</param>
-    /// <param name="likeness">The similarity to the most similar product already chosen, 0 to 1.</param>
-    public readonly float Worth(float relevance, bool isPopular, float likeness) =>
-        relevance + (isPopular ? _rewardOfPopular : _rewardOfOthers) - (_priceOfLikeness * likeness);
+    /// <param name="similarity">The similarity to the most similar product already chosen, 0 to 1.</param>
+    public readonly float Utility(float relevance, bool isPopular, float similarity) =>
+        relevance + (isPopular ? _popularReward : _longTailReward) - (_similarityPenalty * similarity);
 
     /// <summary>Records that a product was chosen for the next position.</summary>
     public void Take(bool isPopular)
     {
         if (isPopular)
         {
-            _rewardOfPopular *= Fading;
+            _popularReward *= RewardDecay;
         }
         else
         {
-            _rewardOfOthers *= Fading;
+            _longTailReward *= RewardDecay;
         }
     }
 
     /// <summary>Standard deviation, 0 for none.</summary>
-    public static float DeviationOf(ReadOnlySpan<float> relevance) =>
+    public static float ComputeDeviation(ReadOnlySpan<float> relevance) =>
         relevance.IsEmpty ? 0 : TensorPrimitives.StdDev(relevance);
 
     /// <summary>Which products are popular.</summary>
-    /// <param name="wanted">Each product's popularity, at least 0.</param>
+    /// <param name="popularity">Each product's popularity, at least 0.</param>
     /// <returns>One flag per product. Ties at the cutoff go to the earlier product.</returns>
-    public static bool[] PopularOf(ReadOnlySpan<float> wanted)
+    public static bool[] FindPopular(ReadOnlySpan<float> popularity)
     {
-        var order = new int[wanted.Length];
-        var keys = new float[wanted.Length];
+        var order = new int[popularity.Length];
+        var keys = new float[popularity.Length];
         var total = 0.0;
-        for (var item = 0; item < wanted.Length; item++)
+        for (var item = 0; item < popularity.Length; item++)
         {
-            (order[item], keys[item]) = (item, -wanted[item]);
-            total += wanted[item];
+            (order[item], keys[item]) = (item, -popularity[item]);
+            total += popularity[item];
         }
 
         MemoryExtensions.Sort(keys.AsSpan(), order.AsSpan(), (left, right) => left.CompareTo(right));
-        var popular = new bool[wanted.Length];
+        var popular = new bool[popularity.Length];
         var held = 0.0;
         for (var place = 0; place < order.Length && held < PopularShare * total; place++)
         {
             popular[order[place]] = true;
-            held += wanted[order[place]];
+            held += popularity[order[place]];
         }
 
         return popular;
@@ -110,14 +112,14 @@ public struct Diversity
     /// <param name="isPopular">One entry per item of the catalogue.</param>
     /// <param name="strength">0 to 1.</param>
     /// <param name="count">Maximum number.</param>
-    /// <param name="likeness">Returns the similarity of two items, 0 to 1; null if it is unknown.</param>
+    /// <param name="similarity">Returns the similarity of two items, 0 to 1; null if it is unknown.</param>
     /// <returns>Items, best first.</returns>
     public static int[] Rank(
         ReadOnlySpan<ScoredItem> candidates,
         ReadOnlySpan<bool> isPopular,
         double strength,
         int count,
-        Func<int, int, float>? likeness = null)
+        Func<int, int, float>? similarity = null)
     {
         var relevance = new float[candidates.Length];
         for (var at = 0; at < candidates.Length; at++)
@@ -125,19 +127,19 @@ public struct Diversity
             relevance[at] = candidates[at].Score;
         }
 
-        var diversity = new Diversity(strength, DeviationOf(relevance));
+        var diversity = new Diversity(strength, ComputeDeviation(relevance));
         var closest = new float[candidates.Length];
         var isTaken = new bool[candidates.Length];
         var chosen = new int[Math.Min(count, candidates.Length)];
         for (var position = 0; position < chosen.Length; position++)
         {
-            var (best, most) = (-1, float.NegativeInfinity);
+            var (best, max) = (-1, float.NegativeInfinity);
             for (var at = 0; at < candidates.Length; at++)
             {
-                var worth = diversity.Worth(relevance[at], isPopular[candidates[at].Item], closest[at]);
-                if (!isTaken[at] && worth > most)
+                var utility = diversity.Utility(relevance[at], isPopular[candidates[at].Item], closest[at]);
+                if (!isTaken[at] && utility > max)
                 {
-                    (best, most) = (at, worth);
+                    (best, max) = (at, utility);
                 }
             }
 
@@ -145,9 +147,9 @@ public struct Diversity
             isTaken[best] = true;
             chosen[position] = item;
             diversity.Take(isPopular[item]);
-            for (var at = 0; likeness is not null && at < candidates.Length; at++)
+            for (var at = 0; similarity is not null && at < candidates.Length; at++)
             {
-                closest[at] = Math.Max(closest[at], likeness(candidates[at].Item, item));
+                closest[at] = Math.Max(closest[at], similarity(candidates[at].Item, item));
             }
         }
 

@@ -25,16 +25,16 @@ public readonly ref struct History
     public int Length => Items.Length;
 
     /// <summary>Creates a history with unit weights. Only the newest occurrence of an item is retained.</summary>
-    public static implicit operator History(ReadOnlySpan<int> items) => Of(items);
+    public static implicit operator History(ReadOnlySpan<int> items) => Create(items);
 
     /// <summary>Creates a history with unit weights. Only the newest occurrence of an item is retained.</summary>
-    public static implicit operator History(int[] items) => Of(items);
+    public static implicit operator History(int[] items) => Create(items);
 
     /// <summary>Creates a weighted history. A repeated item gets its newest position and its largest weight.</summary>
     /// <param name="items">Items, the newest last.</param>
     /// <param name="weights">Weight of each, finite and greater than 0; empty means 1 each.</param>
     /// <exception cref="ArgumentException">Lengths differ, or a weight is not above 0.</exception>
-    public static History Of(ReadOnlySpan<int> items, ReadOnlySpan<float> weights = default)
+    public static History Create(ReadOnlySpan<int> items, ReadOnlySpan<float> weights = default)
     {
         if (!weights.IsEmpty && weights.Length != items.Length)
         {
@@ -68,16 +68,16 @@ public readonly ref struct History
     }
 
     /// <summary>Items that are known to be distinct, in time order.</summary>
-    internal static History OfDistinct(ReadOnlySpan<int> items, ReadOnlySpan<float> weights) => new(items, weights);
+    internal static History FromDistinct(ReadOnlySpan<int> items, ReadOnlySpan<float> weights) => new(items, weights);
 
     /// <summary>Creates a history from a matrix row.</summary>
-    public static History Of(Interactions interactions, int user) =>
-        new(interactions.ItemsOf(user), interactions.WeightsOf(user));
+    public static History Create(Interactions interactions, int user) =>
+        new(interactions.GetItems(user), interactions.GetWeights(user));
 
     /// <summary>
     /// Returns a copy in which each item counts <paramref name="recency"/> times as much as the next newer one.
     /// </summary>
-    internal History Fade(float recency)
+    internal History Decay(float recency)
     {
         if (recency >= 1 || Length < 2)
         {
@@ -97,7 +97,7 @@ public readonly ref struct History
     }
 
     /// <exception cref="ArgumentOutOfRangeException">An item index is outside the model's range.</exception>
-    internal void Check(int itemCount)
+    internal void Validate(int itemCount)
     {
         foreach (var item in Items)
         {

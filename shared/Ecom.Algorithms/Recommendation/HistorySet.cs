@@ -32,7 +32,7 @@ public sealed class HistorySet
     }
 
     /// <summary>Histories without order from rows of distinct items with weights above 0.</summary>
-    internal static HistorySet OfRows(int[] starts, int[] items, float[] weights) =>
+    internal static HistorySet FromRows(int[] starts, int[] items, float[] weights) =>
         new(starts, items, weights, isOrdered: false);
 
     /// <summary>
@@ -80,10 +80,10 @@ public sealed class HistorySet
 
     /// <summary>The same histories, where an item counts <paramref name="recency"/> times as much as the next newer
     /// one.</summary>
-    public HistorySet Fade(float recency) => new(_starts, _items, _weights, IsOrdered, _recency * recency);
+    public HistorySet Decay(float recency) => new(_starts, _items, _weights, IsOrdered, _recency * recency);
 
     /// <summary>One user's history.</summary>
-    public History Of(int user) => History.OfDistinct(
+    public History Of(int user) => History.FromDistinct(
         _items.AsSpan(_starts[user], _starts[user + 1] - _starts[user]),
-        _weights.AsSpan(_starts[user], _starts[user + 1] - _starts[user])).Fade(_recency);
+        _weights.AsSpan(_starts[user], _starts[user + 1] - _starts[user])).Decay(_recency);
 }

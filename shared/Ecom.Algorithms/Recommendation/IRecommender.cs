@@ -3,7 +3,7 @@ namespace Ecom.Algorithms.Recommendation;
 /// <summary>A trained model that scores items for any visitor with a history, known or anonymous.</summary>
 /// <remarks>
 /// Immutable and thread-safe. Items are indexes into <see cref="ItemIds"/>. Items with a score of 0 or less are not
-/// recommended. Lists are built by <see cref="Recommending"/>.
+/// recommended. Lists are built by <see cref="RecommenderExtensions"/>.
 /// </remarks>
 public interface IRecommender
 {
@@ -41,7 +41,7 @@ public interface IRecommender
     /// <param name="exclude">The items to exclude. The history is not excluded automatically.</param>
     /// <returns>Best first, equal scores by ascending item.</returns>
     ScoredItem[] Best(History history, int count, ReadOnlySpan<int> exclude) =>
-        TopItems.Of(this, history, count, exclude);
+        TopItems.ScoreAndSelect(this, history, count, exclude);
 
     /// <summary>Computes each history item's contribution to the score of one item.</summary>
     /// <param name="history">Items, each in [0, items).</param>
@@ -54,7 +54,7 @@ public interface IRecommender
     /// <param name="history">Items, each in [0, items).</param>
     /// <param name="items">The items that are to be explained, each once.</param>
     /// <param name="contributions">Receives one row of contributions per item.</param>
-    void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         for (var at = 0; at < items.Length; at++)
         {

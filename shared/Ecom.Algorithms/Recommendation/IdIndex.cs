@@ -15,7 +15,7 @@ public sealed class IdIndex
 
     /// <summary>An index that holds <paramref name="ids"/> in their order.</summary>
     /// <exception cref="ArgumentException">An id occurs twice.</exception>
-    public static IdIndex Of(IEnumerable<string> ids)
+    public static IdIndex Create(IEnumerable<string> ids)
     {
         ArgumentNullException.ThrowIfNull(ids);
         var index = new IdIndex();

@@ -48,7 +48,7 @@ public sealed class Interactions
         ReadOnlySpan<int> items,
         ReadOnlySpan<float> weights = default)
     {
-        Check(userCount, itemCount, users, items, weights);
+        Validate(userCount, itemCount, users, items, weights);
         var starts = new int[userCount + 1];
         foreach (var user in users)
         {
@@ -74,10 +74,10 @@ public sealed class Interactions
     }
 
     /// <summary>The items of one user, ascending.</summary>
-    public ReadOnlySpan<int> ItemsOf(int user) => Items.AsSpan(Starts[user], Starts[user + 1] - Starts[user]);
+    public ReadOnlySpan<int> GetItems(int user) => Items.AsSpan(Starts[user], Starts[user + 1] - Starts[user]);
 
-    /// <summary>The weights of one user, in the order of <see cref="ItemsOf"/>.</summary>
-    public ReadOnlySpan<float> WeightsOf(int user) => Weights.AsSpan(Starts[user], Starts[user + 1] - Starts[user]);
+    /// <summary>The weights of one user, in the order of <see cref="GetItems"/>.</summary>
+    public ReadOnlySpan<float> GetWeights(int user) => Weights.AsSpan(Starts[user], Starts[user + 1] - Starts[user]);
 
     /// <summary>Returns the items × users transpose. O(entries).</summary>
     public Interactions Transpose()
@@ -115,7 +115,7 @@ public sealed class Interactions
         var sums = new double[UserCount];
         for (var user = 0; user < sums.Length; user++)
         {
-            foreach (var weight in WeightsOf(user))
+            foreach (var weight in GetWeights(user))
             {
                 sums[user] += weight;
             }
@@ -174,7 +174,7 @@ public sealed class Interactions
         return new Interactions(itemCount, starts, columns[..kept], values[..kept]);
     }
 
-    private static void Check(
+    private static void Validate(
         int userCount,
         int itemCount,
         ReadOnlySpan<int> users,

@@ -79,7 +79,7 @@ public static class ItemNeighbours
 
     // A user who has every item gets an idf of 0, and therefore no weight.
     private static float Idf(Interactions interactions, int user) => MathF.Max(
-        0, MathF.Log(interactions.ItemCount) - MathF.Log(1 + interactions.ItemsOf(user).Length));
+        0, MathF.Log(interactions.ItemCount) - MathF.Log(1 + interactions.GetItems(user).Length));
 
     private static Interactions TfIdf(Interactions interactions) =>
         interactions.Reweigh((user, _, weight) => MathF.Sqrt(weight) * Idf(interactions, user));
@@ -106,7 +106,7 @@ public static class ItemNeighbours
         for (var item = 0; item < norms.Length; item++)
         {
             var sum = 0.0;
-            foreach (var weight in byItem.WeightsOf(item))
+            foreach (var weight in byItem.GetWeights(item))
             {
                 sum += (double)weight * weight;
             }

@@ -31,7 +31,7 @@ public sealed class ItemSimilarity : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         scores.Clear();
         for (var at = 0; at < history.Length; at++)
         {
@@ -142,12 +142,12 @@ internal sealed class SimilaritySums(int items)
 
     public void Add(int item, Interactions left, Interactions right)
     {
-        var users = left.ItemsOf(item);
-        var weights = left.WeightsOf(item);
+        var users = left.GetItems(item);
+        var weights = left.GetWeights(item);
         for (var u = 0; u < users.Length; u++)
         {
-            var targets = right.ItemsOf(users[u]);
-            var values = right.WeightsOf(users[u]);
+            var targets = right.GetItems(users[u]);
+            var values = right.GetWeights(users[u]);
             for (var at = 0; at < targets.Length; at++)
             {
                 // A sum can remain 0 if its users have zero weight, so visited targets are tracked separately.

@@ -95,7 +95,7 @@ public sealed class LinearAutoencoder : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         scores.Clear();
         for (var at = 0; at < history.Length; at++)
         {
@@ -131,12 +131,12 @@ public sealed class LinearAutoencoder : IRecommender
         Parallel.For(0, n, parallel, item =>
         {
             var row = gram.AsSpan(item * n, n);
-            var users = byItem.ItemsOf(item);
-            var weights = byItem.WeightsOf(item);
+            var users = byItem.GetItems(item);
+            var weights = byItem.GetWeights(item);
             for (var at = 0; at < users.Length; at++)
             {
-                var items = interactions.ItemsOf(users[at]);
-                var others = interactions.WeightsOf(users[at]);
+                var items = interactions.GetItems(users[at]);
+                var others = interactions.GetWeights(users[at]);
                 for (var other = 0; other < items.Length; other++)
                 {
                     row[items[other]] += weights[at] * others[other];

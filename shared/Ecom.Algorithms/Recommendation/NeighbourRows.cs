@@ -15,7 +15,7 @@ internal sealed class NeighbourRows
         _values = values;
     }
 
-    public static NeighbourRows Of(ScoredItem[][] rows)
+    public static NeighbourRows Create(ScoredItem[][] rows)
     {
         var starts = new int[rows.Length + 1];
         for (var row = 0; row < rows.Length; row++)
@@ -44,15 +44,15 @@ internal sealed class NeighbourRows
         RecommenderFormat.WriteArray<float>(writer, _values);
     }
 
-    public ReadOnlySpan<int> ItemsOf(int row) => _items.AsSpan(_starts[row].._starts[row + 1]);
+    public ReadOnlySpan<int> GetItems(int row) => _items.AsSpan(_starts[row].._starts[row + 1]);
 
-    public ReadOnlySpan<float> ValuesOf(int row) => _values.AsSpan(_starts[row].._starts[row + 1]);
+    public ReadOnlySpan<float> GetValues(int row) => _values.AsSpan(_starts[row].._starts[row + 1]);
 
     /// <summary>The value of an item in a row, 0 when it is not there.</summary>
     public float Value(int row, int item)
     {
-        var place = ItemsOf(row).IndexOf(item);
-        return place < 0 ? 0 : ValuesOf(row)[place];
+        var place = GetItems(row).IndexOf(item);
+        return place < 0 ? 0 : GetValues(row)[place];
     }
 
     /// <summary>Adds weight · value of every entry of a row.</summary>

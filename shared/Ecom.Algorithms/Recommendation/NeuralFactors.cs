@@ -32,7 +32,7 @@ public sealed class NeuralFactors : IRecommender
     {
         ArgumentNullException.ThrowIfNull(itemIds);
         ArgumentNullException.ThrowIfNull(weights);
-        weights.Check(itemIds.Count);
+        weights.Validate(itemIds.Count);
         _itemIds = [.. itemIds];
         _net = weights;
         var width = weights.First.Outputs;
@@ -57,7 +57,7 @@ public sealed class NeuralFactors : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         scores.Clear();
         if (history.Length == 0)
         {
@@ -77,12 +77,12 @@ public sealed class NeuralFactors : IRecommender
     /// </summary>
     /// <inheritdoc/>
     public void Contributions(History history, int item, Span<float> contributions) =>
-        ContributionsOfMany(history, [item], contributions);
+        BatchContributions(history, [item], contributions);
 
     /// <inheritdoc/>
-    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         var pass = new NeuralFactorsPass(_net, User(history));
         var scale = InverseLength(history.Weights);
         for (var row = 0; row < items.Length; row++)

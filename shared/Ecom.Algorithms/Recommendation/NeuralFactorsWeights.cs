@@ -27,7 +27,7 @@ public sealed record NeuralFactorsWeights
     public required float Shift { get; init; }
 
     /// <exception cref="ArgumentException">A shape does not fit the others.</exception>
-    internal void Check(int items)
+    internal void Validate(int items)
     {
         var fits = Factors >= 1
             && History.LongLength == 2L * Factors * items

@@ -59,14 +59,14 @@ public sealed class PairwiseRanking : IRecommender
         var length = Vectors.Padded(options.Factors);
         var random = new Random(options.Seed);
         var model = new PairwiseRanking(
-            ids, length, Start(random, ids.Length, length, options.Factors),
-            Start(random, ids.Length, length, options.Factors), new float[ids.Length]);
+            ids, length, InitialVectors(random, ids.Length, length, options.Factors),
+            InitialVectors(random, ids.Length, length, options.Factors), new float[ids.Length]);
         for (var epoch = 0; epoch < options.Epochs; epoch++)
         {
             for (var user = 0; user < interactions.UserCount; user++)
             {
                 cancellation.ThrowIfCancellationRequested();
-                model.Learn(interactions.ItemsOf(user), options, random);
+                model.Learn(interactions.GetItems(user), options, random);
             }
         }
 
@@ -74,10 +74,10 @@ public sealed class PairwiseRanking : IRecommender
         var counts = interactions.Transpose();
         for (var item = 0; item < ids.Length; item++)
         {
-            if (counts.ItemsOf(item).Length == 0)
+            if (counts.GetItems(item).Length == 0)
             {
-                model.Of(model._history, item).Clear();
-                model.Of(model._items, item).Clear();
+                model.Row(model._history, item).Clear();
+                model.Row(model._items, item).Clear();
             }
         }
 
@@ -87,7 +87,7 @@ public sealed class PairwiseRanking : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         scores.Clear();
         if (history.Length == 0)
         {
@@ -99,12 +99,12 @@ public sealed class PairwiseRanking : IRecommender
         for (var at = 0; at < history.Length; at++)
         {
             var weight = history.Weights[at] * share;
-            TensorPrimitives.MultiplyAdd(Of(_history, history.Items[at]), weight, visitor, visitor);
+            TensorPrimitives.MultiplyAdd(Row(_history, history.Items[at]), weight, visitor, visitor);
         }
 
         for (var item = 0; item < scores.Length; item++)
         {
-            scores[item] = _biases[item] + TensorPrimitives.Dot(visitor, Of(_items, item));
+            scores[item] = _biases[item] + TensorPrimitives.Dot(visitor, Row(_items, item));
         }
 
         // Only the order matters, so scores are centred to make the better half of the items recommendable.
@@ -119,7 +119,7 @@ public sealed class PairwiseRanking : IRecommender
         for (var at = 0; at < history.Length; at++)
         {
             contributions[at] = history.Weights[at] * share
-                * TensorPrimitives.Dot(Of(_history, history.Items[at]), Of(_items, item));
+                * TensorPrimitives.Dot(Row(_history, history.Items[at]), Row(_items, item));
         }
     }
 
@@ -128,8 +128,8 @@ public sealed class PairwiseRanking : IRecommender
     {
         for (var other = 0; other < scores.Length; other++)
         {
-            var lengths = TensorPrimitives.Norm(Of(_items, item)) * TensorPrimitives.Norm(Of(_items, other));
-            scores[other] = lengths > 0 ? TensorPrimitives.Dot(Of(_items, item), Of(_items, other)) / lengths : 0;
+            var lengths = TensorPrimitives.Norm(Row(_items, item)) * TensorPrimitives.Norm(Row(_items, other));
+            scores[other] = lengths > 0 ? TensorPrimitives.Dot(Row(_items, item), Row(_items, other)) / lengths : 0;
         }
     }
 
@@ -160,7 +160,7 @@ public sealed class PairwiseRanking : IRecommender
             RecommenderFormat.ReadArray<float>(reader, itemIds.Length));
     }
 
-    private static float[] Start(Random random, int count, int length, int factors)
+    private static float[] InitialVectors(Random random, int count, int length, int factors)
     {
         var vectors = new float[count * length];
         for (var item = 0; item < count; item++)
@@ -174,7 +174,7 @@ public sealed class PairwiseRanking : IRecommender
         return vectors;
     }
 
-    private Span<float> Of(float[] vectors, int item) => vectors.AsSpan(item * _length, _length);
+    private Span<float> Row(float[] vectors, int item) => vectors.AsSpan(item * _length, _length);
 
     // One pass over a user's items. The target is excluded from the visitor vector, or every item would learn to
     // predict itself.
@@ -188,12 +188,12 @@ public sealed class PairwiseRanking : IRecommender
         var sum = new float[_length];
         foreach (var item in items)
         {
-            TensorPrimitives.Add(sum, Of(_history, item), sum);
+            TensorPrimitives.Add(sum, Row(_history, item), sum);
         }
 
         var (visitor, change, moved) = (new float[_length], new float[_length], new float[_length]);
         var share = 1f / (items.Length - 1);
-        foreach (var wanted in items)
+        foreach (var positive in items)
         {
             int other;
             do
@@ -202,15 +202,15 @@ public sealed class PairwiseRanking : IRecommender
             }
             while (items.BinarySearch(other) >= 0);
 
-            TensorPrimitives.Subtract(sum, Of(_history, wanted), visitor);
+            TensorPrimitives.Subtract(sum, Row(_history, positive), visitor);
             TensorPrimitives.Multiply(visitor, share, visitor);
-            var better = Of(_items, wanted);
-            var worse = Of(_items, other);
+            var better = Row(_items, positive);
+            var worse = Row(_items, other);
             TensorPrimitives.Subtract(better, worse, change);
-            var gap = _biases[wanted] - _biases[other] + TensorPrimitives.Dot<float>(visitor, change);
+            var gap = _biases[positive] - _biases[other] + TensorPrimitives.Dot<float>(visitor, change);
             var step = options.LearningRate / (1 + MathF.Exp(gap));
             var keep = 1 - (options.LearningRate * options.Regularisation);
-            _biases[wanted] = (keep * _biases[wanted]) + step;
+            _biases[positive] = (keep * _biases[positive]) + step;
             _biases[other] = (keep * _biases[other]) - step;
             Move(better, keep, visitor, step);
             Move(worse, keep, visitor, -step);
@@ -220,7 +220,7 @@ public sealed class PairwiseRanking : IRecommender
         // All history items are updated with the accumulated gradient of the visitor vector.
         foreach (var item in items)
         {
-            Move(Of(_history, item), 1 - (options.LearningRate * options.Regularisation), moved, share);
+            Move(Row(_history, item), 1 - (options.LearningRate * options.Regularisation), moved, share);
         }
     }
 

@@ -32,7 +32,7 @@ public static class Ranking
         ArgumentNullException.ThrowIfNull(excluded);
         var lists = new int[users.Count][];
         void Select(int at, ReadOnlySpan<float> scores) => lists[at] = Array.ConvertAll(
-            TopItems.Select(scores, count, floor: 0, excluded.ItemsOf(users[at])), one => one.Item);
+            TopItems.Select(scores, count, floor: 0, excluded.GetItems(users[at])), one => one.Item);
 
         ForBatches(model, histories, users, threads, Select, cancellation);
         return lists;
@@ -65,7 +65,7 @@ public static class Ranking
         var lists = new int[users.Count][];
         void Select(int at, ReadOnlySpan<float> scores)
         {
-            var pool = TopItems.Select(scores, Diversity.Pool, floor: 0, excluded.ItemsOf(users[at]));
+            var pool = TopItems.Select(scores, Diversity.Pool, floor: 0, excluded.GetItems(users[at]));
             lists[at] = Diversity.Rank(pool, isPopular, strength, count);
         }
 

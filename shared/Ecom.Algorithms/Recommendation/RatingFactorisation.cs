@@ -17,10 +17,10 @@ namespace Ecom.Algorithms.Recommendation;
 /// </remarks>
 public sealed class RatingFactorisation
 {
-    private const int LeastValidation = 50;
+    private const int MinValidation = 50;
 
     private readonly RatingFactorisationOptions _options;
-    private readonly RatingScale _standard;
+    private readonly RatingScale _scale;
     private readonly float[] _userBias;
     private readonly float[] _itemBias;
     private readonly float[] _users;
@@ -33,7 +33,7 @@ public sealed class RatingFactorisation
     {
         var random = new Random(options.Seed);
         _options = options;
-        _standard = RatingScale.Of(ratings.Values);
+        _scale = RatingScale.Fit(ratings.Values);
         _userBias = new float[ratings.UserCount];
         _itemBias = new float[ratings.ItemCount];
         _users = StartVectors(ratings.UserCount, options.Factors, random);
@@ -53,10 +53,10 @@ public sealed class RatingFactorisation
         Ratings ratings, RatingFactorisationOptions options, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(ratings);
-        Check(options);
+        Validate(options);
         var epochs = options.Epochs;
         var (train, validation) = Split(ratings, options);
-        if (validation.Count >= LeastValidation)
+        if (validation.Count >= MinValidation)
         {
             epochs = new RatingFactorisation(train, options).FindEpochs(train, validation, cancellation);
         }
@@ -85,7 +85,7 @@ public sealed class RatingFactorisation
             score += TensorPrimitives.Dot<float>(Row(_users, user), Row(_items, item));
         }
 
-        return _standard.Restore(score);
+        return _scale.Restore(score);
     }
 
     /// <summary>Root of the mean squared error on other ratings; 0 when there are none.</summary>
@@ -114,9 +114,9 @@ public sealed class RatingFactorisation
     /// </exception>
     public RatingModel ToModel(IEnumerable<string> itemIds) => _options.Implicit
         ? throw new InvalidOperationException("Fit without the implicit part.")
-        : new RatingModel([.. itemIds], _standard, _options with { Epochs = Epochs }, _itemBias, _items);
+        : new RatingModel([.. itemIds], _scale, _options with { Epochs = Epochs }, _itemBias, _items);
 
-    private static void Check(RatingFactorisationOptions options)
+    private static void Validate(RatingFactorisationOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfNegative(options.Factors, nameof(options));
@@ -196,7 +196,7 @@ public sealed class RatingFactorisation
         var random = new Random(unchecked((_options.Seed * 7919) + epoch));
         var users = Enumerable.Range(0, ratings.UserCount).ToArray();
         random.Shuffle(users);
-        var pace = _options.PaceOf(epoch);
+        var rate = _options.LearningRateAt(epoch);
         var shared = new float[_options.Factors];
         var start = new float[_options.Factors];
         foreach (var user in users)
@@ -209,10 +209,10 @@ public sealed class RatingFactorisation
             shared.CopyTo(start, 0);
             foreach (var at in order)
             {
-                Step(user, ratings.Items[at], _standard.Apply(ratings.Values[at]), shared, pace);
+                Step(user, ratings.Items[at], _scale.Apply(ratings.Values[at]), shared, rate);
             }
 
-            MoveRated(ratings, user, start, shared, pace);
+            MoveRated(ratings, user, start, shared, rate);
         }
 
         if (!Array.TrueForAll(_userBias, float.IsFinite))
@@ -221,7 +221,7 @@ public sealed class RatingFactorisation
         }
     }
 
-    private void Step(int user, int item, float target, Span<float> shared, float pace)
+    private void Step(int user, int item, float target, Span<float> shared, float rate)
     {
         var own = Row(_users, user);
         var vector = Row(_items, item);
@@ -232,16 +232,16 @@ public sealed class RatingFactorisation
         }
 
         var error = target - score;
-        _userBias[user] += pace * (error - (_options.BiasRegularisation * _userBias[user]));
-        _itemBias[item] += pace * (error - (_options.BiasRegularisation * _itemBias[item]));
-        var keep = 1 - (pace * _options.Regularisation);
+        _userBias[user] += rate * (error - (_options.BiasRegularisation * _userBias[user]));
+        _itemBias[item] += rate * (error - (_options.BiasRegularisation * _itemBias[item]));
+        var keep = 1 - (rate * _options.Regularisation);
         if (_options.Implicit)
         {
-            GradientStep.Triple(own, shared, vector, pace * error, keep);
+            GradientStep.Triple(own, shared, vector, rate * error, keep);
         }
         else
         {
-            GradientStep.Pair(own, vector, pace * error, keep);
+            GradientStep.Pair(own, vector, rate * error, keep);
         }
     }
 
@@ -264,7 +264,7 @@ public sealed class RatingFactorisation
     }
 
     // A user's steps update only the sum. The update of each item's vector is derived exactly from its final value.
-    private void MoveRated(Ratings ratings, int user, Span<float> start, Span<float> end, float pace)
+    private void MoveRated(Ratings ratings, int user, Span<float> start, Span<float> end, float rate)
     {
         var items = ratings.Items.AsSpan(ratings.Starts[user]..ratings.Starts[user + 1]);
         if (!_options.Implicit || items.Length == 0)
@@ -272,7 +272,7 @@ public sealed class RatingFactorisation
             return;
         }
 
-        var keep = MathF.Pow(1 - (pace * _options.Regularisation), items.Length);
+        var keep = MathF.Pow(1 - (rate * _options.Regularisation), items.Length);
         TensorPrimitives.MultiplyAdd(start, -keep, end, end);
         TensorPrimitives.Multiply(end, 1 / MathF.Sqrt(items.Length), end);
         foreach (var item in items)

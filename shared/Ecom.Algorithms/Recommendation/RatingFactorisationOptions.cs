@@ -43,5 +43,5 @@ public sealed record RatingFactorisationOptions
     public int Seed { get; init; } = 1;
 
     /// <summary>Returns the learning rate of an epoch.</summary>
-    internal float PaceOf(int epoch) => LearningRate * MathF.Pow(Decay, epoch);
+    internal float LearningRateAt(int epoch) => LearningRate * MathF.Pow(Decay, epoch);
 }

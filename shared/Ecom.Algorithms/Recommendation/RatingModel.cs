@@ -41,7 +41,7 @@ public sealed class RatingModel
     }
 
     /// <summary>Returns whether the item was in the training data.</summary>
-    public bool Knows(string item) => _indexes.ContainsKey(item);
+    public bool Contains(string item) => _indexes.ContainsKey(item);
 
     /// <summary>The expected rating, within the range of the ratings learnt from.</summary>
     /// <param name="ratings">The user's ratings, oldest first. Unknown items are ignored.</param>
@@ -56,17 +56,17 @@ public sealed class RatingModel
         var (bias, own) = (0f, new float[_options.Factors]);
         for (var epoch = 0; epoch < _options.Epochs; epoch++)
         {
-            var pace = _options.PaceOf(epoch);
+            var rate = _options.LearningRateAt(epoch);
             foreach (var (rated, target) in known)
             {
-                var error = target - ScoreOf(rated, bias, own);
-                bias += pace * (error - (_options.BiasRegularisation * bias));
-                TensorPrimitives.Multiply(own, 1 - (pace * _options.Regularisation), own);
-                TensorPrimitives.MultiplyAdd(Vector(rated), pace * error, own, own);
+                var error = target - Score(rated, bias, own);
+                bias += rate * (error - (_options.BiasRegularisation * bias));
+                TensorPrimitives.Multiply(own, 1 - (rate * _options.Regularisation), own);
+                TensorPrimitives.MultiplyAdd(Vector(rated), rate * error, own, own);
             }
         }
 
-        return _scale.Restore(_indexes.TryGetValue(item, out var wanted) ? ScoreOf(wanted, bias, own) : bias);
+        return _scale.Restore(_indexes.TryGetValue(item, out var wanted) ? Score(wanted, bias, own) : bias);
     }
 
     /// <summary>Writes the model; <see cref="Read"/> restores it.</summary>
@@ -81,7 +81,7 @@ public sealed class RatingModel
         float[] numbers =
         [
             _options.LearningRate, _options.Decay, _options.Regularisation, _options.BiasRegularisation,
-            _scale.Mean, _scale.Deviation, _scale.Least, _scale.Most,
+            _scale.Mean, _scale.Deviation, _scale.Min, _scale.Max,
         ];
         RecommenderFormat.WriteArray<float>(writer, numbers);
         RecommenderFormat.WriteIds(writer, _itemIds);
@@ -122,13 +122,13 @@ public sealed class RatingModel
                 RecommenderFormat.ReadArray<float>(reader, ids.Length),
                 RecommenderFormat.ReadArray<float>(reader, (long)ids.Length * factors));
         }
-        catch (EndOfStreamException cut)
+        catch (EndOfStreamException error)
         {
-            throw new InvalidDataException("The model of ratings is cut short.", cut);
+            throw new InvalidDataException("The model of ratings is cut short.", error);
         }
     }
 
-    private float ScoreOf(int item, float bias, float[] own) =>
+    private float Score(int item, float bias, float[] own) =>
         bias + _itemBias[item] + TensorPrimitives.Dot<float>(own, Vector(item));
 
     private ReadOnlySpan<float> Vector(int item) => _items.AsSpan(item * _options.Factors, _options.Factors);

@@ -1,9 +1,9 @@
 namespace Ecom.Algorithms.Recommendation;
 
 /// <summary>Standardises ratings, and converts scores back to the rating range.</summary>
-internal readonly record struct RatingScale(float Mean, float Deviation, float Least, float Most)
+internal readonly record struct RatingScale(float Mean, float Deviation, float Min, float Max)
 {
-    public static RatingScale Of(float[] values)
+    public static RatingScale Fit(float[] values)
     {
         if (values.Length == 0)
         {
@@ -17,5 +17,5 @@ internal readonly record struct RatingScale(float Mean, float Deviation, float L
 
     public float Apply(float value) => (value - Mean) / Deviation;
 
-    public float Restore(float score) => Math.Clamp(Mean + (Deviation * score), Least, Most);
+    public float Restore(float score) => Math.Clamp(Mean + (Deviation * score), Min, Max);
 }

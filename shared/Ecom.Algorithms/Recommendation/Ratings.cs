@@ -48,7 +48,7 @@ public sealed class Ratings
         ReadOnlySpan<int> items,
         ReadOnlySpan<float> values)
     {
-        Check(userCount, itemCount, users, items, values);
+        Validate(userCount, itemCount, users, items, values);
         var starts = new int[userCount + 1];
         foreach (var user in users)
         {
@@ -72,7 +72,7 @@ public sealed class Ratings
         return new Ratings(itemCount, starts, columns, grouped);
     }
 
-    private static void Check(
+    private static void Validate(
         int userCount,
         int itemCount,
         ReadOnlySpan<int> users,

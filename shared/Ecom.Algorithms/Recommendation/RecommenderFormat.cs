@@ -34,9 +34,9 @@ public static class RecommenderFormat
             var kind = reader.ReadString();
             return ReadBody(kind, reader, ReadIds(reader));
         }
-        catch (EndOfStreamException cut)
+        catch (EndOfStreamException error)
         {
-            throw new InvalidDataException("The recommender is cut short.", cut);
+            throw new InvalidDataException("The recommender is cut short.", error);
         }
     }
 

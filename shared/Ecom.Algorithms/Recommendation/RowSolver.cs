@@ -94,9 +94,9 @@ internal sealed unsafe class RowSolver(int factors)
                 }
 
                 Vectors.AddRows(rows, count, _length, dots, image);
-                var pace = length / Vectors.Dot(direction, image, _length);
-                Vectors.AddScaled(direction, pace, target, _length);
-                Vectors.AddScaled(image, -pace, residual, _length);
+                var alpha = length / Vectors.Dot(direction, image, _length);
+                Vectors.AddScaled(direction, alpha, target, _length);
+                Vectors.AddScaled(image, -alpha, residual, _length);
                 var next = Vectors.Dot(residual, residual, _length);
                 Scale(direction, next / length, residual);
                 length = next;
@@ -153,9 +153,9 @@ internal sealed unsafe class RowSolver(int factors)
     {
         if (_dots.Length < columns.Length)
         {
-            var room = Math.Max(columns.Length, 2 * _dots.Length);
-            _dots = New(room);
-            _rows = New(room * _length);
+            var capacity = Math.Max(columns.Length, 2 * _dots.Length);
+            _dots = New(capacity);
+            _rows = New(capacity * _length);
         }
 
         for (var entry = 0; entry < columns.Length; entry++)

@@ -83,13 +83,13 @@ public sealed class SequentialRules : IRecommender
             touched.Clear();
         }
 
-        return new SequentialRules(ids, NeighbourRows.Of(rows), options.HistoryDecay);
+        return new SequentialRules(ids, NeighbourRows.Create(rows), options.HistoryDecay);
     }
 
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         scores.Clear();
         for (var at = 0; at < history.Length; at++)
         {

@@ -47,10 +47,10 @@ public sealed class SessionNeighbours : IRecommender
         _itemWeights = new float[itemIds.Length];
         for (var item = 0; item < itemIds.Length; item++)
         {
-            var with = Math.Max(1, bySession.ItemsOf(item).Length);
-            var rarity = MathF.Log((sessions.Count + 1f) / with);
-            _matchWeights[item] = MathF.Pow(rarity, options.MatchRarity);
-            _itemWeights[item] = MathF.Pow(rarity, options.ItemRarity);
+            var with = Math.Max(1, bySession.GetItems(item).Length);
+            var idf = MathF.Log((sessions.Count + 1f) / with);
+            _matchWeights[item] = MathF.Pow(idf, options.MatchRarity);
+            _itemWeights[item] = MathF.Pow(idf, options.ItemRarity);
         }
     }
 
@@ -82,16 +82,16 @@ public sealed class SessionNeighbours : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         scores.Clear();
         var scratch = Rent();
-        foreach (var (session, likeness) in Nearest(history, scratch))
+        foreach (var (session, similarity) in Nearest(history, scratch))
         {
-            var items = _sessions.Of(session);
+            var items = _sessions.GetItems(session);
             var anchor = Anchor(history, items);
             for (var place = 0; place < items.Length; place++)
             {
-                scores[items[place]] += likeness * Spread(place - anchor) * _itemWeights[items[place]];
+                scores[items[place]] += similarity * Spread(place - anchor) * _itemWeights[items[place]];
             }
         }
 
@@ -100,22 +100,22 @@ public sealed class SessionNeighbours : IRecommender
 
     /// <inheritdoc/>
     public void Contributions(History history, int item, Span<float> contributions) =>
-        ContributionsOfMany(history, [item], contributions);
+        BatchContributions(history, [item], contributions);
 
     /// <inheritdoc/>
-    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         contributions.Clear();
         var scratch = Rent();
         foreach (var (session, _) in Nearest(history, scratch))
         {
-            var held = _sessions.Of(session);
+            var held = _sessions.GetItems(session);
             var anchor = Anchor(history, held);
             for (var row = 0; row < items.Length; row++)
             {
                 if (held.Contains(items[row]))
                 {
-                    var share = ShareOf(items[row], held, anchor);
+                    var share = UnitContribution(items[row], held, anchor);
                     var own = contributions.Slice(row * history.Length, history.Length);
                     for (var at = 0; at < history.Length; at++)
                     {
@@ -181,7 +181,7 @@ public sealed class SessionNeighbours : IRecommender
     private float Spread(int distance) => MathF.Exp(-Math.Abs(distance) / _options.SpreadDecay);
 
     // A session's contribution to one of its items' scores, per unit of weight shared with the history.
-    private float ShareOf(int item, ReadOnlySpan<int> session, int anchor)
+    private float UnitContribution(int item, ReadOnlySpan<int> session, int anchor)
     {
         var share = 0f;
         for (var place = 0; place < session.Length; place++)
@@ -234,16 +234,16 @@ public sealed class SessionNeighbours : IRecommender
         // Sort newest first, so that newer sessions win ties.
         scratch.Sessions.Sort();
         scratch.Sessions.Reverse();
-        var likenesses = new float[scratch.Sessions.Count];
-        for (var at = 0; at < likenesses.Length; at++)
+        var similarities = new float[scratch.Sessions.Count];
+        for (var at = 0; at < similarities.Length; at++)
         {
             var session = scratch.Sessions[at];
             var length = _sessions.Starts[session + 1] - _sessions.Starts[session];
-            likenesses[at] = scratch.Sums[session] / MathF.Pow(length, _options.LengthPower);
+            similarities[at] = scratch.Sums[session] / MathF.Pow(length, _options.LengthPower);
             scratch.Sums[session] = 0;
         }
 
-        var nearest = TopItems.Select(likenesses, _options.Neighbours, floor: 0, exclude: []);
+        var nearest = TopItems.Select(similarities, _options.Neighbours, floor: 0, exclude: []);
         return nearest.Select(one => (scratch.Sessions[one.Item], one.Score));
     }
 

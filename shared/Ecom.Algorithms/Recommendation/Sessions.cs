@@ -56,7 +56,7 @@ public sealed class Sessions
     }
 
     /// <summary>The items of one session, oldest first.</summary>
-    public ReadOnlySpan<int> Of(int session) => Items.AsSpan(Starts[session]..Starts[session + 1]);
+    public ReadOnlySpan<int> GetItems(int session) => Items.AsSpan(Starts[session]..Starts[session + 1]);
 
     /// <summary>Returns the sessions × items count matrix, for methods that ignore order.</summary>
     public Interactions ToInteractions()

@@ -19,18 +19,18 @@ public sealed class SpectralFilter : IRecommender
 
     private readonly string[] _itemIds;
     private readonly int _length;
-    private readonly Directions _directions;
+    private readonly Decomposition _decomposition;
     private readonly float[] _vectors;
     private readonly float[] _spectrum;
     private readonly float[] _degrees;
 
     // spectrum weights each singular vector. degrees divides an item's vector in a history and multiplies it as a
     // target; it is 0 for items outside the graph.
-    private SpectralFilter(string[] itemIds, Directions directions, float[] spectrum, float[] degrees)
+    private SpectralFilter(string[] itemIds, Decomposition directions, float[] spectrum, float[] degrees)
     {
         _itemIds = itemIds;
         _length = spectrum.Length;
-        _directions = directions;
+        _decomposition = directions;
         _vectors = directions.Vectors;
         _spectrum = spectrum;
         _degrees = degrees;
@@ -60,15 +60,15 @@ public sealed class SpectralFilter : IRecommender
         var (users, items) = (interactions.RowSums(), interactions.Transpose().RowSums());
         var normalised = interactions.Reweigh(
             (user, item, weight) => (float)(weight / Math.Sqrt(users[user] * items[item])));
-        var svd = TruncatedSvd.Of(normalised, options.Rank, Passes, options.Seed, options.Threads, cancellation);
-        return Of(ids, new Directions(svd.Vectors, svd.Length, ids.Length, svd.Values, items), options);
+        var svd = TruncatedSvd.Compute(normalised, options.Rank, Passes, options.Seed, options.Threads, cancellation);
+        return Create(ids, new Decomposition(svd.Vectors, svd.Length, ids.Length, svd.Values, items), options);
     }
 
     /// <summary>Another filter on the same decomposition, which the two share: as if fitted on the same data with the
     /// same rank and seed.</summary>
-    internal SpectralFilter With(SpectralFilterOptions options) => Of(_itemIds, _directions, options);
+    internal SpectralFilter With(SpectralFilterOptions options) => Create(_itemIds, _decomposition, options);
 
-    private static SpectralFilter Of(string[] ids, Directions directions, SpectralFilterOptions options)
+    private static SpectralFilter Create(string[] ids, Decomposition directions, SpectralFilterOptions options)
     {
         var spectrum = new float[directions.Length];
         for (var at = 0; at < directions.Values.Length; at++)
@@ -100,7 +100,7 @@ public sealed class SpectralFilter : IRecommender
         }
 
         scores.Clear();
-        var packed = _directions.Packed.Value;
+        var packed = _decomposition.Packed.Value;
         packed.MultiplyAdd(vectors, _length, scores, _itemIds.Length, users.Length, 0, packed.PanelCount);
         for (var at = 0; at < users.Length; at++)
         {
@@ -111,10 +111,10 @@ public sealed class SpectralFilter : IRecommender
 
     /// <inheritdoc/>
     public void Contributions(History history, int item, Span<float> contributions) =>
-        ContributionsOfMany(history, [item], contributions);
+        BatchContributions(history, [item], contributions);
 
     /// <inheritdoc/>
-    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         var (target, shares) = (new float[_length], new float[history.Length]);
         for (var at = 0; at < history.Length; at++)
@@ -158,12 +158,12 @@ public sealed class SpectralFilter : IRecommender
         var degrees = RecommenderFormat.ReadArray<float>(reader, itemIds.Length);
         var vectors = RecommenderFormat.ReadArray<float>(reader, (long)itemIds.Length * length);
         return new SpectralFilter(
-            itemIds, new Directions(vectors, length, itemIds.Length, [], []), spectrum, degrees);
+            itemIds, new Decomposition(vectors, length, itemIds.Length, [], []), spectrum, degrees);
     }
 
     private void FoldIn(History history, Span<float> visitor)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         for (var at = 0; at < history.Length; at++)
         {
             TensorPrimitives.MultiplyAdd(Vector(history.Items[at]), Share(history, at), visitor, visitor);
@@ -192,10 +192,10 @@ public sealed class SpectralFilter : IRecommender
 
     // One padded vector per item, the singular values and the item degrees. The last two are empty in a deserialised
     // model.
-    private sealed record Directions(float[] Vectors, int Length, int Items, float[] Values, double[] Sums)
+    private sealed record Decomposition(float[] Vectors, int Length, int Items, float[] Values, double[] Sums)
     {
         public Lazy<PackedMatrix> Packed { get; } = new(
-            () => PackedMatrix.OfTransposed(Vectors, Length, Length, Items));
+            () => PackedMatrix.PackTransposed(Vectors, Length, Length, Items));
     }
 }
 

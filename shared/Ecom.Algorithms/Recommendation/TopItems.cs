@@ -13,14 +13,14 @@ internal static class TopItems
     private const int Lanes = 16;
 
     // A prefilter pass pays off from this many requested items, if there are this many times more scores.
-    private const int Many = 256;
-    private const int Sparse = 4;
+    private const int PrefilterCount = 256;
+    private const int PrefilterRatio = 4;
 
     // The sign, the exponent and four bits of the fraction: ranges of a sixteenth of a power of two.
     private const int RangeShift = 19;
 
     /// <summary>The best items of a model for one history, by all scores.</summary>
-    public static ScoredItem[] Of(IRecommender model, History history, int count, ReadOnlySpan<int> exclude)
+    public static ScoredItem[] ScoreAndSelect(IRecommender model, History history, int count, ReadOnlySpan<int> exclude)
     {
         var scores = new float[model.ItemIds.Count];
         model.Score(history, scores);
@@ -41,9 +41,9 @@ internal static class TopItems
             return [];
         }
 
-        if (count >= Many && scores.Length >= Sparse * count && floor >= 0)
+        if (count >= PrefilterCount && scores.Length >= PrefilterRatio * count && floor >= 0)
         {
-            floor = Math.Max(floor, FloorOf(scores, count + exclude.Length));
+            floor = Math.Max(floor, EstimateFloor(scores, count + exclude.Length));
         }
 
         var best = new BestItems(Math.Min(count, scores.Length), floor, scores.Length, exclude);
@@ -70,7 +70,7 @@ internal static class TopItems
 
     // Returns a tight threshold that at least count scores exceed; 0 if fewer are positive. Positive floats sort like
     // their bit patterns.
-    private static float FloorOf(ReadOnlySpan<float> scores, int count)
+    private static float EstimateFloor(ReadOnlySpan<float> scores, int count)
     {
         Span<int> inRange = stackalloc int[1 << (32 - RangeShift)];
         foreach (var bits in MemoryMarshal.Cast<float, uint>(scores))

@@ -9,8 +9,8 @@ namespace Ecom.Algorithms.Recommendation;
 public sealed record TrainingCost(double Operations, long Bytes)
 {
     /// <summary>
-    /// The operations per second of one reference core, as measured by <see cref="Numerics.Yardstick"/>. Budgets are
-    /// expressed in seconds of this core, so they are machine-independent.
+    /// The operations per second of one reference core, as measured by <see cref="Numerics.MatrixBenchmark"/>. Budgets
+    /// are expressed in seconds of this core, so they are machine-independent.
     /// </summary>
     public const double ReferenceSpeed = 70e9;
 
@@ -18,16 +18,18 @@ public sealed record TrainingCost(double Operations, long Bytes)
     public TimeSpan ReferenceTime => TimeAt(ReferenceSpeed);
 
     /// <summary>Time on one core.</summary>
-    /// <param name="operationsPerSecond">Speed of the core as <see cref="Numerics.Yardstick"/> measures it.</param>
+    /// <param name="operationsPerSecond">
+    /// Speed of the core as <see cref="Numerics.MatrixBenchmark"/> measures it.
+    /// </param>
     public TimeSpan TimeAt(double operationsPerSecond) =>
         TimeSpan.FromSeconds(Math.Min(Operations / operationsPerSecond, 1e9));
 
     /// <summary>Creates a cost from seconds on one reference core.</summary>
-    internal static TrainingCost OfSeconds(double seconds, double bytes) =>
+    internal static TrainingCost FromSeconds(double seconds, double bytes) =>
         new(seconds * ReferenceSpeed, (long)Math.Min(bytes, long.MaxValue / 2));
 
     /// <summary>Returns the cost of running both in sequence while the first stays in memory.</summary>
-    public TrainingCost And(TrainingCost other)
+    public TrainingCost Add(TrainingCost other)
     {
         ArgumentNullException.ThrowIfNull(other);
         return new TrainingCost(Operations + other.Operations, Bytes + other.Bytes);
@@ -37,4 +39,4 @@ public sealed record TrainingCost(double Operations, long Bytes)
 /// <summary>The estimated training cost of a model.</summary>
 /// <param name="Model">Name of the method or trainer.</param>
 /// <param name="Cost">The estimated cost.</param>
-public sealed record Prediction(string Model, TrainingCost Cost);
+public sealed record ModelCost(string Model, TrainingCost Cost);

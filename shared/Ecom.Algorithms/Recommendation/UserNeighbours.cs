@@ -22,7 +22,7 @@ public sealed class UserNeighbours : IRecommender
     private readonly Interactions _users;
     private readonly Interactions _byItem;
     private readonly UserNeighboursOptions _options;
-    private readonly float[] _rarity;
+    private readonly float[] _idf;
     private readonly float[] _norms;
 
     // Cached, because a list with explanations needs the same neighbours up to three times.
@@ -34,17 +34,17 @@ public sealed class UserNeighbours : IRecommender
         _users = users;
         _options = options;
         _byItem = users.Transpose();
-        _rarity = new float[itemIds.Length];
+        _idf = new float[itemIds.Length];
         for (var item = 0; item < itemIds.Length; item++)
         {
-            var holders = _byItem.ItemsOf(item).Length;
-            _rarity[item] = holders == 0 ? 0 : MathF.Log((1f + users.UserCount) / holders);
+            var holders = _byItem.GetItems(item).Length;
+            _idf[item] = holders == 0 ? 0 : MathF.Log((1f + users.UserCount) / holders);
         }
 
         _norms = new float[users.UserCount];
         for (var user = 0; user < _norms.Length; user++)
         {
-            _norms[user] = Norm(users.ItemsOf(user), users.WeightsOf(user));
+            _norms[user] = Norm(users.GetItems(user), users.GetWeights(user));
         }
     }
 
@@ -71,11 +71,11 @@ public sealed class UserNeighbours : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         scores.Clear();
         foreach (var neighbour in Nearest(history))
         {
-            foreach (var item in _users.ItemsOf(neighbour.Item))
+            foreach (var item in _users.GetItems(neighbour.Item))
             {
                 scores[item] += neighbour.Score;
             }
@@ -87,27 +87,27 @@ public sealed class UserNeighbours : IRecommender
     /// A history item's contribution is its share of the similarity of the neighbours who have the item.
     /// </remarks>
     public void Contributions(History history, int item, Span<float> contributions) =>
-        ContributionsOfMany(history, [item], contributions);
+        BatchContributions(history, [item], contributions);
 
     /// <inheritdoc/>
-    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         var norm = Norm(history.Items, history.Weights);
-        var (inHistory, asked) = (PlacesOf(history.Items), PlacesOf(items));
+        var (inHistory, requested) = (IndexItems(history.Items), IndexItems(items));
 
         // A row for each item of the history, so that a share is added to all items at once.
         var sums = new float[history.Length * items.Length];
         var isHeld = new float[1 + items.Length];
         foreach (var neighbour in Nearest(history))
         {
-            var held = _users.ItemsOf(neighbour.Item);
-            var weights = _users.WeightsOf(neighbour.Item);
+            var held = _users.GetItems(neighbour.Item);
+            var weights = _users.GetWeights(neighbour.Item);
             var scale = (norm * _norms[neighbour.Item]) + _options.Shrinkage;
             Array.Clear(isHeld);
             foreach (var item in held)
             {
                 // Slot 0 absorbs the items that were not requested.
-                isHeld[1 + asked[item]] = 1;
+                isHeld[1 + requested[item]] = 1;
             }
 
             for (var place = 0; place < held.Length; place++)
@@ -115,7 +115,7 @@ public sealed class UserNeighbours : IRecommender
                 if (inHistory[held[place]] is var at and >= 0)
                 {
                     var row = sums.AsSpan(at * items.Length, items.Length);
-                    var share = WeightOf(history, at) * weights[place] / scale;
+                    var share = GetWeight(history, at) * weights[place] / scale;
                     TensorPrimitives.MultiplyAdd(isHeld.AsSpan(1), share, row, row);
                 }
             }
@@ -134,10 +134,10 @@ public sealed class UserNeighbours : IRecommender
     public void Similar(int item, Span<float> scores)
     {
         scores.Clear();
-        var own = _byItem.ItemsOf(item);
+        var own = _byItem.GetItems(item);
         foreach (var user in own)
         {
-            foreach (var other in _users.ItemsOf(user))
+            foreach (var other in _users.GetItems(user))
             {
                 scores[other]++;
             }
@@ -147,7 +147,7 @@ public sealed class UserNeighbours : IRecommender
         {
             scores[other] = scores[other] == 0
                 ? 0
-                : scores[other] / MathF.Sqrt((float)own.Length * _byItem.ItemsOf(other).Length);
+                : scores[other] / MathF.Sqrt((float)own.Length * _byItem.GetItems(other).Length);
         }
     }
 
@@ -188,16 +188,16 @@ public sealed class UserNeighbours : IRecommender
 
         var users = _users.UserCount;
         var rented = ArrayPool<float>.Shared.Rent(2 * users);
-        var likeness = rented.AsSpan(0, users);
-        likeness.Clear();
+        var similarity = rented.AsSpan(0, users);
+        similarity.Clear();
         for (var at = 0; at < history.Length; at++)
         {
-            var holders = _byItem.ItemsOf(history.Items[at]);
-            var weights = _byItem.WeightsOf(history.Items[at]);
-            var own = WeightOf(history, at);
+            var holders = _byItem.GetItems(history.Items[at]);
+            var weights = _byItem.GetWeights(history.Items[at]);
+            var own = GetWeight(history, at);
             for (var holder = 0; holder < holders.Length; holder++)
             {
-                likeness[holders[holder]] += own * weights[holder];
+                similarity[holders[holder]] += own * weights[holder];
             }
         }
 
@@ -205,15 +205,15 @@ public sealed class UserNeighbours : IRecommender
         var scales = rented.AsSpan(users, users);
         TensorPrimitives.Multiply(_norms, Norm(history.Items, history.Weights), scales);
         TensorPrimitives.Add(scales, _options.Shrinkage, scales);
-        TensorPrimitives.Divide(likeness, scales, likeness);
-        var nearest = TopItems.Select(likeness, _options.Neighbours, floor: 0, exclude: []);
+        TensorPrimitives.Divide(similarity, scales, similarity);
+        var nearest = TopItems.Select(similarity, _options.Neighbours, floor: 0, exclude: []);
         ArrayPool<float>.Shared.Return(rented);
         _last = new Neighbourhood([.. history.Items], [.. history.Weights], nearest);
         return nearest;
     }
 
     // Maps every item to its position in the given items, or to -1.
-    private int[] PlacesOf(ReadOnlySpan<int> items)
+    private int[] IndexItems(ReadOnlySpan<int> items)
     {
         var places = new int[_itemIds.Length];
         places.AsSpan().Fill(-1);
@@ -225,10 +225,10 @@ public sealed class UserNeighbours : IRecommender
         return places;
     }
 
-    private float WeightOf(History history, int at)
+    private float GetWeight(History history, int at)
     {
-        var rarity = _rarity[history.Items[at]];
-        return history.Weights[at] * rarity * rarity;
+        var idf = _idf[history.Items[at]];
+        return history.Weights[at] * idf * idf;
     }
 
     private float Norm(ReadOnlySpan<int> items, ReadOnlySpan<float> weights)
@@ -236,7 +236,7 @@ public sealed class UserNeighbours : IRecommender
         var sum = 0f;
         for (var at = 0; at < items.Length; at++)
         {
-            var value = weights[at] * _rarity[items[at]];
+            var value = weights[at] * _idf[items[at]];
             sum += value * value;
         }
 

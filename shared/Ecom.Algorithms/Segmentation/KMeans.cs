@@ -86,18 +86,18 @@ public static class KMeans
             var inertia = 0.0;
             for (var point = 0; point < _count; point++)
             {
-                var (label, least) = (0, double.PositiveInfinity);
+                var (label, minDistance) = (0, double.PositiveInfinity);
                 for (var cluster = 0; cluster < centroids.Count; cluster++)
                 {
                     var distance = Distance.Squared(Point(point), centroids[cluster]);
-                    if (distance < least)
+                    if (distance < minDistance)
                     {
-                        (label, least) = (cluster, distance);
+                        (label, minDistance) = (cluster, distance);
                     }
                 }
 
                 _labels[point] = label;
-                inertia += least;
+                inertia += minDistance;
             }
 
             Inertia = inertia;

@@ -44,7 +44,7 @@ public sealed record SegmentModel
             .Select(count => Try(points, count, options))
             .ToArray();
         var best = fitted.MaxBy(one => one.Choice.Silhouette);
-        var names = SegmentNames.For(best.Clustering.Centroids);
+        var names = SegmentNames.Assign(best.Clustering.Centroids);
         var model = new SegmentModel
         {
             Scaling = scaling,
@@ -66,7 +66,7 @@ public sealed record SegmentModel
         try
         {
             var model = JsonSerializer.Deserialize<SegmentModel>(stream);
-            return model is not null && IsSound(model)
+            return model is not null && IsValid(model)
                 ? model
                 : throw new InvalidDataException("The segment model has wrong shapes.");
         }
@@ -94,7 +94,7 @@ public sealed record SegmentModel
         var newcomers = Segments.First(IsNew);
         var point = Scaling.Transform(row);
         return age <= days ? newcomers : Nearest(row, Segments.Where(segment => !IsNew(segment)
-            && (LapsedDays is not { } lapsed || SegmentNames.IsTrue(segment.Name, row, point, lapsed)))) ?? newcomers;
+            && (LapsedDays is not { } lapsed || SegmentNames.AppliesTo(segment.Name, row, point, lapsed)))) ?? newcomers;
     }
 
     private Segment? Nearest(RfmValues row, IEnumerable<Segment> segments)
@@ -115,7 +115,7 @@ public sealed record SegmentModel
         return (new SegmentChoice(clustering.Centroids.Length, clustering.Inertia, silhouette), clustering);
     }
 
-    private static bool IsSound(SegmentModel model) =>
+    private static bool IsValid(SegmentModel model) =>
         model.Scaling is { Means.Length: RfmScaling.Dimensions, Deviations.Length: RfmScaling.Dimensions }
         && model.Segments.All(segment => segment.Centroid is { Length: RfmScaling.Dimensions })
         && (model.NewDays is null || model.Segments.Any(IsNew));
@@ -127,11 +127,11 @@ public sealed record SegmentModel
     {
         RfmValues[] fresh = [.. rows.Where(row => row.AgeDays <= days)];
         var centre = fresh.Length == 0
-            ? SegmentNames.PositionOf(SegmentNames.New)
+            ? SegmentNames.GetPosition(SegmentNames.New)
             : [.. Enumerable.Range(0, RfmScaling.Dimensions).Select(
                 axis => fresh.Average(row => clustered.Scaling.Transform(row)[axis]))];
         var names = clustered.Segments.Select(segment => segment.Name).ToHashSet();
-        string[][] needed = [SegmentNames.OfAnyActive, SegmentNames.OfAnyLapsed, [SegmentNames.AtRisk]];
+        string[][] needed = [SegmentNames.ActiveFallbacks, SegmentNames.LapsedFallbacks, [SegmentNames.AtRisk]];
         var added = needed.Where(any => !any.Any(names.Contains)).Select(any => any[0]).ToArray();
         var model = clustered with
         {
@@ -141,7 +141,7 @@ public sealed record SegmentModel
             [
                 new Segment(SegmentNames.New, centre, fresh.Length),
                 .. clustered.Segments.Where(segment => !IsNew(segment))
-                    .Concat(added.Select(name => new Segment(name, SegmentNames.PositionOf(name), 0)))
+                    .Concat(added.Select(name => new Segment(name, SegmentNames.GetPosition(name), 0)))
                     .OrderBy(segment => segment.Centroid[0]),
             ],
         };

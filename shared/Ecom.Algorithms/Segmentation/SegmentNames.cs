@@ -34,17 +34,17 @@ public static class SegmentNames
     public static int MaximumCount => Typical.Length;
 
     /// <summary>The names that apply to any active customer.</summary>
-    internal static string[] OfAnyActive { get; } = ["Promising"];
+    internal static string[] ActiveFallbacks { get; } = ["Promising"];
 
     /// <summary>The names that apply to any lapsed customer.</summary>
-    internal static string[] OfAnyLapsed { get; } = ["Hibernating", "About to sleep", "Need attention"];
+    internal static string[] LapsedFallbacks { get; } = ["Hibernating", "About to sleep", "Need attention"];
 
     /// <summary>Returns whether a segment name accurately describes a customer.</summary>
     /// <param name="name">Any name but <see cref="New"/>.</param>
     /// <param name="row">The customer.</param>
     /// <param name="point">z-scores of the customer.</param>
     /// <param name="lapsedDays">The days without an order after which a customer is lapsed.</param>
-    internal static bool IsTrue(string name, RfmValues row, double[] point, int lapsedDays)
+    internal static bool AppliesTo(string name, RfmValues row, double[] point, int lapsedDays)
     {
         var lapsed = row.RecencyDays >= lapsedDays;
         return name switch
@@ -54,16 +54,16 @@ public static class SegmentNames
             "Big spenders" => !lapsed && point[2] >= 0,
             AtRisk => lapsed && row.Frequency > 1,
             "Lost" => row.RecencyDays >= 2 * lapsedDays,
-            _ => lapsed != OfAnyActive.Contains(name),
+            _ => lapsed != ActiveFallbacks.Contains(name),
         };
     }
 
     /// <summary>z-scores of recency, frequency and money that are typical of a name.</summary>
-    public static double[] PositionOf(string name) => Typical.First(typical => typical.Name == name).Position;
+    public static double[] GetPosition(string name) => Typical.First(typical => typical.Name == name).Position;
 
     /// <summary>A name for each centre, all different.</summary>
     /// <param name="centroids">z-scores of recency, frequency, monetary; at most <see cref="MaximumCount"/>.</param>
-    public static string[] For(IReadOnlyList<double[]> centroids)
+    public static string[] Assign(IReadOnlyList<double[]> centroids)
     {
         ArgumentNullException.ThrowIfNull(centroids);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(centroids.Count, MaximumCount, nameof(centroids));

@@ -37,10 +37,10 @@ public static class Silhouette
             return 0;
         }
 
-        return chosen.Average(point => OfPoint(point, points, dimensions, labels, chosen, sizes));
+        return chosen.Average(point => PointSilhouette(point, points, dimensions, labels, chosen, sizes));
     }
 
-    private static double OfPoint(
+    private static double PointSilhouette(
         int point,
         double[] points,
         int dimensions,

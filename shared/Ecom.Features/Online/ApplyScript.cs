@@ -157,20 +157,20 @@ internal sealed class ApplyScript
 
     // Most visitors never return, so their applied ids expire long before their state. A week would be too short,
     // because the system may be down for longer with messages in flight.
-    private const long LongestIdsLifetimeMs = 35 * TimeSpan.MillisecondsPerDay;
+    private const long MaxIdsLifetimeMs = 35 * TimeSpan.MillisecondsPerDay;
 
     /// <summary>Creates the script for one entity kind, with its retention settings embedded.</summary>
     /// <param name="retention">The retention of fields per definition, from <see cref="Retention.Encode"/>.</param>
     /// <param name="lifetime">Time to live of the state.</param>
-    /// <param name="kept">How long applied ids are retained.</param>
+    /// <param name="idRetention">How long applied ids are retained.</param>
     /// <param name="cap">The maximum number of members of a distinct count.</param>
     [SuppressMessage("Security", "CA5350", Justification = "Redis names scripts by their SHA-1.")]
-    public ApplyScript(string retention, TimeSpan lifetime, TimeSpan kept, int cap)
+    public ApplyScript(string retention, TimeSpan lifetime, TimeSpan idRetention, int cap)
     {
         Text = string.Create(CultureInfo.InvariantCulture, $"""
             local spec = '{retention}'
-            local lifetime, kept, cap = '{(long)lifetime.TotalMilliseconds}', {(long)kept.TotalMilliseconds}, {cap}
-            local idsLifetime = '{Math.Min((long)lifetime.TotalMilliseconds, LongestIdsLifetimeMs)}'
+            local lifetime, kept, cap = '{(long)lifetime.TotalMilliseconds}', {(long)idRetention.TotalMilliseconds}, {cap}
+            local idsLifetime = '{Math.Min((long)lifetime.TotalMilliseconds, MaxIdsLifetimeMs)}'
             {Lua}
             """);
         Hash = SHA1.HashData(Encoding.UTF8.GetBytes(Text));

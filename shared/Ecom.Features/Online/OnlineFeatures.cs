@@ -141,13 +141,13 @@ public sealed class OnlineFeatures(
             && one.All(field => other.TryGetValue(field.Key, out var value) && value == field.Value);
     }
 
-    private string Begin(int generation) => string.Create(CultureInfo.InvariantCulture, $"{prefix}:g{generation}:{{");
+    private string KeyPrefix(int generation) => string.Create(CultureInfo.InvariantCulture, $"{prefix}:g{generation}:{{");
 
     private async IAsyncEnumerable<EntityKey> EntitiesAsync(IEnumerable<IServer> primaries, int generation)
     {
-        var begin = Begin(generation).Length;
+        var begin = KeyPrefix(generation).Length;
         var keys = primaries.ToAsyncEnumerable().SelectMany(
-            primary => primary.KeysAsync(redis.GetDatabase().Database, $"{Begin(generation)}*", PageSize));
+            primary => primary.KeysAsync(redis.GetDatabase().Database, $"{KeyPrefix(generation)}*", PageSize));
         await foreach (var key in keys)
         {
             var name = key.ToString();

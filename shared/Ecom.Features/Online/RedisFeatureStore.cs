@@ -14,9 +14,9 @@ namespace Ecom.Features.Online;
 /// </para>
 /// <para>
 /// A message counts once per entity, regardless of order and redeliveries, if it is redelivered within
-/// <see cref="AppliedKept"/> of its first application. After that it would count again, so callers keep their own inbox
-/// and rebuild a generation when in doubt. Keys expire after the longest window of their kind plus seven days without
-/// writes, and applied ids after at most 35 days.
+/// <see cref="AppliedIdRetention"/> of its first application. After that it would count again, so callers keep their
+/// own inbox and rebuild a generation when in doubt. Keys expire after the longest window of their kind plus seven days
+/// without writes, and applied ids after at most 35 days.
 /// </para>
 /// <para>
 /// Thread-safe. Each call is one span, and most are one pipelined round trip (two with anonymous ids).
@@ -35,12 +35,12 @@ public sealed class RedisFeatureStore(
     public const string ActivitySourceName = "Ecom.Features";
 
     /// <summary>How long the id of an applied message is retained: 7 days.</summary>
-    public static readonly TimeSpan AppliedKept = TimeSpan.FromDays(7);
+    public static readonly TimeSpan AppliedIdRetention = TimeSpan.FromDays(7);
 
     // The first limit is what Redis applies in a few milliseconds. The second is what it applies well within the
     // client's timeout.
-    private const int MostBesideReads = 64;
-    private const int MostAtOnce = 2_000;
+    private const int BulkThreshold = 64;
+    private const int MaxBatchSize = 2_000;
 
     private static readonly TimeSpan _expiryMargin = TimeSpan.FromDays(7);
     private static readonly FieldMerge[] _merges = Enum.GetValues<FieldMerge>();
@@ -53,7 +53,7 @@ public sealed class RedisFeatureStore(
         "Round trips to feature states in Redis; pipelined commands are one.");
 
     private readonly ApplyScript[] _scripts = Array.ConvertAll(_kinds, kind => new ApplyScript(
-        set.RetentionTextOf(kind), set.LongestWindow(kind) + _expiryMargin, AppliedKept, FeatureSet.MemberCap));
+        set.GetRetentionSpec(kind), set.LongestWindow(kind) + _expiryMargin, AppliedIdRetention, FeatureSet.MemberCap));
 
     private readonly string[] _prefixes = Array.ConvertAll(_kinds, kind => string.Create(
         CultureInfo.InvariantCulture, $"{prefix}:g{generation}:{{{kind.ToString().ToLowerInvariant()}:"));
@@ -68,7 +68,7 @@ public sealed class RedisFeatureStore(
     public RedisFeatureStore InGeneration(int other) => new(database, set, prefix, other, clock, bulk);
 
     /// <summary>The key of an entity's state.</summary>
-    public string KeyOf(EntityKey entity) => $"{_prefixes[(int)entity.Kind]}{entity.Id}}}";
+    public string GetKey(EntityKey entity) => $"{_prefixes[(int)entity.Kind]}{entity.Id}}}";
 
     /// <summary>Applies deltas idempotently.</summary>
     /// <returns>
@@ -85,13 +85,13 @@ public sealed class RedisFeatureStore(
         var applied = 0;
         while (deltas.Count > 0)
         {
-            var again = new List<EntityDelta>();
-            foreach (var some in deltas.Chunk(MostAtOnce))
+            var retries = new List<EntityDelta>();
+            foreach (var chunk in deltas.Chunk(MaxBatchSize))
             {
-                applied += await ApplyTogetherAsync(some, again);
+                applied += await ApplyBatchAsync(chunk, retries);
             }
 
-            deltas = again;
+            deltas = retries;
         }
 
         return applied;
@@ -103,20 +103,20 @@ public sealed class RedisFeatureStore(
     /// </remarks>
     /// <param name="entities">The entities.</param>
     /// <param name="cancellation">Checked before the round trip.</param>
-    /// <param name="also">Adds further commands to each round trip, after the state reads.</param>
+    /// <param name="addCommands">Adds further commands to each round trip, after the state reads.</param>
     public async Task<IReadOnlyList<EntityState>> ReadAsync(
-        IReadOnlyList<EntityKey> entities, CancellationToken cancellation, Action<IBatch>? also = null)
+        IReadOnlyList<EntityKey> entities, CancellationToken cancellation, Action<IBatch>? addCommands = null)
     {
         ArgumentNullException.ThrowIfNull(entities);
         cancellation.ThrowIfCancellationRequested();
         using var span = Start("HGETALL", entities.Count);
-        var states = await ReadStoredAsync(entities, also);
+        var states = await ReadStoredAsync(entities, addCommands);
         var visitors = states
             .SelectMany(state => state.AnonymousIds.Select(id => (state, new EntityKey(EntityKind.Visitor, id))))
             .ToArray();
         if (visitors.Length > 0)
         {
-            var read = await ReadStoredAsync([.. visitors.Select(pair => pair.Item2)], also);
+            var read = await ReadStoredAsync([.. visitors.Select(pair => pair.Item2)], addCommands);
             foreach (var ((customer, _), visitor) in visitors.Zip(read))
             {
                 customer.Merge(visitor);
@@ -141,7 +141,7 @@ public sealed class RedisFeatureStore(
         cancellation.ThrowIfCancellationRequested();
         using var span = Start("DEL", entities.Count);
         await Task.WhenAll(entities.Select(entity =>
-            database.KeyDeleteAsync([KeyOf(entity), AppliedKeyOf(entity)])));
+            database.KeyDeleteAsync([GetKey(entity), GetAppliedKey(entity)])));
     }
 
     /// <summary>Removes the aggregates of an entity, so that they can be recomputed, and keeps its links.</summary>
@@ -149,9 +149,9 @@ public sealed class RedisFeatureStore(
     {
         cancellation.ThrowIfCancellationRequested();
         using var span = Start("HDEL", 1);
-        var fields = await database.HashKeysAsync(KeyOf(entity));
-        await database.HashDeleteAsync(KeyOf(entity), [.. fields.Where(name => !name.StartsWith(StateCodec.LinkHead))]);
-        await database.KeyDeleteAsync(AppliedKeyOf(entity));
+        var fields = await database.HashKeysAsync(GetKey(entity));
+        await database.HashDeleteAsync(GetKey(entity), [.. fields.Where(name => !name.StartsWith(StateCodec.LinkHead))]);
+        await database.KeyDeleteAsync(GetAppliedKey(entity));
     }
 
     /// <summary>Removes a person's id from other entities' distinct counts and links.</summary>
@@ -165,10 +165,10 @@ public sealed class RedisFeatureStore(
         cancellation.ThrowIfCancellationRequested();
         using var span = Start("HDEL", entities.Count);
         await Task.WhenAll(entities.Select(entity => database.HashDeleteAsync(
-            KeyOf(entity),
+            GetKey(entity),
             [
                 StateCodec.LinkField(member),
-                .. set.DefinitionsOf(entity.Kind)
+                .. set.GetDefinitions(entity.Kind)
                     .Where(definition => definition.Aggregation == Aggregation.Distinct)
                     .Select(definition => (RedisValue)StateCodec.MemberField(definition.Name, member)),
             ])));
@@ -185,34 +185,34 @@ public sealed class RedisFeatureStore(
 
     // Applies all messages of an entity in one script and all entities in one round trip. Returns the number of new
     // messages, and adds deltas that need another round trip to the list.
-    private async Task<int> ApplyTogetherAsync(EntityDelta[] deltas, List<EntityDelta> again)
+    private async Task<int> ApplyBatchAsync(EntityDelta[] deltas, List<EntityDelta> retries)
     {
-        var batch = (deltas.Length > MostBesideReads && bulk is not null ? bulk() : database).CreateBatch();
-        var answers = Array.ConvertAll(deltas, delta => batch.ScriptEvaluateAsync(
-            _scripts[(int)delta.Entity.Kind].Hash, KeysOf(delta), Arguments(delta)));
+        var batch = (deltas.Length > BulkThreshold && bulk is not null ? bulk() : database).CreateBatch();
+        var replies = Array.ConvertAll(deltas, delta => batch.ScriptEvaluateAsync(
+            _scripts[(int)delta.Entity.Kind].Hash, GetKeys(delta), Arguments(delta)));
         batch.Execute();
         _roundTrips.Add(1);
-        await ((Task)Task.WhenAll(answers)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)Task.WhenAll(replies)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var applied = 0;
         var loaded = new HashSet<EntityKind>();
-        foreach (var (delta, answer) in deltas.Zip(answers))
+        foreach (var (delta, reply) in deltas.Zip(replies))
         {
-            var lacksScript = answer.Exception?.InnerException is RedisServerException error
+            var isScriptMissing = reply.Exception?.InnerException is RedisServerException error
                 && error.Message.StartsWith("NOSCRIPT", StringComparison.Ordinal);
-            if (lacksScript && !loaded.Add(delta.Entity.Kind))
+            if (isScriptMissing && !loaded.Add(delta.Entity.Kind))
             {
-                again.Add(delta);
+                retries.Add(delta);
                 continue;
             }
 
-            var result = await (lacksScript ? LoadAndApplyAsync(delta) : answer);
+            var result = await (isScriptMissing ? LoadAndApplyAsync(delta) : reply);
             if (result.Resp2Type == ResultType.Integer)
             {
                 applied += delta.MessageIds.Count;
             }
             else if (result.Length < delta.MessageIds.Count)
             {
-                again.Add(delta.Without(((byte[][])result!).Select(id => new Guid(id)).ToHashSet()));
+                retries.Add(delta.Without(((byte[][])result!).Select(id => new Guid(id)).ToHashSet()));
             }
         }
 
@@ -222,22 +222,22 @@ public sealed class RedisFeatureStore(
     private Task<RedisResult> LoadAndApplyAsync(EntityDelta delta)
     {
         _roundTrips.Add(1);
-        return database.ScriptEvaluateAsync(_scripts[(int)delta.Entity.Kind].Text, KeysOf(delta), Arguments(delta));
+        return database.ScriptEvaluateAsync(_scripts[(int)delta.Entity.Kind].Text, GetKeys(delta), Arguments(delta));
     }
 
-    private RedisKey[] KeysOf(EntityDelta delta) => [KeyOf(delta.Entity), AppliedKeyOf(delta.Entity)];
+    private RedisKey[] GetKeys(EntityDelta delta) => [GetKey(delta.Entity), GetAppliedKey(delta.Entity)];
 
-    private string AppliedKeyOf(EntityKey entity) => KeyOf(entity) + ":applied";
+    private string GetAppliedKey(EntityKey entity) => GetKey(entity) + ":applied";
 
     private async Task<EntityState[]> ReadStoredAsync(
-        IReadOnlyList<EntityKey> entities, Action<IBatch>? also = null)
+        IReadOnlyList<EntityKey> entities, Action<IBatch>? addCommands = null)
     {
         var batch = database.CreateBatch();
-        var answers = Array.ConvertAll([.. entities], entity => batch.HashGetAllAsync(KeyOf(entity)));
-        also?.Invoke(batch);
+        var replies = Array.ConvertAll([.. entities], entity => batch.HashGetAllAsync(GetKey(entity)));
+        addCommands?.Invoke(batch);
         batch.Execute();
         _roundTrips.Add(1);
-        return [.. entities.Zip(await Task.WhenAll(answers), Decode)];
+        return [.. entities.Zip(await Task.WhenAll(replies), Decode)];
     }
 
     private EntityState Decode(EntityKey entity, HashEntry[] hash)

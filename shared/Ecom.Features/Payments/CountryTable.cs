@@ -66,9 +66,9 @@ public sealed class CountryTable
         return 2 * EarthRadiusKm * Math.Asin(Math.Sqrt(Math.Min(1, haversine)));
     }
 
-    private static bool TryDegrees(string text, double most, out double degrees) =>
+    private static bool TryDegrees(string text, double max, out double degrees) =>
         double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out degrees)
-        && Math.Abs(degrees) <= most;
+        && Math.Abs(degrees) <= max;
 
     private static double Radians(double degrees) => degrees * Math.PI / 180;
 

@@ -24,8 +24,8 @@ public static class FraudFeatures
 
     private static readonly FeatureDefinition[] _attempts =
     [
-        .. OfCustomers(), .. OfCards(), .. OfDevices(), .. OfAddresses(), .. OfDomains(), .. OfTerminals(),
-        .. OfKnownFrauds(), .. OfShop(),
+        .. CustomerFeatures(), .. CardFeatures(), .. DeviceFeatures(), .. AddressFeatures(), .. DomainFeatures(), .. TerminalFeatures(),
+        .. LabelFeatures(), .. ShopFeatures(),
     ];
 
     // The processor's result can arrive after the decision, when the payment is sent a second time.
@@ -58,10 +58,10 @@ public static class FraudFeatures
     public static FeatureSet With(IReadOnlyCollection<string> events)
     {
         ArgumentNullException.ThrowIfNull(events);
-        return events.Count == 0 ? Set : new FeatureSet([.. Set.Definitions, .. CountedEvents.Of(events)]);
+        return events.Count == 0 ? Set : new FeatureSet([.. Set.Definitions, .. CountedEvents.CreateDefinitions(events)]);
     }
 
-    private static IEnumerable<FeatureDefinition> OfCustomers() =>
+    private static IEnumerable<FeatureDefinition> CustomerFeatures() =>
     [
         Payments("customer_payments", EntityKind.Customer,
             Hours(1), Days(1), Days(7), Days(14), Days(30), Days(365)),
@@ -91,7 +91,7 @@ public static class FraudFeatures
         Last("customer_since_payment", EntityKind.Customer, PaymentAttempted, "Time since the attempt before."),
     ];
 
-    private static IEnumerable<FeatureDefinition> OfCards() =>
+    private static IEnumerable<FeatureDefinition> CardFeatures() =>
     [
         Payments("card_payments", EntityKind.Card, Minutes(1), Minutes(10), Hours(1), Days(1), Days(7), Days(30)),
         Amounts("card_amount", EntityKind.Card, Days(1), Days(30)),
@@ -103,7 +103,7 @@ public static class FraudFeatures
         Last("card_since_payment", EntityKind.Card, PaymentAttempted, "Time since the attempt before."),
     ];
 
-    private static IEnumerable<FeatureDefinition> OfDevices() =>
+    private static IEnumerable<FeatureDefinition> DeviceFeatures() =>
     [
         Payments("device_payments", EntityKind.Device, Minutes(1), Minutes(10), Hours(1), Days(1)),
         Amounts("device_amount", EntityKind.Device, Days(1)),
@@ -118,7 +118,7 @@ public static class FraudFeatures
         First("device_since_first_payment", EntityKind.Device, _attempt, "Time since the first payment attempt."),
     ];
 
-    private static IEnumerable<FeatureDefinition> OfAddresses() =>
+    private static IEnumerable<FeatureDefinition> AddressFeatures() =>
     [
         Payments("ip_payments", EntityKind.Ip, Minutes(1), Minutes(10), Hours(1), Days(1)),
         Distincts("ip_cards", EntityKind.Ip, EventField.Card, "Different cards tried.", Hours(1), Days(1)),
@@ -134,27 +134,27 @@ public static class FraudFeatures
             Days(30)),
     ];
 
-    private static IEnumerable<FeatureDefinition> OfDomains() =>
+    private static IEnumerable<FeatureDefinition> DomainFeatures() =>
     [
         Payments("email_domain_payments", EntityKind.EmailDomain, Days(1), Days(30)),
         First("email_domain_since_first_payment", EntityKind.EmailDomain, _attempt,
             "Time since the first payment attempt."),
     ];
 
-    private static IEnumerable<FeatureDefinition> OfTerminals() =>
+    private static IEnumerable<FeatureDefinition> TerminalFeatures() =>
     [
         Payments("terminal_payments", EntityKind.Terminal, Days(1), Days(7), Days(30)),
         Amounts("terminal_amount", EntityKind.Terminal, Days(30)),
     ];
 
     // Every payment reads and updates this single entity, so its state must stay small.
-    private static IEnumerable<FeatureDefinition> OfShop() =>
+    private static IEnumerable<FeatureDefinition> ShopFeatures() =>
     [
         Payments("shop_payments", EntityKind.Shop, Minutes(10)),
         Small(Payments("shop_small_payments", EntityKind.Shop, Minutes(10))),
     ];
 
-    private static IEnumerable<FeatureDefinition> OfKnownFrauds() =>
+    private static IEnumerable<FeatureDefinition> LabelFeatures() =>
     [
         Frauds("customer_frauds", EntityKind.Customer, Days(7), Days(14), Days(30)),
         Last("customer_since_fraud", EntityKind.Customer, PaymentDisputed, "Time since a fraud became known."),

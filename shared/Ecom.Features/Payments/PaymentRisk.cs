@@ -14,7 +14,7 @@ public static partial class PaymentRisk
     private const string WithThis = "_with_this";
 
     // Features that are not columns themselves, because other columns are derived from them or supersede them.
-    private static readonly HashSet<string> _inner =
+    private static readonly HashSet<string> _intermediate =
     [
         "customer_payments_14d", "customer_amount_14d", "customer_amount_365d", "customer_log_amount_365d",
         "customer_log_amount_squares_365d", "customer_max_amount_365d", "customer_refund_amount_365d",
@@ -27,7 +27,7 @@ public static partial class PaymentRisk
     ];
 
     // Distinct counts that get a column including the payment. Those that are also listed above have only that column.
-    private static readonly HashSet<string> _counted =
+    private static readonly HashSet<string> _withPayment =
     [
         "card_customers_7d", "card_devices_7d", "card_countries_1d", "device_cards_1h", "device_cards_1d",
         "device_customers_1d", "device_customers_7d", "ip_cards_1h", "ip_cards_1d", "ip_customers_1d",
@@ -37,12 +37,12 @@ public static partial class PaymentRisk
 
     private static readonly Column[] _columns =
     [
-        .. OfPayment(), .. OfHabits(), .. OfCustomerPast(), .. OfCardAndTerminal(), .. OfMemory(), .. OfShares(),
-        .. OfProcessor(),
+        .. PaymentColumns(), .. HabitColumns(), .. HistoryColumns(), .. CardAndTerminalColumns(), .. StoredColumns(), .. RatioColumns(),
+        .. ProcessorColumns(),
     ];
 
     /// <summary>Reads a column of a payment.</summary>
-    private delegate double Reading(in Memory memory);
+    private delegate double ColumnReader(in Context context);
 
     /// <summary>The names of the features in the order of a vector.</summary>
     public static IReadOnlyList<string> Names { get; } = [.. _columns.Select(column => column.Name)];
@@ -66,7 +66,7 @@ public static partial class PaymentRisk
 
     /// <summary>The positions of the features that do not depend on labels, for anomaly models.</summary>
     public static IReadOnlyList<int> Unlabelled { get; } =
-        [.. Enumerable.Range(0, _columns.Length).Where(at => !_columns[at].IsOfLabels)];
+        [.. Enumerable.Range(0, _columns.Length).Where(at => !_columns[at].UsesLabels)];
 
     /// <summary>Fills in the vector of a payment.</summary>
     /// <param name="payment">The payment. Its amount is in minor units, and a missing amount counts as 0.</param>
@@ -87,10 +87,10 @@ public static partial class PaymentRisk
         ArgumentNullException.ThrowIfNull(payment);
         ArgumentNullException.ThrowIfNull(before);
         ArgumentOutOfRangeException.ThrowIfNotEqual(vector.Length, _columns.Length);
-        var memory = new Memory(payment, before, countries, zone ?? TimeZoneInfo.Utc);
+        var context = new Context(payment, before, countries, zone ?? TimeZoneInfo.Utc);
         for (var at = 0; at < vector.Length; at++)
         {
-            vector[at] = _columns[at].Read(memory);
+            vector[at] = _columns[at].Read(context);
         }
     }
 
@@ -98,43 +98,43 @@ public static partial class PaymentRisk
     /// Returns the positions of the payment's own features and of the features of the given entity kinds.
     /// </summary>
     /// <param name="kinds">The entity kinds.</param>
-    public static IReadOnlyList<int> Of(params EntityKind[] kinds) =>
+    public static IReadOnlyList<int> GetPositions(params EntityKind[] kinds) =>
     [
         .. Enumerable.Range(0, _columns.Length)
             .Where(at => _columns[at].Kind is not { } kind || kinds.Contains(kind)),
     ];
 
     // The stored features, unchanged.
-    private static IEnumerable<Column> OfMemory()
+    private static IEnumerable<Column> StoredColumns()
     {
         foreach (var feature in Enum.GetValues<EntityKind>().Where(kind => kind != EntityKind.Visitor)
-            .SelectMany(FraudFeatures.Set.FeaturesOf))
+            .SelectMany(FraudFeatures.Set.GetFeatures))
         {
-            if (!_inner.Contains(feature.Name))
+            if (!_intermediate.Contains(feature.Name))
             {
-                yield return new Column(feature.Name, feature.Definition.Entity, (in memory) => memory.Read(feature))
+                yield return new Column(feature.Name, feature.Definition.Entity, (in context) => context.Read(feature))
                 {
-                    IsOfLabels = IsOfLabels(feature),
+                    UsesLabels = UsesLabels(feature),
                 };
             }
 
-            if (_counted.Contains(feature.Name))
+            if (_withPayment.Contains(feature.Name))
             {
                 yield return new Column(feature.Name + WithThis, feature.Definition.Entity,
-                    (in memory) => memory.ReadWith(feature));
+                    (in context) => context.ReadWith(feature));
             }
         }
     }
 
-    private static bool IsOfLabels(Feature feature) => feature.Definition.Events
+    private static bool UsesLabels(Feature feature) => feature.Definition.Events
         .Any(kind => kind is ShopEventKind.PaymentDisputed or ShopEventKind.PaymentCleared);
 
-    private static double Share(double part, double whole, double otherwise) => whole > 0 ? part / whole : otherwise;
+    private static double Ratio(double part, double total, double otherwise) => total > 0 ? part / total : otherwise;
 
     private static Feature Named(EntityKind kind, string name) =>
-        FraudFeatures.Set.FeaturesOf(kind).Single(feature => feature.Name == name);
+        FraudFeatures.Set.GetFeatures(kind).Single(feature => feature.Name == name);
 
-    private readonly struct Memory(
+    private readonly struct Context(
         ShopEvent payment, IReadOnlyList<EntityState> before, CountryTable? countries, TimeZoneInfo zone)
     {
         public ShopEvent Payment => payment;
@@ -182,25 +182,25 @@ public static partial class PaymentRisk
         /// Finds the farthest country that a distinct count has seen recently, and returns its distance and the speed
         /// needed to travel from there. Returns NaN without a table, or if a country is not in it.
         /// </summary>
-        public (double Km, double KmPerHour) Travel(Feature countriesSeen, TimeSpan lately)
+        public (double Km, double KmPerHour) Travel(Feature countriesSeen, TimeSpan window)
         {
-            var (most, fastest) = (double.NaN, double.NaN);
+            var (max, fastest) = (double.NaN, double.NaN);
             if (countries is null || payment.IpCountry is not { } here || Find(EntityKind.Customer) is not { } state)
             {
-                return (most, fastest);
+                return (max, fastest);
             }
 
-            var from = payment.AtMs - (long)lately.TotalMilliseconds;
+            var from = payment.AtMs - (long)window.TotalMilliseconds;
             foreach (var (there, seenMs) in state.Seen(countriesSeen, from, payment.AtMs - 1))
             {
                 var km = countries.DistanceKm(there, here);
-                if (!double.IsNaN(km) && !(km <= most))
+                if (!double.IsNaN(km) && !(km <= max))
                 {
-                    (most, fastest) = (km, km * TimeSpan.MillisecondsPerHour / (payment.AtMs - seenMs));
+                    (max, fastest) = (km, km * TimeSpan.MillisecondsPerHour / (payment.AtMs - seenMs));
                 }
             }
 
-            return (most, fastest);
+            return (max, fastest);
         }
 
         private bool Has(EntityKind kind) =>
@@ -224,8 +224,8 @@ public static partial class PaymentRisk
         }
     }
 
-    private sealed record Column(string Name, EntityKind? Kind, Reading Read)
+    private sealed record Column(string Name, EntityKind? Kind, ColumnReader Read)
     {
-        public bool IsOfLabels { get; init; }
+        public bool UsesLabels { get; init; }
     }
 }

@@ -1,6 +1,5 @@
 using Ecom.Import.Events;
 using Ecom.Import.Mappings;
-using Ecom.Import.Products;
 using Ecom.Import.Reading;
 
 namespace Ecom.Import.Customers;
@@ -8,33 +7,33 @@ namespace Ecom.Import.Customers;
 /// <summary>Collects customer traits until all files have been read.</summary>
 public sealed class KnownFacts : IDisposable
 {
-    private const int MostFactsInMemory = 100_000;
+    private const int MaxFactsInMemory = 100_000;
 
     // The fields that justify an identify event. The country alone does not, since it is already in the order.
-    private static readonly string[] _telling =
+    private static readonly string[] _traitFields =
         [Targets.Email, "phone", "marketing", "gender", "birthday", "registered"];
 
-    private static readonly string[] _places = [Targets.Country, "region", "city"];
+    private static readonly string[] _locationFields = [Targets.Country, "region", "city"];
 
     private readonly DiskSort<PersonFacts> _facts =
-        new(PersonFacts.Compare, PersonFacts.Write, PersonFacts.Read, MostFactsInMemory);
+        new(PersonFacts.Compare, PersonFacts.Write, PersonFacts.Read, MaxFactsInMemory);
 
     /// <summary>Records the customer traits in the rows.</summary>
-    public void Learn(string? id, IReadOnlyList<Record> rows, DateTimeOffset at)
+    public void Add(string? id, IReadOnlyList<Record> rows, DateTimeOffset at)
     {
         var fields = rows[0].Table.Fields;
-        if (id is null || !fields.Any(field => IsTelling(field) && rows.First(field) is not null))
+        if (id is null || !fields.Any(field => IsTrait(field) && rows.First(field) is not null))
         {
             return;
         }
 
-        var stated = fields.Where(field => IsTelling(field) || _places.Contains(field))
-            .Select(field => (Field: field, Value: ValueOf(rows, field)))
+        var traits = fields.Where(field => IsTrait(field) || _locationFields.Contains(field))
+            .Select(field => (Field: field, Value: GetValue(rows, field)))
             .Where(fact => fact.Value is not null)
             .ToDictionary(fact => fact.Field, fact => fact.Value!);
         var table = rows[0].Table;
-        var isUnsubscribed = rows[0].Kind == RecordKind.Customers && stated.GetValueOrDefault("marketing") == "no";
-        _facts.Add(new PersonFacts(id, at, table.Mapping.Source ?? table.Mapping.Name, stated)
+        var isUnsubscribed = rows[0].Kind == RecordKind.Customers && traits.GetValueOrDefault("marketing") == "no";
+        _facts.Add(new PersonFacts(id, at, table.Mapping.Source ?? table.Mapping.Name, traits)
         {
             UnsubscribedAt = isUnsubscribed ? table.Table.ModifiedAt : default,
         });
@@ -42,15 +41,15 @@ public sealed class KnownFacts : IDisposable
 
     /// <summary>Returns one event per customer with known traits, using the newest value of each.</summary>
     /// <param name="json">Writes events.</param>
-    /// <param name="otherwise">The time for traits without one.</param>
-    public IEnumerable<PreparedEvent> Describe(EventJson json, DateTimeOffset otherwise)
+    /// <param name="defaultTime">The time for traits without one.</param>
+    public IEnumerable<PreparedEvent> ToEvents(EventJson json, DateTimeOffset defaultTime)
     {
         PersonFacts? known = null;
         foreach (var facts in _facts.Sorted())
         {
             if (known is not null && known.Id != facts.Id)
             {
-                yield return known.ToEvent(json, otherwise);
+                yield return known.ToEvent(json, defaultTime);
                 known = null;
             }
 
@@ -59,18 +58,18 @@ public sealed class KnownFacts : IDisposable
 
         if (known is not null)
         {
-            yield return known.ToEvent(json, otherwise);
+            yield return known.ToEvent(json, defaultTime);
         }
     }
 
     public void Dispose() => _facts.Dispose();
 
-    private static bool IsTelling(string field) =>
-        _telling.Contains(field) || field.StartsWith(Targets.Trait, StringComparison.Ordinal);
+    private static bool IsTrait(string field) =>
+        _traitFields.Contains(field) || field.StartsWith(Targets.Trait, StringComparison.Ordinal);
 
-    private static string? ValueOf(IReadOnlyList<Record> rows, string field) => field switch
+    private static string? GetValue(IReadOnlyList<Record> rows, string field) => field switch
     {
-        "registered" => rows.Time(field, new Faults())?.ToString("O"),
+        "registered" => rows.Time(field, new RowErrors())?.ToString("O"),
         "marketing" => rows.With(field)?.Flag(field) switch { true => "yes", false => "no", null => null },
         _ => rows.First(field),
     };

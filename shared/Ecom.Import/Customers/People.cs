@@ -8,12 +8,12 @@ namespace Ecom.Import.Customers;
 /// <summary>Identifies the customer of each order, event and payment, and collects customer traits.</summary>
 public sealed class People : IDisposable
 {
-    private const int MostNamed = 100_000;
+    private const int MaxIds = 100_000;
 
     private readonly Dictionary<string, string> _idsByKey = new(StringComparer.Ordinal);
     private readonly HashSet<ulong> _customers = [];
     private readonly HashSet<ulong> _visitors = [];
-    private readonly List<string> _named = [];
+    private readonly List<string> _customerIds = [];
 
     /// <summary>The collected customer traits.</summary>
     public KnownFacts Facts { get; } = new();
@@ -25,21 +25,21 @@ public sealed class People : IDisposable
     public bool AreHashed { get; private set; }
 
     /// <summary>The ids of the first 100,000 customers.</summary>
-    public IReadOnlyList<string> Named => _named;
+    public IReadOnlyList<string> CustomerIds => _customerIds;
 
     /// <summary>Returns the customer id derived from an e-mail address.</summary>
-    public static string IdOfEmail(string email)
+    public static string IdFromEmail(string email)
     {
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes(email.Trim().ToLowerInvariant()));
         return $"email-{Convert.ToHexStringLower(hash)[..32]}";
     }
 
     /// <summary>Adds a customer from a customer file. Call this before reading any order.</summary>
-    public void Add(IReadOnlyList<Record> rows, Faults faults)
+    public void Add(IReadOnlyList<Record> rows, RowErrors errors)
     {
-        if (IdOf(rows) is not { } id)
+        if (FindId(rows) is not { } id)
         {
-            faults.Add(rows[0], "the customer has neither an id nor an e-mail");
+            errors.Add(rows[0], "the customer has neither an id nor an e-mail");
             return;
         }
 
@@ -48,23 +48,23 @@ public sealed class People : IDisposable
             _idsByKey[key] = id;
         }
 
-        See(id);
-        Facts.Learn(id, rows, rows.Time("registered", faults) ?? rows.Time(Targets.Time, faults) ?? default);
+        Register(id);
+        Facts.Add(id, rows, rows.Time("registered", errors) ?? rows.Time(Targets.Time, errors) ?? default);
     }
 
     /// <summary>Returns the actor of the rows.</summary>
     /// <param name="rows">Rows of an order, a payment or an event.</param>
     /// <param name="guest">The visitor id to use if the rows identify nobody.</param>
-    public Actor ActorOf(IReadOnlyList<Record> rows, string guest)
+    public Actor GetActor(IReadOnlyList<Record> rows, string guest)
     {
-        var (customer, visitor) = (IdOf(rows), rows.First(Targets.Visitor));
+        var (customer, visitor) = (FindId(rows), rows.First(Targets.Visitor));
         if (customer is not null)
         {
-            See(customer);
+            Register(customer);
         }
         else if (visitor is not null)
         {
-            _visitors.Add(EventJson.HashOf(Encoding.UTF8.GetBytes(visitor)));
+            _visitors.Add(EventJson.ComputeHash(Encoding.UTF8.GetBytes(visitor)));
         }
 
         return new Actor
@@ -79,20 +79,20 @@ public sealed class People : IDisposable
     }
 
     /// <summary>Returns whether the rows identify a customer or visitor.</summary>
-    public static bool Names(IReadOnlyList<Record> rows) =>
+    public static bool HasIdentity(IReadOnlyList<Record> rows) =>
         (rows.First(Targets.Customer) ?? rows.First(Targets.Email) ?? rows.First(Targets.CustomerKey)
             ?? rows.First(Targets.Visitor)) is not null;
 
     public void Dispose() => Facts.Dispose();
 
-    private string? IdOf(IReadOnlyList<Record> rows)
+    private string? FindId(IReadOnlyList<Record> rows)
     {
         if (rows.First(Targets.CustomerKey) is { } key && _idsByKey.TryGetValue(key, out var joined))
         {
             return joined;
         }
 
-        var id = NameIn(Targets.Customer) ?? NameIn(Targets.Email) ?? NameIn(Targets.CustomerKey);
+        var id = FindValue(Targets.Customer) ?? FindValue(Targets.Email) ?? FindValue(Targets.CustomerKey);
         if (id?.Contains('@') != true)
         {
             return id;
@@ -100,16 +100,16 @@ public sealed class People : IDisposable
 
         // Never use an e-mail address as an id, because ids are displayed, logged and exported.
         AreHashed = true;
-        return IdOfEmail(id);
+        return IdFromEmail(id);
 
-        string? NameIn(string target) => rows.First(target) is { } name && !CellWords.IsNobody(name) ? name : null;
+        string? FindValue(string target) => rows.First(target) is { } name && !CellValues.IsAnonymous(name) ? name : null;
     }
 
-    private void See(string id)
+    private void Register(string id)
     {
-        if (_customers.Add(EventJson.HashOf(Encoding.UTF8.GetBytes(id))) && _named.Count < MostNamed)
+        if (_customers.Add(EventJson.ComputeHash(Encoding.UTF8.GetBytes(id))) && _customerIds.Count < MaxIds)
         {
-            _named.Add(id);
+            _customerIds.Add(id);
         }
     }
 }

@@ -75,7 +75,7 @@ public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Di
     }
 
     /// <summary>Creates an identify event.</summary>
-    public PreparedEvent ToEvent(EventJson json, DateTimeOffset otherwise)
+    public PreparedEvent ToEvent(EventJson json, DateTimeOffset defaultTime)
     {
         var lines = Fields.OrderBy(fact => fact.Key, StringComparer.Ordinal).Select(fact => $"{fact.Key}={fact.Value}");
         if (Fields.GetValueOrDefault("marketing") == "no")
@@ -84,8 +84,8 @@ public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Di
             lines = lines.Append($"{At.UtcTicks} {UnsubscribedAt.UtcTicks}");
         }
 
-        var content = EventJson.HashOf(Encoding.UTF8.GetBytes(string.Join('\n', lines)));
-        return json.Write("identify", $"{Source}-{Id}-{content:x16}", At == default ? otherwise : At,
+        var content = EventJson.ComputeHash(Encoding.UTF8.GetBytes(string.Join('\n', lines)));
+        return json.Write("identify", $"{Source}-{Id}-{content:x16}", At == default ? defaultTime : At,
             new Actor { Customer = Id }, Write);
     }
 

@@ -23,20 +23,20 @@ public static class CustomProperties
     };
 
     /// <summary>Writes the members of the row's JSON properties object.</summary>
-    public static void Write(Utf8JsonWriter to, Record row, Faults faults)
+    public static void Write(Utf8JsonWriter to, Record row, RowErrors errors)
     {
         if (row[Targets.Properties] is not { } text)
         {
             return;
         }
 
-        if (JsonTable.TryParse(WholeLetters.OfJson(text)) is not { ValueKind: JsonValueKind.Object } stated)
+        if (JsonTable.TryParse(Surrogates.RepairJson(text)) is not { ValueKind: JsonValueKind.Object } properties)
         {
-            faults.Add(row, "the properties are not a JSON object");
+            errors.Add(row, "the properties are not a JSON object");
             return;
         }
 
-        foreach (var member in stated.EnumerateObject())
+        foreach (var member in properties.EnumerateObject())
         {
             if (!_fields.TryGetValue(member.Name, out var field) || row[field] is null)
             {

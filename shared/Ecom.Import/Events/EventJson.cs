@@ -29,7 +29,7 @@ public sealed record Actor
 /// <param name="shift">Added to every time.</param>
 public sealed class EventJson(TimeSpan shift)
 {
-    private const int LongestId = 100;
+    private const int MaxIdLength = 100;
     private readonly ArrayBufferWriter<byte> _buffer = new(1 << 16);
 
     /// <summary>Added to every time.</summary>
@@ -88,16 +88,16 @@ public sealed class EventJson(TimeSpan shift)
         {
             Id = id,
             At = at + shift,
-            Content = HashOf([.. _buffer.WrittenSpan[begin..end], .. "}}"u8]),
+            Content = ComputeHash([.. _buffer.WrittenSpan[begin..end], .. "}}"u8]),
         };
     }
 
     /// <summary>Shortens an id to the length that ingestion accepts.</summary>
     public static string MessageId(string id) =>
-        id.Length <= LongestId ? id : $"{id[..64]}-{HashOf(Encoding.UTF8.GetBytes(id)):x16}";
+        id.Length <= MaxIdLength ? id : $"{id[..64]}-{ComputeHash(Encoding.UTF8.GetBytes(id)):x16}";
 
     /// <summary>Computes a 64-bit hash that is stable across runs.</summary>
-    public static ulong HashOf(ReadOnlySpan<byte> bytes)
+    public static ulong ComputeHash(ReadOnlySpan<byte> bytes)
     {
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
         SHA256.HashData(bytes, hash);

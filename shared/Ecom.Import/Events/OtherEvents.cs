@@ -17,7 +17,7 @@ public sealed class OtherEvents(EventJson json, People people)
     private static readonly HashSet<string> _lists =
         new(StringComparer.OrdinalIgnoreCase) { "Product List Viewed", "Cart Viewed", "Checkout Started" };
 
-    private static readonly string[] _ofOneList =
+    private static readonly string[] _listKeyFields =
         [Targets.Event, Targets.Time, Targets.Customer, Targets.CustomerKey, Targets.Email, Targets.Visitor];
 
     /// <summary>Returns whether all stored properties of an event have mapping fields.</summary>
@@ -27,84 +27,84 @@ public sealed class OtherEvents(EventJson json, People people)
     /// <summary>Returns whether two rows are products of the same list, cart or checkout.</summary>
     public static bool AreOneList(Record one, Record other) =>
         one[Targets.Event] is { } name && _lists.Contains(name)
-        && Array.TrueForAll(_ofOneList, target => one[target] == other[target]);
+        && Array.TrueForAll(_listKeyFields, target => one[target] == other[target]);
 
     /// <summary>
     /// Returns the events of a row, or of the rows of one object. Only the first product event of an object has a name.
     /// </summary>
-    public IEnumerable<(string? Name, PreparedEvent Item)> Of(IReadOnlyList<Record> rows, Faults faults)
+    public IEnumerable<(string? Name, PreparedEvent Item)> Create(IReadOnlyList<Record> rows, RowErrors errors)
     {
-        if (rows.Time(Targets.Time, faults) is not { } at)
+        if (rows.Time(Targets.Time, errors) is not { } at)
         {
-            if (faults.Found.Count == 0)
+            if (errors.Found.Count == 0)
             {
-                faults.Add(rows[0], "the row has no time");
+                errors.Add(rows[0], "the row has no time");
             }
 
             return [];
         }
 
-        return rows[0].Kind == RecordKind.Payments ? Payment(rows, at, faults) : Behaviour(rows, at, faults);
+        return rows[0].Kind == RecordKind.Payments ? Payment(rows, at, errors) : Behaviour(rows, at, errors);
     }
 
     private IEnumerable<(string? Name, PreparedEvent Item)> Payment(
-        IReadOnlyList<Record> rows, DateTimeOffset at, Faults faults)
+        IReadOnlyList<Record> rows, DateTimeOffset at, RowErrors errors)
     {
-        var (payment, amount) = (rows.First(Targets.Payment), rows.Number("amount", faults));
+        var (payment, amount) = (rows.First(Targets.Payment), rows.Number("amount", errors));
         if (payment is null || amount is null)
         {
-            if (faults.Found.Count == 0)
+            if (errors.Found.Count == 0)
             {
-                faults.Add(rows[0], payment is null ? "the payment has no id" : "the payment has no amount");
+                errors.Add(rows[0], payment is null ? "the payment has no id" : "the payment has no amount");
             }
 
             return [];
         }
 
-        var actor = people.ActorOf(rows, $"payment-{payment}");
-        people.Facts.Learn(actor.Customer, rows, at);
-        var attempted = PaymentJson.Attempt(json, rows, at, actor, amount.Value, faults);
+        var actor = people.GetActor(rows, $"payment-{payment}");
+        people.Facts.Add(actor.Customer, rows, at);
+        var attempted = PaymentJson.Attempt(json, rows, at, actor, amount.Value, errors);
         if (rows[0].Flag("disputed") != true)
         {
             return [("Payment Attempted", attempted)];
         }
 
         // Models must not see the dispute before the shop learned of it.
-        var disputed = PaymentJson.Dispute(json, rows, rows.Time("disputeTime", faults) ?? at, actor);
+        var disputed = PaymentJson.Dispute(json, rows, rows.Time("disputeTime", errors) ?? at, actor);
         return [("Payment Attempted", attempted), ("Payment Disputed", disputed)];
     }
 
     private IEnumerable<(string? Name, PreparedEvent Item)> Behaviour(
-        IReadOnlyList<Record> rows, DateTimeOffset at, Faults faults)
+        IReadOnlyList<Record> rows, DateTimeOffset at, RowErrors errors)
     {
         var name = rows[0][Targets.Event]!;
         var isAboutProducts = _aboutProducts.Contains(name);
         if (isAboutProducts && rows.First(Targets.Product) is null)
         {
-            faults.Add(rows[0], "the row has no product");
+            errors.Add(rows[0], "the row has no product");
             return [];
         }
 
-        var actor = people.ActorOf(rows, "");
+        var actor = people.GetActor(rows, "");
         if (actor is { Customer: null, Visitor: "" })
         {
-            faults.Add(rows[0], "the row names neither a customer nor a visitor");
+            errors.Add(rows[0], "the row names neither a customer nor a visitor");
             return [];
         }
 
         // Several products were added at once: one event each.
         var relevant = isAboutProducts ? rows.Where(row => row[Targets.Product] is not null).ToArray() : [rows[0]];
         return [.. relevant.Index().Select(one =>
-            (one.Index == 0 ? name : null, Write(name, one.Item, rows, at, actor, faults)))];
+            (one.Index == 0 ? name : null, Write(name, one.Item, rows, at, actor, errors)))];
     }
 
     private PreparedEvent Write(
-        string name, Record row, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor, Faults faults)
+        string name, Record row, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor, RowErrors errors)
     {
         // Events have no id in the file, so the same action, actor, product and time count as one event.
-        var what = $"{name}\n{at.UtcTicks}\n{actor.Customer}\n{actor.Visitor}\n{row[Targets.Product]}";
+        var identity = $"{name}\n{at.UtcTicks}\n{actor.Customer}\n{actor.Visitor}\n{row[Targets.Product]}";
         var source = row.Table.Mapping.Source ?? row.Table.Mapping.Name;
-        return json.Write(name, $"{source}-{EventJson.HashOf(Encoding.UTF8.GetBytes(what)):x16}", at, actor, to =>
+        return json.Write(name, $"{source}-{EventJson.ComputeHash(Encoding.UTF8.GetBytes(identity)):x16}", at, actor, to =>
         {
             WriteTexts(to, row, rows);
             if (_lists.Contains(name) && rows.First(Targets.Product) is not null)
@@ -112,21 +112,21 @@ public sealed class OtherEvents(EventJson json, People people)
                 WriteProducts(to, rows);
             }
 
-            EventJson.Write(to, "quantity", row.Number(Targets.Quantity, faults));
-            if (row.Number(Targets.Price, faults) is { } price)
+            EventJson.Write(to, "quantity", row.Number(Targets.Quantity, errors));
+            if (row.Number(Targets.Price, errors) is { } price)
             {
                 to.WriteNumber("price", price);
                 EventJson.Write(to, "currency", rows.Currency());
             }
 
-            EventJson.Write(to, "rating", row.Number("rating", faults));
-            EventJson.Write(to, "position", row.Number("position", faults));
+            EventJson.Write(to, "rating", row.Number("rating", errors));
+            EventJson.Write(to, "position", row.Number("position", errors));
             if (name.Equals("Products Searched", StringComparison.OrdinalIgnoreCase))
             {
                 EventJson.Write(to, "results", OptionalFields.ReadNumber(row, OptionalFields.Results));
             }
 
-            CustomProperties.Write(to, row, faults);
+            CustomProperties.Write(to, row, errors);
         }) with
         {
             Rows =

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Ecom.Import.Mappings;
 using Ecom.Import.Orders;
-using Ecom.Import.Products;
 
 namespace Ecom.Import.Events;
 
@@ -29,8 +28,8 @@ public static class PaymentJson
     ];
 
     /// <summary>Creates the payment event of an order.</summary>
-    public static PreparedEvent Attempt(EventJson json, ShopOrder order, IReadOnlyList<Record> rows, Faults faults) =>
-        Write(json, rows, order.PlacedAt, order.Actor, faults, to =>
+    public static PreparedEvent Attempt(EventJson json, ShopOrder order, IReadOnlyList<Record> rows, RowErrors errors) =>
+        Write(json, rows, order.PlacedAt, order.Actor, errors, to =>
         {
             to.WriteString("order_id", order.Id);
             to.WriteNumber("amount", order.Paid);
@@ -44,13 +43,13 @@ public static class PaymentJson
 
     /// <summary>Creates a payment event from a payment file.</summary>
     public static PreparedEvent Attempt(
-        EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor, decimal amount, Faults faults) =>
-        Write(json, rows, at, actor, faults, to =>
+        EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor, decimal amount, RowErrors errors) =>
+        Write(json, rows, at, actor, errors, to =>
         {
             EventJson.Write(to, "order_id", rows.First(Targets.Order));
             to.WriteNumber("amount", amount);
             EventJson.Write(to, "currency", rows.Currency());
-            if (rows.With("succeeded")?.Flag("succeeded", faults) is { } succeeded)
+            if (rows.With("succeeded")?.Flag("succeeded", errors) is { } succeeded)
             {
                 to.WriteBoolean("succeeded", succeeded);
             }
@@ -60,7 +59,7 @@ public static class PaymentJson
     public static PreparedEvent Dispute(EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor)
     {
         var id = rows.First(Targets.Payment)!;
-        return json.Write("Payment Disputed", $"{SourceOf(rows)}-dispute-{id}", at, actor, to =>
+        return json.Write("Payment Disputed", $"{GetSource(rows)}-dispute-{id}", at, actor, to =>
         {
             to.WriteString("payment_id", id);
             EventJson.Write(to, "reason", rows.First("disputeReason"));
@@ -71,14 +70,14 @@ public static class PaymentJson
     }
 
     private static PreparedEvent Write(EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor,
-        Faults faults, Action<Utf8JsonWriter> writeOwn)
+        RowErrors errors, Action<Utf8JsonWriter> writeOwn)
     {
         var id = rows.First(Targets.Payment)!;
-        return json.Write("Payment Attempted", $"{SourceOf(rows)}-payment-{id}", at, actor, to =>
+        return json.Write("Payment Attempted", $"{GetSource(rows)}-payment-{id}", at, actor, to =>
         {
             to.WriteString("payment_id", id);
             writeOwn(to);
-            EventJson.Write(to, "gift_card_amount", rows.Number("giftCardAmount", faults));
+            EventJson.Write(to, "gift_card_amount", rows.Number("giftCardAmount", errors));
             foreach (var (field, name) in _texts)
             {
                 EventJson.Write(to, name, rows.First(field));
@@ -89,6 +88,6 @@ public static class PaymentJson
         };
     }
 
-    private static string SourceOf(IReadOnlyList<Record> rows) =>
+    private static string GetSource(IReadOnlyList<Record> rows) =>
         rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name;
 }

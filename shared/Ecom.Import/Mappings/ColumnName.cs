@@ -10,10 +10,10 @@ public static class ColumnName
     /// <summary>
     /// Returns the letters and digits in lower case without accents, or the trimmed name if it has none.
     /// </summary>
-    public static string Plain(string name)
+    public static string Normalise(string name)
     {
         // Keep "Discount %" distinct from "Discount", and "params.*" from "params".
-        var letters = PlainLetters.Of(
+        var letters = TextFolding.Fold(
             name.Replace("%", "percent", StringComparison.Ordinal).Replace(".*", "all", StringComparison.Ordinal));
         return letters.Length > 0 ? letters : name.Trim();
     }
@@ -35,36 +35,36 @@ public static class ColumnName
     /// <param name="isCommon">
     /// Whether nested fields also match short names: "items.sku" matches "Item SKU" and "SKU".
     /// </param>
-    public static Dictionary<string, int> Places(IReadOnlyList<string> header, bool isCommon)
+    public static Dictionary<string, int> GetIndexes(IReadOnlyList<string> header, bool isCommon)
     {
-        var places = header.Index().DistinctBy(column => Plain(column.Item))
-            .ToDictionary(column => Plain(column.Item), column => column.Index);
+        var indexes = header.Index().DistinctBy(column => Normalise(column.Item))
+            .ToDictionary(column => Normalise(column.Item), column => column.Index);
         foreach (var (index, name) in isCommon ? header.Index() : [])
         {
-            places.TryAdd(Plain(Split(name).Name), index);
+            indexes.TryAdd(Normalise(Split(name).Name), index);
         }
 
         if (isCommon && header.Any(name => name.Contains('.', StringComparison.Ordinal)))
         {
             var hasLines = header.Any(name => name.Contains('.', StringComparison.Ordinal)
-                && Plain(name[name.LastIndexOf('.')..]) is "quantity" or "qty");
+                && Normalise(name[name.LastIndexOf('.')..]) is "quantity" or "qty");
             foreach (var name in header.Index()
                 .SelectMany(column => ShortNames(column.Item, hasLines).Select(name => (Name: name, column.Index)))
                 .GroupBy(name => name.Name).Where(same => same.Count() == 1).Select(same => same.First()))
             {
-                places.TryAdd(name.Name, name.Index);
+                indexes.TryAdd(name.Name, name.Index);
             }
         }
 
-        return places;
+        return indexes;
     }
 
     // The top-level fields of an object with lines are order fields.
     private static IEnumerable<string> ShortNames(string path, bool isOrder)
     {
         var parts = path.Split('.');
-        return parts is [.., [.., not 's', 's'] above, var last] ? [Plain(above[..^1] + last), Plain(last)]
-            : parts is [.., _, var end] ? [Plain(end)]
-            : isOrder ? [Plain("order" + path)] : [];
+        return parts is [.., [.., not 's', 's'] above, var last] ? [Normalise(above[..^1] + last), Normalise(last)]
+            : parts is [.., _, var end] ? [Normalise(end)]
+            : isOrder ? [Normalise("order" + path)] : [];
     }
 }

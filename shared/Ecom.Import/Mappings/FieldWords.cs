@@ -12,7 +12,7 @@ public sealed class FieldWords
 
     /// <summary>Creates the translations of a field; null if its values are used unchanged.</summary>
     // Common status words apply where the mapping does not define them.
-    public static FieldWords? Of(Mapping mapping, string target)
+    public static FieldWords? Create(Mapping mapping, string target)
     {
         var own = mapping.Words.GetValueOrDefault(target);
         var isStatus = target is Targets.Status or Targets.PaymentStatus;
@@ -24,24 +24,24 @@ public sealed class FieldWords
         var words = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var (word, meaning) in isStatus ? MappingFile.StatusWords.Concat(own ?? _none) : own!)
         {
-            words[PlainWord(word)] = meaning;
+            words[Normalise(word)] = meaning;
         }
 
         return new FieldWords(words);
     }
 
     /// <summary>Returns the meaning of a word, or the word itself if the mapping does not define it.</summary>
-    public string? MeaningOf(string word)
+    public string? Translate(string word)
     {
-        var meaning = _words.GetValueOrDefault(PlainWord(word))
-            ?? _words.GetValueOrDefault(PlainWord(Unnumbered(word))) ?? _words.GetValueOrDefault("*") ?? word;
+        var meaning = _words.GetValueOrDefault(Normalise(word))
+            ?? _words.GetValueOrDefault(Normalise(TrimNumber(word))) ?? _words.GetValueOrDefault("*") ?? word;
         return meaning.Length == 0 ? null : meaning;
     }
 
     /// <summary>Removes a leading status number, as in "[8] Cancelled" and "8 - Cancelled".</summary>
-    public static string Unnumbered(string word) => word.TrimStart(_numbering);
+    public static string TrimNumber(string word) => word.TrimStart(_numbering);
 
     // "Partially refunded" and "partially_refunded" must match, but 1 and -1 must not.
-    private static string PlainWord(string word) =>
-        word.Any(char.IsLetter) ? ColumnName.Plain(word) : CellWords.AsCode(word);
+    private static string Normalise(string word) =>
+        word.Any(char.IsLetter) ? ColumnName.Normalise(word) : CellValues.AsCode(word);
 }

@@ -23,7 +23,7 @@ public sealed partial class GroupedIds(string target)
     public static string Digits(string id) => Number().Match(id) is { Success: true } number
         ? string.Concat(number.Groups["whole"].Value.Where(char.IsAsciiDigit)) : id;
 
-    public void See(string? id)
+    public void Observe(string? id)
     {
         if (id is null || (_hasOthers && _example is not null))
         {
@@ -32,7 +32,7 @@ public sealed partial class GroupedIds(string target)
 
         if (Number().Match(id) is not { Success: true } number)
         {
-            _hasOthers |= !CellWords.IsNobody(id);
+            _hasOthers |= !CellValues.IsAnonymous(id);
         }
         else if (number.Groups["separator"] is { Success: true, Value: var separator })
         {

@@ -15,9 +15,9 @@ public sealed class MappedField
     {
         Target = target;
         _choices = choices;
-        _extract = ExpressionOf(mapping.Extract, target);
-        _capitals = ExpressionOf(mapping.Capitals, target);
-        _words = FieldWords.Of(mapping, target);
+        _extract = CreateRegex(mapping.Extract, target);
+        _capitals = CreateRegex(mapping.Capitals, target);
+        _words = FieldWords.Create(mapping, target);
         Always = mapping.Always.GetValueOrDefault(target);
         (IsNumber, IsMoney) = (Targets.IsNumber(target), Targets.IsMoney(target));
         (IsTime, IsId) = (Targets.IsTime(target), Targets.IsId(target));
@@ -43,18 +43,18 @@ public sealed class MappedField
     /// <param name="mapping">The mapping.</param>
     /// <param name="columns">The column indexes by normalised name.</param>
     /// <param name="unpacked">The indexes of the placeholders in the packed line format, by field.</param>
-    public static IEnumerable<MappedField> Of(
+    public static IEnumerable<MappedField> CreateAll(
         Mapping mapping, IReadOnlyDictionary<string, int> columns, IReadOnlyDictionary<string, int> unpacked)
     {
         // Amounts may contain a currency even if there is no currency column.
         foreach (var target in mapping.Fields.Keys.Union(mapping.Always.Keys)
             .Union(unpacked.Keys.Where(Targets.IsKnown)).Append(Targets.Currency).Distinct())
         {
-            var choices = ChoicesOf(target).ToList();
+            var choices = GetChoices(target).ToList();
             if (target == Targets.Product && mapping.Holds == RecordKind.Orders)
             {
                 // A product without a code is identified by its name.
-                choices.AddRange(ChoicesOf(Targets.Name));
+                choices.AddRange(GetChoices(Targets.Name));
             }
 
             if (unpacked.TryGetValue(target, out var place))
@@ -68,14 +68,14 @@ public sealed class MappedField
             }
         }
 
-        IEnumerable<int[]> ChoicesOf(string target) => (mapping.Fields.GetValueOrDefault(target)?.Names ?? [])
-            .Select(name => name.Split(Columns.Join).Select(PlaceOf).ToArray())
+        IEnumerable<int[]> GetChoices(string target) => (mapping.Fields.GetValueOrDefault(target)?.Names ?? [])
+            .Select(name => name.Split(Columns.Join).Select(FindIndex).ToArray())
             // A time of day is useless without its date column.
             .Where(joined => !Targets.IsTime(target) || joined[0] >= 0)
             .Select(joined => joined.Where(at => at >= 0).ToArray()).Where(joined => joined.Length > 0);
 
-        int PlaceOf(string name) => UnpackedReader.IsPart(name)
-            ? unpacked.GetValueOrDefault(name[1..^1], -1) : columns.GetValueOrDefault(ColumnName.Plain(name), -1);
+        int FindIndex(string name) => UnpackedReader.IsPlaceholder(name)
+            ? unpacked.GetValueOrDefault(name[1..^1], -1) : columns.GetValueOrDefault(ColumnName.Normalise(name), -1);
     }
 
     /// <summary>Returns whether the field reads a column.</summary>
@@ -106,12 +106,12 @@ public sealed class MappedField
     /// <summary>
     /// Removes the leading apostrophe that spreadsheets add to text that looks like a number or a formula.
     /// </summary>
-    public ReadOnlySpan<char> Plain(ReadOnlySpan<char> value) =>
+    public ReadOnlySpan<char> Unescape(ReadOnlySpan<char> value) =>
         value is ['\'', '=' or '+' or '-' or '@', ..]
         || (value is ['\'', >= '0' and <= '9', ..] && (IsId || IsNumber || IsTime)) ? value[1..] : value;
 
     /// <summary>Returns the meaning of a word, or the word itself if the mapping does not define it.</summary>
-    public string? MeaningOf(string? word) => _words is null || word is null ? word : _words.MeaningOf(word);
+    public string? Translate(string? word) => _words is null || word is null ? word : _words.Translate(word);
 
     private string Joined(TableReader row, int[] columns)
     {
@@ -131,7 +131,7 @@ public sealed class MappedField
         return string.Join(' ', parts);
     }
 
-    private static Regex? ExpressionOf(IReadOnlyDictionary<string, string> expressions, string target) =>
+    private static Regex? CreateRegex(IReadOnlyDictionary<string, string> expressions, string target) =>
         expressions.TryGetValue(target, out var expression)
             ? new Regex(expression, RegexOptions.NonBacktracking | RegexOptions.CultureInvariant) : null;
 }

@@ -9,15 +9,15 @@ namespace Ecom.Import.Mappings;
 public sealed class MappedTable
 {
     public const string Nameless = "without a name";
-    private const int MostPooled = 200_000;
+    private const int MaxPooled = 200_000;
 
     // Fields that describe an order rather than a line.
-    private static readonly string[] _ofOrders = [Targets.Time, Targets.Customer, Targets.Email];
+    private static readonly string[] _orderFields = [Targets.Time, Targets.Customer, Targets.Email];
 
     private readonly int _headerRow;
     private readonly string[] _header;
     private readonly MappedField[] _fields;
-    private readonly FrozenDictionary<string, int> _places;
+    private readonly FrozenDictionary<string, int> _indexes;
     private readonly Dictionary<string, string> _pool = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string>.AlternateLookup<ReadOnlySpan<char>> _pooled;
     private readonly string[] _added;
@@ -40,7 +40,7 @@ public sealed class MappedTable
         _pooled = _pool.GetAlternateLookup<ReadOnlySpan<char>>();
         _added = UnpackedReader.AddedColumns(mapping);
         _header = table.Head[headerRow];
-        var columns = ColumnName.Places(_header, mapping.IsCommon);
+        var columns = ColumnName.GetIndexes(_header, mapping.IsCommon);
         if (table is JsonTable or XmlTable)
         {
             // Fields that are missing from the first objects may appear later.
@@ -50,12 +50,12 @@ public sealed class MappedTable
         var isForm = mapping.Packed?.Line is not null;
         foreach (var (index, name) in (isForm ? _header : _header.Concat(_added)).Index())
         {
-            columns.TryAdd(ColumnName.Plain(name), index);
+            columns.TryAdd(ColumnName.Normalise(name), index);
         }
 
         var unpacked = (isForm ? _added : []).Index()
             .ToDictionary(name => name.Item.Trim('{', '}'), name => name.Index + _header.Length);
-        _fields = [.. MappedField.Of(mapping, columns, unpacked)];
+        _fields = [.. MappedField.CreateAll(mapping, columns, unpacked)];
         _headerCurrency = _fields.Where(field => field.IsMoney).OrderBy(field => !Targets.IsPrice(field.Target))
             .SelectMany(field => table.Head[headerRow].Where((_, column) => field.Reads(column)))
             .Select(name => ColumnName.Split(name).Currency).FirstOrDefault(currency => currency is not null);
@@ -65,7 +65,7 @@ public sealed class MappedTable
         _fees = mapping.Fees is { } fees
             ? new Regex(fees, RegexOptions.NonBacktracking | RegexOptions.IgnoreCase) : null;
         Fields = Array.ConvertAll(_fields, field => field.Target);
-        _places = Fields.Index().ToFrozenDictionary(field => field.Item, field => field.Index);
+        _indexes = Fields.Index().ToFrozenDictionary(field => field.Item, field => field.Index);
     }
 
     public Table Table { get; }
@@ -84,7 +84,7 @@ public sealed class MappedTable
     public IReadOnlyList<string> NotRead { get; }
 
     /// <summary>The detected number and date formats, complete once all rows have been read.</summary>
-    public Spelling Spelling { get; } = new();
+    public FormatDetector Formats { get; } = new();
 
     /// <summary>Columns of ids that were read without their thousands separators.</summary>
     public IReadOnlyList<GroupedIds> Ungrouped { get; set; } = [];
@@ -104,21 +104,21 @@ public sealed class MappedTable
     public void Ignore(string target) => Ignored[target] = Ignored.GetValueOrDefault(target) + 1;
 
     /// <summary>Returns whether the table has a field. Individual rows may still have no value.</summary>
-    public bool Has(string target) => _places.ContainsKey(target);
+    public bool Has(string target) => _indexes.ContainsKey(target);
 
     /// <summary>Returns the raw and the translated value of a field.</summary>
-    public (string? Stated, string? Meant) ValueOf(string target, string?[] values)
+    public (string? Stated, string? Meant) GetValue(string target, string?[] values)
     {
-        if (!_places.TryGetValue(target, out var place))
+        if (!_indexes.TryGetValue(target, out var place))
         {
             return (null, null);
         }
 
-        return (values[place], _fields[place].MeaningOf(values[place]));
+        return (values[place], _fields[place].Translate(values[place]));
     }
 
     /// <summary>The decimal separator, resolved once all rows have been read.</summary>
-    public char Point { get; set; } = '.';
+    public char DecimalSeparator { get; set; } = '.';
 
     /// <summary>The order of day and month, resolved once all rows have been read.</summary>
     public DateOrder Dates { get; set; }
@@ -133,7 +133,7 @@ public sealed class MappedTable
     public string? SharedSign { get; private set; }
 
     /// <summary>Resolves a row's currency code or symbol.</summary>
-    public string? CurrencyOf(string? stated) => stated is null || stated == SharedSign ? Currency : stated;
+    public string? ResolveCurrency(string? raw) => raw is null || raw == SharedSign ? Currency : raw;
 
     /// <summary>Whether a product code stands for postage or another fee.</summary>
     public bool IsFee(string product)
@@ -158,21 +158,21 @@ public sealed class MappedTable
         using var rows = OpenRows();
         var shape = new RowShape(_header, _added.Length, Mapping.Holds);
         var last = 0;
-        var isBehindBlank = false;
+        var isAfterBlank = false;
         while (rows.Read())
         {
-            if (rows.Fault is null && (rows.IsBlank || shape.RepeatsHeader(rows)
-                || (isBehindBlank && shape.IsNote(rows))))
+            if (rows.Error is null && (rows.IsBlank || shape.RepeatsHeader(rows)
+                || (isAfterBlank && shape.IsFooter(rows))))
             {
-                isBehindBlank = true;
+                isAfterBlank = true;
                 continue;
             }
 
             Rows += rows.Line == last ? 0 : 1;
             last = rows.Line;
-            if (shape.FaultOf(rows) is { } fault)
+            if (shape.FindError(rows) is { } error)
             {
-                if (Reject(rows, fault, reject) is { } rejected)
+                if (Reject(rows, error, reject) is { } rejected)
                 {
                     yield return rejected;
                 }
@@ -180,19 +180,19 @@ public sealed class MappedTable
                 continue;
             }
 
-            isBehindBlank = _isTotal = false;
+            isAfterBlank = _isTotal = false;
             if (ReadRow(rows, reject) is { } record)
             {
                 yield return record;
             }
 
-            isBehindBlank = _isTotal;
+            isAfterBlank = _isTotal;
             Rows -= _isTotal ? 1 : 0;
         }
     }
 
     /// <summary>Opens the raw rows below the header.</summary>
-    public TableReader OpenPlain()
+    public TableReader OpenRaw()
     {
         var rows = Table.Open(_header);
         for (var row = 0; row <= _headerRow; row++)
@@ -205,18 +205,18 @@ public sealed class MappedTable
 
     private TableReader OpenRows()
     {
-        var rows = OpenPlain();
+        var rows = OpenRaw();
         if (Mapping.Packed is not { } packed)
         {
             return rows;
         }
 
         int[] columns = UnpackedReader.IsSpread(packed)
-            ? [.. _header.Index().Where(column => ColumnName.Plain(column.Item).StartsWith(
-                ColumnName.Plain(packed.In.Names[0].TrimEnd('*')), StringComparison.Ordinal))
+            ? [.. _header.Index().Where(column => ColumnName.Normalise(column.Item).StartsWith(
+                ColumnName.Normalise(packed.In.Names[0].TrimEnd('*')), StringComparison.Ordinal))
                 .Select(column => column.Index)]
             : [.. packed.In.Names.Select(name => Array.FindIndex(
-                _header, column => ColumnName.Plain(column) == ColumnName.Plain(name)))];
+                _header, column => ColumnName.Normalise(column) == ColumnName.Normalise(name)))];
         return columns.Length > 0 && !columns.Contains(-1)
             ? new UnpackedReader(rows, packed, columns, _header.Length, _added)
             : throw new SetupException(
@@ -230,14 +230,14 @@ public sealed class MappedTable
         for (var at = 0; at < values.Length; at++)
         {
             var field = _fields[at];
-            var value = field.Plain(field.Read(rows));
-            if (value.IsEmpty || CellWords.IsNothing(value))
+            var value = field.Unescape(field.Read(rows));
+            if (value.IsEmpty || CellValues.IsNullValue(value))
             {
                 values[at] = field.Always;
                 continue;
             }
 
-            var isBroken = Table.HasBrokenLetters && value.Contains('\ufffd');
+            var isBroken = Table.HasInvalidCharacters && value.Contains('\ufffd');
             if (field.IsOptional && (isBroken || value.Length > OptionalFields.MaxLength))
             {
                 Ignore(field.Target);
@@ -251,35 +251,35 @@ public sealed class MappedTable
 
             if (field.IsNumber)
             {
-                Spelling.SeeNumber(value);
-                unit ??= field.IsMoney ? UnitOf(value) : null;
+                Formats.ObserveNumber(value);
+                unit ??= field.IsMoney ? FindUnit(value) : null;
             }
             else if (field.IsTime)
             {
-                Spelling.SeeTime(value);
+                Formats.ObserveTime(value);
             }
-            else if (field.IsId && SpreadsheetId.Repair(ref value) is { } fault)
+            else if (field.IsId && SpreadsheetId.Repair(ref value) is { } error)
             {
-                return Reject(rows, fault, reject);
+                return Reject(rows, error, reject);
             }
 
-            values[at] = field.Target == Targets.Properties ? value.ToString() : Pooled(value);
+            values[at] = field.Target == Targets.Properties ? value.ToString() : Intern(value);
         }
 
-        ref var currency = ref values[_places[Targets.Currency]];
-        currency = See(currency ?? unit ?? _headerCurrency);
-        return Place(rows.Line, values);
+        ref var currency = ref values[_indexes[Targets.Currency]];
+        currency = ObserveCurrency(currency ?? unit ?? _headerCurrency);
+        return CreateRecord(rows.Line, values);
     }
 
     // Returns a marker that holds back the row's order, which could never be completed if it were sent without this
     // row. Returns null if the order is unknown.
-    private Record? Reject(TableReader rows, string fault, Action<int, string> reject)
+    private Record? Reject(TableReader rows, string error, Action<int, string> reject)
     {
-        reject(rows.Line, fault);
-        var values = rows.Fault is null ? Array.ConvertAll(_fields, Stated) : null;
+        reject(rows.Line, error);
+        var values = rows.Error is null ? Array.ConvertAll(_fields, Stated) : null;
         var order = values is null ? null
-            : Mapping.Holds == RecordKind.Orders ? OrderOf(values)
-            : ValueOf(Targets.Event, values).Meant is "order" or "refund" ? ValueOf(Targets.Order, values).Meant
+            : Mapping.Holds == RecordKind.Orders ? ResolveOrder(values)
+            : GetValue(Targets.Event, values).Meant is "order" or "refund" ? GetValue(Targets.Order, values).Meant
             : null;
         return order is null ? null : new Record(this, rows.Line, RecordKind.Orders, order, values!)
         {
@@ -288,20 +288,20 @@ public sealed class MappedTable
 
         string? Stated(MappedField field)
         {
-            var value = field.Plain(field.Read(rows));
+            var value = field.Unescape(field.Read(rows));
             _ = field.IsId && !value.IsEmpty ? SpreadsheetId.Repair(ref value) : null;
-            return value.IsEmpty || CellWords.IsNothing(value) ? field.Always : value.ToString();
+            return value.IsEmpty || CellValues.IsNullValue(value) ? field.Always : value.ToString();
         }
     }
 
-    private static string? UnitOf(ReadOnlySpan<char> amount)
+    private static string? FindUnit(ReadOnlySpan<char> amount)
     {
         var isPlain = char.IsAsciiDigit(amount[0]) && char.IsAsciiDigit(amount[^1]);
-        var unit = isPlain ? default : NumberText.UnitOf(amount);
+        var unit = isPlain ? default : NumberText.FindUnit(amount);
         return unit.IsEmpty ? null : unit.ToString();
     }
 
-    private string? See(string? currency)
+    private string? ObserveCurrency(string? currency)
     {
         if (currency is null)
         {
@@ -314,7 +314,7 @@ public sealed class MappedTable
     }
 
     // In an event file, a purchase becomes an order line, and irrelevant events are skipped.
-    private Record? Place(int line, string?[] values)
+    private Record? CreateRecord(int line, string?[] values)
     {
         var kind = Mapping.Holds;
         if (kind == RecordKind.Events)
@@ -322,7 +322,7 @@ public sealed class MappedTable
             var name = Value(Targets.Event);
             if (name is null or "none")
             {
-                var word = ValueOf(Targets.Event, values).Stated ?? Nameless;
+                var word = GetValue(Targets.Event, values).Stated ?? Nameless;
                 LeftOut[word] = LeftOut.GetValueOrDefault(word) + (line == _lastLeftOut ? 0 : 1);
                 _lastLeftOut = line;
                 return null;
@@ -330,13 +330,13 @@ public sealed class MappedTable
 
             kind = name is "order" or "refund" ? RecordKind.Orders : kind;
             if ((kind == RecordKind.Orders || OtherEvents.HasFields(name))
-                && _places.TryGetValue(Targets.Properties, out var properties))
+                && _indexes.TryGetValue(Targets.Properties, out var properties))
             {
                 values[properties] = null;
             }
         }
 
-        if (IsSum(values))
+        if (IsTotalRow(values))
         {
             _isTotal = true;
             return null;
@@ -346,41 +346,41 @@ public sealed class MappedTable
         {
             RecordKind.Products => Value(Targets.Group) ?? Value(Targets.Product),
             RecordKind.Customers => Value(Targets.CustomerKey) ?? Value(Targets.Customer) ?? Value(Targets.Email),
-            RecordKind.Orders when Mapping.Holds == RecordKind.Orders => OrderOf(values),
+            RecordKind.Orders when Mapping.Holds == RecordKind.Orders => ResolveOrder(values),
             RecordKind.Orders => Value(Targets.Order),
             _ => null,
         };
         return new Record(this, line, kind, key ?? "", values);
 
-        string? Value(string target) => ValueOf(target, values).Meant;
+        string? Value(string target) => GetValue(target, values).Meant;
     }
 
     // Some programs, and spreadsheets with merged cells, give the order number only in the first row.
-    private string? OrderOf(string?[] values)
+    private string? ResolveOrder(string?[] values)
     {
-        var stated = ValueOf(Targets.Order, values).Meant;
-        var continues = stated is null && Has(Targets.Time) && ValueOf(Targets.Product, values).Stated is not null
-            && !_ofOrders.Any(target => ValueOf(target, values).Stated is not null);
-        return _lastOrder = continues ? _lastOrder : stated;
+        var raw = GetValue(Targets.Order, values).Meant;
+        var continues = raw is null && Has(Targets.Time) && GetValue(Targets.Product, values).Stated is not null
+            && !_orderFields.Any(target => GetValue(target, values).Stated is not null);
+        return _lastOrder = continues ? _lastOrder : raw;
     }
 
     // A totals row has neither a time nor a product name.
-    private bool IsSum(string?[] values) =>
-        ValueOf(Targets.Time, values).Stated is null && ValueOf(Targets.Name, values).Stated is null
-        && (values.Any(CellWords.IsTotal)
+    private bool IsTotalRow(string?[] values) =>
+        GetValue(Targets.Time, values).Stated is null && GetValue(Targets.Name, values).Stated is null
+        && (values.Any(CellValues.IsTotal)
             || (Mapping.Holds == RecordKind.Orders && Has(Targets.Time) && Has(Targets.Product)
-                && ValueOf(Targets.Order, values).Stated is null && ValueOf(Targets.Product, values).Stated is null
-                && !_ofOrders.Any(target => ValueOf(target, values).Stated is not null)));
+                && GetValue(Targets.Order, values).Stated is null && GetValue(Targets.Product, values).Stated is null
+                && !_orderFields.Any(target => GetValue(target, values).Stated is not null)));
 
     // Intern the strings, because many lines share few products and customers.
-    private string Pooled(ReadOnlySpan<char> value)
+    private string Intern(ReadOnlySpan<char> value)
     {
         if (_pooled.TryGetValue(value, out var known))
         {
             return known;
         }
 
-        if (_pool.Count == MostPooled)
+        if (_pool.Count == MaxPooled)
         {
             _pool.Clear();
         }

@@ -18,7 +18,7 @@ public static class MappingCheck
     };
 
     /// <exception cref="SetupException">A field, time zone, meaning or regular expression is invalid.</exception>
-    public static void Require(Mapping mapping, string path)
+    public static void Validate(Mapping mapping, string path)
     {
         var named = mapping.Fields.Keys.Concat(mapping.Always.Keys).Concat(mapping.Words.Keys)
             .Concat(mapping.Extract.Keys).Concat(mapping.Capitals.Keys);
@@ -52,10 +52,10 @@ public static class MappingCheck
             {
                 _ = new Regex(expression, RegexOptions.NonBacktracking);
             }
-            catch (Exception broken) when (broken is ArgumentException or NotSupportedException)
+            catch (Exception exception) when (exception is ArgumentException or NotSupportedException)
             {
                 throw new SetupException(
-                    $"{path}, {mapping.Name}: '{expression}' is no regular expression ({broken.Message}).", broken);
+                    $"{path}, {mapping.Name}: '{expression}' is no regular expression ({exception.Message}).", exception);
             }
         }
     }

@@ -43,14 +43,14 @@ public static class MappingFile
                 : [JsonSerializer.Deserialize<Mapping>(text, _json)!];
             foreach (var mapping in mappings!)
             {
-                MappingCheck.Require(mapping, path);
+                MappingCheck.Validate(mapping, path);
             }
 
             return [.. mappings.Select(mapping => Complete(mapping, Presets, path))];
         }
-        catch (JsonException broken)
+        catch (JsonException exception)
         {
-            throw new SetupException($"--map {path}: {broken.Message}", broken);
+            throw new SetupException($"--map {path}: {exception.Message}", exception);
         }
     }
 
@@ -68,7 +68,7 @@ public static class MappingFile
         {
             using var preset = program.GetManifestResourceStream(name)!;
             var mapping = JsonSerializer.Deserialize<Mapping>(preset, _json)!;
-            MappingCheck.Require(mapping, name);
+            MappingCheck.Validate(mapping, name);
             presets.Add(mapping);
         }
 
@@ -96,12 +96,12 @@ public static class MappingFile
             Fields = fields,
             Words = other is null ? mapping.Words
                 : mapping.Words.Concat(other.Words).DistinctBy(one => one.Key).ToDictionary(),
-            KnownBy = [.. mapping.KnownBy.Select(columns => new Columns(NamesOf(columns.Names)))],
-            Unless = NamesOf(mapping.Unless),
+            KnownBy = [.. mapping.KnownBy.Select(columns => new Columns(ExpandNames(columns.Names)))],
+            Unless = ExpandNames(mapping.Unless),
         };
 
-        string[] NamesOf(IEnumerable<string> names) => [.. names.SelectMany(
-            name => !UnpackedReader.IsPart(name) ? [name]
+        string[] ExpandNames(IEnumerable<string> names) => [.. names.SelectMany(
+            name => !UnpackedReader.IsPlaceholder(name) ? [name]
             : fields.GetValueOrDefault(name[1..^1]) is { Names.Count: > 0 } own ? own.Names
             : other?.Fields.GetValueOrDefault(name[1..^1])?.Names ?? [])];
     }

@@ -78,7 +78,7 @@ public static class OptionalFields
         }
 
         // A file with only integer prices does not reveal its decimal separator.
-        var point = row.Table.Point;
+        var point = row.Table.DecimalSeparator;
         if ((NumberText.TryRead(text, point, out var number)
                 || NumberText.TryRead(text, point == '.' ? ',' : '.', out number))
             && number is >= 0 and <= int.MaxValue)

@@ -16,24 +16,24 @@ public static class RecordValues
         .ToFrozenDictionary();
 
     /// <summary>Parses a number; null if it is missing or invalid.</summary>
-    public static decimal? Number(this Record row, string target, Faults faults)
+    public static decimal? Number(this Record row, string target, RowErrors errors)
     {
         if (row[target] is not { } text)
         {
             return null;
         }
 
-        if (NumberText.TryRead(text, row.Table.Point, out var number))
+        if (NumberText.TryRead(text, row.Table.DecimalSeparator, out var number))
         {
             return number;
         }
 
-        faults.Add(row, $"{target} '{text}' is not a number");
+        errors.Add(row, $"{target} '{text}' is not a number");
         return null;
     }
 
     /// <summary>Parses a time; null if it is missing or invalid.</summary>
-    public static DateTimeOffset? Time(this Record row, string target, Faults faults)
+    public static DateTimeOffset? Time(this Record row, string target, RowErrors errors)
     {
         if (row[target] is not { } text)
         {
@@ -45,29 +45,29 @@ public static class RecordValues
             return time;
         }
 
-        faults.Add(row, $"{target} '{text}' is not a date");
+        errors.Add(row, $"{target} '{text}' is not a date");
         return null;
     }
 
     /// <summary>Parses a yes/no value; null if it is neither.</summary>
     public static bool? Flag(this Record row, string target) =>
-        row[target] is { } text && _flags.TryGetValue(PlainLetters.Of(CellWords.AsCode(text)), out var flag)
+        row[target] is { } text && _flags.TryGetValue(TextFolding.Fold(CellValues.AsCode(text)), out var flag)
             ? flag : null;
 
     /// <summary>Parses a yes/no value and reports any other value as an error.</summary>
-    public static bool? Flag(this Record row, string target, Faults faults)
+    public static bool? Flag(this Record row, string target, RowErrors errors)
     {
         var flag = row.Flag(target);
         if (flag is null && row[target] is { } text)
         {
-            faults.Add(row, $"{target} '{text}' is neither yes nor no; a mapping says what it means");
+            errors.Add(row, $"{target} '{text}' is neither yes nor no; a mapping says what it means");
         }
 
         return flag;
     }
 
     /// <summary>ISO 4217 code of the amounts in a row; null: the shop's.</summary>
-    public static string? Currency(this Record row) => row.Table.CurrencyOf(row[Targets.Currency]);
+    public static string? Currency(this Record row) => row.Table.ResolveCurrency(row[Targets.Currency]);
 
     /// <summary>ISO 4217 code of the amounts in some rows; null: the shop's.</summary>
     public static string? Currency(this IReadOnlyList<Record> rows) =>
@@ -97,13 +97,13 @@ public static class RecordValues
     public static string? First(this IReadOnlyList<Record> rows, string target) => rows.With(target)?[target];
 
     /// <summary>Parses the first value of a field as a number.</summary>
-    public static decimal? Number(this IReadOnlyList<Record> rows, string target, Faults faults) =>
-        rows.With(target)?.Number(target, faults);
+    public static decimal? Number(this IReadOnlyList<Record> rows, string target, RowErrors errors) =>
+        rows.With(target)?.Number(target, errors);
 
     /// <summary>
     /// Parses an order amount. Equal values in several rows count once, and differing values are summed.
     /// </summary>
-    public static decimal? Amount(this IReadOnlyList<Record> rows, string target, Faults faults)
+    public static decimal? Amount(this IReadOnlyList<Record> rows, string target, RowErrors errors)
     {
         if (rows.With(target) is not { } first)
         {
@@ -111,10 +111,10 @@ public static class RecordValues
         }
 
         var isSame = rows.All(row => row[target] is not { } text || text == first[target]);
-        return isSame ? first.Number(target, faults) : rows.Sum(row => row.Number(target, faults) ?? 0);
+        return isSame ? first.Number(target, errors) : rows.Sum(row => row.Number(target, errors) ?? 0);
     }
 
     /// <summary>Parses the first value of a field as a time.</summary>
-    public static DateTimeOffset? Time(this IReadOnlyList<Record> rows, string target, Faults faults) =>
-        rows.With(target)?.Time(target, faults);
+    public static DateTimeOffset? Time(this IReadOnlyList<Record> rows, string target, RowErrors errors) =>
+        rows.With(target)?.Time(target, errors);
 }

@@ -8,14 +8,14 @@ namespace Ecom.Import.Mappings;
 /// <param name="holds">The kind of records in the table.</param>
 public sealed class RowShape(string[] header, int added, RecordKind holds)
 {
-    private const int FewestColumns = 4;
+    private const int MinColumns = 4;
 
     /// <summary>Returns the reason why a row is unreadable; null if it is readable.</summary>
-    public string? FaultOf(TableReader rows)
+    public string? FindError(TableReader rows)
     {
-        if (rows.Fault is not null || rows.Count == header.Length + added)
+        if (rows.Error is not null || rows.Count == header.Length + added)
         {
-            return rows.Fault;
+            return rows.Error;
         }
 
         if (rows.Count < header.Length)
@@ -35,9 +35,9 @@ public sealed class RowShape(string[] header, int added, RecordKind holds)
     }
 
     /// <summary>Detects a footer that some programs add after the last row, with one value or too few fields.</summary>
-    public bool IsNote(TableReader rows)
+    public bool IsFooter(TableReader rows)
     {
-        if (header.Length < FewestColumns || holds == RecordKind.Customers)
+        if (header.Length < MinColumns || holds == RecordKind.Customers)
         {
             return false;
         }

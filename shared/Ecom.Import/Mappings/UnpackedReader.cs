@@ -35,7 +35,7 @@ public sealed class UnpackedReader : CellReader
     public UnpackedReader(TableReader rows, PackedLines packed, int[] columns, int width, string[] added)
     {
         (_rows, _packed, _columns, _width, _added) = (rows, packed, columns, width, added);
-        _line = packed.Line is { } line ? FormOf(line) : null;
+        _line = packed.Line is { } line ? CreateRegex(line) : null;
         _isSpread = IsSpread(packed);
     }
 
@@ -43,7 +43,7 @@ public sealed class UnpackedReader : CellReader
     public static bool IsSpread(PackedLines packed) => packed.In.Names is [[.., '*']];
 
     /// <summary>Returns whether a name is a placeholder of the line format, such as "{sku}".</summary>
-    public static bool IsPart(string name) => name is ['{', _, .., '}'];
+    public static bool IsPlaceholder(string name) => name is ['{', _, .., '}'];
 
     /// <summary>Columns that unpacking adds.</summary>
     public static string[] AddedColumns(Mapping mapping)
@@ -73,7 +73,7 @@ public sealed class UnpackedReader : CellReader
             return false;
         }
 
-        (Line, Fault) = (_rows.Line, _rows.Fault);
+        (Line, Error) = (_rows.Line, _rows.Error);
         var row = new string?[_width + _added.Length];
         for (var column = 0; column < _width; column++)
         {
@@ -97,11 +97,11 @@ public sealed class UnpackedReader : CellReader
         IReadOnlyList<Dictionary<string, string>> parts;
         try
         {
-            parts = row[_columns[0]] is { Length: > 0 } text ? JsonCells.Of(JsonElement.Parse(text)) : [];
+            parts = row[_columns[0]] is { Length: > 0 } text ? JsonCells.Flatten(JsonElement.Parse(text)) : [];
         }
         catch (JsonException)
         {
-            Fault = $"'{_packed.In.Names[0]}' holds no JSON";
+            Error = $"'{_packed.In.Names[0]}' holds no JSON";
             return [];
         }
 
@@ -126,11 +126,11 @@ public sealed class UnpackedReader : CellReader
 
         var columns = _isSpread ? _columns[..1] : _columns;
         var parts = Array.ConvertAll(
-            columns, column => Whole(row[column]!.Split(between, StringSplitOptions.TrimEntries), between));
+            columns, column => Rejoin(row[column]!.Split(between, StringSplitOptions.TrimEntries), between));
         var count = parts.Max(one => one[^1].Length == 0 ? one.Length - 1 : one.Length);
         if (Array.Exists(parts, one => one.Length < count))
         {
-            Fault = $"the columns {string.Join(" and ", _packed.In.Names)} hold different numbers of parts";
+            Error = $"the columns {string.Join(" and ", _packed.In.Names)} hold different numbers of parts";
             return [];
         }
 
@@ -146,7 +146,7 @@ public sealed class UnpackedReader : CellReader
             if (_line is not null && line[_columns[0]] is { Length: > 0 } text)
             {
                 var found = _line.Match(text);
-                Fault = found.Success ? Fault : $"'{text}' has not the form '{_packed.Line}'";
+                Error = found.Success ? Error : $"'{text}' has not the form '{_packed.Line}'";
                 foreach (var (index, name) in _added.Index())
                 {
                     line[_width + index] = found.Groups[name.Trim('{', '}')].Value;
@@ -161,42 +161,42 @@ public sealed class UnpackedReader : CellReader
 
     // A product name may contain the separating comma, so a part that does not match the format is joined to the
     // previous line.
-    private string[] Whole(string[] parts, string between)
+    private string[] Rejoin(string[] parts, string between)
     {
         if (_line is null || !between.StartsWith(','))
         {
             return parts;
         }
 
-        var whole = new List<string>(parts.Length);
+        var joined = new List<string>(parts.Length);
         foreach (var part in parts)
         {
-            if (whole.Count > 0 && part.Length > 0 && !_line.IsMatch(part))
+            if (joined.Count > 0 && part.Length > 0 && !_line.IsMatch(part))
             {
-                whole[^1] += between + part;
+                joined[^1] += between + part;
             }
             else
             {
-                whole.Add(part);
+                joined.Add(part);
             }
         }
 
-        return [.. whole];
+        return [.. joined];
     }
 
-    private static string FormOfPart(string field) =>
+    private static string GetPattern(string field) =>
         Targets.IsMoney(field) ? $@"(?:{Unit}\s?{Number}\s?{Unit})?"
             : Targets.IsNumber(field) ? $"(?:{Number})?" : ".*?";
 
     // In a format such as "{quantity} x {product}", placeholders match lazily, {} matches anything, and a space matches
     // any whitespace.
-    private static Regex FormOf(string line)
+    private static Regex CreateRegex(string line)
     {
         var expression = new StringBuilder("^");
         foreach (var part in Regex.Split(line, @"(\{\w*\}|\s+)").Where(part => part.Length > 0))
         {
             expression.Append(part is "{}" ? ".*?"
-                : IsPart(part) ? $"(?<{part[1..^1]}>{FormOfPart(part[1..^1])})"
+                : IsPlaceholder(part) ? $"(?<{part[1..^1]}>{GetPattern(part[1..^1])})"
                 : string.IsNullOrWhiteSpace(part) ? @"\s*"
                 : Regex.Escape(part));
         }

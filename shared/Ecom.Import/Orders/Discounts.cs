@@ -6,44 +6,44 @@ namespace Ecom.Import.Orders;
 /// <summary>Computes the discounts of an order from amounts or percentages.</summary>
 public static class Discounts
 {
-    private const decimal Whole = 100;
+    private const decimal FullPercent = 100;
     private const decimal Cent = 0.01m;
 
     /// <summary>
     /// Returns the line total if it is below quantity × price, which means that it is already discounted.
     /// </summary>
     public static decimal? LowerTotal(Record row, decimal amount) =>
-        row.Number(Targets.LinePrice, new Faults()) is { } total && Math.Abs(total) < amount && total != 0
+        row.Number(Targets.LinePrice, new RowErrors()) is { } total && Math.Abs(total) < amount && total != 0
             ? Math.Abs(total) : null;
 
     /// <summary>Returns the discount of a line in percent; 0 if it has none.</summary>
-    public static decimal ShareOf(Record row, Faults faults) =>
-        PercentOf(row, "lineDiscount") ?? PercentOf(row, Targets.Discount)
-            ?? Math.Abs(row.Number(Targets.DiscountPercent, faults) ?? 0);
+    public static decimal GetPercent(Record row, RowErrors errors) =>
+        ParsePercent(row, "lineDiscount") ?? ParsePercent(row, Targets.Discount)
+            ?? Math.Abs(row.Number(Targets.DiscountPercent, errors) ?? 0);
 
     /// <summary>Returns the amount of a line after its own discounts.</summary>
     /// <param name="row">The line.</param>
     /// <param name="amount">The amount before discounts.</param>
-    /// <param name="faults">Collects parse errors.</param>
-    public static decimal TakeOffLine(Record row, decimal amount, Faults faults)
+    /// <param name="errors">Collects parse errors.</param>
+    public static decimal ApplyToLine(Record row, decimal amount, RowErrors errors)
     {
-        var share = ShareOf(row, faults);
-        var discount = PercentOf(row, "lineDiscount") is null ? Math.Abs(row.Number("lineDiscount", faults) ?? 0) : 0;
-        return Math.Max(0, (amount * (1 - (Math.Min(share, Whole) / Whole))) - discount);
+        var share = GetPercent(row, errors);
+        var discount = ParsePercent(row, "lineDiscount") is null ? Math.Abs(row.Number("lineDiscount", errors) ?? 0) : 0;
+        return Math.Max(0, (amount * (1 - (Math.Min(share, FullPercent) / FullPercent))) - discount);
     }
 
     /// <summary>Returns the order-level discount; null if the file does not provide it.</summary>
     /// <param name="rows">Rows of the order.</param>
     /// <param name="lines">The order lines, after their own discounts.</param>
     /// <param name="paid">The amount paid without shipping; null if unknown.</param>
-    /// <param name="faults">Collects parse errors.</param>
-    public static decimal? OfOrder(
-        IReadOnlyList<Record> rows, IReadOnlyList<ShopLine> lines, decimal? paid, Faults faults)
+    /// <param name="errors">Collects parse errors.</param>
+    public static decimal? GetOrderDiscount(
+        IReadOnlyList<Record> rows, IReadOnlyList<ShopLine> lines, decimal? paid, RowErrors errors)
     {
         var goods = lines.Sum(line => line.Amount);
-        var stating = rows.Where(row => row[Targets.Discount] is not null && PercentOf(row, Targets.Discount) is null
-            && !lines.Any(line => line.Row == row && IsShareOf(line))).ToArray();
-        if (stating.Length == 0)
+        var discountRows = rows.Where(row => row[Targets.Discount] is not null && ParsePercent(row, Targets.Discount) is null
+            && !lines.Any(line => line.Row == row && IsPercentage(line))).ToArray();
+        if (discountRows.Length == 0)
         {
             // If a coupon has no amount column, derive the discount from the total.
             return rows.First("coupon") is not null && paid > 0 && paid < goods ? goods - paid : null;
@@ -56,19 +56,19 @@ public static class Discounts
         }
 
         // In a generic export, the column may hold a coupon name.
-        var unread = stating[0].Table.Mapping.IsCommon ? new Faults() : faults;
-        var stated = Math.Abs(stating.Amount(Targets.Discount, unread) ?? 0);
-        return Math.Max(0, stated - lines.Sum(line => line.TakenOff));
+        var unread = discountRows[0].Table.Mapping.IsCommon ? new RowErrors() : errors;
+        var discount = Math.Abs(discountRows.Amount(Targets.Discount, unread) ?? 0);
+        return Math.Max(0, discount - lines.Sum(line => line.IncludedDiscount));
     }
 
     // Accountants write 25 for 25 %. Detect this by comparing with the reduction in the line total.
-    private static bool IsShareOf(ShopLine line) =>
-        line.TakenOff > 0 && line.Row.Number(Targets.Discount, new Faults()) is { } share and > 0 and <= Whole
-        && Math.Abs(((line.Amount + line.TakenOff) * share / Whole) - line.TakenOff) < Cent
-        && Math.Abs(share - line.TakenOff) >= Cent;
+    private static bool IsPercentage(ShopLine line) =>
+        line.IncludedDiscount > 0 && line.Row.Number(Targets.Discount, new RowErrors()) is { } share and > 0 and <= FullPercent
+        && Math.Abs(((line.Amount + line.IncludedDiscount) * share / FullPercent) - line.IncludedDiscount) < Cent
+        && Math.Abs(share - line.IncludedDiscount) >= Cent;
 
-    private static decimal? PercentOf(Record row, string target) =>
+    private static decimal? ParsePercent(Record row, string target) =>
         row[target] is { } text && text.EndsWith('%')
-            && NumberText.TryRead(text.AsSpan(0, text.Length - 1).Trim(), row.Table.Point, out var share)
+            && NumberText.TryRead(text.AsSpan(0, text.Length - 1).Trim(), row.Table.DecimalSeparator, out var share)
                 ? Math.Abs(share) : null;
 }

@@ -11,7 +11,7 @@ public sealed class OrderEvents(EventJson json)
     public const string UnnamedGoods = "unnamed-goods";
 
     /// <summary>Returns the events of an order; none if nothing was sold, returned or refunded.</summary>
-    public IEnumerable<PreparedEvent> Of(ShopOrder order, IReadOnlyList<Record> rows)
+    public IEnumerable<PreparedEvent> Create(ShopOrder order, IReadOnlyList<Record> rows)
     {
         if (order.IsSold)
         {
@@ -23,7 +23,7 @@ public sealed class OrderEvents(EventJson json)
             }, to => OptionalFields.WriteOrder(to, order, rows)) with
             {
                 Lines = order.Sold.Count,
-                Rows = RowsOf(order.Sold, rows),
+                Rows = GetSourceRows(order.Sold, rows),
             };
         }
 
@@ -33,7 +33,7 @@ public sealed class OrderEvents(EventJson json)
         }
 
         // Ingestion already knows the lines of an order that came in another file.
-        if ((order.IsSold && order.PaidBack is not null) || order is { IsOfOrder: true, Returned.Count: 0 })
+        if ((order.IsSold && order.RefundAmount is not null) || order is { RefersToOrder: true, Returned.Count: 0 })
         {
             var (id, at) = ($"{order.Source}-refund-{order.Id}", order.RefundedAt ?? order.PlacedAt);
             yield return json.Write("Order Refunded", id, at, order.Actor, to =>
@@ -41,14 +41,14 @@ public sealed class OrderEvents(EventJson json)
                 to.WriteString("refund_id", $"{order.Id}-refund");
                 to.WriteString("order_id", order.Id);
                 EventJson.Write(to, "currency", order.Currency);
-                EventJson.Write(to, "total", order.PaidBack);
-                if (order.IsPaidBackInFull && order.Sold.Count > 0)
+                EventJson.Write(to, "total", order.RefundAmount);
+                if (order.IsFullyRefunded && order.Sold.Count > 0)
                 {
                     WriteLines(to, order, order.Sold);
                 }
             }) with
             {
-                Rows = RowsOf([], rows),
+                Rows = GetSourceRows([], rows),
             };
         }
     }
@@ -59,7 +59,7 @@ public sealed class OrderEvents(EventJson json)
     public Cancellation? Cancel(IReadOnlyList<Record> rows, Actor actor)
     {
         // Ignore errors, because a cancelled order is skipped anyway.
-        if (rows.Time(Targets.Time, new Faults()) is not { } at)
+        if (rows.Time(Targets.Time, new RowErrors()) is not { } at)
         {
             return null;
         }
@@ -86,7 +86,7 @@ public sealed class OrderEvents(EventJson json)
         }) with
         {
             Lines = order.ReturnedLines,
-            Rows = RowsOf(order.Returned, rows),
+            Rows = GetSourceRows(order.Returned, rows),
         };
     }
 
@@ -129,7 +129,7 @@ public sealed class OrderEvents(EventJson json)
         to.WriteEndArray();
     }
 
-    private static SourceRow[] RowsOf(IReadOnlyList<ShopLine> lines, IReadOnlyList<Record> rows)
+    private static SourceRow[] GetSourceRows(IReadOnlyList<ShopLine> lines, IReadOnlyList<Record> rows)
     {
         var ordered = lines.Select(line => line.Row).ToHashSet();
         ordered.UnionWith(rows);

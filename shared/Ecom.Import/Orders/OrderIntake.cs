@@ -8,7 +8,7 @@ namespace Ecom.Import.Orders;
 
 /// <summary>Deduplicates and validates the rows of an order and creates its events.</summary>
 public sealed class OrderIntake(
-    People people, Catalogue catalogue, HistoryFigures figures, EventJson json, Action<PreparedEvent> add)
+    People people, Catalogue catalogue, HistoryTotals figures, EventJson json, Action<PreparedEvent> add)
 {
     private readonly OrderReader _reader = new(people, catalogue.Prices);
     private readonly OrderEvents _events = new(json);
@@ -17,11 +17,11 @@ public sealed class OrderIntake(
     public List<Cancellation> Cancellations { get; } = [];
 
     /// <summary>Processes the rows with one order number.</summary>
-    public void Add(IReadOnlyList<Record> group, Faults faults)
+    public void Add(IReadOnlyList<Record> group, RowErrors errors)
     {
         if (group[0].Key.Length == 0)
         {
-            faults.Add(group[0], "the row has no order number");
+            errors.Add(group[0], "the row has no order number");
             return;
         }
 
@@ -30,61 +30,61 @@ public sealed class OrderIntake(
         if (rows.FirstOrDefault(row => row.IsRejected) is { } rejected)
         {
             figures.AddUnread(lines);
-            faults.Add(rejected, "the row cannot be read");
+            errors.Add(rejected, "the row cannot be read");
             return;
         }
 
-        if (IsOfSeveral(rows))
+        if (IsReusedNumber(rows))
         {
             figures.AddUnread(lines);
-            faults.Add(rows[0], $"number {group[0].Key} stands for orders of several customers on several days: name "
+            errors.Add(rows[0], $"number {group[0].Key} stands for orders of several customers on several days: name "
                 + "an order by two columns, as in \"order\": \"Date + Receipt No\" of a mapping");
             return;
         }
 
         var state = new OrderState(rows);
-        if (state.Status == OrderState.Nothing)
+        if (state.Status == OrderState.None)
         {
-            LeaveOut(rows, state, lines);
+            Skip(rows, state, lines);
             return;
         }
 
         if (state.Status is not (null or OrderState.Sale or OrderState.Refund))
         {
             figures.AddUnread(lines);
-            faults.Add(state.StatedBy!.Value.Row,
+            errors.Add(state.StatusSource!.Value.Row,
                 $"status '{state.Status}' is not known; a mapping says whether it means sale, none or refund");
             return;
         }
 
-        Read(rows, state, lines, faults);
+        Read(rows, state, lines, errors);
     }
 
-    private void LeaveOut(IReadOnlyList<Record> rows, OrderState state, int lines)
+    private void Skip(IReadOnlyList<Record> rows, OrderState state, int lines)
     {
-        var actor = people.ActorOf(rows, $"order-{rows[0].Key}");
-        figures.AddUnsold(state.StatedBy!.Value.Word.ToLowerInvariant(), lines);
+        var actor = people.GetActor(rows, $"order-{rows[0].Key}");
+        figures.AddUnsold(state.StatusSource!.Value.Word.ToLowerInvariant(), lines);
         if (OrderState.AreCancelled(rows) && _events.Cancel(rows, actor) is { } cancellation)
         {
             Cancellations.Add(cancellation);
         }
     }
 
-    private void Read(IReadOnlyList<Record> rows, OrderState state, int lines, Faults faults)
+    private void Read(IReadOnlyList<Record> rows, OrderState state, int lines, RowErrors errors)
     {
-        var order = _reader.Read(rows, state, faults);
-        if (order.IsFree && rows[0].Table.Has(Targets.Price) && !People.Names(rows))
+        var order = _reader.Read(rows, state, errors);
+        if (order.IsFree && rows[0].Table.Has(Targets.Price) && !People.HasIdentity(rows))
         {
             foreach (var row in rows)
             {
-                faults.Add(row, "goods without a price that nobody bought are a change of stock, no sale");
+                errors.Add(row, "goods without a price that nobody bought are a change of stock, no sale");
             }
         }
 
-        var payment = faults.Found.Count == 0 && rows.First(Targets.Payment) is not null
-            ? PaymentJson.Attempt(json, order, rows, faults)
+        var payment = errors.Found.Count == 0 && rows.First(Targets.Payment) is not null
+            ? PaymentJson.Attempt(json, order, rows, errors)
             : null;
-        if (faults.Found.Count > 0)
+        if (errors.Found.Count > 0)
         {
             figures.AddUnread(lines);
             return;
@@ -93,9 +93,9 @@ public sealed class OrderIntake(
         figures.Add(order, lines);
         figures.IdenticalLines += lines - rows.Where(OrderReader.IsLine).Distinct(Record.SameContent).Count();
         figures.AssumedDiscounts += ReducedPrices.IsAssumed(rows, order) ? 1 : 0;
-        catalogue.Sell(order);
-        people.Facts.Learn(order.Actor.Customer, rows, order.PlacedAt);
-        foreach (var item in _events.Of(order, rows))
+        catalogue.AddSale(order);
+        people.Facts.Add(order.Actor.Customer, rows, order.PlacedAt);
+        foreach (var item in _events.Create(order, rows))
         {
             add(item with { IsOfOrder = true });
         }
@@ -107,11 +107,11 @@ public sealed class OrderIntake(
     }
 
     // Tills restart their receipt numbers every day or year.
-    private static bool IsOfSeveral(IReadOnlyList<Record> rows)
+    private static bool IsReusedNumber(IReadOnlyList<Record> rows)
     {
         var buyers = rows
-            .Select(row => (Who: row[Targets.Email] ?? row[Targets.Customer], When: row.Stated(Targets.Time)))
-            .Where(buyer => buyer is { Who: not null, When: not null } && !CellWords.IsNobody(buyer.Who))
+            .Select(row => (Who: row[Targets.Email] ?? row[Targets.Customer], When: row.Raw(Targets.Time)))
+            .Where(buyer => buyer is { Who: not null, When: not null } && !CellValues.IsAnonymous(buyer.Who))
             .DistinctBy(buyer => buyer.Who, StringComparer.OrdinalIgnoreCase);
         return rows[0].Table == rows[^1].Table && buyers.DistinctBy(buyer => buyer.When).Skip(1).Any();
     }

@@ -18,90 +18,90 @@ public sealed class OrderReader(People people, IReadOnlyDictionary<string, decim
             || (row[Targets.Event] != OrderState.Refund
                 && (row[Targets.Quantity] ?? row[Targets.Price] ?? row[Targets.LinePrice]) is not null));
 
-    /// <summary>Reads an order from its rows. Errors are added to <paramref name="faults"/>.</summary>
-    public ShopOrder Read(IReadOnlyList<Record> rows, OrderState state, Faults faults)
+    /// <summary>Reads an order from its rows. Errors are added to <paramref name="errors"/>.</summary>
+    public ShopOrder Read(IReadOnlyList<Record> rows, OrderState state, RowErrors errors)
     {
-        var order = ReadWhole(rows, state, faults);
+        var order = ReadOrder(rows, state, errors);
         // If the file has no line prices, a single line takes its amount from the order.
         return order is { HasPrices: false, Sold: [{ Amount: 0 } only], Goods: > 0 }
             ? order with { Sold = [only with { Amount = order.Goods }] } : order;
     }
 
-    private ShopOrder ReadWhole(IReadOnlyList<Record> rows, OrderState state, Faults faults)
+    private ShopOrder ReadOrder(IReadOnlyList<Record> rows, OrderState state, RowErrors errors)
     {
         var first = rows[0];
         var hasLines = rows.Any(row => row.Table.Has(Targets.Product));
-        var lines = hasLines ? _lines.Read(rows, state, faults) : CreditNote(rows, faults);
+        var lines = hasLines ? _lines.Read(rows, state, errors) : CreditNote(rows, errors);
         var refunds = rows.Where(row => row[Targets.Event] == OrderState.Refund).ToArray();
-        var paid = rows.Number("total", faults) - (rows.Amount("shipping", faults) ?? 0);
+        var paid = rows.Number("total", errors) - (rows.Amount("shipping", errors) ?? 0);
         bool IsSold(ShopLine line) => line.Quantity > 0 && !refunds.Contains(line.Row);
-        if (HasPricesOfWholeLines(rows, [.. lines.Where(IsSold)], paid))
+        if (PricesAreLineTotals(rows, [.. lines.Where(IsSold)], paid))
         {
             lines = [.. lines.Select(line => line with { Amount = Math.Sign(line.Quantity) * line.Price })];
         }
 
         var sold = lines.Where(IsSold).ToArray();
-        var (returned, refunded) = ReadReturns(rows, lines, sold, refunds, state, faults);
-        var discount = Discounts.OfOrder(rows, sold, paid, faults);
+        var (returned, refunded) = ReadReturns(rows, lines, sold, refunds, state, errors);
+        var discount = Discounts.GetOrderDiscount(rows, sold, paid, errors);
         return new ShopOrder
         {
             Id = first.Key,
             Source = first.Table.Mapping.Source ?? first.Table.Mapping.Name,
-            PlacedAt = Earliest(refunds.Length > 0 ? [.. rows.Except(refunds).DefaultIfEmpty(first)] : rows, faults),
-            Actor = people.ActorOf(rows, $"order-{first.Key}"),
+            PlacedAt = Earliest(refunds.Length > 0 ? [.. rows.Except(refunds).DefaultIfEmpty(first)] : rows, errors),
+            Actor = people.GetActor(rows, $"order-{first.Key}"),
             Sold = [.. sold.Where(line => line.Amount >= 0)],
             Returned = returned,
-            ReturnedAt = returned.Length > 0 ? Earliest([.. returned.Select(line => line.Row)], faults) : null,
+            ReturnedAt = returned.Length > 0 ? Earliest([.. returned.Select(line => line.Row)], errors) : null,
             HasLines = hasLines || returned.Length > 0,
             HasPrices = rows.Any(row => row.Table.Has(Targets.Price) || row.Table.Has(Targets.LinePrice)),
-            IsOfOrder = refunds.Length > 0,
+            RefersToOrder = refunds.Length > 0,
             IsRefunded = state.Status == OrderState.Refund || (refunds.Length > 0 && returned.Length == 0),
             Refunded = refunded,
-            RefundedAt = rows.Time("refundTime", faults),
+            RefundedAt = rows.Time("refundTime", errors),
             Currency = rows.Currency(),
             Country = rows.First(Targets.Country),
             Coupon = rows.First("coupon"),
-            Total = rows.Number("total", faults),
-            Subtotal = rows.Number("subtotal", faults),
+            Total = rows.Number("total", errors),
+            Subtotal = rows.Number("subtotal", errors),
             // A line with a negative price is a voucher.
             Discount = sold.Any(line => line.Amount < 0)
                 ? (discount ?? 0) - sold.Sum(line => Math.Min(0, line.Amount))
                 : discount,
-            Shipping = rows.Amount("shipping", faults) ?? Sum(rows, "lineShipping", faults),
-            Tax = rows.Amount("tax", faults) ?? Sum(rows, "lineTax", faults),
+            Shipping = rows.Amount("shipping", errors) ?? Sum(rows, "lineShipping", errors),
+            Tax = rows.Amount("tax", errors) ?? Sum(rows, "lineTax", errors),
         };
     }
 
     // Returns the returned lines and the refunded amount.
     private static (ShopLine[] Returned, decimal? Refunded) ReadReturns(IReadOnlyList<Record> rows, ShopLine[] lines,
-        ShopLine[] sold, Record[] refunds, OrderState state, Faults faults)
+        ShopLine[] sold, Record[] refunds, OrderState state, RowErrors errors)
     {
         ShopLine[] returned =
         [
             .. lines.Where(line => line.Quantity < 0 || refunds.Contains(line.Row) || state.IsReturned(line.Row))
                 .Select(line => line with { Quantity = Math.Abs(line.Quantity) }),
-            .. sold.Where(line => !state.IsReturned(line.Row)).Select(line => PartOf(line, faults)).OfType<ShopLine>(),
+            .. sold.Where(line => !state.IsReturned(line.Row)).Select(line => ReadReturnedPart(line, errors)).OfType<ShopLine>(),
         ];
         // Some shops export refunds as negative amounts.
-        var refunded = rows.Amount("refunded", faults) is { } stated ? Math.Abs(stated) : (decimal?)null;
-        var worth = returned.Sum(line => line.Amount);
-        if (refunded > 0 && refunded < worth)
+        var refunded = rows.Amount("refunded", errors) is { } amount ? Math.Abs(amount) : (decimal?)null;
+        var returnedValue = returned.Sum(line => line.Amount);
+        if (refunded > 0 && refunded < returnedValue)
         {
             // Goods may be refunded at less than their price.
-            returned = [.. returned.Select(line => line with { Amount = line.Amount * refunded.Value / worth })];
+            returned = [.. returned.Select(line => line with { Amount = line.Amount * refunded.Value / returnedValue })];
         }
 
         return (returned, refunded);
     }
 
     // The price column holds line totals if it sums to the order total and no discount explains the difference.
-    private static bool HasPricesOfWholeLines(IReadOnlyList<Record> rows, ShopLine[] sold, decimal? paid) =>
+    private static bool PricesAreLineTotals(IReadOnlyList<Record> rows, ShopLine[] sold, decimal? paid) =>
         paid > 0 && paid == sold.Sum(line => line.Price) && sold.Sum(line => line.Amount) - paid is > 0 and var gap
-        && Discounts.OfOrder(rows, sold, paid, new Faults()) != gap;
+        && Discounts.GetOrderDiscount(rows, sold, paid, new RowErrors()) != gap;
 
     // Of a credit note without lines only the amount is known.
-    private static ShopLine[] CreditNote(IReadOnlyList<Record> rows, Faults faults) =>
-        rows.Number("total", faults) is not { } total || (total >= 0 && rows.First(Targets.Type) != OrderState.Refund)
+    private static ShopLine[] CreditNote(IReadOnlyList<Record> rows, RowErrors errors) =>
+        rows.Number("total", errors) is not { } total || (total >= 0 && rows.First(Targets.Type) != OrderState.Refund)
             ? []
             :
             [
@@ -112,19 +112,19 @@ public sealed class OrderReader(People people, IReadOnlyDictionary<string, decim
             ];
 
     // A column may give the returned quantity of a line.
-    private static ShopLine? PartOf(ShopLine line, Faults faults) =>
-        line.Row.Number(Targets.Returned, faults) is { } pieces && pieces != 0
+    private static ShopLine? ReadReturnedPart(ShopLine line, RowErrors errors) =>
+        line.Row.Number(Targets.Returned, errors) is { } pieces && pieces != 0
             ? line with { Quantity = Math.Abs(pieces), Amount = line.Price * Math.Abs(pieces) } : null;
 
-    private static DateTimeOffset Earliest(IReadOnlyList<Record> rows, Faults faults)
+    private static DateTimeOffset Earliest(IReadOnlyList<Record> rows, RowErrors errors)
     {
         DateTimeOffset? earliest = null;
         string? last = null;
         foreach (var row in rows)
         {
             // The lines of an order usually share one time, so parse it only once.
-            var text = row.Stated(Targets.Time);
-            if (text is not null && !ReferenceEquals(text, last) && row.Time(Targets.Time, faults) is { } time)
+            var text = row.Raw(Targets.Time);
+            if (text is not null && !ReferenceEquals(text, last) && row.Time(Targets.Time, errors) is { } time)
             {
                 earliest = earliest is null || time < earliest ? time : earliest;
             }
@@ -132,14 +132,14 @@ public sealed class OrderReader(People people, IReadOnlyDictionary<string, decim
             last = text;
         }
 
-        if (earliest is null && faults.Found.Count == 0)
+        if (earliest is null && errors.Found.Count == 0)
         {
-            faults.Add(rows[0], "the order has no time");
+            errors.Add(rows[0], "the order has no time");
         }
 
         return earliest ?? default;
     }
 
-    private static decimal? Sum(IReadOnlyList<Record> rows, string target, Faults faults) =>
-        rows.Any(row => row[target] is not null) ? rows.Sum(row => row.Number(target, faults) ?? 0) : null;
+    private static decimal? Sum(IReadOnlyList<Record> rows, string target, RowErrors errors) =>
+        rows.Any(row => row[target] is not null) ? rows.Sum(row => row.Number(target, errors) ?? 0) : null;
 }

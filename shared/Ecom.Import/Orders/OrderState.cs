@@ -7,7 +7,7 @@ namespace Ecom.Import.Orders;
 public sealed class OrderState
 {
     public const string Sale = "sale";
-    public const string Nothing = "none";
+    public const string None = "none";
     public const string Refund = "refund";
 
     private static readonly SearchValues<char> _never = SearchValues.Create("0-:./ T");
@@ -20,70 +20,70 @@ public sealed class OrderState
             "zahlung fehlgeschlagen", "storniert", "abgebrochen", "refusée", "échoué", "annulé", "annulée", "rechazado",
             "cancelado", "fallido", "rifiutato", "annullato", "geweigerd", "geannuleerd", "odrzucone", "anulowane",
             "recusado",
-        }.Select(ColumnName.Plain));
+        }.Select(ColumnName.Normalise));
 
     // Unlike pending or failed orders, these never become a sale.
     private static readonly HashSet<string> _cancelled = new(
         ("cancel canceled cancelled wc-cancelled void voided storniert storno abgebrochen annulliert annulé annulée "
             + "cancelado cancelada anulado anulada annullato annullata geannuleerd anulowane anulowano")
-            .Split(' ').Select(ColumnName.Plain));
+            .Split(' ').Select(ColumnName.Normalise));
 
     private readonly bool _isByLine;
 
     public OrderState(IReadOnlyList<Record> rows)
     {
-        var statuses = rows.Where(OrderReader.IsLine).Select(StatusOf).Distinct().ToArray();
+        var statuses = rows.Where(OrderReader.IsLine).Select(GetStatus).Distinct().ToArray();
         _isByLine = statuses.Length > 1 && !statuses.Contains(null) && rows[0].Table == rows[^1].Table
-            && statuses.All(status => status is Sale or Nothing or Refund);
-        var unsold = rows.All(IsNothing) ? rows[0] : null;
+            && statuses.All(status => status is Sale or None or Refund);
+        var unsold = rows.All(IsIgnored) ? rows[0] : null;
         // One unknown status makes the status of the entire order unknown.
-        var stating = rows.FirstOrDefault(row => StatusOf(row) is not (null or Sale or Nothing or Refund))
-            ?? rows.FirstOrDefault(row => StatusOf(row) is not null);
-        Status = unsold is not null ? Nothing : _isByLine ? Sale : stating is null ? null : StatusOf(stating);
-        StatedBy = (unsold ?? stating) is { } row ? (row, WordOf(row)) : null;
+        var withStatus = rows.FirstOrDefault(row => GetStatus(row) is not (null or Sale or None or Refund))
+            ?? rows.FirstOrDefault(row => GetStatus(row) is not null);
+        Status = unsold is not null ? None : _isByLine ? Sale : withStatus is null ? null : GetStatus(withStatus);
+        StatusSource = (unsold ?? withStatus) is { } row ? (row, GetRawStatus(row)) : null;
     }
 
     /// <summary>"sale", "none", "refund" or an unrecognised value; null if the file has no status.</summary>
     public string? Status { get; }
 
     /// <summary>The row and the raw value that determine the status; null if there is none.</summary>
-    public (Record Row, string Word)? StatedBy { get; }
+    public (Record Row, string Word)? StatusSource { get; }
 
     /// <summary>Returns whether an entire order was cancelled, rather than a line, a credit note or a quote.</summary>
     public static bool AreCancelled(IReadOnlyList<Record> rows)
     {
-        var stating = rows.Where(row => row[Targets.Type] is not (Refund or Nothing)
-            && (IsCancelled(row) || StatusOf(row) is not null)).ToArray();
-        return stating.Length > 0 && Array.TrueForAll(stating, row => IsCancelled(row)
-            || _cancelled.Contains(ColumnName.Plain(FieldWords.Unnumbered(WordOf(row)))));
+        var withStatus = rows.Where(row => row[Targets.Type] is not (Refund or None)
+            && (IsCancelled(row) || GetStatus(row) is not null)).ToArray();
+        return withStatus.Length > 0 && Array.TrueForAll(withStatus, row => IsCancelled(row)
+            || _cancelled.Contains(ColumnName.Normalise(FieldWords.TrimNumber(GetRawStatus(row)))));
     }
 
     /// <summary>Returns whether a row is neither a sale nor a return, such as postage or a cancelled line.</summary>
-    public bool IsNothing(Record row) =>
-        row[Targets.Type] == Nothing || (_isByLine && StatusOf(row) == Nothing)
-        || (IsCancelled(row) && StatusOf(row) != Refund);
+    public bool IsIgnored(Record row) =>
+        row[Targets.Type] == None || (_isByLine && GetStatus(row) == None)
+        || (IsCancelled(row) && GetStatus(row) != Refund);
 
     /// <summary>Returns whether a line was returned while other lines of its order were not.</summary>
-    public bool IsReturned(Record row) => _isByLine && StatusOf(row) == Refund;
+    public bool IsReturned(Record row) => _isByLine && GetStatus(row) == Refund;
 
     // A refund overrides the shipping status, and "paid" overrides a shop-specific status.
-    private static string? StatusOf(Record row)
+    private static string? GetStatus(Record row)
     {
         var (status, payment) = (row[Targets.Status], row[Targets.PaymentStatus]);
         return (status, payment) switch
         {
-            (Nothing, _) => Nothing,
+            (None, _) => None,
             // Goods may ship before they are paid for, but not after the payment has failed.
-            (_, Nothing) when _failed.Contains(ColumnName.Plain(row.Stated(Targets.PaymentStatus)!)) => Nothing,
+            (_, None) when _failed.Contains(ColumnName.Normalise(row.Raw(Targets.PaymentStatus)!)) => None,
             (_, Refund) => Refund,
-            (not (null or Sale or Refund), Sale or Nothing) => payment,
+            (not (null or Sale or Refund), Sale or None) => payment,
             _ => status ?? payment,
         };
     }
 
-    private static string WordOf(Record row) =>
-        row.Stated(row[Targets.Type] == Nothing ? Targets.Type : Targets.Status)
-        ?? (IsCancelled(row) ? Targets.Cancelled : row.Stated(Targets.PaymentStatus) ?? "");
+    private static string GetRawStatus(Record row) =>
+        row.Raw(row[Targets.Type] == None ? Targets.Type : Targets.Status)
+        ?? (IsCancelled(row) ? Targets.Cancelled : row.Raw(Targets.PaymentStatus) ?? "");
 
     // The value is a flag or a time. Databases write 0000-00-00 for never.
     private static bool IsCancelled(Record row) =>

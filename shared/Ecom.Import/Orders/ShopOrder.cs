@@ -78,18 +78,18 @@ public sealed record ShopOrder
     public bool IsFree => Sold.Count > 0 && Sold.All(line => line.Amount == 0);
 
     /// <summary>Whether this is a return document, such as a credit note, rather than an order.</summary>
-    public bool IsReturnDocument => Sold.Count == 0 && Returned.Count > 0 && !IsOfOrder;
+    public bool IsReturnDocument => Sold.Count == 0 && Returned.Count > 0 && !RefersToOrder;
 
     /// <summary>Whether this is a refund that refers to its order by id.</summary>
-    public bool IsOfOrder { get; init; }
+    public bool RefersToOrder { get; init; }
 
     /// <summary>The amount refunded without returned lines; null if there is none.</summary>
-    public decimal? PaidBack => Returned.Count > 0 ? null
+    public decimal? RefundAmount => Returned.Count > 0 ? null
         : Refunded is > 0 ? Refunded
         : IsRefunded && Paid > 0 ? Paid : null;
 
     /// <summary>Whether the order was refunded in full.</summary>
-    public bool IsPaidBackInFull => IsRefunded || PaidBack >= Paid;
+    public bool IsFullyRefunded => IsRefunded || RefundAmount >= Paid;
 }
 
 /// <summary>A line of an order.</summary>
@@ -106,10 +106,10 @@ public sealed record ShopLine
     public required decimal Amount { get; init; }
 
     /// <summary>The discount already included in the line total.</summary>
-    public decimal TakenOff { get; init; }
+    public decimal IncludedDiscount { get; init; }
 
     /// <summary>The amount that discount columns subtracted from the price in the file.</summary>
-    public decimal ByColumns { get; init; }
+    public decimal ColumnDiscount { get; init; }
 
     /// <summary>Whether the price in the file already includes all discounts.</summary>
     public bool IsReduced { get; init; }

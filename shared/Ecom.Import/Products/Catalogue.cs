@@ -21,7 +21,7 @@ public sealed class Catalogue
     public int Inactive => _items.Values.Count(item => item.Listed?.GetValueOrDefault("active") is false);
 
     /// <summary>Adds the rows of one product, each of which may be a variant.</summary>
-    public void List(IReadOnlyList<Record> rows, Faults faults)
+    public void AddListing(IReadOnlyList<Record> rows, RowErrors errors)
     {
         // A row without a price is the parent of the others, unless it names a variant.
         var variants = rows
@@ -38,39 +38,39 @@ public sealed class Catalogue
             var id = row[Targets.Product] ?? row.Key;
             if (id.Length == 0)
             {
-                faults.Add(row, "the product has no code");
+                errors.Add(row, "the product has no code");
                 continue;
             }
 
-            var listed = ListedProduct.Read(id, row, rows, faults);
-            if (faults.Found.Count > 0)
+            var listed = ListedProduct.Read(id, row, rows, errors);
+            if (errors.Found.Count > 0)
             {
                 continue;
             }
 
-            added += ItemOf(id).Listed is null ? 1 : 0;
-            ItemOf(id).List(listed);
-            if (row.Number(Targets.Price, faults) is { } price)
+            added += GetOrAdd(id).Listed is null ? 1 : 0;
+            GetOrAdd(id).AddListing(listed);
+            if (row.Number(Targets.Price, errors) is { } price)
             {
                 _prices[id] = price;
             }
         }
 
         // Do not count a product that another file has already listed.
-        if (faults.Found.Count == 0 && added > 0)
+        if (errors.Found.Count == 0 && added > 0)
         {
             Listed = (Listed.Products + 1, Listed.Variants + added);
         }
     }
 
     /// <summary>Adds the product information in an order.</summary>
-    public void Sell(ShopOrder order)
+    public void AddSale(ShopOrder order)
     {
         _hasUnnamedGoods |= !order.HasLines;
         // In a shop with prices, the name of a free line is a warehouse note.
         foreach (var line in order.Sold.Where(line => line.Amount > 0 || !line.Row.Table.Has(Targets.Price)))
         {
-            ItemOf(line.Product).Sell(order, line);
+            GetOrAdd(line.Product).AddSale(order, line);
         }
     }
 
@@ -86,8 +86,8 @@ public sealed class Catalogue
     /// <param name="changedAt">
     /// The timestamp of products derived from orders, so that the catalogue is not newer than the history.
     /// </param>
-    /// <param name="isWanted">Decides whether to send a product that appears only in orders.</param>
-    public IEnumerable<ReadOnlyMemory<byte>> ToJson(DateTimeOffset changedAt, Func<string, bool> isWanted)
+    /// <param name="shouldSend">Decides whether to send a product that appears only in orders.</param>
+    public IEnumerable<ReadOnlyMemory<byte>> ToJson(DateTimeOffset changedAt, Func<string, bool> shouldSend)
     {
         if (_hasUnnamedGoods)
         {
@@ -100,14 +100,14 @@ public sealed class Catalogue
             });
         }
 
-        var categories = NameCategories.Of(_items.Values.Select(item => item.Name));
+        var categories = NameCategories.Create(_items.Values.Select(item => item.Name));
         foreach (var (id, item) in _items.OrderBy(item => item.Key, StringComparer.Ordinal))
         {
             if (item.Listed is not null)
             {
-                yield return item.ListedJson(id, isWanted);
+                yield return item.ListedJson(id, shouldSend);
             }
-            else if (item.Sales > 0 && isWanted(id))
+            else if (item.Sales > 0 && shouldSend(id))
             {
                 yield return item.SoldJson(id, categories, changedAt);
             }
@@ -117,7 +117,7 @@ public sealed class Catalogue
     /// <summary>Returns the products that were sold at a price, ordered by id.</summary>
     public IReadOnlyList<SoldProduct> ToShop()
     {
-        var categories = NameCategories.Of(_items.Values.Select(item => item.Name));
+        var categories = NameCategories.Create(_items.Values.Select(item => item.Name));
         return
         [
             .. _items.Where(item => item.Value is { Sales: > 0, Price: > 0 })
@@ -132,7 +132,7 @@ public sealed class Catalogue
         ];
     }
 
-    private CatalogueItem ItemOf(string id)
+    private CatalogueItem GetOrAdd(string id)
     {
         if (!_items.TryGetValue(id, out var item))
         {

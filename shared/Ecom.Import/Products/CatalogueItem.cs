@@ -34,7 +34,7 @@ public sealed class CatalogueItem
         .Select(name => name.Key).FirstOrDefault();
 
     /// <summary>Merges the fields from a product file. Other fields from earlier files are kept.</summary>
-    public void List(Dictionary<string, object?> given)
+    public void AddListing(Dictionary<string, object?> given)
     {
         Listed ??= given;
         foreach (var (member, value) in given.Where(one => one.Value is not null))
@@ -44,7 +44,7 @@ public sealed class CatalogueItem
     }
 
     /// <summary>Adds the information in an order line.</summary>
-    public void Sell(ShopOrder order, ShopLine line)
+    public void AddSale(ShopOrder order, ShopLine line)
     {
         Sales++;
         if (order.PlacedAt >= SoldAt)
@@ -62,16 +62,16 @@ public sealed class CatalogueItem
     }
 
     /// <summary>Serializes a listed product for <c>PUT /v1/products/bulk</c>.</summary>
-    public byte[] ListedJson(string id, Func<string, bool> isWanted)
+    public byte[] ListedJson(string id, Func<string, bool> shouldSend)
     {
         var listed = Listed!;
         // Fill in a new product's missing fields from orders.
-        if (!HasName && Name is { } name && isWanted(id))
+        if (!HasName && Name is { } name && shouldSend(id))
         {
             listed["name"] = name;
         }
 
-        if (Price > 0 && !listed.ContainsKey("price") && isWanted(id))
+        if (Price > 0 && !listed.ContainsKey("price") && shouldSend(id))
         {
             (listed["price"], listed["currency"]) = (Price, Currency);
         }

@@ -9,9 +9,9 @@ public static class ListedProduct
     /// <param name="id">The product id.</param>
     /// <param name="row">The variant's row, which has its price, cost and stock.</param>
     /// <param name="rows">All rows of the product. Name, brand and category may appear only in the first.</param>
-    /// <param name="faults">Collects parse errors.</param>
+    /// <param name="errors">Collects parse errors.</param>
     public static Dictionary<string, object?> Read(
-        string id, Record row, IReadOnlyList<Record> rows, Faults faults)
+        string id, Record row, IReadOnlyList<Record> rows, RowErrors errors)
     {
         var product = new Dictionary<string, object?> { ["product_id"] = id, ["merge"] = true, ["backfill"] = true };
         if ((row[Targets.Name] ?? rows.First(Targets.Name)) is { } name)
@@ -21,15 +21,15 @@ public static class ListedProduct
 
         Add("brand", row["brand"] ?? rows.First("brand"));
         Add("category", row["category"] ?? rows.First("category"));
-        Add("price", row.Number(Targets.Price, faults));
-        Add("cost", row.Number("cost", faults));
+        Add("price", row.Number(Targets.Price, errors));
+        Add("cost", row.Number("cost", errors));
         Add("currency", row.Currency());
-        Add("active", row.With(rows, "active")?.Flag("active", faults));
-        Add("available_from", row.Time("from", faults)?.UtcDateTime);
-        Add("available_until", row.Time("until", faults)?.UtcDateTime);
+        Add("active", row.With(rows, "active")?.Flag("active", errors));
+        Add("available_from", row.Time("from", errors)?.UtcDateTime);
+        Add("available_until", row.Time("until", errors)?.UtcDateTime);
         if (row["stock"] is not null || row["available"] is not null)
         {
-            product["stock"] = StockOf(row, faults);
+            product["stock"] = ReadStock(row, errors);
         }
 
         var attributes = row.Table.Fields
@@ -52,9 +52,9 @@ public static class ListedProduct
     }
 
     // Oversold and unavailable products have stock 0. An available product without a count has unknown stock.
-    private static long? StockOf(Record row, Faults faults) =>
-        row.Number("stock", faults) is { } stock ? (long)Math.Max(0, decimal.Floor(stock))
-            : row.Flag("available", faults) == false ? 0 : null;
+    private static long? ReadStock(Record row, RowErrors errors) =>
+        row.Number("stock", errors) is { } stock ? (long)Math.Max(0, decimal.Floor(stock))
+            : row.Flag("available", errors) == false ? 0 : null;
 
     private static Record? With(this Record row, IReadOnlyList<Record> rows, string field) =>
         row[field] is not null ? row : rows.With(field);

@@ -6,7 +6,7 @@ namespace Ecom.Import.Products;
 public static class NameCategories
 {
     // The minimum number of names that a head noun needs to become a category.
-    private const int SmallestCategory = 12;
+    private const int MinCategorySize = 12;
 
     private static readonly HashSet<string> _qualifiers = new(StringComparer.Ordinal)
     {
@@ -17,13 +17,13 @@ public static class NameCategories
     };
 
     /// <returns>A function that returns the category of a name, or null if it has none.</returns>
-    public static Func<string?, string?> Of(IEnumerable<string?> names)
+    public static Func<string?, string?> Create(IEnumerable<string?> names)
     {
         var categories = names
             .Select(name => Nouns(name).FirstOrDefault())
             .OfType<string>()
             .CountBy(noun => noun, StringComparer.Ordinal)
-            .Where(noun => noun.Value >= SmallestCategory)
+            .Where(noun => noun.Value >= MinCategorySize)
             .Select(noun => noun.Key)
             .ToHashSet();
         return name => Nouns(name).FirstOrDefault(categories.Contains);

@@ -6,13 +6,13 @@ namespace Ecom.Import.Reading;
 /// <param name="compare">A total order in which no two items are equal.</param>
 /// <param name="write">Writes one item.</param>
 /// <param name="read">Reads what <paramref name="write"/> wrote.</param>
-/// <param name="mostInMemory">The maximum number of items in memory.</param>
+/// <param name="maxInMemory">The maximum number of items in memory.</param>
 public sealed class DiskSort<T>(
-    Comparison<T> compare, Action<BinaryWriter, T> write, Func<BinaryReader, T> read, int mostInMemory) : IDisposable
+    Comparison<T> compare, Action<BinaryWriter, T> write, Func<BinaryReader, T> read, int maxInMemory) : IDisposable
 {
     private const int BufferBytes = 1 << 16;
 
-    private readonly List<T> _held = [];
+    private readonly List<T> _buffer = [];
     private readonly List<(FileStream File, int Count)> _parts = [];
     private bool _isSorted;
 
@@ -20,14 +20,14 @@ public sealed class DiskSort<T>(
     public int Count { get; private set; }
 
     /// <summary>Opens an empty file for a part.</summary>
-    public Func<FileStream> OpenPart { get; init; } = OpenNameless;
+    public Func<FileStream> OpenPart { get; init; } = OpenUnlinked;
 
     public void Add(T item)
     {
-        _held.Add(item);
+        _buffer.Add(item);
         _isSorted = false;
         Count++;
-        if (_held.Count == mostInMemory)
+        if (_buffer.Count == maxInMemory)
         {
             Spill();
         }
@@ -38,11 +38,11 @@ public sealed class DiskSort<T>(
     {
         if (!_isSorted)
         {
-            _held.Sort(compare);
+            _buffer.Sort(compare);
             _isSorted = true;
         }
 
-        return _parts.Count == 0 ? _held : Merge();
+        return _parts.Count == 0 ? _buffer : Merge();
     }
 
     public void Dispose()
@@ -62,7 +62,7 @@ public sealed class DiskSort<T>(
 
     private IEnumerable<T> Merge()
     {
-        var sources = _parts.Select(Read).Append(_held).Select(part => part.GetEnumerator()).ToArray();
+        var sources = _parts.Select(Read).Append(_buffer).Select(part => part.GetEnumerator()).ToArray();
         try
         {
             var next = new PriorityQueue<IEnumerator<T>, T>(Comparer<T>.Create(compare));
@@ -88,7 +88,7 @@ public sealed class DiskSort<T>(
 
     // The file holds customer data. Only the owner can read it, and it is unlinked at once, so that a killed import
     // leaves nothing behind.
-    private static FileStream OpenNameless()
+    private static FileStream OpenUnlinked()
     {
         var path = Path.Combine(Path.GetTempPath(), $"ecom-import-{Guid.NewGuid():N}");
         var file = new FileStream(path, new FileStreamOptions
@@ -104,13 +104,13 @@ public sealed class DiskSort<T>(
 
     private void Spill()
     {
-        _held.Sort(compare);
+        _buffer.Sort(compare);
         try
         {
             var file = OpenPart();
-            _parts.Add((file, _held.Count));
+            _parts.Add((file, _buffer.Count));
             using var writer = new BinaryWriter(file, Encoding.UTF8, leaveOpen: true);
-            _held.ForEach(item => write(writer, item));
+            _buffer.ForEach(item => write(writer, item));
         }
         catch (IOException full)
         {
@@ -119,7 +119,7 @@ public sealed class DiskSort<T>(
                 full);
         }
 
-        _held.Clear();
+        _buffer.Clear();
     }
 
     private IEnumerable<T> Read((FileStream File, int Count) part)

@@ -9,11 +9,11 @@ namespace Ecom.Import.Reading;
 /// <summary>The events from a shop's files in time order, ready to be sent.</summary>
 public sealed class History : IDisposable
 {
-    private const int MostEventsInMemory = 50_000;
-    private const int MostLines = 100_000;
+    private const int MaxEventsInMemory = 50_000;
+    private const int MaxLines = 100_000;
 
     private readonly DiskSort<PreparedEvent> _events =
-        new(PreparedEvent.Compare, PreparedEvent.Write, PreparedEvent.Read, MostEventsInMemory);
+        new(PreparedEvent.Compare, PreparedEvent.Write, PreparedEvent.Read, MaxEventsInMemory);
     private ulong _content;
 
     private History(IReadOnlyList<MappedTable> tables, RejectedRows rejected, EventJson json) =>
@@ -27,7 +27,7 @@ public sealed class History : IDisposable
 
     public People People { get; } = new();
 
-    public HistoryFigures Figures { get; } = new();
+    public HistoryTotals Figures { get; } = new();
 
     /// <summary>The event serializer, which also holds the time shift.</summary>
     public EventJson Json { get; }
@@ -51,7 +51,7 @@ public sealed class History : IDisposable
     /// <param name="rejected">Collects the rows that cannot be read.</param>
     /// <param name="shift">Added to every time.</param>
     /// <param name="now">The time for records without one.</param>
-    public static History Of(IEnumerable<Record> records, IReadOnlyList<MappedTable> tables, RejectedRows rejected,
+    public static History Create(IEnumerable<Record> records, IReadOnlyList<MappedTable> tables, RejectedRows rejected,
         TimeSpan shift, DateTimeOffset now)
     {
         var history = new History(tables, rejected, new EventJson(shift));
@@ -59,30 +59,30 @@ public sealed class History : IDisposable
         var others = new OtherEvents(history.Json, history.People);
         foreach (var group in Groups(records))
         {
-            var faults = new Faults();
+            var errors = new RowErrors();
             switch (group[0].Kind)
             {
                 case RecordKind.Customers:
-                    history.People.Add(group, faults);
+                    history.People.Add(group, errors);
                     break;
                 case RecordKind.Products:
-                    history.Catalogue.List(group, faults);
+                    history.Catalogue.AddListing(group, errors);
                     break;
                 case RecordKind.Orders:
-                    orders.Add(group, faults);
+                    orders.Add(group, errors);
                     break;
                 default:
-                    history.AddOther(others, group, faults);
+                    history.AddOther(others, group, errors);
                     break;
             }
 
-            if (faults.Found.Count > 0)
+            if (errors.Found.Count > 0)
             {
-                rejected.Add(group, faults);
+                rejected.Add(group, errors);
             }
         }
 
-        foreach (var person in history.People.Facts.Describe(history.Json, history.Figures.Last ?? now))
+        foreach (var person in history.People.Facts.ToEvents(history.Json, history.Figures.Last ?? now))
         {
             history.Add(person);
         }
@@ -109,9 +109,9 @@ public sealed class History : IDisposable
             }
 
             group.Add(record);
-            if (group.Count > MostLines)
+            if (group.Count > MaxLines)
             {
-                throw new SetupException($"{record.Table.Table.Name}: more than {MostLines:N0} rows belong to "
+                throw new SetupException($"{record.Table.Table.Name}: more than {MaxLines:N0} rows belong to "
                     + $"'{record.Key}'. Is the right column mapped as the id?");
             }
         }
@@ -134,11 +134,11 @@ public sealed class History : IDisposable
         _content = unchecked((_content + (item.Content * 31)) ^ (ulong)item.At.UtcTicks);
     }
 
-    private void AddOther(OtherEvents others, IReadOnlyList<Record> group, Faults faults)
+    private void AddOther(OtherEvents others, IReadOnlyList<Record> group, RowErrors errors)
     {
         // A partly sent group could not be corrected, because resending it would count as a duplicate.
-        var events = others.Of(group, faults);
-        foreach (var (name, item) in faults.Found.Count == 0 ? events : [])
+        var events = others.Create(group, errors);
+        foreach (var (name, item) in errors.Found.Count == 0 ? events : [])
         {
             Add(item);
             if (name is not null)

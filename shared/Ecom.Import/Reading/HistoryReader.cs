@@ -4,15 +4,15 @@ using Ecom.Import.Tables;
 namespace Ecom.Import.Reading;
 
 /// <summary>Reads a shop's files into rows, then records, then orders and events.</summary>
-/// <param name="choice">The user's options for reading the files.</param>
-/// <param name="ask">Prompts the user; null if the import is not interactive.</param>
-public sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, string>? ask = null) : IDisposable
+/// <param name="options">The user's options for reading the files.</param>
+/// <param name="prompt">Prompts the user; null if the import is not interactive.</param>
+public sealed class HistoryReader(ReadingChoice options, Func<OpenQuestion, string>? prompt = null) : IDisposable
 {
-    private const int MostRecordsInMemory = 600_000;
+    private const int MaxRecordsInMemory = 600_000;
     private const int RowsPerReport = 500_000;
 
     private readonly RejectedRows _rejected = new();
-    private readonly List<string> _open = [];
+    private readonly List<string> _unresolved = [];
     private readonly Dictionary<MappedTable, GroupedIds[]> _ids = [];
     private IReadOnlyList<MappedTable> _tables = [];
     private DiskSort<Record>? _records;
@@ -22,12 +22,12 @@ public sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, strin
 
     /// <summary>Reads all rows of some files, once.</summary>
     /// <param name="paths">The files.</param>
-    /// <param name="own">The user's mappings.</param>
+    /// <param name="userMappings">The user's mappings.</param>
     /// <param name="progress">Receives the number of rows read.</param>
     /// <exception cref="SetupException">A file is not recognised.</exception>
-    public void Read(IReadOnlyList<string> paths, IReadOnlyList<Mapping> own, Action<int> progress)
+    public void Read(IReadOnlyList<string> paths, IReadOnlyList<Mapping> userMappings, Action<int> progress)
     {
-        _tables = Recognition.Of([.. paths.Select(path => TableFile.Open(path, choice.Encoding))], own);
+        _tables = MappingDetector.Detect([.. paths.Select(path => TableFile.Open(path, options.Encoding))], userMappings);
         _records = NewSort();
         foreach (var table in _tables)
         {
@@ -38,7 +38,7 @@ public sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, strin
                 _records.Add(record);
                 foreach (var column in record.IsRejected ? [] : ids)
                 {
-                    column.See(record.Stated(column.Target));
+                    column.Observe(record.Raw(column.Target));
                 }
 
                 if (_records.Count % RowsPerReport == 0)
@@ -70,16 +70,16 @@ public sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, strin
     /// <exception cref="SetupException">
     /// A format is ambiguous and prompting is not possible. The message names the options.
     /// </exception>
-    public void Settle()
+    public void ResolveFormats()
     {
         foreach (var table in _tables)
         {
-            Decide(table);
+            ResolveFormat(table);
         }
 
-        if (_open.Count > 0)
+        if (_unresolved.Count > 0)
         {
-            throw new SetupException(string.Join('\n', _open));
+            throw new SetupException(string.Join('\n', _unresolved));
         }
 
         var numbers = _tables.SelectMany(table => table.Ungrouped).Select(ids => ids.Target).ToHashSet();
@@ -104,63 +104,63 @@ public sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, strin
 
     /// <summary>Returns the latest time in the records.</summary>
     public DateTimeOffset? FindLast() =>
-        _records!.Sorted().Max(record => record.IsRejected ? null : record.Time(Targets.Time, new Faults()));
+        _records!.Sorted().Max(record => record.IsRejected ? null : record.Time(Targets.Time, new RowErrors()));
 
     /// <summary>Converts the records to events.</summary>
     /// <param name="shift">Added to every time.</param>
     /// <param name="now">The time for records without one.</param>
     public History Build(TimeSpan shift, DateTimeOffset now) =>
-        History.Of(_records!.Sorted(), _tables, _rejected, shift, now);
+        History.Create(_records!.Sorted(), _tables, _rejected, shift, now);
 
     public void Dispose() => _records?.Dispose();
 
     private DiskSort<Record> NewSort() =>
-        new(Record.Compare, (to, record) => record.Write(to), from => Record.Read(from, _tables), MostRecordsInMemory);
+        new(Record.Compare, (to, record) => record.Write(to), from => Record.Read(from, _tables), MaxRecordsInMemory);
 
     private GroupedIds[] FindUngrouped(MappedTable table)
     {
         var grouped = Array.FindAll(_ids[table], ids => ids.AreAllGrouped);
-        return grouped is [{ Example: { } example } first, ..] && (choice.IdsAreNumbers ?? Ask(table, new OpenQuestion(
+        return grouped is [{ Example: { } example } first, ..] && (options.IdsAreNumbers ?? Prompt(table, new OpenQuestion(
             $"{first.Target} ids such as {example} have a thousands separator, as spreadsheets add it, and would not "
                 + $"match {GroupedIds.Digits(example)} elsewhere. Are they numbers? If they were imported as written "
                 + "before, keep them so, or everything counts twice.",
             "--ids", ["numbers", "as-written"])) == "numbers") ? grouped : [];
     }
 
-    private void Decide(MappedTable table)
+    private void ResolveFormat(MappedTable table)
     {
         table.Ungrouped = FindUngrouped(table);
-        table.RepeatedRows = choice.RepeatedRows ?? table.Mapping.RepeatedRows;
-        table.Currency = choice.Currency ?? FindCurrency(table);
-        table.Zone = table.Mapping.TimeZone is { } zone ? TimeZoneInfo.FindSystemTimeZoneById(zone) : choice.Zone;
-        var spelling = table.Spelling;
-        table.Point = choice.Point ?? spelling.Point ?? (Ask(table, new OpenQuestion(
-            (spelling.OpenNumber is { } number ? $"{number} may be thousands or have a fraction."
+        table.RepeatedRows = options.RepeatedRows ?? table.Mapping.RepeatedRows;
+        table.Currency = options.Currency ?? FindCurrency(table);
+        table.Zone = table.Mapping.TimeZone is { } zone ? TimeZoneInfo.FindSystemTimeZoneById(zone) : options.Zone;
+        var spelling = table.Formats;
+        table.DecimalSeparator = options.Point ?? spelling.DecimalSeparator ?? (Prompt(table, new OpenQuestion(
+            (spelling.AmbiguousNumber is { } number ? $"{number} may be thousands or have a fraction."
                 : "some numbers have a point before the fraction, others a comma.")
                 + " Which is the decimal separator?",
             "--decimal", ["comma", "point"])) == "comma" ? ',' : '.');
-        table.Dates = choice.Dates ?? spelling.Dates ?? table.Mapping.Dates ?? (Ask(table, new OpenQuestion(
-            (spelling.OpenDate is { } date ? $"{date} may begin with the day or with the month."
+        table.Dates = options.Dates ?? spelling.Dates ?? table.Mapping.Dates ?? (Prompt(table, new OpenQuestion(
+            (spelling.AmbiguousDate is { } date ? $"{date} may begin with the day or with the month."
                 : "some dates begin with the day, others with the month.") + " Which comes first?",
             "--dates", ["day-first", "month-first"])) == "day-first" ? DateOrder.DayFirst : DateOrder.MonthFirst);
     }
 
     // "$" means USD unless the shop uses another dollar. Crown and yen signs are ambiguous.
     private string? FindCurrency(MappedTable table) =>
-        table.SharedSign is not { } sign || CurrencySign.Sharing(sign).Contains(choice.ShopCurrency) ? null
+        table.SharedSign is not { } sign || CurrencySign.Sharing(sign).Contains(options.ShopCurrency) ? null
             : sign == "$" ? "USD"
-            : Ask(table, new OpenQuestion(
+            : Prompt(table, new OpenQuestion(
                 $"amounts are in {sign.ToLowerInvariant()}. Which currency is it?", "--currency",
                 CurrencySign.Sharing(sign)));
 
-    private string? Ask(MappedTable table, OpenQuestion question)
+    private string? Prompt(MappedTable table, OpenQuestion request)
     {
-        question = question with { Text = $"{table.Table.Name}: {question.Text}" };
-        if (ask is null)
+        request = request with { Text = $"{table.Table.Name}: {request.Text}" };
+        if (prompt is null)
         {
-            _open.Add($"{question.Text} Say {question.Option} {string.Join(" or ", question.Answers)}.");
+            _unresolved.Add($"{request.Text} Say {request.Option} {string.Join(" or ", request.Answers)}.");
         }
 
-        return ask?.Invoke(question);
+        return prompt?.Invoke(request);
     }
 }

@@ -19,28 +19,28 @@ public static class RejectedFile
     /// <summary>Writes a file for each table with rejected rows, and deletes stale files of earlier imports.</summary>
     /// <param name="history">The imported history.</param>
     /// <param name="folder">The default output folder.</param>
-    /// <param name="stated">The user's output file, or a folder if there are several tables.</param>
+    /// <param name="output">The user's output file, or a folder if there are several tables.</param>
     /// <param name="isDryRun">Whether nothing was sent, in which case the files of earlier imports are kept.</param>
     /// <returns>The paths of the written files.</returns>
-    public static IReadOnlyList<string> WriteAll(History history, string folder, string? stated, bool isDryRun = false)
+    public static IReadOnlyList<string> WriteAll(History history, string folder, string? output, bool isDryRun = false)
     {
         var written = new List<string>();
         var names = new HashSet<string>();
         foreach (var table in history.Tables)
         {
-            var reasons = history.Rejected.Of(table);
+            var reasons = history.Rejected.GetReasons(table);
 
             // Files of different folders may have the same name.
-            var stem = NameOf(table.Table.Name);
+            var stem = GetFileStem(table.Table.Name);
             var name = $"{(names.Add(stem) ? stem : $"{stem}-{table.Number + 1}")}.rejected.csv";
-            var path = stated is null ? Path.Combine(folder, name)
-                : history.Tables.Count > 1 || Directory.Exists(stated) ? Path.Combine(stated, name) : stated;
+            var path = output is null ? Path.Combine(folder, name)
+                : history.Tables.Count > 1 || Directory.Exists(output) ? Path.Combine(output, name) : output;
             if (reasons.Count > 0)
             {
                 Write(path, table, reasons);
                 written.Add(path);
             }
-            else if (stated is null && !isDryRun && File.Exists(path))
+            else if (output is null && !isDryRun && File.Exists(path))
             {
                 File.Delete(path);
             }
@@ -70,7 +70,7 @@ public static class RejectedFile
         var columns = table.Header.Index()
             .Where(column => column.Item is not (LineColumn or ReasonColumn)).Select(column => column.Index).ToArray();
         WriteRow(file, [.. columns.Select(column => table.Header[column]), LineColumn, ReasonColumn]);
-        using var rows = table.OpenPlain();
+        using var rows = table.OpenRaw();
         while (rows.Read())
         {
             if (reasons.TryGetValue(rows.Line, out var reason))
@@ -88,7 +88,7 @@ public static class RejectedFile
     }
 
     // "orders.csv.gz" becomes "orders". The name of a sheet or archive entry is appended.
-    private static string NameOf(string table)
+    private static string GetFileStem(string table)
     {
         var parts = table.Replace('/', '-').Split(", ", 2);
         var file = parts[0].EndsWith(".gz", StringComparison.OrdinalIgnoreCase) ? parts[0][..^3] : parts[0];

@@ -7,24 +7,24 @@ namespace Ecom.Import.Sending;
 public static partial class BatchOutcome
 {
     /// <summary>Counts the results and records the accepted orders.</summary>
-    public static Tally TallyOf(SentBatch batch, SentOrders sentBefore)
+    public static Tally ComputeTally(SentBatch batch, SentOrders sentBefore)
     {
         var tally = batch.Tally();
-        var duplicates = batch.Verdicts.Where(one => one.Verdict.Status == Verdict.Duplicate).ToArray();
+        var duplicates = batch.Results.Where(one => one.Verdict.Status == ItemResult.Duplicate).ToArray();
         tally.ChangedEvents = duplicates.Count(one => sentBefore.HasChanged(one.Event));
-        sentBefore.Add(batch.Verdicts.Where(one => one.Verdict.Status != Verdict.Rejected && one.Event.IsOfOrder)
+        sentBefore.Add(batch.Results.Where(one => one.Verdict.Status != ItemResult.Rejected && one.Event.IsOfOrder)
             .Select(one => (one.Event.Id, one.Event.Content)));
         return tally;
     }
 
     /// <summary>Returns the source rows whose event or order line was rejected.</summary>
-    public static IEnumerable<(SourceRow Row, string Reason)> RejectedRowsOf(SentBatch batch)
+    public static IEnumerable<(SourceRow Row, string Reason)> GetRejectedRows(SentBatch batch)
     {
-        foreach (var (item, verdict) in batch.Verdicts)
+        foreach (var (item, result) in batch.Results)
         {
-            if (verdict.Status == Verdict.Rejected)
+            if (result.Status == ItemResult.Rejected)
             {
-                var reason = string.Join(": ", new[] { verdict.Reason, verdict.Detail }.OfType<string>());
+                var reason = string.Join(": ", new[] { result.Reason, result.Detail }.OfType<string>());
                 foreach (var row in item.Rows)
                 {
                     yield return (row, reason);
@@ -33,7 +33,7 @@ public static partial class BatchOutcome
                 continue;
             }
 
-            foreach (var line in verdict.RejectedLines)
+            foreach (var line in result.RejectedLines)
             {
                 if (ProductNumber().Match(line.Path ?? "") is { Success: true } found
                     && int.Parse(found.Groups[1].ValueSpan) is var number && number < item.Rows.Count)

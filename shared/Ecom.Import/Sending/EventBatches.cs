@@ -6,21 +6,21 @@ namespace Ecom.Import.Sending;
 public static class EventBatches
 {
     /// <summary>The maximum number of events or products per request.</summary>
-    public const int MostEvents = 500;
+    public const int MaxEvents = 500;
 
     /// <summary>The server's request limit is 1 MB. The remainder is reserved for the batch envelope.</summary>
-    public const int MostBytes = 1_000_000;
+    public const int MaxBytes = 1_000_000;
 
     /// <param name="items">Events or products.</param>
     /// <param name="length">Returns the size of an item in bytes.</param>
     /// <returns>Consecutive batches. An item above the size limit gets a batch of its own.</returns>
-    public static IEnumerable<IReadOnlyList<T>> Cut<T>(IEnumerable<T> items, Func<T, int> length)
+    public static IEnumerable<IReadOnlyList<T>> Split<T>(IEnumerable<T> items, Func<T, int> length)
     {
         var batch = new List<T>();
         var bytes = 0;
         foreach (var item in items)
         {
-            if (batch.Count == MostEvents || (batch.Count > 0 && bytes + length(item) + 1 > MostBytes))
+            if (batch.Count == MaxEvents || (batch.Count > 0 && bytes + length(item) + 1 > MaxBytes))
             {
                 yield return batch;
                 (batch, bytes) = ([], 0);

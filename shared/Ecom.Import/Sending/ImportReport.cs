@@ -6,7 +6,7 @@ namespace Ecom.Import.Sending;
 /// <summary>The result of an import.</summary>
 public sealed record ImportReport
 {
-    private const double MostRefused = 0.1;
+    private const double MaxRejectedShare = 0.1;
 
     public required string Source { get; init; }
 
@@ -64,7 +64,7 @@ public sealed record ImportReport
 
     /// <summary>Amounts in other currencies.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyDictionary<string, HistoryFigures.Money>? OtherCurrencies { get; init; }
+    public IReadOnlyDictionary<string, HistoryTotals.Money>? OtherCurrencies { get; init; }
 
     /// <summary>The number of unreadable or rejected rows.</summary>
     public int Rejected { get; init; }
@@ -113,18 +113,18 @@ public sealed record ImportReport
     /// </summary>
     public bool IsGood => DryRun ? Rejected == 0
         : Tally.AcceptedEvents + Tally.DuplicateEvents + Products + UnchangedProducts > 0
-            && Rejected + KeptBack <= MostRefused * Rows;
+            && Rejected + KeptBack <= MaxRejectedShare * Rows;
 
     /// <summary>Creates the report of files that have been read but not yet sent.</summary>
     /// <param name="source">Names of the files.</param>
     /// <param name="history">The events read from the files.</param>
     /// <param name="shopCurrency">The currency of amounts without one.</param>
-    public static ImportReport Of(string source, History history, string shopCurrency)
+    public static ImportReport Create(string source, History history, string shopCurrency)
     {
         var figures = history.Figures;
         var currencies = figures.Currencies
             .Select(one => KeyValuePair.Create(one.Key.Length == 0 ? shopCurrency : one.Key, one.Value)).ToArray();
-        var main = currencies.FirstOrDefault().Value ?? new HistoryFigures.Money();
+        var main = currencies.FirstOrDefault().Value ?? new HistoryTotals.Money();
         return new ImportReport
         {
             Source = source,

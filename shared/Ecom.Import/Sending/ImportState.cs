@@ -39,17 +39,17 @@ public sealed record ImportState
     /// <param name="files">The files to import.</param>
     /// <param name="address">The target URL.</param>
     public static ImportState? Find(string folder, IReadOnlyList<string> files, string address) =>
-        Load(PathOf(folder, files)) is { } state && state.Address == address ? state : null;
+        Load(GetPath(folder, files)) is { } state && state.Address == address ? state : null;
 
     /// <summary>Resumes the saved state if the files were read in the same way, and otherwise starts over.</summary>
     /// <remarks>The server detects duplicates, so starting over only costs time.</remarks>
-    public static ImportState Open(string folder, IReadOnlyList<string> files, ImportState begin)
+    public static ImportState Open(string folder, IReadOnlyList<string> files, ImportState initial)
     {
-        var found = Find(folder, files, begin.Address);
-        var state = found?.Reading == begin.Reading && found?.Shift == begin.Shift ? found : begin;
-        state._path = PathOf(folder, files);
+        var found = Find(folder, files, initial.Address);
+        var state = found?.Reading == initial.Reading && found?.Shift == initial.Shift ? found : initial;
+        state._path = GetPath(folder, files);
         ImportFiles.Write(folder, option: null, () => Directory.CreateDirectory(folder));
-        if (ReferenceEquals(state, begin))
+        if (ReferenceEquals(state, initial))
         {
             File.Delete(state.RejectedPath);
         }
@@ -96,10 +96,10 @@ public sealed record ImportState
         }
     }
 
-    private static string PathOf(string folder, IReadOnlyList<string> files) =>
-        Path.Combine(folder, $"{HashOf(files)}.json");
+    private static string GetPath(string folder, IReadOnlyList<string> files) =>
+        Path.Combine(folder, $"{ComputeHash(files)}.json");
 
-    private static string HashOf(IReadOnlyList<string> files)
+    private static string ComputeHash(IReadOnlyList<string> files)
     {
         var hashes = files.Select(file =>
         {

@@ -9,8 +9,8 @@ namespace Ecom.Import.Sending;
 /// <remarks>The events are already serialized. The typed client would parse and serialize each of them again.</remarks>
 public sealed class IngestionGateway(HttpClient http, TimeProvider time)
 {
-    private const int MostAttempts = 20;
-    private static readonly TimeSpan _longestWait = TimeSpan.FromSeconds(30);
+    private const int MaxAttempts = 20;
+    private static readonly TimeSpan _maxDelay = TimeSpan.FromSeconds(30);
     private static readonly MediaTypeHeaderValue _json = new("application/json");
     private static readonly JsonSerializerOptions _web = new(JsonSerializerDefaults.Web);
 
@@ -25,63 +25,63 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
 
     /// <summary>Sends one batch to <c>POST /v1/batch</c>.</summary>
     /// <returns>The results in the order of the events.</returns>
-    public Task<IReadOnlyList<Verdict>> SendEventsAsync(
+    public Task<IReadOnlyList<ItemResult>> SendEventsAsync(
         IEnumerable<ReadOnlyMemory<byte>> events, CancellationToken cancellation) =>
         SendAsync(HttpMethod.Post, "v1/batch", "batch", [.. events], cancellation);
 
     /// <summary>Sends one batch to <c>PUT /v1/products/bulk</c>.</summary>
     /// <returns>The results in the order of the products.</returns>
-    public Task<IReadOnlyList<Verdict>> PutProductsAsync(
+    public Task<IReadOnlyList<ItemResult>> PutProductsAsync(
         IEnumerable<ReadOnlyMemory<byte>> products, CancellationToken cancellation) =>
         SendAsync(HttpMethod.Put, "v1/products/bulk", "products", [.. products], cancellation);
 
-    private async Task<IReadOnlyList<Verdict>> SendAsync(
+    private async Task<IReadOnlyList<ItemResult>> SendAsync(
         HttpMethod method, string path, string array, ReadOnlyMemory<byte>[] items, CancellationToken cancellation)
     {
         for (var attempt = 1; ; attempt++)
         {
-            TimeSpan? asked = null;
+            TimeSpan? retryAfter = null;
             string problem;
             try
             {
                 using var request = new HttpRequestMessage(method, path) { Content = Body(array, items) };
-                using var answer = await http.SendAsync(request, cancellation);
-                if (answer.IsSuccessStatusCode)
+                using var response = await http.SendAsync(request, cancellation);
+                if (response.IsSuccessStatusCode)
                 {
-                    return await ReadVerdictsAsync(answer, items.Length, cancellation);
+                    return await ReadResultsAsync(response, items.Length, cancellation);
                 }
 
-                problem = await DescribeAsync(answer, cancellation);
-                if (answer.StatusCode is not (HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
+                problem = await DescribeAsync(response, cancellation);
+                if (response.StatusCode is not (HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
                     or HttpStatusCode.BadGateway or HttpStatusCode.GatewayTimeout))
                 {
                     throw new SetupException($"{http.BaseAddress}{path} rejected the request: {problem}");
                 }
 
-                asked = answer.Headers.RetryAfter is { } after
+                retryAfter = response.Headers.RetryAfter is { } after
                     ? after.Delta ?? after.Date - time.GetUtcNow()
                     : null;
             }
-            catch (Exception lost) when (lost is HttpRequestException or IOException
-                || (lost is TaskCanceledException && !cancellation.IsCancellationRequested))
+            catch (Exception exception) when (exception is HttpRequestException or IOException
+                || (exception is TaskCanceledException && !cancellation.IsCancellationRequested))
             {
-                problem = lost.Message;
+                problem = exception.Message;
             }
 
-            if (attempt == MostAttempts)
+            if (attempt == MaxAttempts)
             {
                 throw new SetupException(
                     $"{http.BaseAddress}{path} does not answer after {attempt} attempts: {problem}");
             }
 
-            await Task.Delay(Wait(asked, attempt), time, cancellation);
+            await Task.Delay(GetDelay(retryAfter, attempt), time, cancellation);
         }
     }
 
-    private static TimeSpan Wait(TimeSpan? asked, int attempt)
+    private static TimeSpan GetDelay(TimeSpan? retryAfter, int attempt)
     {
-        var wait = asked ?? TimeSpan.FromMilliseconds(250 * Math.Pow(2, attempt - 1));
-        return TimeSpan.FromTicks(Math.Clamp(wait.Ticks, TimeSpan.FromMilliseconds(50).Ticks, _longestWait.Ticks));
+        var wait = retryAfter ?? TimeSpan.FromMilliseconds(250 * Math.Pow(2, attempt - 1));
+        return TimeSpan.FromTicks(Math.Clamp(wait.Ticks, TimeSpan.FromMilliseconds(50).Ticks, _maxDelay.Ticks));
     }
 
     private ByteArrayContent Body(string array, ReadOnlyMemory<byte>[] items)
@@ -106,31 +106,31 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
         return content;
     }
 
-    private async Task<IReadOnlyList<Verdict>> ReadVerdictsAsync(
-        HttpResponseMessage answer, int sent, CancellationToken cancellation)
+    private async Task<IReadOnlyList<ItemResult>> ReadResultsAsync(
+        HttpResponseMessage response, int sent, CancellationToken cancellation)
     {
         try
         {
-            await using var body = await answer.Content.ReadAsStreamAsync(cancellation);
-            var results = (await JsonSerializer.DeserializeAsync<BatchAnswer>(body, _web, cancellation))?.Results ?? [];
+            await using var body = await response.Content.ReadAsStreamAsync(cancellation);
+            var results = (await JsonSerializer.DeserializeAsync<BatchResponse>(body, _web, cancellation))?.Results ?? [];
             return results.Count == sent
                 ? results
                 : throw new SetupException($"{http.BaseAddress} gave {results.Count} results for {sent} events.");
         }
-        catch (JsonException broken)
+        catch (JsonException exception)
         {
-            throw new SetupException($"{http.BaseAddress} did not return a list of results.", broken);
+            throw new SetupException($"{http.BaseAddress} did not return a list of results.", exception);
         }
     }
 
-    private static async Task<string> DescribeAsync(HttpResponseMessage answer, CancellationToken cancellation)
+    private static async Task<string> DescribeAsync(HttpResponseMessage response, CancellationToken cancellation)
     {
-        var text = await answer.Content.ReadAsStringAsync(cancellation);
-        return $"{(int)answer.StatusCode} {answer.ReasonPhrase} {text[..Math.Min(text.Length, 500)]}".TrimEnd();
+        var text = await response.Content.ReadAsStringAsync(cancellation);
+        return $"{(int)response.StatusCode} {response.ReasonPhrase} {text[..Math.Min(text.Length, 500)]}".TrimEnd();
     }
 
-    private sealed record BatchAnswer
+    private sealed record BatchResponse
     {
-        public IReadOnlyList<Verdict> Results { get; init; } = [];
+        public IReadOnlyList<ItemResult> Results { get; init; } = [];
     }
 }

@@ -16,16 +16,16 @@ public sealed class SentOrders(string folder, string address)
     private Dictionary<ulong, ulong>? _known;
 
     /// <summary>Returns whether an event with this id was sent before.</summary>
-    public bool Knows(string id) => Known.ContainsKey(KeyOf(id));
+    public bool Contains(string id) => Known.ContainsKey(GetKey(id));
 
     /// <summary>Returns whether the event was sent before with different content.</summary>
     public bool HasChanged(PreparedEvent item) =>
-        Known.TryGetValue(KeyOf(item.Id), out var content) && content != item.Content;
+        Known.TryGetValue(GetKey(item.Id), out var content) && content != item.Content;
 
     /// <summary>Records the ids that are not yet known.</summary>
     public void Add(IEnumerable<(string Id, ulong Content)> items)
     {
-        var pairs = items.Select(item => (Key: KeyOf(item.Id), item.Content))
+        var pairs = items.Select(item => (Key: GetKey(item.Id), item.Content))
             .Where(pair => Known.TryAdd(pair.Key, pair.Content))
             .SelectMany(pair => BitConverter.GetBytes(pair.Key).Concat(BitConverter.GetBytes(pair.Content)))
             .ToArray();
@@ -37,7 +37,7 @@ public sealed class SentOrders(string folder, string address)
 
     private Dictionary<ulong, ulong> Known => _known ??= Load();
 
-    private ulong KeyOf(string id) => EventJson.HashOf(Encoding.UTF8.GetBytes($"{address}\n{id}"));
+    private ulong GetKey(string id) => EventJson.ComputeHash(Encoding.UTF8.GetBytes($"{address}\n{id}"));
 
     private Dictionary<ulong, ulong> Load()
     {

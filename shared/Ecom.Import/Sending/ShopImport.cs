@@ -39,7 +39,7 @@ public sealed class ShopImport(
                 IdsAreNumbers = false,
             });
         reader.Read(files, [], rows => progress("Reading", rows, 0));
-        reader.Settle();
+        reader.ResolveFormats();
         using var history = reader.Build(FindShift(files, address, moveToPresent, reader), time.GetUtcNow());
         return await SendAsync(files, history, address, shop.Currency, progress, cancellation);
     }
@@ -87,7 +87,7 @@ public sealed class ShopImport(
         total.Add(cancelled);
         onSent?.Invoke(history);
         state.Complete();
-        return ImportReport.Of(string.Join(", ", files.Select(Path.GetFileName)), history, shopCurrency) with
+        return ImportReport.Create(string.Join(", ", files.Select(Path.GetFileName)), history, shopCurrency) with
         {
             DryRun = false,
             Products = state.Products.AcceptedEvents,
@@ -107,8 +107,8 @@ public sealed class ShopImport(
         var sent = state.Batches.Values.Sum(batch => batch.Events);
         await _sender.SendEventsAsync(history.Events, state.Batches.Keys.ToHashSet(), batch =>
         {
-            state.Reject(batch.Number, BatchOutcome.RejectedRowsOf(batch));
-            state.Batches[batch.Number] = BatchOutcome.TallyOf(batch, sentBefore);
+            state.Reject(batch.Number, BatchOutcome.GetRejectedRows(batch));
+            state.Batches[batch.Number] = BatchOutcome.ComputeTally(batch, sentBefore);
             state.Save();
             sent += batch.Events.Count;
             progress("Events", sent, history.EventCount);
@@ -127,7 +127,7 @@ public sealed class ShopImport(
     {
         var tally = new Tally();
         await _sender.SendEventsAsync(
-            history.Cancellations.Where(one => sentBefore.Knows(one.Sale)).Select(one => one.Event),
+            history.Cancellations.Where(one => sentBefore.Contains(one.Sale)).Select(one => one.Event),
             done: new HashSet<int>(),
             batch => tally.Add(batch.Tally()),
             cancellation);
@@ -141,10 +141,10 @@ public sealed class ShopImport(
         const string Listed = "listed-product-";
         const string Sold = "sold-product-";
         var catalogue = history.Catalogue;
-        var open = catalogue.OnlySoldIds.Where(id => !sentBefore.Knows(Listed + id)).ToHashSet();
+        var open = catalogue.OnlySoldIds.Where(id => !sentBefore.Contains(Listed + id)).ToHashSet();
         if (findKnown is not null)
         {
-            open.ExceptWith(await findKnown(open.Where(id => !sentBefore.Knows(Sold + id)).ToArray(), cancellation));
+            open.ExceptWith(await findKnown(open.Where(id => !sentBefore.Contains(Sold + id)).ToArray(), cancellation));
         }
 
         var changedAt = (history.Figures.Last ?? time.GetUtcNow()) + history.Json.Shift;

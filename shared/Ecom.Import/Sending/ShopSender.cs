@@ -13,11 +13,11 @@ public sealed class ShopSender(IngestionGateway gateway)
         IEnumerable<ReadOnlyMemory<byte>> products, CancellationToken cancellation)
     {
         var tally = new Tally();
-        foreach (var batch in EventBatches.Cut(products, product => product.Length))
+        foreach (var batch in EventBatches.Split(products, product => product.Length))
         {
-            foreach (var verdict in await gateway.PutProductsAsync(batch, cancellation))
+            foreach (var result in await gateway.PutProductsAsync(batch, cancellation))
             {
-                tally.Count(verdict, lines: 0);
+                tally.Count(result, lines: 0);
             }
         }
 
@@ -33,20 +33,20 @@ public sealed class ShopSender(IngestionGateway gateway)
         IEnumerable<PreparedEvent> events, IReadOnlySet<int> done, Action<SentBatch> finished,
         CancellationToken cancellation)
     {
-        var batches = EventBatches.Cut(events, item => item.Json.Length).Index()
+        var batches = EventBatches.Split(events, item => item.Json.Length).Index()
             .Where(batch => !done.Contains(batch.Index));
         var options = new ParallelOptions
         {
             MaxDegreeOfParallelism = RequestsInFlight,
             CancellationToken = cancellation,
         };
-        var single = new Lock();
+        var callbackLock = new Lock();
         await Parallel.ForEachAsync(batches, options, async (batch, cancel) =>
         {
-            var verdicts = await gateway.SendEventsAsync(batch.Item.Select(item => item.Json), cancel);
-            lock (single)
+            var results = await gateway.SendEventsAsync(batch.Item.Select(item => item.Json), cancel);
+            lock (callbackLock)
             {
-                finished(new SentBatch(batch.Index, batch.Item, [.. batch.Item.Zip(verdicts)]));
+                finished(new SentBatch(batch.Index, batch.Item, [.. batch.Item.Zip(results)]));
             }
         });
     }
@@ -55,18 +55,18 @@ public sealed class ShopSender(IngestionGateway gateway)
 /// <summary>A batch and the server's result for each of its events.</summary>
 /// <param name="Number">Its number among all batches.</param>
 /// <param name="Events">The events sent.</param>
-/// <param name="Verdicts">The events with their results.</param>
+/// <param name="Results">The events with their results.</param>
 public sealed record SentBatch(
-    int Number, IReadOnlyList<PreparedEvent> Events, IReadOnlyList<(PreparedEvent Event, Verdict Verdict)> Verdicts)
+    int Number, IReadOnlyList<PreparedEvent> Events, IReadOnlyList<(PreparedEvent Event, ItemResult Verdict)> Results)
 {
     public Tally Tally()
     {
         var tally = new Tally();
-        foreach (var (item, verdict) in Verdicts)
+        foreach (var (item, result) in Results)
         {
             // Events derived from an order, such as its refund, have no lines of their own.
             var isOwn = item.Lines > 0 || item.Rows.Count == 0;
-            tally.Count(isOwn ? verdict : verdict with { RejectedLines = [] }, item.Lines);
+            tally.Count(isOwn ? result : result with { RejectedLines = [] }, item.Lines);
         }
 
         return tally;

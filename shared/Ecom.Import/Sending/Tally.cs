@@ -25,25 +25,25 @@ public sealed record Tally
 
     public int Lines => AcceptedLines + DuplicateLines + RejectedLines.Values.Sum();
 
-    public void Count(Verdict verdict, int lines)
+    public void Count(ItemResult result, int lines)
     {
-        switch (verdict.Status)
+        switch (result.Status)
         {
-            case Verdict.Accepted:
+            case ItemResult.Accepted:
                 AcceptedEvents++;
-                CountRejectedLines(verdict);
-                AcceptedLines += Math.Max(0, lines - verdict.RejectedLines.Count);
+                CountRejectedLines(result);
+                AcceptedLines += Math.Max(0, lines - result.RejectedLines.Count);
                 break;
-            case Verdict.Duplicate:
+            case ItemResult.Duplicate:
                 DuplicateEvents++;
                 DuplicateLines += lines;
                 break;
             default:
-                var reason = verdict.Reason ?? "unknown";
+                var reason = result.Reason ?? "unknown";
                 Increase(RejectedEvents, reason, 1);
-                CountRejectedLines(verdict);
+                CountRejectedLines(result);
                 // The remaining lines are rejected with the event. Events that do not come from a file have no lines.
-                Increase(RejectedLines, reason, Math.Max(0, lines - verdict.RejectedLines.Count));
+                Increase(RejectedLines, reason, Math.Max(0, lines - result.RejectedLines.Count));
                 break;
         }
     }
@@ -66,9 +66,9 @@ public sealed record Tally
         }
     }
 
-    private void CountRejectedLines(Verdict verdict)
+    private void CountRejectedLines(ItemResult result)
     {
-        foreach (var line in verdict.RejectedLines)
+        foreach (var line in result.RejectedLines)
         {
             Increase(RejectedLines, line.Reason, 1);
         }

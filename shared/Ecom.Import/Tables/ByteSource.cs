@@ -12,7 +12,7 @@ public sealed record ByteSource(string Name, Func<Stream> Open)
 
     /// <summary>Creates a source for a file.</summary>
     /// <exception cref="SetupException">There is no such file.</exception>
-    public static ByteSource OfFile(string path)
+    public static ByteSource FromFile(string path)
     {
         if (Directory.Exists(path))
         {
@@ -25,15 +25,15 @@ public sealed record ByteSource(string Name, Func<Stream> Open)
     }
 
     /// <summary>Reads the first bytes, up to the given count.</summary>
-    public byte[] Start(int most)
+    public byte[] ReadStart(int max)
     {
         using var bytes = Open();
-        var start = new byte[most];
-        return start[..bytes.ReadAtLeast(start, most, throwOnEndOfStream: false)];
+        var start = new byte[max];
+        return start[..bytes.ReadAtLeast(start, max, throwOnEndOfStream: false)];
     }
 
     /// <summary>Whether this is compressed by gzip.</summary>
-    public bool IsGzip => Start(_gzipStart.Length).AsSpan().SequenceEqual(_gzipStart);
+    public bool IsGzip => ReadStart(_gzipStart.Length).AsSpan().SequenceEqual(_gzipStart);
 
     /// <summary>Returns the decompressed content of a gzip source, and any other source unchanged.</summary>
     /// <exception cref="SetupException">The compressed data is truncated or damaged.</exception>
@@ -47,13 +47,13 @@ public sealed record ByteSource(string Name, Func<Stream> Open)
         var inner = this with { Open = () => new GZipStream(Open(), CompressionMode.Decompress) };
         return inner.TryLength() is not { } length
             ? throw new SetupException($"{Name}: the compressed data is damaged. Download the file again.")
-            : HoldsAll(length) ? inner : throw new SetupException(
+            : IsComplete(length) ? inner : throw new SetupException(
                 $"{Name}: the file is incomplete, its compressed data ends too early. Download it again.");
     }
 
     // GZipStream does not report truncation. A complete file ends with the length of its last member, which is the
     // total length unless several files were concatenated.
-    private bool HoldsAll(long length)
+    private bool IsComplete(long length)
     {
         using var bytes = Open();
         if (!bytes.CanSeek)
@@ -64,8 +64,8 @@ public sealed record ByteSource(string Name, Func<Stream> Open)
         var trailer = new byte[TrailerBytes];
         bytes.Seek(-TrailerBytes, SeekOrigin.End);
         bytes.ReadExactly(trailer);
-        var stated = BitConverter.ToUInt32(trailer);
-        if (stated == (uint)length)
+        var expected = BitConverter.ToUInt32(trailer);
+        if (expected == (uint)length)
         {
             return true;
         }
@@ -81,7 +81,7 @@ public sealed record ByteSource(string Name, Func<Stream> Open)
                 Open = () => new GZipStream(
                     new MemoryStream(compressed, part, compressed.Length - part), CompressionMode.Decompress),
             };
-            if (last.TryLength() == stated)
+            if (last.TryLength() == expected)
             {
                 return true;
             }

@@ -39,7 +39,7 @@ public static class ClockText
         }
 
         text = text.Trim();
-        if (HalfOfDay(text) is > 0 and var length)
+        if (AmPmLength(text) is > 0 and var length)
         {
             hours = (hours % 12) + (text[0] is 'p' or 'P' ? 12 : 0);
             text = text[length..].Trim();
@@ -90,7 +90,7 @@ public static class ClockText
     }
 
     // Returns the length of an AM/PM marker such as "PM", "pm" or the Spanish "p. m."; 0 if there is none.
-    private static int HalfOfDay(ReadOnlySpan<char> text)
+    private static int AmPmLength(ReadOnlySpan<char> text)
     {
         if (text is not ['a' or 'A' or 'p' or 'P', ..])
         {

@@ -7,7 +7,7 @@ public readonly record struct DateNumbers(int First, int Second, int Third, bool
     private const int LastYearOfThisCentury = 69;
 
     /// <summary>Whether the order of day and month is ambiguous.</summary>
-    public bool IsOpen => !BeginsWithYear && First <= Months && Second <= Months && First != Second;
+    public bool IsAmbiguous => !BeginsWithYear && First <= Months && Second <= Months && First != Second;
 
     /// <summary>Reads a date at the beginning of a text.</summary>
     /// <param name="text">The text.</param>

@@ -5,15 +5,15 @@ namespace Ecom.Import.Tables;
 /// </summary>
 public static class FieldRows
 {
-    private const int FewestFields = 3;
+    private const int MinFields = 3;
     private const string Colons = "::";
 
     /// <summary>Returns the non-blank rows with their line numbers.</summary>
-    public static IEnumerable<(int Line, string[] Fields)> Of(Table table)
+    public static IEnumerable<(int Line, string[] Fields)> Read(Table table)
     {
         var first = table.Head.FirstOrDefault(row => row.Any(field => field.Length > 0)) ?? [""];
         var hasColons = first[0].Contains(Colons, StringComparison.Ordinal);
-        return table is TextTable text && (hasColons || first.Length < FewestFields)
+        return table is TextTable text && (hasColons || first.Length < MinFields)
             ? text.Lines.Select(line => (line.Number, Split(line.Text, hasColons)))
             : Cells(table);
     }

@@ -5,10 +5,10 @@ namespace Ecom.Import.Tables;
 /// <summary>Flattens a JSON object into cells named by their paths.</summary>
 public sealed class JsonCells
 {
-    private const int DeepestLevel = 16;
+    private const int MaxDepth = 16;
 
     // Scalar values are repeated in every row, and each object of a nested array gets its own row.
-    private readonly Dictionary<string, string> _once = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _shared = new(StringComparer.Ordinal);
     private readonly List<Dictionary<string, string>> _rows = [];
 
     private JsonCells()
@@ -16,48 +16,48 @@ public sealed class JsonCells
     }
 
     /// <summary>Returns one row per object of a nested array, or a single row if there is no such array.</summary>
-    public static IReadOnlyList<Dictionary<string, string>> Of(JsonElement item)
+    public static IReadOnlyList<Dictionary<string, string>> Flatten(JsonElement item)
     {
         var cells = new JsonCells();
         if (item.ValueKind == JsonValueKind.Array)
         {
-            cells.AddAll(cells._once, 0, "", item, 0);
+            cells.AddAll(cells._shared, 0, "", item, 0);
         }
         else
         {
-            cells.Add(cells._once, 0, "", item, 0);
+            cells.Add(cells._shared, 0, "", item, 0);
         }
 
         foreach (var row in cells._rows)
         {
-            foreach (var (path, text) in cells._once)
+            foreach (var (path, text) in cells._shared)
             {
                 row.TryAdd(path, text);
             }
         }
 
-        return cells._rows.Count > 0 ? cells._rows : [cells._once];
+        return cells._rows.Count > 0 ? cells._rows : [cells._shared];
     }
 
     private void Add(Dictionary<string, string> cells, int row, string path, JsonElement value, int level)
     {
         switch (value.ValueKind)
         {
-            case JsonValueKind.Object when level < DeepestLevel:
+            case JsonValueKind.Object when level < MaxDepth:
                 foreach (var member in value.EnumerateObject())
                 {
                     Add(cells, row, path.Length == 0 ? member.Name : $"{path}.{member.Name}", member.Value, level + 1);
                 }
 
                 break;
-            case JsonValueKind.Array when level < DeepestLevel:
+            case JsonValueKind.Array when level < MaxDepth:
                 AddAll(cells, row, path, value, level);
                 break;
             case JsonValueKind.String:
                 cells.TryAdd(path, value.GetString()!);
                 break;
             case JsonValueKind.Number:
-                cells.TryAdd(path, PlainNumber.Of(value.GetRawText()));
+                cells.TryAdd(path, PlainNumber.Format(value.GetRawText()));
                 break;
             case JsonValueKind.True or JsonValueKind.False:
                 cells.TryAdd(path, value.ValueKind == JsonValueKind.True ? "true" : "false");
@@ -78,7 +78,7 @@ public sealed class JsonCells
             }
             else if (item.TryGetProperty("key", out var key) && item.TryGetProperty("value", out var value))
             {
-                Add(cells, row, $"{path}.{key}", Plain(value), level + 1);
+                Add(cells, row, $"{path}.{key}", Unwrap(value), level + 1);
             }
             else
             {
@@ -98,7 +98,7 @@ public sealed class JsonCells
     }
 
     // BigQuery writes a value under the name of its type: {"string_value":"EUR"}.
-    private static JsonElement Plain(JsonElement value) =>
+    private static JsonElement Unwrap(JsonElement value) =>
         value.ValueKind == JsonValueKind.Object
             ? value.EnumerateObject().Select(member => member.Value)
                 .FirstOrDefault(one => one.ValueKind is not (JsonValueKind.Null or JsonValueKind.Undefined))

@@ -6,11 +6,11 @@ namespace Ecom.Import.Tables;
 public sealed class JsonRowReader(IEnumerator<(int Line, JsonElement Item)> items, IReadOnlyList<string> columns)
     : CellReader
 {
-    private readonly Dictionary<string, int> _places = columns.Index()
+    private readonly Dictionary<string, int> _indexes = columns.Index()
         .DistinctBy(column => column.Item).ToDictionary(column => column.Item, column => column.Index);
 
     // The column "params.*" holds everything inside "params" as a JSON object.
-    private readonly (int Index, string Item)[] _wholes =
+    private readonly (int Index, string Item)[] _wildcards =
         [.. columns.Index().Where(column => column.Item.EndsWith(".*", StringComparison.Ordinal))];
 
     private IReadOnlyList<Dictionary<string, string>>? _rows;
@@ -32,20 +32,20 @@ public sealed class JsonRowReader(IEnumerator<(int Line, JsonElement Item)> item
                 return false;
             }
 
-            (Line, _rows, _next) = (items.Current.Line, JsonCells.Of(items.Current.Item), 0);
-            Fault = items.Current.Item.ValueKind == JsonValueKind.Object ? null : "this is not a JSON object";
+            (Line, _rows, _next) = (items.Current.Line, JsonCells.Flatten(items.Current.Item), 0);
+            Error = items.Current.Item.ValueKind == JsonValueKind.Object ? null : "this is not a JSON object";
         }
 
         Cells = new string?[columns.Count];
         var row = _rows[_next++];
-        foreach (var (place, name) in _wholes)
+        foreach (var (place, name) in _wildcards)
         {
-            Cells[place] = Inside(row, name[..^1]);
+            Cells[place] = SerializeNested(row, name[..^1]);
         }
 
         foreach (var (path, value) in row)
         {
-            if (_places.TryGetValue(path, out var place))
+            if (_indexes.TryGetValue(path, out var place))
             {
                 Cells[place] = value;
             }
@@ -56,7 +56,7 @@ public sealed class JsonRowReader(IEnumerator<(int Line, JsonElement Item)> item
 
     public override void Dispose() => items.Dispose();
 
-    private static string? Inside(Dictionary<string, string> row, string prefix)
+    private static string? SerializeNested(Dictionary<string, string> row, string prefix)
     {
         var inside = row.Where(cell => cell.Key.StartsWith(prefix, StringComparison.Ordinal))
             .ToDictionary(cell => cell.Key[prefix.Length..], cell => cell.Value);

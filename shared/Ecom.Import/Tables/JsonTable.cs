@@ -13,10 +13,10 @@ namespace Ecom.Import.Tables;
 /// </remarks>
 public sealed class JsonTable : Table
 {
-    private const int MostSampled = 500;
+    private const int MaxSampled = 500;
 
     // The fields of a list wrapper. An order has at least an id or a date in addition to these.
-    private static readonly HashSet<string> _aboutLists = new(
+    private static readonly HashSet<string> _wrapperFields = new(
         ("total count offset limit page pages per_page pageSize page_size totalCount total_count totalPages "
             + "total_pages has_more hasMore next previous next_page object url success status code message").Split(' '),
         StringComparer.OrdinalIgnoreCase);
@@ -30,11 +30,11 @@ public sealed class JsonTable : Table
     {
         _source = source;
         _encoding = encoding;
-        (_isByLine, _isArray) = FindForm();
+        (_isByLine, _isArray) = DetectLayout();
         var columns = new OrderedDictionary<string, int>(StringComparer.Ordinal);
-        foreach (var (_, item) in Objects().Take(MostSampled))
+        foreach (var (_, item) in Objects().Take(MaxSampled))
         {
-            foreach (var (path, _) in JsonCells.Of(item).SelectMany(row => row))
+            foreach (var (path, _) in JsonCells.Flatten(item).SelectMany(row => row))
             {
                 columns.TryAdd(path, columns.Count);
             }
@@ -43,14 +43,14 @@ public sealed class JsonTable : Table
         Head = [[.. columns.Keys]];
     }
 
-    public override string Form => _encoding.Name == "UTF-8" ? "JSON" : $"JSON, {_encoding.Name}";
+    public override string Format => _encoding.Name == "UTF-8" ? "JSON" : $"JSON, {_encoding.Name}";
 
     public override IReadOnlyList<string[]> Head { get; }
 
     public override TableReader Open(IReadOnlyList<string> columns) =>
         new JsonRowReader(Objects().GetEnumerator(), columns.Count == 0 ? Head[0] : columns);
 
-    private (bool IsByLine, bool IsArray) FindForm()
+    private (bool IsByLine, bool IsArray) DetectLayout()
     {
         using var text = _encoding.Read(_source);
         while (text.ReadLine() is { } line)
@@ -58,7 +58,7 @@ public sealed class JsonTable : Table
             if (!string.IsNullOrWhiteSpace(line))
             {
                 return line.TrimStart()[0] == '[' ? (false, true)
-                    : (TryParse(line) is { } whole && FindList(whole) is null, false);
+                    : (TryParse(line) is { } parsed && FindList(parsed) is null, false);
             }
         }
 
@@ -67,7 +67,7 @@ public sealed class JsonTable : Table
 
     // A line with invalid JSON becomes a row without fields, so that only this row is rejected.
     private IEnumerable<(int Line, JsonElement Item)> Objects() =>
-        (_isByLine ? ObjectsByLine() : ObjectsOfArray()).Select(one => (one.Line, WholeLetters.Of(one.Item)));
+        (_isByLine ? ObjectsByLine() : ReadArray()).Select(one => (one.Line, Surrogates.Repair(one.Item)));
 
     private IEnumerable<(int Line, JsonElement Item)> ObjectsByLine()
     {
@@ -81,7 +81,7 @@ public sealed class JsonTable : Table
         }
     }
 
-    private IEnumerable<(int Line, JsonElement Item)> ObjectsOfArray()
+    private IEnumerable<(int Line, JsonElement Item)> ReadArray()
     {
         using var bytes = Encoding.CreateTranscodingStream(_source.Open(), _encoding.Encoding, Encoding.UTF8);
         using var items = JsonSerializer.DeserializeAsyncEnumerable<JsonElement>(
@@ -107,11 +107,11 @@ public sealed class JsonTable : Table
         {
             return items.MoveNext();
         }
-        catch (JsonException broken)
+        catch (JsonException error)
         {
             throw new SetupException(
-                $"{_source.Name}, object {number}: this is not JSON, or the file is incomplete ({broken.Message}).",
-                broken);
+                $"{_source.Name}, object {number}: this is not JSON, or the file is incomplete ({error.Message}).",
+                error);
         }
     }
 
@@ -126,7 +126,7 @@ public sealed class JsonTable : Table
         var lists = item.EnumerateObject().Where(member => member.Value.ValueKind == JsonValueKind.Array).ToArray();
         return lists.Length == 1 && lists[0].Value.GetArrayLength() > 0
             && lists[0].Value.EnumerateArray().All(one => one.ValueKind == JsonValueKind.Object)
-            && item.EnumerateObject().All(member => _aboutLists.Contains(member.Name)
+            && item.EnumerateObject().All(member => _wrapperFields.Contains(member.Name)
                 || member.Value.ValueKind is JsonValueKind.Array or JsonValueKind.Object or JsonValueKind.Null)
                 ? lists[0].Value : null;
     }

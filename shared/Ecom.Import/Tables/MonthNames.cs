@@ -47,7 +47,7 @@ public static class MonthNames
                 }
 
                 // Weekdays, "de", "th" and punctuation are ignored.
-                month = length > 0 && _numbers.TryGetValue(PlainLetters.Of(rest[..length]), out var named)
+                month = length > 0 && _numbers.TryGetValue(TextFolding.Fold(rest[..length]), out var named)
                     ? named : month;
                 rest = rest[Math.Max(1, length)..];
                 continue;

@@ -4,11 +4,11 @@ namespace Ecom.Import.Tables;
 public sealed class NamedColumns : IDisposable
 {
     private readonly TableReader _rows;
-    private readonly int[] _places;
+    private readonly int[] _indexes;
 
-    private NamedColumns(Table table, int headerRow, int[] places)
+    private NamedColumns(Table table, int headerRow, int[] indexes)
     {
-        (Table, _places, _rows) = (table, places, table.Open([]));
+        (Table, _indexes, _rows) = (table, indexes, table.Open([]));
         for (var row = 0; row <= headerRow; row++)
         {
             _rows.Read();
@@ -22,7 +22,7 @@ public sealed class NamedColumns : IDisposable
     public int Line => _rows.Line;
 
     /// <summary>The value of a column, by its index in the list of names.</summary>
-    public ReadOnlySpan<char> this[int name] => _rows[_places[name]];
+    public ReadOnlySpan<char> this[int name] => _rows[_indexes[name]];
 
     /// <param name="path">The file.</param>
     /// <param name="names">The column names, compared case-insensitively.</param>
@@ -34,11 +34,11 @@ public sealed class NamedColumns : IDisposable
         {
             foreach (var (row, cells) in table.Head.Index())
             {
-                var places = names.Select(name => Array.FindIndex(
+                var indexes = names.Select(name => Array.FindIndex(
                     cells, cell => cell.Equals(name, StringComparison.OrdinalIgnoreCase))).ToArray();
-                if (!places.Contains(-1))
+                if (!indexes.Contains(-1))
                 {
-                    return new NamedColumns(table, row, places);
+                    return new NamedColumns(table, row, indexes);
                 }
             }
         }
@@ -55,8 +55,8 @@ public sealed class NamedColumns : IDisposable
         {
             if (!_rows.IsBlank)
             {
-                return _rows.Count > _places.Max() ? true
-                    : throw Bad($"{_places.Max() + 1} fields are needed, there are {_rows.Count}");
+                return _rows.Count > _indexes.Max() ? true
+                    : throw Error($"{_indexes.Max() + 1} fields are needed, there are {_rows.Count}");
             }
         }
 
@@ -64,7 +64,7 @@ public sealed class NamedColumns : IDisposable
     }
 
     /// <summary>Creates an error that includes the file name and line number.</summary>
-    public SetupException Bad(string problem) => new($"{Table.Name} line {Line}: {problem}.");
+    public SetupException Error(string problem) => new($"{Table.Name} line {Line}: {problem}.");
 
     public void Dispose() => _rows.Dispose();
 }

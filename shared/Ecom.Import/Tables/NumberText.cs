@@ -5,8 +5,8 @@ namespace Ecom.Import.Tables;
 /// <summary>Reads numbers as shops and spreadsheets write them: "1.250,00", "19.90 EUR", "(5.00)", "1.5E3".</summary>
 public static class NumberText
 {
-    private const int LongestNumber = 60;
-    private const int LongestUnit = 4;
+    private const int MaxNumberLength = 60;
+    private const int MaxUnitLength = 4;
     private const int GroupDigits = 3;
     private const char Minus = '\u2212';
     private const string Signs = "-\u2212\u2013+() \u00a0\u202f";
@@ -30,7 +30,7 @@ public static class NumberText
         }
 
         number = 0;
-        if (!TrySplit(text, out text, out _, out var isNegative) || text.Length > LongestNumber)
+        if (!TrySplit(text, out text, out _, out var isNegative) || text.Length > MaxNumberLength)
         {
             return false;
         }
@@ -72,7 +72,7 @@ public static class NumberText
                 (isFraction, sinceGroup) = (true, -1);
                 plain[length++] = '.';
             }
-            else if (IsBetweenThousands(letter) && !isFraction && length > 0 && sinceGroup is -1 or 2 or GroupDigits)
+            else if (IsGroupSeparator(letter) && !isFraction && length > 0 && sinceGroup is -1 or 2 or GroupDigits)
             {
                 sinceGroup = 0;
             }
@@ -87,11 +87,11 @@ public static class NumberText
             && decimal.TryParse(plain[..length], Plain, CultureInfo.InvariantCulture, out number);
     }
 
-    private static bool IsBetweenThousands(char letter) =>
+    private static bool IsGroupSeparator(char letter) =>
         letter is '.' or ',' or ' ' or '\'' or '\u2019' or '\u00a0' or '\u202f' or '\u2009';
 
     /// <summary>Returns the currency or unit next to a number; empty if there is none.</summary>
-    public static ReadOnlySpan<char> UnitOf(ReadOnlySpan<char> text) =>
+    public static ReadOnlySpan<char> FindUnit(ReadOnlySpan<char> text) =>
         TrySplit(text, out _, out var unit, out _) ? unit : [];
 
     // Accepts "EUR 12.50", "12.50 €", "-$5.00", "($5.00)", "5.00-" and "12,-". Any other surrounding text is rejected.
@@ -122,7 +122,7 @@ public static class NumberText
     private static bool IsUnit(ReadOnlySpan<char> text)
     {
         text = text.Trim();
-        if (text.Length > LongestUnit)
+        if (text.Length > MaxUnitLength)
         {
             return false;
         }

@@ -13,10 +13,10 @@ public abstract class Table
     public DateTimeOffset ModifiedAt { get; set; }
 
     /// <summary>A description of the format, such as "UTF-8" or "cp1252, semicolons".</summary>
-    public abstract string Form { get; }
+    public abstract string Format { get; }
 
     /// <summary>Whether some characters have a different encoding from the rest and are read as U+FFFD.</summary>
-    public virtual bool HasBrokenLetters => false;
+    public virtual bool HasInvalidCharacters => false;
 
     /// <summary>The first raw rows, which include the header.</summary>
     public abstract IReadOnlyList<string[]> Head { get; }
@@ -50,7 +50,7 @@ public abstract class TableReader : IDisposable
     public int Line { get; protected set; }
 
     /// <summary>The reason why the row is unreadable; null if it is readable.</summary>
-    public string? Fault { get; protected set; }
+    public string? Error { get; protected set; }
 
     /// <summary>The number of fields in this row.</summary>
     public abstract int Count { get; }

@@ -7,10 +7,10 @@ namespace Ecom.Import.Tables;
 public static class TableFile
 {
     private const int StartBytes = 1024;
-    private const int DeepestArchive = 2;
+    private const int MaxArchiveDepth = 2;
 
     // The signatures of unsupported formats, with advice for each.
-    private static readonly (string Start, string Kind)[] _others =
+    private static readonly (string Start, string Kind)[] _unsupported =
     [
         ("%PDF", "a PDF document; export the list as CSV or Excel"),
         ("PAR1", "a Parquet file; export it as CSV or JSON"),
@@ -35,7 +35,7 @@ public static class TableFile
     {
         try
         {
-            var tables = Open(ByteSource.OfFile(path), encoding, archives: 0);
+            var tables = Open(ByteSource.FromFile(path), encoding, archives: 0);
             foreach (var table in tables)
             {
                 table.ModifiedAt = File.GetLastWriteTimeUtc(path);
@@ -57,7 +57,7 @@ public static class TableFile
     private static IReadOnlyList<Table> Open(ByteSource source, string? encoding, int archives)
     {
         source = source.Decompressed();
-        var start = source.Start(StartBytes);
+        var start = source.ReadStart(StartBytes);
         var name = source.Name;
         if (start.Length == 0)
         {
@@ -65,7 +65,7 @@ public static class TableFile
         }
 
         var letters = Encoding.Latin1.GetString(start);
-        if (Array.Find(_others, other => letters.StartsWith(other.Start, StringComparison.Ordinal)).Kind is { } kind)
+        if (Array.Find(_unsupported, other => letters.StartsWith(other.Start, StringComparison.Ordinal)).Kind is { } kind)
         {
             throw new SetupException($"{name} is {kind}.");
         }
@@ -109,9 +109,9 @@ public static class TableFile
             return WorkbookTable.Sheets(source);
         }
 
-        if (entries.Contains("mimetype") || entries.Contains("word/document.xml") || archives == DeepestArchive)
+        if (entries.Contains("mimetype") || entries.Contains("word/document.xml") || archives == MaxArchiveDepth)
         {
-            throw new SetupException(archives == DeepestArchive
+            throw new SetupException(archives == MaxArchiveDepth
                 ? $"{source.Name}: archives within archives; unpack them."
                 : $"{source.Name} is a document of another program. Save it as an Excel workbook or as CSV.");
         }

@@ -11,19 +11,19 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
     private const int SampleBytes = 4096;
 
     // A text with more than this many valid characters per invalid one is still treated as UTF-8.
-    private const int WholeForEachSlip = 3;
+    private const int ValidPerInvalid = 3;
 
     // Western words rarely have three accented letters in a row, but other alphabets decoded as cp1252 consist of such
     // runs.
-    private const int LongestAccented = 2;
-    private const int PlainForEachLong = 2;
+    private const int MaxAccentedRun = 2;
+    private const int LongRunRatio = 2;
 
     // Bytes that are unassigned in cp1252.
     private static readonly byte[] _emptyInWestern = [0x81, 0x8d, 0x8f, 0x90, 0x9d];
 
     // ‚ ƒ „ † ‡ ˆ ‰ ‹ ˜ › are rare in Western text, but are lead bytes in Japanese and Chinese code pages.
     private static readonly byte[] _rareInWestern = [0x82, 0x83, 0x84, 0x86, 0x87, 0x88, 0x89, 0x8b, 0x98, 0x9b];
-    private const int OtherForEachRare = 4;
+    private const int RareByteRatio = 4;
     private static readonly TextEncoding _utf8 = new(Encoding.UTF8, "UTF-8");
 
     static TextEncoding() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
@@ -36,11 +36,11 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
     /// Returns the given encoding, or else detects it from the byte order mark or as UTF-8, UTF-16 or cp1252.
     /// </summary>
     /// <exception cref="SetupException">The encoding cannot be detected, or the given name is unknown.</exception>
-    public static TextEncoding Of(ByteSource source, string? stated = null)
+    public static TextEncoding Of(ByteSource source, string? name = null)
     {
-        if (stated is not null)
+        if (name is not null)
         {
-            return Named(stated);
+            return FromName(name);
         }
 
         if (FindUtf16(source) is { } utf16)
@@ -48,10 +48,10 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
             return utf16;
         }
 
-        var (whole, broken, isWestern) = CountLetters(source);
-        return broken == 0 ? _utf8
-            : whole > WholeForEachSlip * broken ? _utf8 with { IsBroken = true }
-            : isWestern ? Named("cp1252")
+        var (valid, invalid, isWestern) = CountCharacters(source);
+        return invalid == 0 ? _utf8
+            : valid > ValidPerInvalid * invalid ? _utf8 with { IsBroken = true }
+            : isWestern ? FromName("cp1252")
             : throw new SetupException(
                 $"{source.Name}: the text is neither UTF-8 nor UTF-16, and it does not look like cp1252. "
                 + "Say what it is, such as --encoding windows-1251.");
@@ -60,21 +60,21 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
     /// <summary>Detects UTF-16 and UTF-8, even if damaged, and reads any other text in the given code page.</summary>
     /// <exception cref="SetupException">The code page is needed and unknown.</exception>
     public static TextEncoding Detect(ByteSource source, string fallbackCodePage) =>
-        FindUtf16(source) ?? CountLetters(source) switch
+        FindUtf16(source) ?? CountCharacters(source) switch
         {
             (_, 0, _) => _utf8,
             var (valid, invalid, _) when valid > invalid => _utf8 with { IsBroken = true },
-            _ => Named(fallbackCodePage),
+            _ => FromName(fallbackCodePage),
         };
 
-    private static TextEncoding? FindUtf16(ByteSource source) => source.Start(SampleBytes) switch
+    private static TextEncoding? FindUtf16(ByteSource source) => source.ReadStart(SampleBytes) switch
     {
         [0xfe, 0xff, ..] or [0, not 0, ..] => new(Encoding.BigEndianUnicode, "UTF-16"),
         [0xff, 0xfe, ..] or [not 0, 0, ..] => new(Encoding.Unicode, "UTF-16"),
-        var start => HasWideLetters(start) ? new(Encoding.Unicode, "UTF-16") : null,
+        var start => LooksLikeUtf16(start) ? new(Encoding.Unicode, "UTF-16") : null,
     };
 
-    private static TextEncoding Named(string name)
+    private static TextEncoding FromName(string name)
     {
         try
         {
@@ -92,18 +92,18 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
         }
     }
 
-    private static bool HasWideLetters(byte[] start)
+    private static bool LooksLikeUtf16(byte[] start)
     {
         var zeros = start.Count(letter => letter == 0);
         return zeros * 3 > start.Length && zeros > 1;
     }
 
     // Counts valid non-ASCII UTF-8 characters and invalid sequences, and checks whether the latter look like cp1252.
-    private static (long Whole, long Broken, bool IsWestern) CountLetters(ByteSource source)
+    private static (long Whole, long Broken, bool IsWestern) CountCharacters(ByteSource source)
     {
         using var bytes = source.Open();
         var buffer = new byte[1 << 17];
-        var (whole, broken, isWestern, kept) = (0L, 0L, true, 0);
+        var (valid, invalid, isWestern, kept) = (0L, 0L, true, 0);
         var (accented, inLongRuns, rare, run) = (0L, 0L, 0L, 0);
         while (true)
         {
@@ -121,18 +121,18 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
 
                 isWestern &= !_emptyInWestern.Contains(rest[0]) || status == System.Buffers.OperationStatus.Done;
                 rare += status != System.Buffers.OperationStatus.Done && _rareInWestern.Contains(rest[0]) ? 1 : 0;
-                whole += status == System.Buffers.OperationStatus.Done ? 1 : 0;
-                broken += status == System.Buffers.OperationStatus.Done ? 0 : 1;
+                valid += status == System.Buffers.OperationStatus.Done ? 1 : 0;
+                invalid += status == System.Buffers.OperationStatus.Done ? 0 : 1;
                 accented += length;
                 run += length;
-                inLongRuns += run > LongestAccented ? length : 0;
+                inLongRuns += run > MaxAccentedRun ? length : 0;
                 rest = rest[length..];
             }
 
             if (read == 0)
             {
-                isWestern &= inLongRuns * PlainForEachLong <= accented && rare * OtherForEachRare <= broken;
-                return (whole, broken, isWestern);
+                isWestern &= inLongRuns * LongRunRatio <= accented && rare * RareByteRatio <= invalid;
+                return (valid, invalid, isWestern);
             }
 
             // A character may span the end of the buffer.

@@ -7,7 +7,7 @@ public static class TextLines
     /// <exception cref="SetupException">The file is missing, incomplete, or of an unknown encoding.</exception>
     public static IEnumerable<(int Number, string Text)> Read(string path)
     {
-        var source = ByteSource.OfFile(path).Decompressed();
+        var source = ByteSource.FromFile(path).Decompressed();
         return Read(source, TextEncoding.Of(source));
     }
 

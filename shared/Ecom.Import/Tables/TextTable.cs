@@ -5,9 +5,9 @@ namespace Ecom.Import.Tables;
 /// <summary>Delimited text. The separator (comma, semicolon, tab or bar) is detected from the first lines.</summary>
 public sealed class TextTable : Table
 {
-    private const int SampleLetters = 1 << 18;
-    private const int LargestRow = 1 << 24;
-    private const int MostSampled = 200;
+    private const int SampleLength = 1 << 18;
+    private const int MaxRowLength = 1 << 24;
+    private const int MaxSampled = 200;
 
     private static readonly (char Sign, string Name)[] _separators =
         [(',', "commas"), (';', "semicolons"), ('\t', "tabs"), ('|', "bars")];
@@ -22,13 +22,13 @@ public sealed class TextTable : Table
         _source = source;
         _encoding = encoding;
         using var text = _encoding.Read(source);
-        var letters = new char[SampleLetters];
+        var letters = new char[SampleLength];
         var sample = new string(letters, 0, text.ReadBlock(letters));
-        var isWhole = sample.Length < SampleLetters;
+        var isComplete = sample.Length < SampleLength;
         _separator = Array.Find(_separators, one => sample.StartsWith($"sep={one.Sign}", StringComparison.Ordinal));
         if (_separator == default)
         {
-            _separator = _separators.MaxBy(one => Evenness(sample, one.Sign, isWhole));
+            _separator = _separators.MaxBy(one => ScoreSeparator(sample, one.Sign, isComplete));
         }
 
         // Tab-separated files often contain unescaped quotation marks.
@@ -45,9 +45,9 @@ public sealed class TextTable : Table
     /// <summary>The raw non-blank lines.</summary>
     public IEnumerable<(int Number, string Text)> Lines => TextLines.Read(_source, _encoding);
 
-    public override string Form => _separator.Sign == ',' ? _encoding.Name : $"{_encoding.Name}, {_separator.Name}";
+    public override string Format => _separator.Sign == ',' ? _encoding.Name : $"{_encoding.Name}, {_separator.Name}";
 
-    public override bool HasBrokenLetters => _encoding.IsBroken;
+    public override bool HasInvalidCharacters => _encoding.IsBroken;
 
     public override IReadOnlyList<string[]> Head { get; }
 
@@ -59,7 +59,7 @@ public sealed class TextTable : Table
         new Reader(Read(new StringReader(text), separator, maxRowLength: int.MaxValue), "text");
 
     private static CsvDataReader Read(
-        TextReader text, char separator, bool hasQuotes = true, int maxRowLength = LargestRow) =>
+        TextReader text, char separator, bool hasQuotes = true, int maxRowLength = MaxRowLength) =>
         CsvDataReader.Create(text, new CsvDataReaderOptions
         {
             HasHeaders = false,
@@ -72,13 +72,13 @@ public sealed class TextTable : Table
         });
 
     // Scores a separator higher if it gives many columns and the same count in most rows.
-    private static double Evenness(string sample, char separator, bool isWhole)
+    private static double ScoreSeparator(string sample, char separator, bool isComplete)
     {
         using var csv = Read(new StringReader(sample), separator);
         var counts = new List<int>();
         try
         {
-            while (counts.Count < MostSampled && csv.Read())
+            while (counts.Count < MaxSampled && csv.Read())
             {
                 if (csv.RowFieldCount > 1 || !csv.GetFieldSpan(0).IsWhiteSpace())
                 {
@@ -91,7 +91,7 @@ public sealed class TextTable : Table
             return 0;
         }
 
-        if (!isWhole && counts is { Count: > 1 and < MostSampled })
+        if (!isComplete && counts is { Count: > 1 and < MaxSampled })
         {
             counts.RemoveAt(counts.Count - 1);
         }
@@ -123,11 +123,11 @@ public sealed class TextTable : Table
                     return false;
                 }
             }
-            catch (Exception broken) when (broken is CsvFormatException or CsvRecordTooLargeException)
+            catch (Exception error) when (error is CsvFormatException or CsvRecordTooLargeException)
             {
                 throw new SetupException(
                     $"{name} line {_next}: a quotation mark is opened and not closed, or the file is incomplete.",
-                    broken);
+                    error);
             }
 
             Line = _next++;

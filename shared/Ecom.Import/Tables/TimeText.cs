@@ -34,34 +34,34 @@ public static class TimeText
         text = text.Trim();
         if (DateNumbers.TryRead(text, out var numbers, out var rest))
         {
-            return numbers.ToDate(order) is { } date && ClockText.TryRead(rest, out var clock, out var stated)
-                && TryPlace(date + clock, stated, zone, out time);
+            return numbers.ToDate(order) is { } date && ClockText.TryRead(rest, out var clock, out var zoneText)
+                && TryApplyZone(date + clock, zoneText, zone, out time);
         }
 
         if (text.IsEmpty || !text.ContainsAnyExcept(_digitsAndPoint))
         {
-            return TryReadCount(text, zone, out time);
+            return TryReadNumeric(text, zone, out time);
         }
 
         return (MonthNames.TryRead(text, out var day, out rest) && ClockText.TryRead(rest, out var hours, out var named)
-                && TryPlace(day + hours, named, zone, out time))
+                && TryApplyZone(day + hours, named, zone, out time))
             || TryReadNamed(text, zone, out time);
     }
 
     /// <summary>Returns whether the text includes a time zone.</summary>
-    public static bool StatesZone(ReadOnlySpan<char> text) =>
+    public static bool HasZone(ReadOnlySpan<char> text) =>
         DateNumbers.TryRead(text.Trim(), out _, out var rest)
-            ? ClockText.TryRead(rest, out _, out var stated) && !stated.IsEmpty
+            ? ClockText.TryRead(rest, out _, out var zoneText) && !zoneText.IsEmpty
             : TryRead(text, DateOrder.DayFirst, TimeZoneInfo.Utc, out var here)
                 && TryRead(text, DateOrder.DayFirst, _elsewhere, out var there) && here == there;
 
-    private static bool TryPlace(
-        DateTime local, ReadOnlySpan<char> stated, TimeZoneInfo zone, out DateTimeOffset time)
+    private static bool TryApplyZone(
+        DateTime local, ReadOnlySpan<char> zoneText, TimeZoneInfo zone, out DateTimeOffset time)
     {
         time = default;
-        if (!ClockText.TryReadOffset(stated, out var by))
+        if (!ClockText.TryReadOffset(zoneText, out var by))
         {
-            var named = stated.IsEmpty ? zone : ZoneNames.Find(stated);
+            var named = zoneText.IsEmpty ? zone : ZoneNames.Find(zoneText);
             if (named is null)
             {
                 return false;
@@ -70,13 +70,13 @@ public static class TimeText
             by = named.GetUtcOffset(local);
         }
 
-        var isPlace = local.Ticks - by.Ticks is > 0 and < 3_155_378_975_999_999_999 && by.Duration().TotalHours <= 14;
-        time = isPlace ? new DateTimeOffset(local, by).ToUniversalTime() : default;
-        return isPlace;
+        var isValid = local.Ticks - by.Ticks is > 0 and < 3_155_378_975_999_999_999 && by.Duration().TotalHours <= 14;
+        time = isValid ? new DateTimeOffset(local, by).ToUniversalTime() : default;
+        return isValid;
     }
 
     // Parses 20260311, 20260311091502, Unix time from seconds to nanoseconds, and spreadsheet serial dates.
-    private static bool TryReadCount(ReadOnlySpan<char> text, TimeZoneInfo zone, out DateTimeOffset time)
+    private static bool TryReadNumeric(ReadOnlySpan<char> text, TimeZoneInfo zone, out DateTimeOffset time)
     {
         time = default;
         if (text.StartsWith("20") || text.StartsWith("19"))
@@ -85,7 +85,7 @@ public static class TimeText
             if (form is not null && DateTime.TryParseExact(
                 text, form, CultureInfo.InvariantCulture, DateTimeStyles.None, out var written))
             {
-                return TryPlace(written, default, zone, out time);
+                return TryApplyZone(written, default, zone, out time);
             }
         }
 
@@ -96,7 +96,7 @@ public static class TimeText
 
         if (count is >= FirstSerialDay and <= LastSerialDay)
         {
-            return TryPlace(DateTime.FromOADate((double)count), default, zone, out time);
+            return TryApplyZone(DateTime.FromOADate((double)count), default, zone, out time);
         }
 
         var point = text.IndexOf('.');
@@ -118,7 +118,7 @@ public static class TimeText
         // Require a word, or "10:15 PM" alone would be parsed as a time today.
         return HasWord(text)
             && DateTime.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AdjustToUniversal, out var named)
-            && TryPlace(named, named.Kind == DateTimeKind.Utc ? "UTC" : default(ReadOnlySpan<char>), zone, out time);
+            && TryApplyZone(named, named.Kind == DateTimeKind.Utc ? "UTC" : default(ReadOnlySpan<char>), zone, out time);
     }
 
     private static bool HasWord(ReadOnlySpan<char> text)

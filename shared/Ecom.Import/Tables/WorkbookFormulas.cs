@@ -6,7 +6,7 @@ namespace Ecom.Import.Tables;
 /// <summary>Checks the XML of a workbook for formulas without a stored value.</summary>
 public static class WorkbookFormulas
 {
-    private const int MostCheckedCells = 5_000;
+    private const int MaxCheckedCells = 5_000;
 
     // Libraries that generate workbooks often write formulas without their results.
     public static void RequireValues(ByteSource source)
@@ -34,7 +34,7 @@ public static class WorkbookFormulas
     private static string? FindEmptyFormula(XmlReader xml)
     {
         var (cell, isFormula, hasValue) = ("", false, false);
-        for (var seen = 0; seen < MostCheckedCells && xml.Read();)
+        for (var seen = 0; seen < MaxCheckedCells && xml.Read();)
         {
             if (xml.NodeType != XmlNodeType.Element)
             {

@@ -11,11 +11,11 @@ public sealed class WorkbookTable : Table
     private readonly int _sheet;
 
     // The library scans a sheet when it opens it, so the first caller reuses this open reader.
-    private IExcelDataReader? _begun;
+    private IExcelDataReader? _openReader;
 
     private WorkbookTable(ByteSource source, int sheet, IExcelDataReader workbook)
     {
-        (_source, _sheet, _begun) = (source, sheet, workbook);
+        (_source, _sheet, _openReader) = (source, sheet, workbook);
         var rows = new Reader(workbook, []);
         var head = new List<string[]>();
         while (head.Count < HeadRows && rows.Read())
@@ -26,7 +26,7 @@ public sealed class WorkbookTable : Table
         Head = head;
     }
 
-    public override string Form => "workbook";
+    public override string Format => "workbook";
 
     public override IReadOnlyList<string[]> Head { get; }
 
@@ -59,12 +59,12 @@ public sealed class WorkbookTable : Table
 
     public override TableReader Open(IReadOnlyList<string> columns)
     {
-        if (_begun is not { } begun)
+        if (_openReader is not { } begun)
         {
             return new Reader(Read(_source, _sheet), []);
         }
 
-        _begun = null;
+        _openReader = null;
         return new Reader(begun, Head);
     }
 
@@ -118,7 +118,7 @@ public sealed class WorkbookTable : Table
             Cells = new string?[workbook.FieldCount];
             for (var column = 0; column < Cells.Length; column++)
             {
-                Cells[column] = TextOf(workbook.GetValue(column));
+                Cells[column] = ToText(workbook.GetValue(column));
             }
 
             return true;
@@ -126,9 +126,9 @@ public sealed class WorkbookTable : Table
 
         public override void Dispose() => workbook.Dispose();
 
-        private static string? TextOf(object? value) => value switch
+        private static string? ToText(object? value) => value switch
         {
-            double number => PlainNumber.Of(number.ToString(CultureInfo.InvariantCulture)),
+            double number => PlainNumber.Format(number.ToString(CultureInfo.InvariantCulture)),
             DateTime time => time.ToString("yyyy-MM-dd'T'HH:mm:ss.FFF", CultureInfo.InvariantCulture),
             null => null,
             _ => Convert.ToString(value, CultureInfo.InvariantCulture),

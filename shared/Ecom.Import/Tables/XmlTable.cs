@@ -7,7 +7,7 @@ namespace Ecom.Import.Tables;
 /// <summary>XML whose rows are elements named item, entry, product, order, row or record.</summary>
 public sealed class XmlTable : Table
 {
-    private const int MostSampled = 500;
+    private const int MaxSampled = 500;
     private static readonly HashSet<string> _rowNames =
         new(["item", "entry", "product", "order", "row", "record"], StringComparer.OrdinalIgnoreCase);
 
@@ -18,11 +18,11 @@ public sealed class XmlTable : Table
         _source = source;
         Head =
         [
-            [.. Items().Take(MostSampled).SelectMany(item => Rows(item.Item)).SelectMany(row => row.Keys).Distinct()],
+            [.. Items().Take(MaxSampled).SelectMany(item => Rows(item.Item)).SelectMany(row => row.Keys).Distinct()],
         ];
     }
 
-    public override string Form => "XML";
+    public override string Format => "XML";
 
     public override IReadOnlyList<string[]> Head { get; }
 
@@ -63,25 +63,25 @@ public sealed class XmlTable : Table
 
             return null;
         }
-        catch (XmlException broken)
+        catch (XmlException error)
         {
             throw new SetupException(
-                $"{_source.Name}: this XML is not complete, the file may be cut off ({broken.Message}).", broken);
+                $"{_source.Name}: this XML is not complete, the file may be cut off ({error.Message}).", error);
         }
     }
 
     // Attributes and elements both become fields. Of repeated text elements the first is used, and repeated objects
     // become rows.
     private static IReadOnlyList<Dictionary<string, string>> Rows(XElement item) =>
-        JsonCells.Of(JsonSerializer.SerializeToElement(ObjectOf(item)));
+        JsonCells.Flatten(JsonSerializer.SerializeToElement(ToObject(item)));
 
-    private static Dictionary<string, object> ObjectOf(XElement element)
+    private static Dictionary<string, object> ToObject(XElement element)
     {
         var members = element.Attributes().Where(attribute => !attribute.IsNamespaceDeclaration)
             .ToDictionary(attribute => attribute.Name.LocalName, attribute => (object)attribute.Value);
         foreach (var same in element.Elements().GroupBy(inner => inner.Name.LocalName))
         {
-            var objects = same.Where(inner => inner.HasElements || inner.HasAttributes).Select(ObjectOf).ToArray();
+            var objects = same.Where(inner => inner.HasElements || inner.HasAttributes).Select(ToObject).ToArray();
             members[same.Key] = objects.Length > 1 ? objects : objects.Length == 1 ? objects[0] : same.First().Value;
         }
 

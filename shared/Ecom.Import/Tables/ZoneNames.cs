@@ -6,7 +6,7 @@ namespace Ecom.Import.Tables;
 /// <summary>Time zones as programs name them: "CET", "Europe/Berlin", "Eastern Time", "London".</summary>
 public static class ZoneNames
 {
-    private const int LongestName = 40;
+    private const int MaxNameLength = 40;
 
     // Hours from UTC.
     private static readonly FrozenDictionary<string, double> _short = new Dictionary<string, double>
@@ -38,13 +38,13 @@ public static class ZoneNames
     /// <summary>Returns the time zone with a name; null if it is unknown.</summary>
     public static TimeZoneInfo? Find(ReadOnlySpan<char> name)
     {
-        if (name.Length is 0 or > LongestName || !char.IsLetter(name[0]))
+        if (name.Length is 0 or > MaxNameLength || !char.IsLetter(name[0]))
         {
             return null;
         }
 
         if (!_found.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(name, out var zone)
-            && Look(name.ToString()) is { } found)
+            && Resolve(name.ToString()) is { } found)
         {
             _found[name.ToString()] = zone = found;
         }
@@ -52,7 +52,7 @@ public static class ZoneNames
         return zone;
     }
 
-    private static TimeZoneInfo? Look(string name) =>
+    private static TimeZoneInfo? Resolve(string name) =>
         _short.TryGetValue(name, out var hours)
             ? TimeZoneInfo.CreateCustomTimeZone(name, TimeSpan.FromHours(hours), name, name)
             : _system.Value.GetValueOrDefault(_regions.GetValueOrDefault(name, name));

@@ -9,7 +9,7 @@ internal static class ConstantValue
     /// Returns whether an expression is always zero or yields the constant zero on some path, such as <c>2 - 2</c>,
     /// <c>amount * 0</c>, <c>amount - amount</c>, <c>coalesce(amount, 0)</c> or <c>max(amount, 0)</c>.
     /// </summary>
-    public static bool CanBeZero(Expression number) => Of(number) == 0 || number switch
+    public static bool CanBeZero(Expression number) => Fold(number) == 0 || number switch
     {
         Negation negation => CanBeZero(negation.Operand),
         Arithmetic { Operator: ArithmeticOperator.Multiply } product =>
@@ -24,22 +24,22 @@ internal static class ConstantValue
     };
 
     /// <summary>Returns the constant value of an expression, or null if it depends on features or is missing.</summary>
-    public static double? Of(Expression number) => number switch
+    public static double? Fold(Expression number) => number switch
     {
         NumberLiteral literal => literal.Value,
-        Negation negation => -Of(negation.Operand),
+        Negation negation => -Fold(negation.Operand),
         Arithmetic arithmetic => Finite(arithmetic.Operator switch
         {
-            ArithmeticOperator.Add => Of(arithmetic.Left) + Of(arithmetic.Right),
-            ArithmeticOperator.Subtract => Of(arithmetic.Left) - Of(arithmetic.Right),
-            ArithmeticOperator.Multiply => Of(arithmetic.Left) * Of(arithmetic.Right),
-            _ => Of(arithmetic.Left) / Of(arithmetic.Right),
+            ArithmeticOperator.Add => Fold(arithmetic.Left) + Fold(arithmetic.Right),
+            ArithmeticOperator.Subtract => Fold(arithmetic.Left) - Fold(arithmetic.Right),
+            ArithmeticOperator.Multiply => Fold(arithmetic.Left) * Fold(arithmetic.Right),
+            _ => Fold(arithmetic.Left) / Fold(arithmetic.Right),
         }),
-        Call call => OfCall(call),
+        Call call => FoldCall(call),
         _ => null,
     };
 
-    private static double? OfCall(Call call)
+    private static double? FoldCall(Call call)
     {
         if (call is { Function: "length", Arguments: [TextLiteral text] })
         {
@@ -51,7 +51,7 @@ internal static class ConstantValue
             return null;
         }
 
-        var arguments = call.Arguments.Select(Of).ToArray();
+        var arguments = call.Arguments.Select(Fold).ToArray();
         if (arguments.Contains(null))
         {
             return null;

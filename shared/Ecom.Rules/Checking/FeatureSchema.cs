@@ -68,7 +68,7 @@ public sealed class FeatureSchema
     internal FeatureSlot? Find(Call call) => Measure.Read(call) is { } measure ? Find(measure.Feature) : null;
 
     /// <summary>Returns the feature name closest to a misspelt one, or null if none is close.</summary>
-    public string? Nearest(string name)
+    public string? FindNearest(string name)
     {
         var nearest = Features
             .Select(feature => (feature.Name, Distance: Distance(name, feature.Name)))

@@ -8,37 +8,37 @@ namespace Ecom.Rules.Checking;
 /// schema under exactly that text.
 /// </summary>
 /// <param name="Name">The name of the measure, such as "interest".</param>
-/// <param name="Of">The argument, such as "Mugs".</param>
-public sealed record Measure(string Name, string Of)
+/// <param name="Argument">The argument, such as "Mugs".</param>
+public sealed record Measure(string Name, string Argument)
 {
     /// <summary>The feature name in the schema.</summary>
-    public string Feature => ExpressionText.Write(new Call(Name, [new TextLiteral(Of)]));
+    public string Feature => ExpressionText.Write(new Call(Name, [new TextLiteral(Argument)]));
 
     /// <summary>Returns the distinct measures that a rule uses, or none if it cannot be parsed.</summary>
     /// <param name="text">The text form of the rule.</param>
-    public static IReadOnlyList<Measure> In(string text) =>
+    public static IReadOnlyList<Measure> FindAll(string text) =>
         Parser.TryParse(text, RuleLimits.Default, out var expression, out _)
-            ? [.. PartsOf(expression).Select(Read).OfType<Measure>().Distinct()]
+            ? [.. Flatten(expression).Select(Read).OfType<Measure>().Distinct()]
             : [];
 
     /// <summary>Returns the distinct measures that a rule uses, or none if it cannot be parsed.</summary>
     /// <param name="json">The JSON form of the rule.</param>
-    public static IReadOnlyList<Measure> In(JsonElement json) =>
+    public static IReadOnlyList<Measure> FindAll(JsonElement json) =>
         JsonParser.TryParse(json, RuleLimits.Default, out var expression, out _)
-            ? [.. PartsOf(expression).Select(Read).OfType<Measure>().Distinct()]
+            ? [.. Flatten(expression).Select(Read).OfType<Measure>().Distinct()]
             : [];
 
     /// <summary>
     /// Returns the measure that an expression represents, or null if it is a built-in function or not such a call.
     /// </summary>
     internal static Measure? Read(Expression part) =>
-        part is Call { Arguments: [TextLiteral of] } call && Function.Find(call.Function) is null
-            ? new Measure(call.Function, of.Value) : null;
+        part is Call { Arguments: [TextLiteral argument] } call && Function.Find(call.Function) is null
+            ? new Measure(call.Function, argument.Value) : null;
 
     internal static bool IsName(string feature) =>
         Parser.TryParse(feature, RuleLimits.Default, out var expression, out _)
         && Read(expression)?.Feature == feature;
 
-    private static IEnumerable<Expression> PartsOf(Expression expression) =>
-        RuleCost.PartsOf(expression).SelectMany(PartsOf).Prepend(expression);
+    private static IEnumerable<Expression> Flatten(Expression expression) =>
+        RuleCost.GetChildren(expression).SelectMany(Flatten).Prepend(expression);
 }

@@ -12,7 +12,7 @@ namespace Ecom.Rules.Checking;
 public readonly record struct RuleCost(int Nodes, int Depth, int Cost)
 {
     /// <summary>Computes the cost of an expression tree.</summary>
-    public static RuleCost Of(Expression expression)
+    public static RuleCost Compute(Expression expression)
     {
         ArgumentNullException.ThrowIfNull(expression);
         var own = expression switch
@@ -24,9 +24,9 @@ public readonly record struct RuleCost(int Nodes, int Depth, int Cost)
             _ => 1,
         };
         var total = new RuleCost(1, 0, own);
-        foreach (var part in PartsOf(expression))
+        foreach (var part in GetChildren(expression))
         {
-            var one = Of(part);
+            var one = Compute(part);
             total = new RuleCost(total.Nodes + one.Nodes, Math.Max(total.Depth, one.Depth), total.Cost + one.Cost);
         }
 
@@ -34,26 +34,26 @@ public readonly record struct RuleCost(int Nodes, int Depth, int Cost)
     }
 
     /// <summary>Returns a diagnostic spanning the entire rule for each limit that is exceeded.</summary>
-    internal IEnumerable<Diagnostic> Excesses(RuleLimits limits, SourceSpan whole)
+    internal IEnumerable<Diagnostic> CheckLimits(RuleLimits limits, SourceSpan span)
     {
         if (Nodes > limits.Nodes)
         {
-            yield return Excess(whole, $"has {Nodes} parts, the limit is {limits.Nodes}");
+            yield return TooExpensive(span, $"has {Nodes} parts, the limit is {limits.Nodes}");
         }
 
         if (Depth > limits.Depth)
         {
-            yield return Excess(whole, $"is nested {Depth} deep, the limit is {limits.Depth}");
+            yield return TooExpensive(span, $"is nested {Depth} deep, the limit is {limits.Depth}");
         }
 
         if (Cost > limits.Cost)
         {
-            yield return Excess(whole, $"costs {Cost}, the limit is {limits.Cost}");
+            yield return TooExpensive(span, $"costs {Cost}, the limit is {limits.Cost}");
         }
     }
 
     /// <summary>Returns the direct children of a node.</summary>
-    internal static IEnumerable<Expression> PartsOf(Expression expression) => expression switch
+    internal static IEnumerable<Expression> GetChildren(Expression expression) => expression switch
     {
         Negation negation => [negation.Operand],
         Inversion inversion => [inversion.Operand],
@@ -65,6 +65,6 @@ public readonly record struct RuleCost(int Nodes, int Depth, int Cost)
         _ => [],
     };
 
-    private static Diagnostic Excess(SourceSpan whole, string what) =>
-        Diagnostic.At(whole, "too-expensive", $"The rule is too expensive: it {what}.");
+    private static Diagnostic TooExpensive(SourceSpan span, string detail) =>
+        Diagnostic.At(span, "too-expensive", $"The rule is too expensive: it {detail}.");
 }

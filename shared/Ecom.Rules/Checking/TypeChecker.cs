@@ -26,11 +26,11 @@ internal sealed class TypeChecker(FeatureSchema schema)
             TextLiteral => RuleType.Text,
             BooleanLiteral => RuleType.Boolean,
             FeatureReference feature => CheckFeature(feature),
-            Negation negation => Wanted(negation.Operand, RuleType.Number, "'-'") ? RuleType.Number : null,
+            Negation negation => Expect(negation.Operand, RuleType.Number, "'-'") ? RuleType.Number : null,
             Arithmetic arithmetic => CheckArithmetic(arithmetic),
             Comparison comparison => CheckComparison(comparison),
             Membership membership => CheckMembership(membership),
-            Inversion inversion => Wanted(inversion.Operand, RuleType.Boolean, "'not'") ? RuleType.Boolean : null,
+            Inversion inversion => Expect(inversion.Operand, RuleType.Boolean, "'not'") ? RuleType.Boolean : null,
             Junction junction => CheckJunction(junction),
             Call call => CheckCall(call),
             _ => throw new ArgumentException($"Unknown part {expression.GetType().Name}.", nameof(expression)),
@@ -48,7 +48,7 @@ internal sealed class TypeChecker(FeatureSchema schema)
     {
         if (Check(rule) is { } type and not RuleType.Boolean)
         {
-            Fail(rule, "type", $"A rule must be a condition, this is a {Shown(type)}: compare it with something.");
+            Fail(rule, "type", $"A rule must be a condition, this is a {TypeName(type)}: compare it with something.");
         }
     }
 
@@ -59,16 +59,16 @@ internal sealed class TypeChecker(FeatureSchema schema)
             return slot.Type;
         }
 
-        var nearest = schema.Nearest(feature.Name) is { } name ? $" Did you mean '{name}'?" : "";
+        var nearest = schema.FindNearest(feature.Name) is { } name ? $" Did you mean '{name}'?" : "";
         return Fail(feature, "unknown-feature", $"There is no feature '{feature.Name}'.{nearest}");
     }
 
     private RuleType? CheckArithmetic(Arithmetic arithmetic)
     {
-        var symbol = $"'{ExpressionText.SymbolOf(arithmetic.Operator)}'";
-        var isLeft = Wanted(arithmetic.Left, RuleType.Number, symbol);
-        var isRight = Wanted(arithmetic.Right, RuleType.Number, symbol);
-        if (isLeft && isRight
+        var symbol = $"'{ExpressionText.GetSymbol(arithmetic.Operator)}'";
+        var isLeftValid = Expect(arithmetic.Left, RuleType.Number, symbol);
+        var isRight = Expect(arithmetic.Right, RuleType.Number, symbol);
+        if (isLeftValid && isRight
             && arithmetic.Operator == ArithmeticOperator.Divide && ConstantValue.CanBeZero(arithmetic.Right))
         {
             return Fail(
@@ -77,7 +77,7 @@ internal sealed class TypeChecker(FeatureSchema schema)
                 + "divided by.");
         }
 
-        return isLeft && isRight ? RuleType.Number : null;
+        return isLeftValid && isRight ? RuleType.Number : null;
     }
 
     private RuleType? CheckComparison(Comparison comparison)
@@ -93,9 +93,9 @@ internal sealed class TypeChecker(FeatureSchema schema)
         {
             return Fail(
                 comparison, "type",
-                $"A {Shown(left.Value)} cannot be compared with a {Shown(right.Value)}: "
-                + $"'{ExpressionText.Write(comparison.Left)}' is a {Shown(left.Value)}, "
-                + $"'{ExpressionText.Write(comparison.Right)}' is a {Shown(right.Value)}.");
+                $"A {TypeName(left.Value)} cannot be compared with a {TypeName(right.Value)}: "
+                + $"'{ExpressionText.Write(comparison.Left)}' is a {TypeName(left.Value)}, "
+                + $"'{ExpressionText.Write(comparison.Right)}' is a {TypeName(right.Value)}.");
         }
 
         if (left != RuleType.Number
@@ -103,7 +103,7 @@ internal sealed class TypeChecker(FeatureSchema schema)
         {
             return Fail(
                 comparison, "type",
-                $"'{ExpressionText.SymbolOf(comparison.Operator)}' compares numbers, these are {Shown(left.Value)}s: "
+                $"'{ExpressionText.GetSymbol(comparison.Operator)}' compares numbers, these are {TypeName(left.Value)}s: "
                 + "they have == and != only.");
         }
 
@@ -124,7 +124,7 @@ internal sealed class TypeChecker(FeatureSchema schema)
                 ? RuleType.Boolean
                 : Fail(
                     membership, "type",
-                    list.Length == 0 ? "The list has no name." : $"Lists hold texts, this is a {Shown(type.Value)}.");
+                    list.Length == 0 ? "The list has no name." : $"Lists hold texts, this is a {TypeName(type.Value)}.");
         }
 
         foreach (var item in membership.Items!)
@@ -133,8 +133,8 @@ internal sealed class TypeChecker(FeatureSchema schema)
             {
                 return Fail(
                     item, "type",
-                    $"A {Shown(type.Value)} cannot be a {Shown(other)}: "
-                    + $"'{ExpressionText.Write(membership.Value)}' is a {Shown(type.Value)}.");
+                    $"A {TypeName(type.Value)} cannot be a {TypeName(other)}: "
+                    + $"'{ExpressionText.Write(membership.Value)}' is a {TypeName(type.Value)}.");
             }
         }
 
@@ -147,7 +147,7 @@ internal sealed class TypeChecker(FeatureSchema schema)
         var isRight = true;
         foreach (var operand in junction.Operands)
         {
-            isRight &= Wanted(operand, RuleType.Boolean, word);
+            isRight &= Expect(operand, RuleType.Boolean, word);
         }
 
         return isRight ? RuleType.Boolean : null;
@@ -167,18 +167,18 @@ internal sealed class TypeChecker(FeatureSchema schema)
                 $"There is no function '{call.Function}'. There are: {string.Join(", ", Function.Names)}.");
         }
 
-        var (least, most) = function.Signature switch
+        var (min, max) = function.Signature switch
         {
             Signature.Number or Signature.TextToNumber or Signature.Anything => (1, 1),
             Signature.Texts => (2, 2),
             Signature.Choice => (3, 3),
             _ => (2, int.MaxValue),
         };
-        if (call.Arguments.Count < least || call.Arguments.Count > most)
+        if (call.Arguments.Count < min || call.Arguments.Count > max)
         {
             return Fail(
                 call, "arguments",
-                $"'{call.Function}' takes {least}{(most > least ? " or more" : "")} arguments, "
+                $"'{call.Function}' takes {min}{(max > min ? " or more" : "")} arguments, "
                 + $"but has {call.Arguments.Count}.");
         }
 
@@ -189,25 +189,25 @@ internal sealed class TypeChecker(FeatureSchema schema)
             Signature.TextToNumber => All(call.Arguments, RuleType.Text, name, RuleType.Number),
             Signature.Texts => All(call.Arguments, RuleType.Text, name, RuleType.Boolean),
             Signature.Anything => Check(call.Arguments[0]) is null ? null : RuleType.Boolean,
-            Signature.Alike => CheckAlike([.. call.Arguments], name),
-            _ => Wanted(call.Arguments[0], RuleType.Boolean, name)
-                ? CheckAlike([.. call.Arguments.Skip(1)], name)
+            Signature.Alike => CheckSameType([.. call.Arguments], name),
+            _ => Expect(call.Arguments[0], RuleType.Boolean, name)
+                ? CheckSameType([.. call.Arguments.Skip(1)], name)
                 : null,
         };
     }
 
-    private RuleType? All(IReadOnlyList<Expression> arguments, RuleType wanted, string name, RuleType result)
+    private RuleType? All(IReadOnlyList<Expression> arguments, RuleType expected, string name, RuleType result)
     {
         var isRight = true;
         foreach (var argument in arguments)
         {
-            isRight &= Wanted(argument, wanted, name);
+            isRight &= Expect(argument, expected, name);
         }
 
         return isRight ? result : null;
     }
 
-    private RuleType? CheckAlike(Expression[] arguments, string name)
+    private RuleType? CheckSameType(Expression[] arguments, string name)
     {
         if (Check(arguments[0]) is not { } first)
         {
@@ -217,17 +217,17 @@ internal sealed class TypeChecker(FeatureSchema schema)
         return All(arguments[1..], first, name, first);
     }
 
-    private bool Wanted(Expression expression, RuleType wanted, string by)
+    private bool Expect(Expression expression, RuleType expected, string by)
     {
         var type = Check(expression);
-        if (type is not null && type != wanted)
+        if (type is not null && type != expected)
         {
             Fail(
                 expression, "type",
-                $"{by} expects a {Shown(wanted)} here, '{ExpressionText.Write(expression)}' is a {Shown(type.Value)}.");
+                $"{by} expects a {TypeName(expected)} here, '{ExpressionText.Write(expression)}' is a {TypeName(type.Value)}.");
         }
 
-        return type == wanted;
+        return type == expected;
     }
 
     private RuleType? Fail(Expression where, string code, string message)
@@ -236,5 +236,5 @@ internal sealed class TypeChecker(FeatureSchema schema)
         return null;
     }
 
-    private static string Shown(RuleType type) => type.ToString().ToLowerInvariant();
+    private static string TypeName(RuleType type) => type.ToString().ToLowerInvariant();
 }

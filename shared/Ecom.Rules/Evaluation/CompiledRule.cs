@@ -16,11 +16,11 @@ public sealed class CompiledRule
         var compiler = new Compiler(schema, types);
         Expression = expression;
         Cost = cost;
-        Features = [.. NamesIn(expression).Distinct(StringComparer.Ordinal)];
-        Lists = [.. PartsIn(expression).OfType<Membership>().Select(part => part.List).OfType<string>().Distinct()];
+        Features = [.. GetNames(expression).Distinct(StringComparer.Ordinal)];
+        Lists = [.. Flatten(expression).OfType<Membership>().Select(part => part.List).OfType<string>().Distinct()];
         _schema = schema;
         _root = compiler.Number(expression);
-        _conditions = [.. ConditionsOf(expression).Select(part => Condition.Of(part, compiler, types))];
+        _conditions = [.. GetConditions(expression).Select(part => Condition.Create(part, compiler, types))];
     }
 
     /// <summary>The schema that the rule was compiled for.</summary>
@@ -30,7 +30,7 @@ public sealed class CompiledRule
     public Expression Expression { get; }
 
     /// <summary>All nodes of the tree, in pre-order.</summary>
-    public IEnumerable<Expression> Parts => PartsIn(Expression);
+    public IEnumerable<Expression> Parts => Flatten(Expression);
 
     /// <summary>The maximum cost of an evaluation.</summary>
     public RuleCost Cost { get; }
@@ -45,7 +45,7 @@ public sealed class CompiledRule
     /// Returns whether the rule matches. A missing result counts as false. It neither throws nor allocates.
     /// </summary>
     /// <param name="vector">The values, in the slots of the schema that the rule was compiled for.</param>
-    public bool Holds(in FeatureVector vector) => _root.Evaluate(vector) == 1;
+    public bool Matches(in FeatureVector vector) => _root.Evaluate(vector) == 1;
 
     /// <summary>
     /// Returns both sides of the rule's first true numeric comparison, for use in a reason text. It does not allocate.
@@ -73,9 +73,9 @@ public sealed class CompiledRule
         foreach (var condition in _conditions)
         {
             var features = new List<ExplainedFeature>();
-            foreach (var name in NamesIn(condition.Source).Distinct(StringComparer.Ordinal))
+            foreach (var name in GetNames(condition.Source).Distinct(StringComparer.Ordinal))
             {
-                features.Add(ValueOf(_schema.Find(name)!.Value, vector));
+                features.Add(ExplainFeature(_schema.Find(name)!.Value, vector));
             }
 
             conditions.Add(new ExplainedCondition
@@ -83,42 +83,42 @@ public sealed class CompiledRule
                 Text = ExpressionText.Write(condition.Source),
                 Span = condition.Source.Span,
                 Holds = condition.Node.Evaluate(vector) == 1,
-                Value = condition.Left is { } left ? Known(left.Evaluate(vector)) : null,
-                Threshold = condition.Right is { } right ? Known(right.Evaluate(vector)) : null,
+                Value = condition.Left is { } left ? FiniteOrNull(left.Evaluate(vector)) : null,
+                Threshold = condition.Right is { } right ? FiniteOrNull(right.Evaluate(vector)) : null,
                 Features = features,
             });
         }
 
-        return new Explanation { Holds = Holds(vector), Conditions = conditions };
+        return new Explanation { Holds = Matches(vector), Conditions = conditions };
     }
 
-    private static ExplainedFeature ValueOf(FeatureSlot feature, in FeatureVector vector) => new()
+    private static ExplainedFeature ExplainFeature(FeatureSlot feature, in FeatureVector vector) => new()
     {
         Name = feature.Name,
-        Number = feature.Type == RuleType.Text ? null : Known(vector.Numbers[feature.Slot]),
+        Number = feature.Type == RuleType.Text ? null : FiniteOrNull(vector.Numbers[feature.Slot]),
         Text = feature.Type == RuleType.Text ? vector.Texts[feature.Slot] : null,
     };
 
-    private static double? Known(double value) => double.IsFinite(value) ? value : null;
+    private static double? FiniteOrNull(double value) => double.IsFinite(value) ? value : null;
 
-    private static IEnumerable<Expression> ConditionsOf(Expression expression) => expression switch
+    private static IEnumerable<Expression> GetConditions(Expression expression) => expression switch
     {
-        Junction junction => junction.Operands.SelectMany(ConditionsOf),
-        Inversion inversion => ConditionsOf(inversion.Operand),
+        Junction junction => junction.Operands.SelectMany(GetConditions),
+        Inversion inversion => GetConditions(inversion.Operand),
         _ => [expression],
     };
 
-    private static IEnumerable<string> NamesIn(Expression expression) =>
-        PartsIn(expression)
+    private static IEnumerable<string> GetNames(Expression expression) =>
+        Flatten(expression)
             .Select(part => part is FeatureReference feature ? feature.Name : Checking.Measure.Read(part)?.Feature)
             .OfType<string>();
 
-    private static IEnumerable<Expression> PartsIn(Expression expression) =>
-        RuleCost.PartsOf(expression).SelectMany(PartsIn).Prepend(expression);
+    private static IEnumerable<Expression> Flatten(Expression expression) =>
+        RuleCost.GetChildren(expression).SelectMany(Flatten).Prepend(expression);
 
     private sealed record Condition(Expression Source, NumberNode Node, NumberNode? Left, NumberNode? Right)
     {
-        public static Condition Of(
+        public static Condition Create(
             Expression source, Compiler compiler, IReadOnlyDictionary<Expression, RuleType> types) =>
             source is Comparison comparison && types[comparison.Left] == RuleType.Number
                 ? new Condition(

@@ -28,7 +28,7 @@ internal sealed class NumberFunctionNode(NumberFunction function, NumberNode arg
 }
 
 /// <summary>Returns the minimum or maximum. The result is missing if any argument is missing.</summary>
-internal sealed class ExtremeNode(bool isLargest, NumberNode[] arguments) : NumberNode
+internal sealed class MinMaxNode(bool isMax, NumberNode[] arguments) : NumberNode
 {
     public override double Evaluate(in FeatureVector vector)
     {
@@ -37,7 +37,7 @@ internal sealed class ExtremeNode(bool isLargest, NumberNode[] arguments) : Numb
         foreach (var argument in arguments.AsSpan(1))
         {
             var value = argument.Evaluate(vector);
-            extreme = isLargest ? Math.Max(extreme, value) : Math.Min(extreme, value);
+            extreme = isMax ? Math.Max(extreme, value) : Math.Min(extreme, value);
         }
 
         return extreme;
@@ -60,16 +60,16 @@ internal sealed class TextFunctionNode(TextFunction function, TextNode text, Tex
 {
     public override double Evaluate(in FeatureVector vector)
     {
-        if (text.Evaluate(vector) is not { } whole || part.Evaluate(vector) is not { } wanted)
+        if (text.Evaluate(vector) is not { } value || part.Evaluate(vector) is not { } search)
         {
             return False;
         }
 
         return Truth(function switch
         {
-            TextFunction.StartsWith => whole.StartsWith(wanted, StringComparison.Ordinal),
-            TextFunction.EndsWith => whole.EndsWith(wanted, StringComparison.Ordinal),
-            _ => whole.Contains(wanted, StringComparison.Ordinal),
+            TextFunction.StartsWith => value.StartsWith(search, StringComparison.Ordinal),
+            TextFunction.EndsWith => value.EndsWith(search, StringComparison.Ordinal),
+            _ => value.Contains(search, StringComparison.Ordinal),
         });
     }
 }

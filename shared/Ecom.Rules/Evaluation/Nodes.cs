@@ -12,7 +12,7 @@ internal abstract class NumberNode
 
     public abstract double Evaluate(in FeatureVector vector);
 
-    protected static double Truth(bool holds) => holds ? True : False;
+    protected static double Truth(bool isTrue) => isTrue ? True : False;
 
     /// <summary>Maps overflow and division by zero to missing, never to infinity.</summary>
     protected static double Finite(double value) => double.IsFinite(value) ? value : double.NaN;

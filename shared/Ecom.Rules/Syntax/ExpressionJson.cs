@@ -47,12 +47,12 @@ public static class ExpressionJson
             case Arithmetic arithmetic:
                 writer.WriteString("kind", "arithmetic");
                 WriteBinary(
-                    writer, ExpressionText.SymbolOf(arithmetic.Operator), arithmetic.Left, arithmetic.Right);
+                    writer, ExpressionText.GetSymbol(arithmetic.Operator), arithmetic.Left, arithmetic.Right);
                 break;
             case Comparison comparison:
                 writer.WriteString("kind", "compare");
                 WriteBinary(
-                    writer, ExpressionText.SymbolOf(comparison.Operator), comparison.Left, comparison.Right);
+                    writer, ExpressionText.GetSymbol(comparison.Operator), comparison.Left, comparison.Right);
                 break;
             default:
                 WriteLogic(writer, expression);

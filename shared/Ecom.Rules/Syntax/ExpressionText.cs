@@ -19,7 +19,7 @@ public static class ExpressionText
     }
 
     /// <summary>Returns the symbol of a comparison operator.</summary>
-    public static string SymbolOf(ComparisonOperator operation) => operation switch
+    public static string GetSymbol(ComparisonOperator operation) => operation switch
     {
         ComparisonOperator.Equal => "==",
         ComparisonOperator.NotEqual => "!=",
@@ -31,7 +31,7 @@ public static class ExpressionText
     };
 
     /// <summary>Returns the symbol of an arithmetic operator.</summary>
-    public static string SymbolOf(ArithmeticOperator operation) => operation switch
+    public static string GetSymbol(ArithmeticOperator operation) => operation switch
     {
         ArithmeticOperator.Add => "+",
         ArithmeticOperator.Subtract => "-",
@@ -40,18 +40,18 @@ public static class ExpressionText
         _ => throw new ArgumentOutOfRangeException(nameof(operation)),
     };
 
-    internal static string Shown(double number) => number.ToString("R", CultureInfo.InvariantCulture);
+    internal static string FormatNumber(double number) => number.ToString("R", CultureInfo.InvariantCulture);
 
-    private static void Write(StringBuilder text, Expression expression, int least)
+    private static void Write(StringBuilder text, Expression expression, int minLevel)
     {
-        var isWrapped = LevelOf(expression) < least;
+        var isWrapped = GetLevel(expression) < minLevel;
         text.Append(isWrapped ? "(" : "");
         switch (expression)
         {
             case Junction junction:
                 WriteAll(
                     text, junction.Operands, junction.Operator == LogicalOperator.Or ? " or " : " and ",
-                    LevelOf(junction) + 1);
+                    GetLevel(junction) + 1);
                 break;
             case Inversion inversion:
                 text.Append("not ");
@@ -59,14 +59,14 @@ public static class ExpressionText
                 break;
             case Comparison comparison:
                 WriteBinary(
-                    text, comparison.Left, SymbolOf(comparison.Operator), comparison.Right, SumLevel, SumLevel);
+                    text, comparison.Left, GetSymbol(comparison.Operator), comparison.Right, SumLevel, SumLevel);
                 break;
             case Membership membership:
                 WriteMembership(text, membership);
                 break;
             case Arithmetic arithmetic:
-                var level = LevelOf(arithmetic);
-                WriteBinary(text, arithmetic.Left, SymbolOf(arithmetic.Operator), arithmetic.Right, level, level + 1);
+                var level = GetLevel(arithmetic);
+                WriteBinary(text, arithmetic.Left, GetSymbol(arithmetic.Operator), arithmetic.Right, level, level + 1);
                 break;
             case Negation negation:
                 // A minus directly before a number would be parsed as part of the literal.
@@ -91,7 +91,7 @@ public static class ExpressionText
         switch (expression)
         {
             case NumberLiteral number:
-                text.Append(Shown(number.Value));
+                text.Append(FormatNumber(number.Value));
                 break;
             case TextLiteral literal:
                 WriteQuoted(text, literal.Value);
@@ -124,21 +124,21 @@ public static class ExpressionText
         text.Append(')');
     }
 
-    private static void WriteAll(StringBuilder text, IReadOnlyList<Expression> parts, string between, int least)
+    private static void WriteAll(StringBuilder text, IReadOnlyList<Expression> parts, string separator, int minLevel)
     {
         foreach (var (index, part) in parts.Index())
         {
-            text.Append(index > 0 ? between : "");
-            Write(text, part, least);
+            text.Append(index > 0 ? separator : "");
+            Write(text, part, minLevel);
         }
     }
 
     private static void WriteBinary(
-        StringBuilder text, Expression left, string symbol, Expression right, int leastLeft, int leastRight)
+        StringBuilder text, Expression left, string symbol, Expression right, int minLeft, int minRight)
     {
-        Write(text, left, leastLeft);
+        Write(text, left, minLeft);
         text.Append(' ').Append(symbol).Append(' ');
-        Write(text, right, leastRight);
+        Write(text, right, minRight);
     }
 
     private static void WriteQuoted(StringBuilder text, string value)

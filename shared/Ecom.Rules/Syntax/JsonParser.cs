@@ -55,7 +55,7 @@ public sealed class JsonParser
                 path, $"The rule is nested more than {_limits.Depth} deep, which is the limit.", "too-expensive");
         }
 
-        var kind = TextOf(element, "kind", path);
+        var kind = ReadText(element, "kind", path);
         var expression = kind is null ? null : ReadKind(element, kind, path);
         _depth--;
         return expression;
@@ -63,25 +63,25 @@ public sealed class JsonParser
 
     private Expression? ReadKind(JsonElement element, string kind, string path) => kind switch
     {
-        "number" => Known(element, path, "value") ? ReadNumber(element, path) : null,
-        "text" => Known(element, path, "value") && TextOf(element, "value", path) is { } value
+        "number" => HasOnly(element, path, "value") ? ReadNumber(element, path) : null,
+        "text" => HasOnly(element, path, "value") && ReadText(element, "value", path) is { } value
             ? new TextLiteral(value)
             : null,
-        "boolean" => Known(element, path, "value") ? ReadBoolean(element, path) : null,
-        "feature" => Known(element, path, "name") ? ReadFeature(element, path) : null,
-        "negate" => Known(element, path, "of") && One(element, "of", path) is { } number
+        "boolean" => HasOnly(element, path, "value") ? ReadBoolean(element, path) : null,
+        "feature" => HasOnly(element, path, "name") ? ReadFeature(element, path) : null,
+        "negate" => HasOnly(element, path, "of") && ReadChild(element, "of", path) is { } number
             ? new Negation(number)
             : null,
-        "not" => Known(element, path, "of") && One(element, "of", path) is { } condition
+        "not" => HasOnly(element, path, "of") && ReadChild(element, "of", path) is { } condition
             ? new Inversion(condition)
             : null,
-        "and" or "or" => Known(element, path, "of") ? ReadJunction(element, kind, path) : null,
-        "arithmetic" => Known(element, path, "operator", "left", "right") ? ReadArithmetic(element, path) : null,
-        "compare" => Known(element, path, "operator", "left", "right") ? ReadComparison(element, path) : null,
-        "in" or "not-in" => Known(element, path, "value", "items", "list")
+        "and" or "or" => HasOnly(element, path, "of") ? ReadJunction(element, kind, path) : null,
+        "arithmetic" => HasOnly(element, path, "operator", "left", "right") ? ReadArithmetic(element, path) : null,
+        "compare" => HasOnly(element, path, "operator", "left", "right") ? ReadComparison(element, path) : null,
+        "in" or "not-in" => HasOnly(element, path, "value", "items", "list")
             ? ReadMembership(element, kind == "not-in", path)
             : null,
-        "call" => Known(element, path, "function", "arguments") ? ReadCall(element, path) : null,
+        "call" => HasOnly(element, path, "function", "arguments") ? ReadCall(element, path) : null,
         _ => Fail(
             $"{path}.kind",
             "The kinds are number, text, boolean, feature, negate, arithmetic, compare, in, not-in, and, or, not, "
@@ -100,13 +100,13 @@ public sealed class JsonParser
             : Fail($"{path}.value", "Expected true or false.");
 
     private Expression? ReadFeature(JsonElement element, string path) =>
-        TextOf(element, "name", path) is not { } name ? null
+        ReadText(element, "name", path) is not { } name ? null
         : Parser.IsFeatureName(name) ? new FeatureReference(name)
         : Fail($"{path}.name", "Expected the name of a feature: letters, digits and underscores, no keyword.");
 
     private Expression? ReadJunction(JsonElement element, string kind, string path)
     {
-        if (Many(element, "of", path) is not { } operands)
+        if (ReadChildren(element, "of", path) is not { } operands)
         {
             return null;
         }
@@ -118,16 +118,16 @@ public sealed class JsonParser
 
     private Expression? ReadArithmetic(JsonElement element, string path)
     {
-        if (TextOf(element, "operator", path) is not { } symbol
-            || One(element, "left", path) is not { } left
-            || One(element, "right", path) is not { } right)
+        if (ReadText(element, "operator", path) is not { } symbol
+            || ReadChild(element, "left", path) is not { } left
+            || ReadChild(element, "right", path) is not { } right)
         {
             return null;
         }
 
         foreach (var operation in Enum.GetValues<ArithmeticOperator>())
         {
-            if (ExpressionText.SymbolOf(operation) == symbol)
+            if (ExpressionText.GetSymbol(operation) == symbol)
             {
                 return new Arithmetic(operation, left, right);
             }
@@ -138,16 +138,16 @@ public sealed class JsonParser
 
     private Expression? ReadComparison(JsonElement element, string path)
     {
-        if (TextOf(element, "operator", path) is not { } symbol
-            || One(element, "left", path) is not { } left
-            || One(element, "right", path) is not { } right)
+        if (ReadText(element, "operator", path) is not { } symbol
+            || ReadChild(element, "left", path) is not { } left
+            || ReadChild(element, "right", path) is not { } right)
         {
             return null;
         }
 
         foreach (var operation in Enum.GetValues<ComparisonOperator>())
         {
-            if (ExpressionText.SymbolOf(operation) == symbol)
+            if (ExpressionText.GetSymbol(operation) == symbol)
             {
                 return new Comparison(operation, left, right);
             }
@@ -163,17 +163,17 @@ public sealed class JsonParser
             return Fail(path, "Expected either items or list.");
         }
 
-        if (One(element, "value", path) is not { } value)
+        if (ReadChild(element, "value", path) is not { } value)
         {
             return null;
         }
 
         if (element.TryGetProperty("list", out _))
         {
-            return TextOf(element, "list", path) is { } list ? new Membership(value, null, list, isNegated) : null;
+            return ReadText(element, "list", path) is { } list ? new Membership(value, null, list, isNegated) : null;
         }
 
-        if (Many(element, "items", path) is not { } items)
+        if (ReadChildren(element, "items", path) is not { } items)
         {
             return null;
         }
@@ -185,22 +185,22 @@ public sealed class JsonParser
 
     private Expression? ReadCall(JsonElement element, string path)
     {
-        if (TextOf(element, "function", path) is not { } function)
+        if (ReadText(element, "function", path) is not { } function)
         {
             return null;
         }
 
         return !Parser.IsFeatureName(function)
             ? Fail($"{path}.function", "Expected the name of a function.")
-            : Many(element, "arguments", path) is { } arguments ? new Call(function, arguments) : null;
+            : ReadChildren(element, "arguments", path) is { } arguments ? new Call(function, arguments) : null;
     }
 
-    private Expression? One(JsonElement element, string name, string path) =>
+    private Expression? ReadChild(JsonElement element, string name, string path) =>
         element.TryGetProperty(name, out var part)
             ? Read(part, $"{path}.{name}")
             : Fail(path, $"'{name}' is missing.");
 
-    private List<Expression>? Many(JsonElement element, string name, string path)
+    private List<Expression>? ReadChildren(JsonElement element, string name, string path)
     {
         if (!element.TryGetProperty(name, out var parts) || parts.ValueKind != JsonValueKind.Array)
         {
@@ -222,7 +222,7 @@ public sealed class JsonParser
         return read;
     }
 
-    private string? TextOf(JsonElement element, string name, string path)
+    private string? ReadText(JsonElement element, string name, string path)
     {
         if (element.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String)
         {
@@ -241,7 +241,7 @@ public sealed class JsonParser
         return null;
     }
 
-    private bool Known(JsonElement element, string path, params ReadOnlySpan<string> names)
+    private bool HasOnly(JsonElement element, string path, params ReadOnlySpan<string> names)
     {
         foreach (var property in element.EnumerateObject())
         {

@@ -14,7 +14,7 @@ internal sealed class Lexer(string text)
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_");
 
     private readonly List<Token> _tokens = [];
-    private int _at;
+    private int _position;
     private int _line = 1;
     private int _lineStart;
 
@@ -24,7 +24,7 @@ internal sealed class Lexer(string text)
         while (true)
         {
             SkipSpace();
-            if (_at == text.Length)
+            if (_position == text.Length)
             {
                 _tokens.Add(new Token(TokenKind.End, "", 0, Here(0)));
                 return (_tokens, null);
@@ -46,23 +46,23 @@ internal sealed class Lexer(string text)
 
     private void SkipSpace()
     {
-        while (_at < text.Length && char.IsWhiteSpace(text[_at]))
+        while (_position < text.Length && char.IsWhiteSpace(text[_position]))
         {
-            if (text[_at++] == '\n')
+            if (text[_position++] == '\n')
             {
                 _line++;
-                _lineStart = _at;
+                _lineStart = _position;
             }
         }
     }
 
     private Diagnostic? ReadOne()
     {
-        var first = text[_at];
+        var first = text[_position];
         if (IsNameStart(first))
         {
-            var length = text.AsSpan(_at).IndexOfAnyExcept(_nameCharacters);
-            Add(TokenKind.Name, length < 0 ? text.Length - _at : length);
+            var length = text.AsSpan(_position).IndexOfAnyExcept(_nameCharacters);
+            Add(TokenKind.Name, length < 0 ? text.Length - _position : length);
             return null;
         }
 
@@ -76,17 +76,17 @@ internal sealed class Lexer(string text)
             return ReadText();
         }
 
-        if (Array.Find(_symbols, symbol => string.CompareOrdinal(text, _at, symbol, 0, symbol.Length) == 0)
+        if (Array.Find(_symbols, symbol => string.CompareOrdinal(text, _position, symbol, 0, symbol.Length) == 0)
             is { } found)
         {
             Add(TokenKind.Symbol, found.Length);
             return null;
         }
 
-        return Diagnostic.At(Here(1), "syntax", $"The character '{first}' cannot be used here.{HintFor(first)}");
+        return Diagnostic.At(Here(1), "syntax", $"The character '{first}' cannot be used here.{GetHint(first)}");
     }
 
-    private static string HintFor(char character) => character switch
+    private static string GetHint(char character) => character switch
     {
         // Word processors and web pages substitute these characters for the intended ones.
         '\'' or '‘' or '’' or '“' or '”' or '„' or '«' or '»' => " Put texts in double quotes: \".",
@@ -107,7 +107,7 @@ internal sealed class Lexer(string text)
 
     private Diagnostic? ReadNumber()
     {
-        var end = _at;
+        var end = _position;
         SkipDigits(ref end);
         if (end < text.Length && text[end] == '.')
         {
@@ -122,9 +122,9 @@ internal sealed class Lexer(string text)
             SkipDigits(ref end);
         }
 
-        var length = end - _at;
+        var length = end - _position;
         var isNumber = double.TryParse(
-            text.AsSpan(_at, length), NumberStyles.Float, CultureInfo.InvariantCulture, out var number);
+            text.AsSpan(_position, length), NumberStyles.Float, CultureInfo.InvariantCulture, out var number);
         if (!isNumber || (end < text.Length && IsNamePart(text[end])))
         {
             return Diagnostic.At(Here(length), "syntax", "This is not a number. Write numbers like 4, 0.5 or 1e6.");
@@ -136,7 +136,7 @@ internal sealed class Lexer(string text)
         }
 
         _tokens.Add(new Token(TokenKind.Number, "", number, Here(length)));
-        _at = end;
+        _position = end;
         return null;
     }
 
@@ -151,12 +151,12 @@ internal sealed class Lexer(string text)
     private Diagnostic? ReadText()
     {
         var content = new StringBuilder();
-        for (var at = _at + 1; at < text.Length; at++)
+        for (var at = _position + 1; at < text.Length; at++)
         {
             switch (text[at])
             {
                 case '"':
-                    return AddText(content.ToString(), at + 1 - _at);
+                    return AddText(content.ToString(), at + 1 - _position);
                 case '\\' when at + 1 < text.Length && Unescape(text[at + 1]) is { } character:
                     content.Append(character);
                     at++;
@@ -166,16 +166,16 @@ internal sealed class Lexer(string text)
                     at += 5;
                     break;
                 case '\\':
-                    return Wrong(at, "The escapes are \\\" \\\\ \\n \\r \\t and \\u with four hexadecimal digits.");
+                    return ErrorAt(at, "The escapes are \\\" \\\\ \\n \\r \\t and \\u with four hexadecimal digits.");
                 case < ' ':
-                    return Wrong(at, "A text must end on its line: write \\n for a new line within it.");
+                    return ErrorAt(at, "A text must end on its line: write \\n for a new line within it.");
                 default:
                     content.Append(text[at]);
                     break;
             }
         }
 
-        return Diagnostic.At(Here(text.Length - _at), "syntax", "The text has no closing quote.");
+        return Diagnostic.At(Here(text.Length - _position), "syntax", "The text has no closing quote.");
     }
 
     private Diagnostic? AddText(string content, int length)
@@ -194,7 +194,7 @@ internal sealed class Lexer(string text)
         }
 
         _tokens.Add(new Token(TokenKind.Text, content, 0, Here(length)));
-        _at += length;
+        _position += length;
         return null;
     }
 
@@ -214,14 +214,14 @@ internal sealed class Lexer(string text)
             ? (char)unit
             : null;
 
-    private Diagnostic Wrong(int at, string message) => Diagnostic.At(
+    private Diagnostic ErrorAt(int at, string message) => Diagnostic.At(
         new SourceSpan(at, 1, _line, at - _lineStart + 1), "syntax", message);
 
     private void Add(TokenKind kind, int length)
     {
-        _tokens.Add(new Token(kind, text.Substring(_at, length), 0, Here(length)));
-        _at += length;
+        _tokens.Add(new Token(kind, text.Substring(_position, length), 0, Here(length)));
+        _position += length;
     }
 
-    private SourceSpan Here(int length) => new(_at, length, _line, _at - _lineStart + 1);
+    private SourceSpan Here(int length) => new(_position, length, _line, _position - _lineStart + 1);
 }

@@ -20,7 +20,7 @@ public sealed class Parser
 
     private readonly IReadOnlyList<Token> _tokens;
     private readonly RuleLimits _limits;
-    private int _at;
+    private int _position;
     private int _depth;
     private int _nodes;
     private Diagnostic? _error;
@@ -31,7 +31,7 @@ public sealed class Parser
         _limits = limits;
     }
 
-    private Token Current => _tokens[_at];
+    private Token Current => _tokens[_position];
 
     /// <summary>Parses a rule without checking names or types. Invalid input never causes an exception.</summary>
     /// <param name="text">The text form.</param>
@@ -94,7 +94,7 @@ public sealed class Parser
         }
 
         var operands = new List<Expression> { first };
-        while (TryTake(word))
+        while (TryConsume(word))
         {
             if (ParseOperand(operation) is not { } next)
             {
@@ -113,12 +113,12 @@ public sealed class Parser
     private Expression? ParseInversion()
     {
         var start = Current.Span;
-        if (!TryTake("not"))
+        if (!TryConsume("not"))
         {
             return ParseComparison();
         }
 
-        return Deeper(ParseInversion) is { } operand
+        return ParseNested(ParseInversion) is { } operand
             ? Node(new Inversion(operand) { Span = start.To(operand.Span) })
             : null;
     }
@@ -132,7 +132,7 @@ public sealed class Parser
 
         if (Current.Kind == TokenKind.Symbol && _comparisons.TryGetValue(Current.Value, out var operation))
         {
-            _at++;
+            _position++;
             if (ParseSum() is not { } right)
             {
                 return null;
@@ -144,14 +144,14 @@ public sealed class Parser
                 : comparison;
         }
 
-        if (TryTake("in"))
+        if (TryConsume("in"))
         {
             return ParseMembership(left, isNegated: false);
         }
 
-        if (Current.Is("not") && _tokens[_at + 1].Is("in"))
+        if (Current.Is("not") && _tokens[_position + 1].Is("in"))
         {
-            _at += 2;
+            _position += 2;
             return ParseMembership(left, isNegated: true);
         }
 
@@ -160,20 +160,20 @@ public sealed class Parser
 
     private Expression? ParseMembership(Expression value, bool isNegated)
     {
-        if (TryTake("list"))
+        if (TryConsume("list"))
         {
-            if (!Take("(") || Current.Kind != TokenKind.Text)
+            if (!Expect("(") || Current.Kind != TokenKind.Text)
             {
                 return _error is null ? Unexpected("the name of a list, in double quotes") : null;
             }
 
-            var name = _tokens[_at++].Value;
-            return CloseAt() is { } listEnd
+            var name = _tokens[_position++].Value;
+            return ExpectClose() is { } listEnd
                 ? Node(new Membership(value, null, name, isNegated) { Span = value.Span.To(listEnd) })
                 : null;
         }
 
-        if (!Take("("))
+        if (!Expect("("))
         {
             return null;
         }
@@ -188,9 +188,9 @@ public sealed class Parser
 
             items.Add(item);
         }
-        while (TryTake(","));
+        while (TryConsume(","));
 
-        return CloseAt() is { } end
+        return ExpectClose() is { } end
             ? Node(new Membership(value, items, null, isNegated) { Span = value.Span.To(end) })
             : null;
     }
@@ -198,7 +198,7 @@ public sealed class Parser
     private Expression? ParseLiteral()
     {
         var token = Current;
-        var isNegative = token.Is("-") && _tokens[_at + 1].Kind == TokenKind.Number;
+        var isNegative = token.Is("-") && _tokens[_position + 1].Kind == TokenKind.Number;
         if (isNegative || token.Kind is TokenKind.Number or TokenKind.Text || token.Is("true") || token.Is("false"))
         {
             return ParseUnary();
@@ -222,7 +222,7 @@ public sealed class Parser
         while (left is not null && (Current.Is(one.Symbol) || Current.Is(other.Symbol)))
         {
             var operation = Current.Is(one.Symbol) ? one.Operator : other.Operator;
-            _at++;
+            _position++;
             left = parseOperand() is { } right
                 ? Node(new Arithmetic(operation, left, right) { Span = left.Span.To(right.Span) })
                 : null;
@@ -234,18 +234,18 @@ public sealed class Parser
     private Expression? ParseUnary()
     {
         var start = Current.Span;
-        if (!TryTake("-"))
+        if (!TryConsume("-"))
         {
             return ParsePrimary();
         }
 
         if (Current.Kind == TokenKind.Number)
         {
-            var number = _tokens[_at++];
+            var number = _tokens[_position++];
             return Node(new NumberLiteral(-number.Number) { Span = start.To(number.Span) });
         }
 
-        return Deeper(ParseUnary) is { } operand
+        return ParseNested(ParseUnary) is { } operand
             ? Node(new Negation(operand) { Span = start.To(operand.Span) })
             : null;
     }
@@ -256,26 +256,26 @@ public sealed class Parser
         switch (token.Kind)
         {
             case TokenKind.Number:
-                _at++;
+                _position++;
                 return Node(new NumberLiteral(token.Number) { Span = token.Span });
             case TokenKind.Text:
-                _at++;
+                _position++;
                 return Node(new TextLiteral(token.Value) { Span = token.Span });
             case TokenKind.Name when token.Value is "true" or "false":
-                _at++;
+                _position++;
                 return Node(new BooleanLiteral(token.Value == "true") { Span = token.Span });
             case TokenKind.Name when token.Value.ToLowerInvariant() is var word && _keywords.Contains(word):
                 return word == token.Value
                     ? Unexpected("a value")
                     : Fail(token, $"Write '{word}': keywords are in lower case.");
-            case TokenKind.Name when _tokens[_at + 1].Is("("):
+            case TokenKind.Name when _tokens[_position + 1].Is("("):
                 return ParseCall(token);
             case TokenKind.Name:
-                _at++;
+                _position++;
                 return Node(new FeatureReference(token.Value) { Span = token.Span });
             case TokenKind.Symbol when token.Value == "(":
-                _at++;
-                return Deeper(() => ParseJunction(LogicalOperator.Or)) is { } inner && CloseAt() is not null
+                _position++;
+                return ParseNested(() => ParseJunction(LogicalOperator.Or)) is { } inner && ExpectClose() is not null
                     ? inner
                     : null;
             default:
@@ -285,16 +285,16 @@ public sealed class Parser
 
     private Expression? ParseCall(Token name)
     {
-        _at += 2;
+        _position += 2;
         var arguments = new List<Expression>();
         while (!Current.Is(")"))
         {
-            if (arguments.Count > 0 && !Take(","))
+            if (arguments.Count > 0 && !Expect(","))
             {
                 return null;
             }
 
-            if (Deeper(() => ParseJunction(LogicalOperator.Or)) is not { } argument)
+            if (ParseNested(() => ParseJunction(LogicalOperator.Or)) is not { } argument)
             {
                 return null;
             }
@@ -302,10 +302,10 @@ public sealed class Parser
             arguments.Add(argument);
         }
 
-        return CloseAt() is { } end ? Node(new Call(name.Value, arguments) { Span = name.Span.To(end) }) : null;
+        return ExpectClose() is { } end ? Node(new Call(name.Value, arguments) { Span = name.Span.To(end) }) : null;
     }
 
-    private Expression? Deeper(Func<Expression?> parse)
+    private Expression? ParseNested(Func<Expression?> parse)
     {
         if (++_depth > _limits.Depth)
         {
@@ -322,16 +322,16 @@ public sealed class Parser
         ? node
         : Fail(Current, $"The rule has more than {_limits.Nodes} parts, which is the limit.", "too-expensive");
 
-    private bool TryTake(string word)
+    private bool TryConsume(string word)
     {
         var isThere = Current.Is(word);
-        _at += isThere ? 1 : 0;
+        _position += isThere ? 1 : 0;
         return isThere;
     }
 
-    private bool Take(string word)
+    private bool Expect(string word)
     {
-        if (TryTake(word))
+        if (TryConsume(word))
         {
             return true;
         }
@@ -340,19 +340,19 @@ public sealed class Parser
         return false;
     }
 
-    private SourceSpan? CloseAt()
+    private SourceSpan? ExpectClose()
     {
         var span = Current.Span;
-        return Take(")") ? span : null;
+        return Expect(")") ? span : null;
     }
 
-    private Expression? Unexpected(string wanted)
+    private Expression? Unexpected(string expected)
     {
         var word = Current.Value.ToLowerInvariant();
         var hint = Current.Kind == TokenKind.Name && word != Current.Value && _keywords.Contains(word)
             ? $" Write '{word}': keywords are in lower case."
             : "";
-        return Fail(Current, $"Expected {wanted}, but found {Current.Shown}.{hint}");
+        return Fail(Current, $"Expected {expected}, but found {Current.Description}.{hint}");
     }
 
     private Expression? Fail(Token token, string message, string code = "syntax")

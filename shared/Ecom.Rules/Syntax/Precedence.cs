@@ -12,7 +12,7 @@ internal static class Precedence
     public const int UnaryLevel = 7;
     public const int PrimaryLevel = 8;
 
-    public static int LevelOf(Expression expression) => expression switch
+    public static int GetLevel(Expression expression) => expression switch
     {
         Junction { Operator: LogicalOperator.Or } => OrLevel,
         Junction => AndLevel,

@@ -17,10 +17,10 @@ internal enum TokenKind
 internal readonly record struct Token(TokenKind Kind, string Value, double Number, SourceSpan Span)
 {
     /// <summary>The description of the token in error messages.</summary>
-    public string Shown => Kind switch
+    public string Description => Kind switch
     {
         TokenKind.End => "the end of the rule",
-        TokenKind.Number => $"the number {ExpressionText.Shown(Number)}",
+        TokenKind.Number => $"the number {ExpressionText.FormatNumber(Number)}",
         TokenKind.Text => "a text",
         _ => $"'{Value}'",
     };

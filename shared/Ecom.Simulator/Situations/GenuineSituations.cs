@@ -8,12 +8,12 @@ internal static class GenuineSituations
 
     public static IReadOnlyList<(string Name, Action<Scene> Play)> All { get; } =
     [
-        ("new customer at home", scene => scene.Pay(scene.NewShopper(), scene.About(45))),
+        ("new customer at home", scene => scene.Pay(scene.NewShopper(), scene.AmountNear(45))),
         ("new customer in another country", scene =>
-            scene.Pay(scene.NewShopper(scene.Dice.Pick(_neighbours)), scene.About(45))),
+            scene.Pay(scene.NewShopper(scene.Random.Pick(_neighbours)), scene.AmountNear(45))),
         ("Briton abroad with a British card", Abroad),
         ("regular, gift at home", scene =>
-            scene.Pay(scene.Regular() with { ShippingAddress = scene.NewAddress() }, scene.About(45))),
+            scene.Pay(scene.Regular() with { ShippingAddress = scene.NewAddress() }, scene.AmountNear(45))),
         ("regular, gift abroad", scene => Gift(scene, scene.Regular(), "US", 55)),
         ("new customer, gift to Ireland", scene => Gift(scene, scene.NewShopper(), "IE", 45)),
         ("family on one tablet", Family),
@@ -21,14 +21,14 @@ internal static class GenuineSituations
         ("customers on the tablet in the shop", ShopTablet),
         ("customers of one parcel locker", ParcelLocker),
         ("regular who travels", scene =>
-            scene.Pay(From(scene, scene.Regular(), scene.Dice.Pick(_beaches)), scene.About(45))),
+            scene.Pay(From(scene, scene.Regular(), scene.Random.Pick(_beaches)), scene.AmountNear(45))),
         ("regular behind a VPN", scene =>
-            scene.Pay(From(scene, scene.Regular(), scene.Dice.Pick(_neighbours)), scene.About(45))),
+            scene.Pay(From(scene, scene.Regular(), scene.Random.Pick(_neighbours)), scene.AmountNear(45))),
         ("regular with a new phone and card", scene => scene.Pay(
-            scene.Regular() with { DeviceId = scene.NewDevice(), Card = scene.NewCard() }, scene.About(45))),
-        ("regular who returns half", SendsBack),
-        ("regular buys a laptop", scene => scene.Pay(scene.Regular(), scene.About(900))),
-        ("new customer buys a television", scene => scene.Pay(scene.NewShopper(), scene.About(1_200))),
+            scene.Regular() with { DeviceId = scene.NewDevice(), Card = scene.NewCard() }, scene.AmountNear(45))),
+        ("regular who returns half", ReturnsOrders),
+        ("regular buys a laptop", scene => scene.Pay(scene.Regular(), scene.AmountNear(900))),
+        ("new customer buys a television", scene => scene.Pay(scene.NewShopper(), scene.AmountNear(1_200))),
         ("card code mistyped", Mistyped),
         ("sale with hundreds of customers an hour", scene => Rush(scene, 0.05)),
         ("bank out of order for minutes", scene => Rush(scene, 0.7)),
@@ -38,53 +38,53 @@ internal static class GenuineSituations
         shopper with { Ip = scene.NewIp(), IpCountry = country };
 
     private static void Gift(Scene scene, Shopper shopper, string country, double amount) => scene.Pay(
-        shopper with { ShippingCountry = country, ShippingAddress = scene.NewAddress() }, scene.About(amount));
+        shopper with { ShippingCountry = country, ShippingAddress = scene.NewAddress() }, scene.AmountNear(amount));
 
     private static void Abroad(Scene scene)
     {
-        var country = scene.Dice.Pick(_beaches);
-        var shopper = From(scene, scene.Anybody(), country);
+        var country = scene.Random.Pick(_beaches);
+        var shopper = From(scene, scene.AnyShopper(), country);
         scene.Pay(
-            scene.Dice.Chance(0.3)
+            scene.Random.Chance(0.3)
                 ? shopper with { ShippingCountry = country, ShippingAddress = scene.NewAddress() }
                 : shopper,
-            scene.About(45));
+            scene.AmountNear(45));
     }
 
-    private static void SendsBack(Scene scene)
+    private static void ReturnsOrders(Scene scene)
     {
         var shopper = scene.Regular();
-        scene.SendBack(shopper, share: 0.5);
-        scene.Pay(shopper, scene.About(45));
+        scene.RefundOrders(shopper, share: 0.5);
+        scene.Pay(shopper, scene.AmountNear(45));
     }
 
     private static void Family(Scene scene)
     {
-        var first = scene.Anybody();
-        scene.Pay(first, scene.About(35));
-        for (var others = scene.Dice.Int(2, 6); others > 0; others--)
+        var first = scene.AnyShopper();
+        scene.Pay(first, scene.AmountNear(35));
+        for (var others = scene.Random.Int(2, 6); others > 0; others--)
         {
-            scene.Wait(5, scene.Dice.Chance(0.5) ? 120 : 2_000);
+            scene.Wait(5, scene.Random.Chance(0.5) ? 120 : 2_000);
             var member = scene.NewShopper();
             scene.Pay(
                 member with
                 {
                     DeviceId = first.DeviceId,
                     Ip = first.Ip,
-                    Card = scene.Dice.Chance(0.4) ? first.Card : member.Card,
+                    Card = scene.Random.Chance(0.4) ? first.Card : member.Card,
                     BillingAddress = first.BillingAddress,
                     ShippingAddress = first.ShippingAddress,
                 },
-                scene.About(35));
+                scene.AmountNear(35));
         }
     }
 
     private static void Office(Scene scene)
     {
-        var (ip, people, hours) = (scene.NewIp(), scene.Dice.Int(8, 41), scene.Dice.Uniform(1.5, 10));
+        var (ip, people, hours) = (scene.NewIp(), scene.Random.Int(8, 41), scene.Random.Uniform(1.5, 10));
         for (var person = 0; person < people; person++)
         {
-            scene.Pay(scene.NewShopper() with { Ip = ip }, scene.About(40));
+            scene.Pay(scene.NewShopper() with { Ip = ip }, scene.AmountNear(40));
             scene.Wait(0, 120 * hours / people);
         }
     }
@@ -93,9 +93,9 @@ internal static class GenuineSituations
     {
         scene.GoTo(9, 11);
         var (device, ip) = (scene.NewDevice(), scene.NewIp());
-        for (var customers = scene.Dice.Int(4, 13); customers > 0; customers--)
+        for (var customers = scene.Random.Int(4, 13); customers > 0; customers--)
         {
-            scene.Pay(scene.Anybody() with { DeviceId = device, Ip = ip }, scene.About(40));
+            scene.Pay(scene.AnyShopper() with { DeviceId = device, Ip = ip }, scene.AmountNear(40));
             scene.Wait(5, 70);
         }
     }
@@ -103,17 +103,17 @@ internal static class GenuineSituations
     private static void ParcelLocker(Scene scene)
     {
         var locker = scene.NewAddress();
-        for (var customers = scene.Dice.Int(5, 16); customers > 0; customers--)
+        for (var customers = scene.Random.Int(5, 16); customers > 0; customers--)
         {
-            scene.Pay(scene.Anybody() with { ShippingAddress = locker }, scene.About(45));
+            scene.Pay(scene.AnyShopper() with { ShippingAddress = locker }, scene.AmountNear(45));
             scene.Wait(20, 900);
         }
     }
 
     private static void Mistyped(Scene scene)
     {
-        var (shopper, amount) = (scene.Anybody(), scene.About(45));
-        for (var mistakes = scene.Dice.Int(2, 4); mistakes > 0; mistakes--)
+        var (shopper, amount) = (scene.AnyShopper(), scene.AmountNear(45));
+        for (var mistakes = scene.Random.Int(2, 4); mistakes > 0; mistakes--)
         {
             scene.Pay(shopper, amount, succeeds: false);
             scene.Wait(0.4, 3);
@@ -123,19 +123,19 @@ internal static class GenuineSituations
     }
 
     // The payments include vouchers and small items. Only the last ones are evaluated.
-    private static void Rush(Scene scene, double refused)
+    private static void Rush(Scene scene, double declineRate)
     {
-        const int Judged = 40;
-        var rate = scene.Dice.Uniform(150, 600);
-        scene.PayAround((int)rate);
-        for (var payment = scene.Dice.Int(60, 120); payment > 0; payment--)
+        const int Evaluated = 40;
+        var rate = scene.Random.Uniform(150, 600);
+        scene.AddBackgroundPayments((int)rate);
+        for (var payment = scene.Random.Int(60, 120); payment > 0; payment--)
         {
             scene.Wait(0, 120 / rate);
             scene.Pay(
-                scene.Anybody(),
-                scene.About(scene.Dice.Chance(0.3) ? 8 : 40),
-                succeeds: !scene.Dice.Chance(refused),
-                isJudged: payment <= Judged);
+                scene.AnyShopper(),
+                scene.AmountNear(scene.Random.Chance(0.3) ? 8 : 40),
+                succeeds: !scene.Random.Chance(declineRate),
+                isEvaluated: payment <= Evaluated);
         }
     }
 }

@@ -19,12 +19,12 @@ internal sealed class Scene
     /// <param name="variation">Number of the variation.</param>
     public Scene(int seed, string name, int variation)
     {
-        Dice = new Dice(seed, name, variation);
-        _id = Dice.Hex(10);
-        Now = _monday.AddDays(Dice.Int(0, 7)).AddHours(Dice.Uniform(7.5, 22.5));
+        Random = new RandomStream(seed, name, variation);
+        _id = Random.Hex(10);
+        Now = _monday.AddDays(Random.Int(0, 7)).AddHours(Random.Uniform(7.5, 22.5));
     }
 
-    public Dice Dice { get; }
+    public RandomStream Random { get; }
 
     /// <summary>The time of the next payment attempt.</summary>
     public DateTimeOffset Now { get; private set; }
@@ -35,11 +35,11 @@ internal sealed class Scene
     /// <summary>Creates a shopper in a country, with a unique device, card and address.</summary>
     public Shopper NewShopper(string country = "GB")
     {
-        var (id, home) = (Dice.Hex(12), $"home {Dice.Hex(12)}");
+        var (id, home) = (Random.Hex(12), $"home {Random.Hex(12)}");
         return new Shopper
         {
             CustomerId = $"c-{id}",
-            Email = $"{id}@{Dice.Pick(_domains)}",
+            Email = $"{id}@{Random.Pick(_domains)}",
             DeviceId = NewDevice(),
             Ip = NewIp(),
             IpCountry = country,
@@ -56,44 +56,44 @@ internal sealed class Scene
     public Shopper Regular(string country = "GB")
     {
         var shopper = NewShopper(country);
-        for (var orders = Dice.Int(4, 16); orders > 0; orders--)
+        for (var orders = Random.Int(4, 16); orders > 0; orders--)
         {
-            PayBefore(shopper, Dice.Uniform(3, 300));
+            PayBefore(shopper, Random.Uniform(3, 300));
         }
 
         return shopper;
     }
 
     /// <summary>A new customer or a regular one.</summary>
-    public Shopper Anybody(string country = "GB") => Dice.Chance(0.5) ? NewShopper(country) : Regular(country);
+    public Shopper AnyShopper(string country = "GB") => Random.Chance(0.5) ? NewShopper(country) : Regular(country);
 
-    public string NewDevice() => $"d-{Dice.Hex(12)}";
+    public string NewDevice() => $"d-{Random.Hex(12)}";
 
-    public string NewCard() => $"card-{Dice.Hex(14)}";
+    public string NewCard() => $"card-{Random.Hex(14)}";
 
-    public string NewAddress() => $"address {Dice.Hex(12)}";
+    public string NewAddress() => $"address {Random.Hex(12)}";
 
     // A private address range.
-    public string NewIp() => $"10.{Dice.Int(0, 256)}.{Dice.Int(0, 256)}.{Dice.Int(1, 255)}";
+    public string NewIp() => $"10.{Random.Int(0, 256)}.{Random.Int(0, 256)}.{Random.Int(1, 255)}";
 
     /// <summary>Returns a random amount, in minor units, near the given amount in major units.</summary>
-    public long About(double amount) => (long)(100 * Dice.LogNormal(amount, 0.25));
+    public long AmountNear(double amount) => (long)(100 * Random.LogNormal(amount, 0.25));
 
     /// <summary>Advances the time by a random number of minutes.</summary>
     public void Wait(double fromMinutes, double toMinutes) =>
-        Now = Now.AddMinutes(Dice.Uniform(fromMinutes, toMinutes));
+        Now = Now.AddMinutes(Random.Uniform(fromMinutes, toMinutes));
 
     /// <summary>Sets the time to a random hour of the current day within a range.</summary>
     public void GoTo(double fromHour, double toHour) =>
-        Now = new DateTimeOffset(Now.Date, TimeSpan.Zero).AddHours(Dice.Uniform(fromHour, toHour));
+        Now = new DateTimeOffset(Now.Date, TimeSpan.Zero).AddHours(Random.Uniform(fromHour, toHour));
 
     /// <summary>Adds a payment at the current time.</summary>
     /// <param name="shopper">The payer.</param>
     /// <param name="amount">Minor units.</param>
     /// <param name="succeeds">Whether the bank would authorise the payment.</param>
-    /// <param name="isJudged">Whether the payment counts in the evaluation.</param>
-    public void Pay(Shopper shopper, long amount, bool succeeds = true, bool isJudged = true) =>
-        _payments.Add(Payment(shopper, Now, amount) with { Succeeds = succeeds, IsJudged = isJudged });
+    /// <param name="isEvaluated">Whether the payment counts in the evaluation.</param>
+    public void Pay(Shopper shopper, long amount, bool succeeds = true, bool isEvaluated = true) =>
+        _payments.Add(Payment(shopper, Now, amount) with { Succeeds = succeeds, IsEvaluated = isEvaluated });
 
     /// <summary>Adds a payment before the week of the situations.</summary>
     /// <param name="shopper">The payer.</param>
@@ -104,10 +104,10 @@ internal sealed class Scene
         Shopper shopper, double daysBefore, bool succeeds = true, double? fraudKnownBefore = null)
     {
         var at = _monday.AddDays(-daysBefore);
-        _payments.Add(Payment(shopper, at, About(UsualAmount)) with
+        _payments.Add(Payment(shopper, at, AmountNear(UsualAmount)) with
         {
             Succeeds = succeeds,
-            IsJudged = false,
+            IsEvaluated = false,
             FraudKnownAt = fraudKnownBefore is { } days ? _monday.AddDays(-days) : null,
         });
     }
@@ -115,13 +115,13 @@ internal sealed class Scene
     /// <summary>Refunds some of a shopper's orders before the week of the situations.</summary>
     /// <param name="shopper">The payer.</param>
     /// <param name="share">The probability that each order is refunded.</param>
-    public void SendBack(Shopper shopper, double share)
+    public void RefundOrders(Shopper shopper, double share)
     {
         for (var at = 0; at < _payments.Count; at++)
         {
-            if (_payments[at] is { Succeeds: true } payment && payment.Shopper == shopper && Dice.Chance(share))
+            if (_payments[at] is { Succeeds: true } payment && payment.Shopper == shopper && Random.Chance(share))
             {
-                var back = payment.At.AddDays(Dice.Uniform(1, 20));
+                var back = payment.At.AddDays(Random.Uniform(1, 20));
                 _payments[at] = payment with { RefundedAt = back < _monday ? back : _monday };
             }
         }
@@ -129,14 +129,14 @@ internal sealed class Scene
 
     /// <summary>Adds background payments by other shoppers, a few of which are declined.</summary>
     /// <param name="payments">The number of payments within the past hour.</param>
-    public void PayAround(int payments)
+    public void AddBackgroundPayments(int payments)
     {
         for (; payments > 0; payments--)
         {
-            _payments.Add(Payment(NewShopper(), Now.AddMinutes(-Dice.Uniform(0, 60)), About(UsualAmount)) with
+            _payments.Add(Payment(NewShopper(), Now.AddMinutes(-Random.Uniform(0, 60)), AmountNear(UsualAmount)) with
             {
-                Succeeds = !Dice.Chance(0.04),
-                IsJudged = false,
+                Succeeds = !Random.Chance(0.04),
+                IsEvaluated = false,
             });
         }
     }

@@ -35,14 +35,14 @@ public sealed class Situation
 
     /// <summary>Returns the shop's prior payment history, which all situations share.</summary>
     /// <param name="seed">Seed of the run.</param>
-    public static IReadOnlyList<StagedPayment> ShopBefore(int seed)
+    public static IReadOnlyList<StagedPayment> CreateHistory(int seed)
     {
         const int Payments = 3_000;
         const int Days = 60;
         var scene = new Scene(seed, "the shop before", 0);
         for (var payment = 0; payment < Payments; payment++)
         {
-            scene.PayBefore(scene.NewShopper(), scene.Dice.Uniform(0, Days), succeeds: !scene.Dice.Chance(0.04));
+            scene.PayBefore(scene.NewShopper(), scene.Random.Uniform(0, Days), succeeds: !scene.Random.Chance(0.04));
         }
 
         return scene.Payments;

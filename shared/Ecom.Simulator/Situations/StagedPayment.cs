@@ -19,7 +19,7 @@ public sealed record StagedPayment
     public bool Succeeds { get; init; } = true;
 
     /// <summary>Whether the payment counts in the evaluation. Other payments are history or background.</summary>
-    public bool IsJudged { get; init; } = true;
+    public bool IsEvaluated { get; init; } = true;
 
     /// <summary>When the payment is refunded; null if it is not.</summary>
     public DateTimeOffset? RefundedAt { get; init; }

@@ -3,10 +3,10 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Infrastructure;
 using Ecom.Fraud;
+using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.EndToEnd;
+using Ecom.IntegrationTests.Hosting;
 using Ecom.IntegrationTests.Recommendation;
-using Ecom.IntegrationTests.ServiceDefaults;
-using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
@@ -76,14 +76,14 @@ public sealed class ApiReferenceTests(OpenApiFixture api, Backends backends)
             });
         await using var recommendation = await RecommendationHost.StartAsync(backends);
         await recommendation.SendCatalogueAsync(RecommendationHost.Product("mug"), RecommendationHost.Product("tea"));
-        await recommendation.AskAsync("customerId=ann", response => response.Products.Length == 2);
+        await recommendation.QueryAsync("customerId=ann", response => response.Products.Length == 2);
 
         var output = await api.RunNodeAsync(
             "client.mjs",
             $"{fraud.Address}",
-            ServiceHost.KeyOf(Scopes.Assess),
+            ServiceHost.GetKey(Scopes.Assess),
             $"{recommendation.Service.Address}",
-            ServiceHost.KeyOf(Scopes.Read));
+            ServiceHost.GetKey(Scopes.Read));
 
         var expected = JsonNode.Parse("""
             {"paymentId": "pay-1", "decision": "Allow", "isProbability": true, "invalid": ["amount"],

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
-using Ecom.IntegrationTests.ServiceDefaults;
+using Ecom.IntegrationTests.Hosting;
 using Xunit;
 
 namespace Ecom.IntegrationTests.ApiReference;

@@ -1,5 +1,4 @@
 using Ecom.Console;
-using Ecom.Console.Storage;
 using Ecom.Console.Traces;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Testing.Infrastructure;
@@ -33,7 +32,7 @@ public sealed class ConsolePlanTests(Backends backends)
         """;
 
     [Fact]
-    public async Task A_list_of_traces_costs_what_it_shows()
+    public async Task Listing_traces_reads_only_the_requested_page()
     {
         TraceQuery[] queries =
         [
@@ -53,7 +52,7 @@ public sealed class ConsolePlanTests(Backends backends)
     }
 
     [Fact]
-    public async Task One_trace_costs_the_same_among_many()
+    public async Task Reading_one_trace_does_not_scan_other_traces()
     {
         await AssertCheapAsync<TraceReader>(traces => traces.SpansAsync("t10", default));
         await AssertCheapAsync<TraceReader>(traces => traces.LinkedAsync("t10", default));

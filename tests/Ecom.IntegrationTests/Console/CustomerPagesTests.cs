@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using Ecom.Contracts.Customers;
+using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Profiling;
-using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
@@ -12,7 +12,7 @@ public sealed class CustomerPagesTests(ConsoleFixture console, Backends backends
     : ProfilingFixture(backends), IClassFixture<ConsoleFixture>
 {
     [Fact]
-    public async Task Marketing_sees_who_comes_back_and_who_a_customer_is()
+    public async Task Marketing_pages_show_retention_and_customer_profiles()
     {
         var now = TimeProvider.System.GetUtcNow();
         await PublishAsync(ShopMessages.Order("o1", "ann <b>", now.AddDays(-40), pounds: 12));
@@ -20,7 +20,7 @@ public sealed class CustomerPagesTests(ConsoleFixture console, Backends backends
         await ReadProfileAsync(Uri.EscapeDataString("ann <b>"), profile => profile.Orders == 2);
         await using var host = await console.StartAsync(
             new Dictionary<string, string?> { ["Services:Profiling"] = Service.Address.ToString() });
-        using var browser = await PagesTests.SignInAsync(host.Address, ServiceHost.KeyOf(Scopes.Read));
+        using var browser = await PagesTests.SignInAsync(host.Address, ServiceHost.GetKey(Scopes.Read));
 
         var overview = await PagesTests.ReadAsync(browser, "/customers");
         Assert.Equal(2, overview.Split("<svg xmlns").Length - 1);
@@ -46,7 +46,7 @@ public sealed class CustomerPagesTests(ConsoleFixture console, Backends backends
     }
 
     [Fact]
-    public async Task Marketing_sees_audiences_with_members_and_those_who_are_left_alone()
+    public async Task Marketing_pages_show_audiences_with_members_and_holdouts()
     {
         var now = TimeProvider.System.GetUtcNow();
         await PublishAsync(ShopMessages.Identified("ann", "FR", now) with
@@ -65,7 +65,7 @@ public sealed class CustomerPagesTests(ConsoleFixture console, Backends backends
         await Eventually.BeTrueAsync(async () => await CountAsync("audience_members") == 1);
         await using var host = await console.StartAsync(
             new Dictionary<string, string?> { ["Services:Profiling"] = Service.Address.ToString() });
-        using var browser = await PagesTests.SignInAsync(host.Address, ServiceHost.KeyOf(Scopes.Read));
+        using var browser = await PagesTests.SignInAsync(host.Address, ServiceHost.GetKey(Scopes.Read));
 
         var overview = await PagesTests.ReadAsync(browser, "/audiences");
         Assert.Contains("&lt;i&gt;French&lt;/i&gt;", overview, StringComparison.Ordinal);

@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Ingestion;
-using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Xunit;
 
@@ -13,11 +13,11 @@ public sealed class IngestionTraceTests(ConsoleFixture console, IngestionFixture
     [Fact]
     public async Task A_batch_sent_to_ingestion_is_found_in_the_console_by_each_order_and_its_customer()
     {
-        var (service, database) = await ingestion.StartAloneAsync(
+        var (service, database) = await ingestion.StartIsolatedAsync(
             null,
             ("OTEL_EXPORTER_OTLP_ENDPOINT", console.Host.Address.ToString()),
             ("OTEL_EXPORTER_OTLP_PROTOCOL", "http/protobuf"),
-            ("OTEL_EXPORTER_OTLP_HEADERS", $"X-Api-Key={ServiceHost.KeyOf(Scopes.Ingest)}"),
+            ("OTEL_EXPORTER_OTLP_HEADERS", $"X-Api-Key={ServiceHost.GetKey(Scopes.Ingest)}"),
             ("OTEL_BSP_SCHEDULE_DELAY", "100"),
 
             // The exporter receives the spans of all tests in the process, and drops them on overflow or timeout.

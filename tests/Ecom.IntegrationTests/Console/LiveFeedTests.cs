@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Ecom.Console;
 using Ecom.Console.Live;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -16,7 +16,7 @@ public sealed class LiveFeedTests : HttpMessageHandler
     private readonly ConcurrentQueue<string> _paths = [];
 
     [Fact]
-    public async Task Only_totals_are_read_until_somebody_watches_and_a_page_opens_with_everything()
+    public async Task Only_totals_are_polled_without_viewers_and_a_new_page_gets_a_full_snapshot()
     {
         var options = Options.Create(new ConsoleOptions { PollInterval = TimeSpan.FromMilliseconds(20) });
         var settings = new ConfigurationBuilder()

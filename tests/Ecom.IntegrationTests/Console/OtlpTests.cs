@@ -6,8 +6,8 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
 using Ecom.Console.Otlp.Wire;
-using Ecom.Console.Storage;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Console.Traces;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Google.Protobuf;
 using Microsoft.Extensions.DependencyInjection;
@@ -63,7 +63,7 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     }
 
     [Fact]
-    public async Task A_trace_shows_the_message_of_many_events_that_it_is_linked_with()
+    public async Task A_trace_shows_the_linked_multi_event_message()
     {
         string traceId, messageTraceId, orderId = NewId();
         using (Exporting("ecom-feature-store"))
@@ -91,7 +91,7 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     }
 
     [Fact]
-    public async Task A_warning_logged_inside_a_trace_stands_next_to_it_and_information_does_not()
+    public async Task A_trace_includes_its_warning_logs_but_not_its_information_logs()
     {
         string traceId;
         using (Exporting("ecom-shop"))
@@ -120,7 +120,7 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     }
 
     [Fact]
-    public async Task A_span_exported_twice_is_kept_once()
+    public async Task A_span_exported_twice_is_stored_once()
     {
         using var client = console.Host.CreateClient(Scopes.Ingest);
         var (export, traceId) = NewExport(DateTimeOffset.UtcNow);
@@ -145,21 +145,21 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
             using var content = Content(NewExport(startedAt).Export.ToByteArray());
             using var response = await client.PostAsync("/v1/traces", content);
 
-            var answer = ExportServiceResponse.Parser.ParseFrom(await response.Content.ReadAsByteArrayAsync());
+            var result = ExportServiceResponse.Parser.ParseFrom(await response.Content.ReadAsByteArrayAsync());
             Assert.Equal(HttpStatusCode.OK, response.StatusCode);
-            Assert.Equal(1, answer.PartialSuccess.Rejected);
+            Assert.Equal(1, result.PartialSuccess.Rejected);
         }
     }
 
     [Fact]
-    public async Task Days_before_the_retention_are_dropped_and_younger_ones_stay()
+    public async Task Days_past_the_retention_period_are_dropped_and_newer_ones_stay()
     {
         using var client = console.Host.CreateClient(Scopes.Ingest);
         var (old, oldId) = NewExport(DateTimeOffset.UtcNow.AddDays(-2));
         var (young, youngId) = NewExport(DateTimeOffset.UtcNow);
         await PostAsync(client, "/v1/traces", old.ToByteArray());
         await PostAsync(client, "/v1/traces", young.ToByteArray());
-        await PostAsync(client, "/v1/logs", LogOf(oldId, DateTimeOffset.UtcNow.AddDays(-2)).ToByteArray());
+        await PostAsync(client, "/v1/logs", CreateLog(oldId, DateTimeOffset.UtcNow.AddDays(-2)).ToByteArray());
         using var ops = console.Host.CreateClient(Scopes.Ops);
         await Eventually.ReadAsync(
             () => ReadTraceAsync(ops, oldId, spans: 1),
@@ -202,13 +202,13 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
 
         await Eventually.BeTrueAsync(async () =>
         {
-            using var answer = await ops.GetAsync($"/v1/traces/{oldId}");
-            return answer.StatusCode == HttpStatusCode.NotFound;
+            using var response = await ops.GetAsync($"/v1/traces/{oldId}");
+            return response.StatusCode == HttpStatusCode.NotFound;
         });
     }
 
     [Fact]
-    public async Task What_does_not_fit_the_queue_is_dropped_and_reported()
+    public async Task Queue_overflow_is_dropped_and_reported()
     {
         await using var small = await console.StartAsync(new Dictionary<string, string?>
         {
@@ -227,8 +227,8 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         using var content = Content(export.ToByteArray());
         using var response = await client.PostAsync("/v1/traces", content);
 
-        var answer = ExportServiceResponse.Parser.ParseFrom(await response.Content.ReadAsByteArrayAsync());
-        Assert.InRange(answer.PartialSuccess.Rejected, 1, 50_000);
+        var result = ExportServiceResponse.Parser.ParseFrom(await response.Content.ReadAsByteArrayAsync());
+        Assert.InRange(result.PartialSuccess.Rejected, 1, 50_000);
     }
 
     [Theory]
@@ -253,7 +253,7 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     [InlineData("/v1/traces")]
     [InlineData("/v1/logs")]
     [InlineData("/v1/metrics")]
-    public async Task An_export_too_large_is_refused_also_when_it_only_grows_by_decompression(string path)
+    public async Task An_oversized_export_is_rejected_before_or_after_decompression(string path)
     {
         using var client = console.Host.CreateClient(Scopes.Ingest);
         var large = new byte[5 * 1_024 * 1_024];
@@ -263,7 +263,7 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     }
 
     [Fact]
-    public async Task What_is_no_otlp_is_refused()
+    public async Task A_body_that_is_not_otlp_is_rejected()
     {
         using var client = console.Host.CreateClient(Scopes.Ingest);
         using var json = JsonContent.Create(new { resourceSpans = Array.Empty<object>() });
@@ -301,7 +301,7 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         otlp.Endpoint = new Uri(console.Host.Address, path);
         otlp.Protocol = OtlpExportProtocol.HttpProtobuf;
         otlp.TimeoutMilliseconds = 60_000;
-        otlp.Headers = $"x-api-key={ServiceHost.KeyOf(Scopes.Ops)}";
+        otlp.Headers = $"x-api-key={ServiceHost.GetKey(Scopes.Ops)}";
     }
 
     private static async Task<JsonElement> ReadTraceAsync(HttpClient client, string traceId, int spans) =>
@@ -371,7 +371,7 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         return (export, Convert.ToHexStringLower(traceId));
     }
 
-    private static ExportLogsServiceRequest LogOf(string traceId, DateTimeOffset at)
+    private static ExportLogsServiceRequest CreateLog(string traceId, DateTimeOffset at)
     {
         var log = new LogRecord
         {

@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Console;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Npgsql;
@@ -28,7 +28,7 @@ public sealed class OwnTelemetryTests(Backends backends) : IClassFixture<Backend
                 ["Console:FlushInterval"] = "00:00:00.020",
                 ["OTEL_EXPORTER_OTLP_ENDPOINT"] = address.ToString(),
                 ["OTEL_EXPORTER_OTLP_PROTOCOL"] = "http/protobuf",
-                ["OTEL_EXPORTER_OTLP_HEADERS"] = $"X-Api-Key={ServiceHost.KeyOf(Scopes.Ingest)}",
+                ["OTEL_EXPORTER_OTLP_HEADERS"] = $"X-Api-Key={ServiceHost.GetKey(Scopes.Ingest)}",
                 ["OTEL_BSP_SCHEDULE_DELAY"] = "100",
 
                 // The exporter receives the spans of all tests in the process, and drops them on overflow or timeout.

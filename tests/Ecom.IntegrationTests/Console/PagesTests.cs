@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Xunit;
 
@@ -17,11 +17,11 @@ public sealed partial class PagesTests(ConsoleFixture console) : IClassFixture<C
     [InlineData("/customers/ann")]
     [InlineData("/audiences")]
     [InlineData("/traces/0102030405060708090a0b0c0d0e0f10")]
-    public async Task A_page_leads_to_the_login_without_a_session(string path)
+    public async Task A_page_redirects_to_the_login_without_a_session(string path)
     {
         using var browser = NewBrowser();
         using var keyed = NewBrowser();
-        keyed.DefaultRequestHeaders.Add("X-Api-Key", ServiceHost.KeyOf(Scopes.Admin));
+        keyed.DefaultRequestHeaders.Add("X-Api-Key", ServiceHost.GetKey(Scopes.Admin));
 
         foreach (var client in new[] { browser, keyed })
         {
@@ -33,10 +33,10 @@ public sealed partial class PagesTests(ConsoleFixture console) : IClassFixture<C
     }
 
     [Fact]
-    public async Task A_key_of_ops_opens_both_pages_until_sign_out()
+    public async Task An_ops_key_opens_both_pages_until_sign_out()
     {
         using var browser = NewBrowser();
-        using var login = await LoginAsync(browser, ServiceHost.KeyOf(Scopes.Ops));
+        using var login = await LoginAsync(browser, ServiceHost.GetKey(Scopes.Ops));
 
         Assert.Equal("/", login.Headers.Location!.OriginalString);
         var cookie = Assert.Single(
@@ -55,7 +55,7 @@ public sealed partial class PagesTests(ConsoleFixture console) : IClassFixture<C
     public async Task A_key_of_scope_read_sees_the_live_page_and_no_traces()
     {
         using var browser = NewBrowser();
-        using var login = await LoginAsync(browser, ServiceHost.KeyOf(Scopes.Read));
+        using var login = await LoginAsync(browser, ServiceHost.GetKey(Scopes.Read));
 
         Assert.DoesNotContain("href=\"/traces\"", await browser.GetStringAsync("/"), StringComparison.Ordinal);
         using var traces = await browser.GetAsync("/traces");
@@ -66,7 +66,7 @@ public sealed partial class PagesTests(ConsoleFixture console) : IClassFixture<C
     [InlineData("wrong")]
     [InlineData("")]
     [InlineData("test-ingest")]
-    public async Task A_wrong_key_or_one_without_a_fitting_scope_is_refused(string key)
+    public async Task A_wrong_key_or_one_without_a_suitable_scope_is_rejected(string key)
     {
         using var browser = NewBrowser();
         using var login = await LoginAsync(browser, key);
@@ -77,27 +77,27 @@ public sealed partial class PagesTests(ConsoleFixture console) : IClassFixture<C
     }
 
     [Fact]
-    public async Task A_form_without_its_antiforgery_token_is_refused()
+    public async Task A_form_without_its_antiforgery_token_is_rejected()
     {
         using var browser = NewBrowser();
-        using var form = new FormUrlEncodedContent([new("key", ServiceHost.KeyOf(Scopes.Ops))]);
+        using var form = new FormUrlEncodedContent([new("key", ServiceHost.GetKey(Scopes.Ops))]);
         using var response = await browser.PostAsync("/login", form);
 
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
     }
 
     [Fact]
-    public async Task Whoever_guesses_keys_has_to_wait()
+    public async Task Repeated_failed_logins_are_throttled()
     {
         await using var strict = await console.StartAsync(
             new Dictionary<string, string?> { ["Console:LoginsPerMinute"] = "2" });
         using var browser = NewBrowser(strict.Address);
         for (var attempt = 0; attempt < 2; attempt++)
         {
-            using var refused = await LoginAsync(browser, "guess");
+            using var rejected = await LoginAsync(browser, "guess");
         }
 
-        using var login = await LoginAsync(browser, ServiceHost.KeyOf(Scopes.Ops));
+        using var login = await LoginAsync(browser, ServiceHost.GetKey(Scopes.Ops));
 
         Assert.Equal("/login?reason=wait", login.Headers.Location!.OriginalString);
     }
@@ -107,11 +107,11 @@ public sealed partial class PagesTests(ConsoleFixture console) : IClassFixture<C
     [InlineData("https://example.org/", "/")]
     [InlineData("//example.org/", "/")]
     [InlineData("/\\example.org/", "/")]
-    public async Task After_the_login_the_page_asked_for_opens_if_it_is_ours(string returnUrl, string expected)
+    public async Task Login_redirects_to_the_return_url_only_if_it_is_local(string returnUrl, string expected)
     {
         using var browser = NewBrowser();
         using var login = await SubmitAsync(
-            browser, "/login", "/login", [new("key", ServiceHost.KeyOf(Scopes.Ops)), new("returnUrl", returnUrl)]);
+            browser, "/login", "/login", [new("key", ServiceHost.GetKey(Scopes.Ops)), new("returnUrl", returnUrl)]);
 
         Assert.Equal(expected, login.Headers.Location!.OriginalString);
     }
@@ -120,14 +120,14 @@ public sealed partial class PagesTests(ConsoleFixture console) : IClassFixture<C
     public async Task A_session_does_not_open_the_api()
     {
         using var browser = NewBrowser();
-        using var login = await LoginAsync(browser, ServiceHost.KeyOf(Scopes.Ops));
+        using var login = await LoginAsync(browser, ServiceHost.GetKey(Scopes.Ops));
         using var response = await browser.GetAsync("/v1/traces");
 
         Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
     }
 
     [Fact]
-    public async Task Pages_load_from_the_console_only_and_are_framed_by_nobody()
+    public async Task Pages_load_only_console_resources_and_cannot_be_framed()
     {
         using var browser = NewBrowser();
         using var response = await browser.GetAsync("/login");

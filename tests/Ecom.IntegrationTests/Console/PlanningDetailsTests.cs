@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Ecom.Client;
+using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Forecasting;
-using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
@@ -26,7 +26,7 @@ public sealed partial class PlanningDetailsTests(ConsoleFixture console, Backend
         await shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 61));
         await using var host = await console.StartAsync(
             new Dictionary<string, string?> { ["Services:Forecasting"] = shop.Service.Address.ToString() });
-        using var browser = await PagesTests.SignInAsync(host.Address, ServiceHost.KeyOf(Scopes.Read));
+        using var browser = await PagesTests.SignInAsync(host.Address, ServiceHost.GetKey(Scopes.Read));
 
         Assert.Equal(
             [new OneOffOrder("wedding", new DateOnly(2026, 11, 18), 900)],

@@ -1,7 +1,7 @@
 using System.Net;
+using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Forecasting;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -25,7 +25,7 @@ public sealed class PlanningPagesTests(ConsoleFixture console, Backends backends
         await shop.ReadProposalsAsync(list => list.Count == 1);
         await using var host = await console.StartAsync(
             new Dictionary<string, string?> { ["Services:Forecasting"] = shop.Service.Address.ToString() });
-        using var browser = await PagesTests.SignInAsync(host.Address, ServiceHost.KeyOf(Scopes.Read));
+        using var browser = await PagesTests.SignInAsync(host.Address, ServiceHost.GetKey(Scopes.Read));
 
         var overview = WebUtility.HtmlDecode(await PagesTests.ReadAsync(browser, "/planning"));
         Assert.Contains("Orders that are due", overview, StringComparison.Ordinal);
@@ -43,12 +43,12 @@ public sealed class PlanningPagesTests(ConsoleFixture console, Backends backends
     }
 
     [Fact]
-    public async Task A_part_that_forecasting_fails_to_give_is_named_and_not_shown_as_empty()
+    public async Task A_section_that_fails_to_load_is_reported_and_not_shown_as_empty()
     {
         await using var shop = await RunningForecasting.StartAsync(backends);
         await using var host = await console.StartAsync(
             new Dictionary<string, string?> { ["Services:Forecasting"] = shop.Service.Address.ToString() });
-        using var browser = await PagesTests.SignInAsync(host.Address, ServiceHost.KeyOf(Scopes.Read));
+        using var browser = await PagesTests.SignInAsync(host.Address, ServiceHost.GetKey(Scopes.Read));
         Assert.DoesNotContain(Missing, await PagesTests.ReadAsync(browser, "/planning"), StringComparison.Ordinal);
 
         await shop.Service.Services.GetRequiredService<NpgsqlDataSource>()
@@ -62,7 +62,7 @@ public sealed class PlanningPagesTests(ConsoleFixture console, Backends backends
     [Fact]
     public async Task A_console_without_forecasting_says_so()
     {
-        using var browser = await PagesTests.SignInAsync(console.Host.Address, ServiceHost.KeyOf(Scopes.Read));
+        using var browser = await PagesTests.SignInAsync(console.Host.Address, ServiceHost.GetKey(Scopes.Read));
 
         Assert.Contains("does not answer", await browser.GetStringAsync("/planning"), StringComparison.Ordinal);
     }

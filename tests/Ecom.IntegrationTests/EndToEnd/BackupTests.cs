@@ -28,16 +28,16 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
     private string Backup => Path.Combine(_folder, "monday");
 
     [Fact]
-    public async Task What_was_accepted_before_a_backup_under_load_is_there_once_on_other_servers()
+    public async Task Events_accepted_before_a_backup_under_load_are_restored_exactly_once()
     {
         var manifest = await BackUpUnderLoadAsync();
         await EcomSystem.RemoveAsync(_lost.Root, default);
-        await DamagedBackupsAreRefusedAsync();
+        await DamagedBackupsAreRejectedAsync();
         await AnInterruptedRestoreIsNotStartedAsync();
 
-        await new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Tell, default);
+        await new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Log, default);
 
-        var verified = await new Verification(_fresh, TimeProvider.System).RunAsync(null, Tell, default);
+        var verified = await new Verification(_fresh, TimeProvider.System).RunAsync(null, Log, default);
         Assert.Empty(verified.Differences);
         Assert.Equal(manifest.Events, verified.Events);
         Assert.True(verified.Compared > 1_000, "The recount compared next to nothing.");
@@ -58,9 +58,9 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.Equal(40, orders.Length);
         Assert.All(orders, order => Assert.StartsWith("o-later", order, StringComparison.Ordinal));
 
-        var refused = await Assert.ThrowsAsync<SetupException>(
-            () => new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Tell, default));
-        Assert.Contains("--replace", refused.Message, StringComparison.Ordinal);
+        var rejected = await Assert.ThrowsAsync<SetupException>(
+            () => new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Log, default));
+        Assert.Contains("--replace", rejected.Message, StringComparison.Ordinal);
         await WrongServersLeaveTheShopRunningAsync();
 
         // A reader whose cursor is past the backup resumes there too.
@@ -78,12 +78,12 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         Directory.Delete(_folder, recursive: true);
     }
 
-    private void Tell(string line) => output.WriteLine($"{DateTime.UtcNow:HH:mm:ss}  {line}");
+    private void Log(string line) => output.WriteLine($"{DateTime.UtcNow:HH:mm:ss}  {line}");
 
     private async Task<BackupManifest> BackUpUnderLoadAsync()
     {
         var system = new EcomSystem(_lost);
-        await system.UpAsync(_built, Tell, default);
+        await system.UpAsync(_built, Log, default);
         var postgres = new PostgresServer(_lost, durable: true).ConnectionString;
         await CountTransactionsAsync(postgres);
         using (var client = new SystemClient(_lost))
@@ -102,13 +102,13 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
 
         await Eventually.BeTrueAsync(() => Task.FromResult(Interlocked.Read(ref _sold) > 2_000));
         var full = new SystemBackup(_lost, postgres, TimeProvider.System) { FreeBytes = _ => 1_000 };
-        var refused = await Assert.ThrowsAsync<SetupException>(
-            () => full.RunAsync(Backup, BackupSecrets.PathFor(Backup), Tell, default));
-        Assert.Contains("Make room", refused.Message, StringComparison.Ordinal);
+        var rejected = await Assert.ThrowsAsync<SetupException>(
+            () => full.RunAsync(Backup, BackupSecrets.GetPath(Backup), Log, default));
+        Assert.Contains("Make room", rejected.Message, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFileSystemEntries(_folder));
 
         var manifest = await new SystemBackup(_lost, postgres, TimeProvider.System).RunAsync(
-            Backup, BackupSecrets.PathFor(Backup), _ => AssertPartitionsAreHeld(postgres), default);
+            Backup, BackupSecrets.GetPath(Backup), _ => AssertPartitionsAreHeld(postgres), default);
         await selling.CancelAsync();
         await shop;
         Assert.True(_sold > manifest.Events, "Nothing was sold during the backup.");
@@ -159,8 +159,8 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         using var client = new SystemClient(instance);
         var events = Enumerable.Range(0, 40)
             .SelectMany(i => EventsOf($"{name}-{i}", $"c-{name[^1]}-{i}", $"p-{i % 7}")).ToArray();
-        var answer = await client.PostAsync("ingestion", "/v1/batch", new { batch = events }, cancellation);
-        Assert.All(answer!["results"]!.AsArray(), one => Assert.Equal("accepted", one!["status"]!.GetValue<string>()));
+        var response = await client.PostAsync("ingestion", "/v1/batch", new { batch = events }, cancellation);
+        Assert.All(response!["results"]!.AsArray(), one => Assert.Equal("accepted", one!["status"]!.GetValue<string>()));
         return events.Length;
     }
 
@@ -183,7 +183,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
     private async Task ReplacingLeavesNothingNewerAsync(BackupManifest manifest)
     {
         var system = new EcomSystem(_fresh);
-        var servers = await system.StartServersAsync(_built, Tell, default);
+        var servers = await system.StartServersAsync(_built, Log, default);
         await Eventually.BeTrueAsync(HasLaterProfileAsync);
         using var done = new CancellationTokenSource();
         var isSwitching = false;
@@ -216,15 +216,15 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
     private async Task WrongServersLeaveTheShopRunningAsync()
     {
         var elsewhere = new RestoreOptions { Replace = true, Up = _built with { Docker = true } };
-        var refused = await Assert.ThrowsAsync<SetupException>(
-            () => new SystemRestore(_fresh).RunAsync(Backup, elsewhere, Tell, default));
-        Assert.Contains("other servers", refused.Message, StringComparison.Ordinal);
+        var rejected = await Assert.ThrowsAsync<SetupException>(
+            () => new SystemRestore(_fresh).RunAsync(Backup, elsewhere, Log, default));
+        Assert.Contains("other servers", rejected.Message, StringComparison.Ordinal);
         Assert.NotNull(_fresh.Processes.Find("ingestion"));
 
-        var servers = await new EcomSystem(_fresh).StartServersAsync(_built, Tell, default);
+        var servers = await new EcomSystem(_fresh).StartServersAsync(_built, Log, default);
         var wrong = servers with { RabbitMq = new UriBuilder(servers.RabbitMq) { Password = "wrong" }.Uri };
-        refused = await Assert.ThrowsAsync<SetupException>(() => Leftovers.CheckAsync(wrong, default));
-        Assert.Contains("ECOM_RABBITMQ", refused.Message, StringComparison.Ordinal);
+        rejected = await Assert.ThrowsAsync<SetupException>(() => StaleState.CheckAsync(wrong, default));
+        Assert.Contains("ECOM_RABBITMQ", rejected.Message, StringComparison.Ordinal);
     }
 
     private async Task AnInterruptedRestoreIsNotStartedAsync()
@@ -233,9 +233,9 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => new SystemRestore(_fresh).RunAsync(
             Backup, new RestoreOptions { Up = _built }, InterruptAtSwitch, interruption.Token));
 
-        var refused = await Assert.ThrowsAsync<SetupException>(
-            () => new EcomSystem(_fresh).UpAsync(_built, Tell, default));
-        Assert.StartsWith($"The restore of {Backup} was interrupted", refused.Message, StringComparison.Ordinal);
+        var rejected = await Assert.ThrowsAsync<SetupException>(
+            () => new EcomSystem(_fresh).UpAsync(_built, Log, default));
+        Assert.StartsWith($"The restore of {Backup} was interrupted", rejected.Message, StringComparison.Ordinal);
 
         void InterruptAtSwitch(string line)
         {
@@ -246,7 +246,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         }
     }
 
-    private async Task DamagedBackupsAreRefusedAsync()
+    private async Task DamagedBackupsAreRejectedAsync()
     {
         var file = Directory.GetFiles(Path.Combine(Backup, BackupManifest.Database)).Max()!;
         var bytes = await File.ReadAllBytesAsync(file);
@@ -260,9 +260,9 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
 
         async Task RefusedAsync(string reason)
         {
-            var refused = await Assert.ThrowsAsync<SetupException>(
-                () => new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Tell, default));
-            Assert.Contains(reason, refused.Message, StringComparison.Ordinal);
+            var rejected = await Assert.ThrowsAsync<SetupException>(
+                () => new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Log, default));
+            Assert.Contains(reason, rejected.Message, StringComparison.Ordinal);
         }
     }
 }

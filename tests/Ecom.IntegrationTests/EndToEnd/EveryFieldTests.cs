@@ -27,22 +27,22 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
 
     private static readonly string[] _queues =
     [
-        .. Of("feature-store", "interactions-recorded", "custom-events-recorded", "order-placed", "payment-attempted",
+        .. Queues("feature-store", "interactions-recorded", "custom-events-recorded", "order-placed", "payment-attempted",
             "customer-identified", "customer-erased", "product-changed"),
-        .. Of("fraud", "interactions-recorded", "custom-events-recorded", "order-placed", "payment-attempted",
+        .. Queues("fraud", "interactions-recorded", "custom-events-recorded", "order-placed", "payment-attempted",
             "customer-identified", "customer-erased"),
-        .. Of("profiling", "interactions-recorded", "custom-events-recorded", "order-placed", "customer-identified",
+        .. Queues("profiling", "interactions-recorded", "custom-events-recorded", "order-placed", "customer-identified",
             "customer-erased"),
     ];
 
     // The events are not imported history, and the test does not follow their trace.
-    private static readonly string[] _unstated = ["Backfill", "TraceParent"];
+    private static readonly string[] _unset = ["Backfill", "TraceParent"];
 
     private readonly Dictionary<string, ServiceHost> _hosts = [];
     private Uri _virtualHost = null!;
     private string _redis = null!;
 
-    private FieldStations Stations => new(_hosts);
+    private FieldStores Stores => new(_hosts);
 
     public async Task InitializeAsync()
     {
@@ -63,9 +63,9 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Every_field_goes_from_the_sender_to_log_history_training_and_export_and_is_forgotten()
+    public async Task Every_field_reaches_log_history_training_and_export_and_is_erased()
     {
-        var before = await Stations.ReadAllTablesAsync();
+        var before = await Stores.ReadAllTablesAsync();
         using var client = _hosts["ingestion"].CreateClient("ingest");
         var senders = new FieldSenders(client);
         await senders.SignUpAsync();
@@ -82,22 +82,22 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         await HoldsAsync(() => FindMissingAsync(SentFields.All));
         await CheckMessagesAsync();
         Assert.DoesNotContain(
-            (await Stations.ReadTrainingAsync())["payment"], vector => vector.AsObject().ContainsKey(SignedUp));
+            (await Stores.ReadTrainingAsync())["payment"], vector => vector.AsObject().ContainsKey(SignedUp));
         await CheckAudienceAsync();
         await CheckErasureAsync(before);
     }
 
-    private static Task<string> HoldsAsync(Func<Task<string[]>> findFaults) =>
-        Eventually.ReadAsync(async () => string.Join('\n', await findFaults()), faults => faults.Length == 0);
+    private static Task<string> HoldsAsync(Func<Task<string[]>> findErrors) =>
+        Eventually.ReadAsync(async () => string.Join('\n', await findErrors()), faults => faults.Length == 0);
 
     private async Task<List<(string Where, string?[] Values, Place Place)>> LookUpAsync(IEnumerable<SentField> fields)
     {
         (string Name, ILookup<string, JsonNode> Rows, Func<SentField, Place> PlaceOf)[] stations =
         [
-            ("log", await Stations.ReadLogAsync(), field => field.Log),
-            ("history", await Stations.ReadHistoryAsync(), field => field.History),
-            ("training", await Stations.ReadTrainingAsync(), field => field.Training),
-            ("export", await Stations.ReadExportAsync(), field => field.Export),
+            ("log", await Stores.ReadLogAsync(), field => field.Log),
+            ("history", await Stores.ReadHistoryAsync(), field => field.History),
+            ("training", await Stores.ReadTrainingAsync(), field => field.Training),
+            ("export", await Stores.ReadExportAsync(), field => field.Export),
         ];
         return
         [
@@ -113,13 +113,13 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
     [
         .. (await LookUpAsync(fields))
             .Where(found => !found.Values.SequenceEqual(
-                Enumerable.Repeat(found.Place.Value, RowsOf(found.Where, found.Place))))
+                Enumerable.Repeat(found.Place.Value, ExpectedRows(found.Where, found.Place))))
             .Select(found => $"{found.Where}: {JsonSerializer.Serialize(found.Values)}, not "
-                + $"{RowsOf(found.Where, found.Place)} times {found.Place.Value}"),
+                + $"{ExpectedRows(found.Where, found.Place)} times {found.Place.Value}"),
     ];
 
     // Each sender creates its own row, except for products and customers. Two services export the customer.
-    private static int RowsOf(string where, Place place) => place.Path.Split('.')[0] switch
+    private static int ExpectedRows(string where, Place place) => place.Path.Split('.')[0] switch
     {
         "ProductChanged" or "product" or "consent" => 1,
         "customer" => where.EndsWith("export", StringComparison.Ordinal) ? 2 : 1,
@@ -129,12 +129,12 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
     // Fails if a new message field is not sent by this test or is lost on the way.
     private async Task CheckMessagesAsync()
     {
-        var export = await Stations.ReadExportAsync();
+        var export = await Stores.ReadExportAsync();
         foreach (var message in new[] { typeof(OrderPlaced), typeof(PaymentAttempted), typeof(CustomEvent) })
         {
             var body = export[message == typeof(CustomEvent) ? "Quiz" : message.Name].First();
             Assert.All(
-                message.GetProperties().Where(property => !_unstated.Contains(property.Name)),
+                message.GetProperties().Where(property => !_unset.Contains(property.Name)),
                 property => Assert.True(
                     body[JsonNamingPolicy.CamelCase.ConvertName(property.Name)] is { } value
                         && value.ToJsonString() is not ("[]" or "{}"),
@@ -147,9 +147,9 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         using var client = _hosts["profiling"].CreateClient("read");
         async Task<long> SizeAsync(string condition)
         {
-            using var answer = await client.PostAsJsonAsync(
+            using var response = await client.PostAsJsonAsync(
                 "/v1/audiences/preview", new { purpose = "ad_personalization", condition });
-            return (await answer.Content.ReadFromJsonAsync<JsonNode>())!["size"]!.GetValue<long>();
+            return (await response.Content.ReadFromJsonAsync<JsonNode>())!["size"]!.GetValue<long>();
         }
 
         await Eventually.ReadAsync(() => SizeAsync($"{SignedUp} >= 1"), size => size == 1);
@@ -173,17 +173,17 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         var emptied = new Regex(
             @"^(ingestion\.events|feature_store\.shop_events|fraud\.decisions|profiling\.(custom_events|customers)) ");
         bool HasTrace(string row) => trace.Matches(row).Any(found =>
-            !SentFields.Nameless.Any(kept => kept.Table == row.Split(' ')[0] && kept.Value == found.Value));
+            !SentFields.Anonymised.Any(kept => kept.Table == row.Split(' ')[0] && kept.Value == found.Value));
         await HoldsAsync(async () =>
         [
             .. (await LookUpAsync(personal)).Where(found => found.Values.Length > 0).Select(found => found.Where),
-            .. (await Stations.ReadAllTablesAsync()).Except(before).Where(row => HasTrace(row)
+            .. (await Stores.ReadAllTablesAsync()).Except(before).Where(row => HasTrace(row)
                 || (emptied.IsMatch(row) && !row.Contains(nameof(ProductChanged), StringComparison.Ordinal))),
         ]);
         Assert.Empty(await FindMissingAsync(SentFields.All.Except(personal)));
     }
 
-    private static IEnumerable<string> Of(string service, params string[] messages) =>
+    private static IEnumerable<string> Queues(string service, params string[] messages) =>
         messages.Select(message => $"{service}-{message}");
 
     private static bool Is(JsonNode? value, double wanted) => value?.GetValue<double>() == wanted;
@@ -224,8 +224,8 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         return Eventually.ReadAsync(
             async () =>
             {
-                using var answer = await client.GetAsync(path);
-                return answer.IsSuccessStatusCode ? await answer.Content.ReadFromJsonAsync<JsonNode>() : null;
+                using var response = await client.GetAsync(path);
+                return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<JsonNode>() : null;
             },
             read => read is not null && fits(read));
     }

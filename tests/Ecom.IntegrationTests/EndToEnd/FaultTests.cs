@@ -15,7 +15,7 @@ namespace Ecom.IntegrationTests.EndToEnd;
 public sealed class FaultTests(ITestOutputHelper output)
 {
     [Fact]
-    public async Task Nothing_accepted_is_lost_or_counts_twice_whatever_dies_and_a_wrong_answer_is_named()
+    public async Task Crashes_lose_and_duplicate_nothing_and_wrong_results_are_reported()
     {
         var folder = Path.Combine(Repository.OwnTestInstances, "faults");
         try
@@ -36,7 +36,7 @@ public sealed class FaultTests(ITestOutputHelper output)
             Assert.All(report.Findings.Counts, count => Assert.Equal(0, count.Value));
             Assert.True(report.Findings.Recounted > 1_000, "The recount compared next to nothing.");
             await SendWhatOnlyFraudCountsAsync(new InstanceDirectory(folder));
-            await WrongAnswersAreNamedAsync(new InstanceDirectory(folder));
+            await WrongResultsAreReportedAsync(new InstanceDirectory(folder));
             await ReleasedRoutesAreThereAsync(new InstanceDirectory(folder));
         }
         finally
@@ -64,7 +64,7 @@ public sealed class FaultTests(ITestOutputHelper output)
         Assert.NotNull(await client.GetAsync("fraud", "/v1/decisions/robot", default));
     }
 
-    private static async Task WrongAnswersAreNamedAsync(InstanceDirectory instance)
+    private static async Task WrongResultsAreReportedAsync(InstanceDirectory instance)
     {
         var database = new NpgsqlConnectionStringBuilder(new PostgresServer(instance, durable: true).ConnectionString)
         {
@@ -82,7 +82,7 @@ public sealed class FaultTests(ITestOutputHelper output)
             """{"customerId":"c-1","orders":99,"spent":1,"refunded":0,"views":0,"carts":0,"predictions":null}""");
         await ForgetAsync("feature-store:g*:{customer:c-2}");
         await ForgetAsync("fraud:g*:{device:d-3}");
-        var result = await new Verification(instance, TimeProvider.System) { Patience = TimeSpan.Zero }.RunAsync(
+        var result = await new Verification(instance, TimeProvider.System) { RecheckTimeout = TimeSpan.Zero }.RunAsync(
             sample: null, _ => { }, default);
 
         Assert.Equal(

@@ -86,9 +86,9 @@ internal sealed class FieldSenders(HttpClient client)
     private async Task PostAsync(string path, string contentType, string json)
     {
         using var body = new StringContent(json, Encoding.UTF8, contentType);
-        using var answer = await client.PostAsync(path, body);
-        var verdicts = (await answer.Content.ReadFromJsonAsync<JsonNode>())!;
-        Assert.True(answer.IsSuccessStatusCode && (int)verdicts["rejected"]! == 0, verdicts.ToJsonString());
+        using var response = await client.PostAsync(path, body);
+        var verdicts = (await response.Content.ReadFromJsonAsync<JsonNode>())!;
+        Assert.True(response.IsSuccessStatusCode && (int)verdicts["rejected"]! == 0, verdicts.ToJsonString());
         Assert.DoesNotContain("ignored", verdicts.ToJsonString(), StringComparison.Ordinal);
     }
 }

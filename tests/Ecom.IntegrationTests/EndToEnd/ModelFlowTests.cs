@@ -53,18 +53,18 @@ public sealed class ModelFlowTests(Backends backends) : IClassFixture<Backends>,
 
         await TrainAsync(training, "popularity");
         await TrainAsync(training, "item-knn");
-        var answer = await AskAsync(recommendation, version: 2);
+        var response = await RecommendAsync(recommendation, version: 2);
 
         // Each group of customers buys within twelve products, so popularity alone cannot separate the groups.
-        var taste = answer["items"]!.AsArray().Count(item =>
+        var taste = response["items"]!.AsArray().Count(item =>
             int.Parse(item!["productId"]!.GetValue<string>()[1..], null) < 12);
-        Assert.True(taste >= 3, $"Only {taste} of 4 are of the customer's taste: {answer}");
-        Assert.Equal("personal", answer["items"]![0]!["source"]!.GetValue<string>());
+        Assert.True(taste >= 3, $"Only {taste} of 4 are of the customer's taste: {response}");
+        Assert.Equal("personal", response["items"]![0]!["source"]!.GetValue<string>());
 
         using var rolledBack = await training.CreateClient("ops").PostAsJsonAsync(
             "/v1/models/recommendation/rollback", new { reason = "test" });
         rolledBack.EnsureSuccessStatusCode();
-        await AskAsync(recommendation, version: 1);
+        await RecommendAsync(recommendation, version: 1);
     }
 
     private async Task<ServiceHost> StartAsync(
@@ -143,11 +143,11 @@ public sealed class ModelFlowTests(Backends backends) : IClassFixture<Backends>,
             current => current["state"]!.GetValue<string>() == "succeeded");
     }
 
-    private static Task<JsonNode> AskAsync(ServiceHost recommendation, int version)
+    private static Task<JsonNode> RecommendAsync(ServiceHost recommendation, int version)
     {
         var client = recommendation.CreateClient("read");
         return Eventually.ReadAsync(
             async () => (await client.GetFromJsonAsync<JsonNode>("/v1/recommendations?customerId=c0&count=4"))!,
-            answer => answer["model"]?["version"]?.GetValue<int>() == version);
+            response => response["model"]?["version"]?.GetValue<int>() == version);
     }
 }

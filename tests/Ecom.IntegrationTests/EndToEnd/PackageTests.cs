@@ -20,7 +20,7 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
     private static readonly string _packages = Path.Combine(_shop, "packages");
     private static readonly string _tool = Path.Combine(_shop, "tool");
 
-    private static readonly (string Service, string Question)[] _questions =
+    private static readonly (string Service, string Question)[] _requests =
     [
         ("ingestion", "/v1/summary"), ("feature-store", "/v1/definitions"), ("training", "/v1/models"),
         ("forecasting", "/v1/forecasts"), ("profiling", "/v1/audiences"), ("fraud", "/v1/alerts"),
@@ -42,12 +42,12 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Installed_in_an_empty_folder_it_runs_a_shop_and_every_service_answers()
+    public async Task Installed_in_an_empty_folder_it_runs_a_shop_and_every_service_responds()
     {
         var started = Stopwatch.StartNew();
         var release = new Release($"{Release.Line}.0-test.{Guid.NewGuid():n}", new string('0', 40), Address: null);
         var options = new PackOptions { Folder = _packages, CommandOnly = true, Built = true };
-        var package = Assert.Single(await new Packing(options, release, _ => { }).RunAsync(CancellationToken.None));
+        var package = Assert.Single(await new Packager(options, release, _ => { }).RunAsync(CancellationToken.None));
         Say($"packed {new FileInfo(package).Length >> 20} MB");
         await ExternalCommand.RunAsync(
             "dotnet",
@@ -69,10 +69,10 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
         Say("ran the demo");
         await Eventually.ReadAsync(
             () => client.GetAsync("recommendation", "/v1/recommendations?placement=home&count=3", default),
-            answer => answer!["items"]!.AsArray().Count == 3);
-        foreach (var (service, question) in _questions)
+            response => response!["items"]!.AsArray().Count == 3);
+        foreach (var (service, request) in _requests)
         {
-            Assert.True(await client.GetAsync(service, question, default) is not null, $"{service} {question}");
+            Assert.True(await client.GetAsync(service, request, default) is not null, $"{service} {request}");
         }
 
         using var http = client.Connect();
@@ -80,9 +80,9 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.Contains("body", style, StringComparison.Ordinal);
         Say("answered");
 
-        var refused = await RunAsync("test");
-        Assert.Equal(1, refused.ExitCode);
-        Assert.Contains("needs Ecom's sources", refused.Output, StringComparison.Ordinal);
+        var rejected = await RunAsync("test");
+        Assert.Equal(1, rejected.ExitCode);
+        Assert.Contains("needs Ecom's sources", rejected.Output, StringComparison.Ordinal);
         await EcomAsync("down", "--purge");
         Say("is down");
 

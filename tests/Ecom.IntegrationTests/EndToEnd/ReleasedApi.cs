@@ -55,20 +55,20 @@ internal sealed class ReleasedApi(JsonNode released, JsonNode now)
 
     private void CompareBodies(string name, JsonNode then, JsonNode today)
     {
-        CompareContent($"{name}: body", then["requestBody"], today["requestBody"], isAnswer: false);
-        foreach (var (status, answer) in then["responses"]!.AsObject().Where(one => one.Key[0] == '2'))
+        CompareContent($"{name}: body", then["requestBody"], today["requestBody"], isResponse: false);
+        foreach (var (status, response) in then["responses"]!.AsObject().Where(one => one.Key[0] == '2'))
         {
-            CompareContent($"{name}: answer {status}", answer, today["responses"]?[status], isAnswer: true);
+            CompareContent($"{name}: answer {status}", response, today["responses"]?[status], isResponse: true);
         }
     }
 
-    private void CompareContent(string name, JsonNode? then, JsonNode? today, bool isAnswer)
+    private void CompareContent(string name, JsonNode? then, JsonNode? today, bool isResponse)
     {
         foreach (var (type, content) in then?["content"]?.AsObject() ?? [])
         {
             if (today?["content"]?[type] is { } offered)
             {
-                CompareSchema(name, content!["schema"], offered["schema"], isAnswer);
+                CompareSchema(name, content!["schema"], offered["schema"], isResponse);
             }
             else
             {
@@ -77,9 +77,9 @@ internal sealed class ReleasedApi(JsonNode released, JsonNode now)
         }
     }
 
-    private void CompareSchema(string name, JsonNode? then, JsonNode? today, bool isAnswer)
+    private void CompareSchema(string name, JsonNode? then, JsonNode? today, bool isResponse)
     {
-        var reference = (then?["$ref"]?.ToString() ?? name, $"{today?["$ref"]}{isAnswer}");
+        var reference = (then?["$ref"]?.ToString() ?? name, $"{today?["$ref"]}{isResponse}");
         if (then is null || today is null || !_compared.Add(reference))
         {
             return;
@@ -91,7 +91,7 @@ internal sealed class ReleasedApi(JsonNode released, JsonNode now)
         {
             if (today["properties"]?[property] is { } offered)
             {
-                CompareSchema($"{name}.{property}", schema, offered, isAnswer);
+                CompareSchema($"{name}.{property}", schema, offered, isResponse);
             }
             else
             {
@@ -100,9 +100,9 @@ internal sealed class ReleasedApi(JsonNode released, JsonNode now)
         }
 
         _breaks.AddRange(demanded
-            .Where(property => !isAnswer && !_alwaysRequired.Contains($"{name}.{property}"))
+            .Where(property => !isResponse && !_alwaysRequired.Contains($"{name}.{property}"))
             .Select(property => $"{name}.{property} is demanded"));
-        CompareSchema($"{name}[]", then["items"], today["items"], isAnswer);
+        CompareSchema($"{name}[]", then["items"], today["items"], isResponse);
     }
 
     private static IEnumerable<string> Names(JsonNode? names) =>

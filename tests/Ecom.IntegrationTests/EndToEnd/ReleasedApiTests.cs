@@ -24,7 +24,7 @@ public sealed class ReleasedApiTests
         select found);
 
     [Fact]
-    public void What_is_gone_or_demanded_is_named_and_what_is_new_is_not()
+    public void Removed_and_newly_required_items_are_reported_and_additions_are_not()
     {
         var (released, now) = (Read(Releases[0], "profiling"), Read(Releases[0], "profiling"));
         Assert.Empty(new ReleasedApi(released, now).FindBreaks());

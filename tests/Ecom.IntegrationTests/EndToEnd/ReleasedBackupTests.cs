@@ -36,6 +36,6 @@ public sealed class ReleasedBackupTests(Backends backends) : IClassFixture<Backe
                 $"{database};Search Path={schema};Pooling=false");
         }
 
-        Assert.Equal(0, await new UnderWay(connection, DateTimeOffset.UtcNow).SendAgainAsync(default));
+        Assert.Equal(0, await new MessageRecovery(connection, DateTimeOffset.UtcNow).RepublishAsync(default));
     }
 }

@@ -11,77 +11,77 @@ internal static class SentFields
 
     public static IReadOnlyList<SentField> All { get; } =
     [
-        OfEvent("price of a view", new("Interaction.price.amount", "44447"), new("ProductViewed.amount", "44447"),
+        ForEvent("price of a view", new("Interaction.price.amount", "44447"), new("ProductViewed.amount", "44447"),
             Place.Nowhere("Recommenders learn who liked what, whatever it cost.")),
 
         // History and training store the total of a line, not the unit price.
-        OfLine("price", 0, new("unitPrice.amount", "25117"), "amount", "amount", "50234"),
-        OfLine("list_price", 0, new("listPrice.amount", "30319"), "list_amount", "listAmount", "60638"),
-        OfLine("discount", 1, new("listPrice.amount", "43117"), "list_amount", "listAmount", "43117"),
-        OfLine("cost", 0, new("cost.amount", "10723"), "cost", "cost", "21446"),
-        OfLine("coupon", 0, new("coupon", "SPRING"), "coupon", "coupon", "SPRING"),
-        OfEvent("coupon of an order", new("OrderPlaced.coupons.0", "WELCOME"),
+        ForLine("price", 0, new("unitPrice.amount", "25117"), "amount", "amount", "50234"),
+        ForLine("list_price", 0, new("listPrice.amount", "30319"), "list_amount", "listAmount", "60638"),
+        ForLine("discount", 1, new("listPrice.amount", "43117"), "list_amount", "listAmount", "43117"),
+        ForLine("cost", 0, new("cost.amount", "10723"), "cost", "cost", "21446"),
+        ForLine("coupon", 0, new("coupon", "SPRING"), "coupon", "coupon", "SPRING"),
+        ForEvent("coupon of an order", new("OrderPlaced.coupons.0", "WELCOME"),
             new("OrderPlaced.coupon", "WELCOME"), new("order.coupon", "WELCOME")),
 
-        OfCatalogue("price", new("price.amount", "45555"), "amount",
+        ForCatalogue("price", new("price.amount", "45555"), "amount",
             new("product.features.product_price_365d", "45555")),
-        OfCatalogue("cost", new("cost.amount", "13331"), "cost", _forForecasts),
-        OfCatalogue("stock", new("stock", "7919"), "quantity", _forForecasts),
+        ForCatalogue("cost", new("cost.amount", "13331"), "cost", _forForecasts),
+        ForCatalogue("stock", new("stock", "7919"), "quantity", _forForecasts),
 
-        OfTrait("country", "country", "IE"),
-        OfTrait("region", "region", "Munster"),
-        OfTrait("city", "city", "Cork"),
-        OfTrait("birthYear", "birth_year", "1987"),
-        OfTrait("gender", "gender", "female"),
-        OfTrait("traits.loyalty_level", "traits.loyalty_level", "platinum"),
-        OfConsent("purpose", "ad_personalization"),
-        OfConsent("granted", "true"),
+        ForTrait("country", "country", "IE"),
+        ForTrait("region", "region", "Munster"),
+        ForTrait("city", "city", "Cork"),
+        ForTrait("birthYear", "birth_year", "1987"),
+        ForTrait("gender", "gender", "female"),
+        ForTrait("traits.loyalty_level", "traits.loyalty_level", "platinum"),
+        ForConsent("purpose", "ad_personalization"),
+        ForConsent("granted", "true"),
 
-        OfEvent("goods", new("PaymentAttempted.goods.0.productId", "GIFT"), new("ProductPaidFor0.product", "GIFT"),
+        ForEvent("goods", new("PaymentAttempted.goods.0.productId", "GIFT"), new("ProductPaidFor0.product", "GIFT"),
             Place.Nowhere("A model takes numbers: it learns from units and the share of gift cards.")),
-        OfPayment("goods.0.quantity", "2", new("quantity", "3"), ("goods_units", "3")),
-        OfPayment("giftCards.amount", "50234", new("gift_cards", "50234"), ("gift_card_share", "0.5")),
-        OfEvent("card range", new("PaymentAttempted.cardBin", "411111"), new("PaymentAttempted.card_bin", "411111"),
+        ForPayment("goods.0.quantity", "2", new("quantity", "3"), ("goods_units", "3")),
+        ForPayment("giftCards.amount", "50234", new("gift_cards", "50234"), ("gift_card_share", "0.5")),
+        ForEvent("card range", new("PaymentAttempted.cardBin", "411111"), new("PaymentAttempted.card_bin", "411111"),
             Place.Nowhere("A name, not a quantity: rules and lists use it.")),
-        OfPayment("cardFunding", "prepaid", new("card_funding", "prepaid"), ("card_is_prepaid", "1")),
-        OfPayment("cardFunding", "prepaid", new("card_funding", "prepaid"), ("card_is_debit", "0")),
-        OfPayment("addressCheck", "mismatch", new("address_check", "mismatch"), ("address_check_failed", "1")),
-        OfPayment("codeCheck", "match", new("code_check", "match"), ("code_check_failed", "0")),
-        OfPayment("authentication", "failed", new("authentication", "failed"), ("is_authenticated", "0")),
+        ForPayment("cardFunding", "prepaid", new("card_funding", "prepaid"), ("card_is_prepaid", "1")),
+        ForPayment("cardFunding", "prepaid", new("card_funding", "prepaid"), ("card_is_debit", "0")),
+        ForPayment("addressCheck", "mismatch", new("address_check", "mismatch"), ("address_check_failed", "1")),
+        ForPayment("codeCheck", "match", new("code_check", "match"), ("code_check_failed", "0")),
+        ForPayment("authentication", "failed", new("authentication", "failed"), ("is_authenticated", "0")),
 
-        OfEvent("name of a custom event", new("Quiz.name", "Quiz"), new("Quiz.name", "Quiz"),
+        ForEvent("name of a custom event", new("Quiz.name", "Quiz"), new("Quiz.name", "Quiz"),
             Place.Nowhere("Only the names that the shop chose are counted.")),
-        OfEvent("property of a custom event", new("Quiz.properties.answer", "green"),
+        ForEvent("property of a custom event", new("Quiz.properties.answer", "green"),
             Place.Nowhere("Custom events are counted by name; subscribers get their properties."),
             Place.Nowhere("It is made of the history.")),
     ];
 
     /// <summary>Gets the values that tables retain by design after an erasure, with no link to the customer.</summary>
-    public static IReadOnlyList<(string Table, string Value, string Why)> Nameless { get; } =
+    public static IReadOnlyList<(string Table, string Value, string Why)> Anonymised { get; } =
     [
         ("profiling.orders", "GIFT", "What was bought together is a fact of the shop."),
         ("ingestion.counters", "Quiz", "Events are counted by name."),
     ];
 
     // The export contains the customer's events as they are in the log.
-    private static SentField OfEvent(string name, Place log, Place history, Place training) =>
+    private static SentField ForEvent(string name, Place log, Place history, Place training) =>
         new(name, log, history, training, Export: log);
 
-    private static SentField OfLine(string name, int line, Place log, string column, string trained, string sum) =>
-        OfEvent(
+    private static SentField ForLine(string name, int line, Place log, string column, string trained, string sum) =>
+        ForEvent(
             $"{name} of a line",
             log with { Path = $"OrderPlaced.lines.{line}.{log.Path}" },
             new($"ProductBought{line}.{column}", sum),
             new($"order.lines.{line}.{trained}", sum));
 
-    private static SentField OfPayment(string path, string value, Place history, (string Name, string Value) feature) =>
-        OfEvent(
+    private static SentField ForPayment(string path, string value, Place history, (string Name, string Value) feature) =>
+        ForEvent(
             $"{path} of a payment",
             new($"PaymentAttempted.{path}", value),
             history with { Path = $"PaymentAttempted.{history.Path}" },
             new($"payment.{feature.Name}", feature.Value));
 
-    private static SentField OfCatalogue(string name, Place log, string column, Place training) => new(
+    private static SentField ForCatalogue(string name, Place log, string column, Place training) => new(
         $"{name} of a product",
         log with { Path = $"ProductChanged.{log.Path}" },
         new($"ProductChanged.{column}", log.Value),
@@ -89,14 +89,14 @@ internal static class SentFields
         Export: Place.Nowhere(OfProduct),
         Stays: OfProduct);
 
-    private static SentField OfTrait(string path, string column, string value) => new(
+    private static SentField ForTrait(string path, string column, string value) => new(
         path,
         new($"CustomerIdentified.{path}", value),
         new($"customer.{column}", value),
         Place.Nowhere("Audiences and reports use traits; models learn from what people do."),
         new($"customer.{path}", value));
 
-    private static SentField OfConsent(string name, string value) => new(
+    private static SentField ForConsent(string name, string value) => new(
         $"{name} of a consent",
         new($"CustomerIdentified.consents.0.{name}", value),
         new($"consent.{name}", value),

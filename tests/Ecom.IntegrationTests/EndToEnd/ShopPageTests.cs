@@ -44,7 +44,7 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
     }
 
     [Fact]
-    public async Task The_client_is_tidy_and_small_and_passes_its_own_tests()
+    public async Task The_client_passes_its_lint_size_and_unit_checks()
     {
         await NpmAsync("run", "lint");
         await NpmAsync("test");
@@ -122,8 +122,8 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
             Path.Combine(_client, "dist", "ecom.js"), "text/javascript"));
         _pages.MapGet("/shop/settings.json", () => JsonSerializer.SerializeToElement(new
         {
-            events = AddressOf(ingestion),
-            recommendations = AddressOf(recommendation),
+            events = GetAddress(ingestion),
+            recommendations = GetAddress(recommendation),
             key = Key,
 
             // A page that times out shows nothing, and the scripted visitor would wait forever.
@@ -138,7 +138,7 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
         await _pages.StartAsync();
     }
 
-    private static string AddressOf(ServiceHost service) => service.Address.GetLeftPart(UriPartial.Authority);
+    private static string GetAddress(ServiceHost service) => service.Address.GetLeftPart(UriPartial.Authority);
 
     private static async Task NpmAsync(params string[] arguments)
     {

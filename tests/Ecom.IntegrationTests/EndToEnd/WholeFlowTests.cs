@@ -53,12 +53,12 @@ public sealed class WholeFlowTests(Backends backends) : IClassFixture<Backends>,
     }
 
     [Fact]
-    public async Task One_batch_is_kept_until_every_subscriber_is_there_and_its_trace_goes_through_all_of_them()
+    public async Task A_batch_waits_for_every_subscriber_and_its_trace_passes_through_all_of_them()
     {
         var ingestion = await StartAsync("ingestion", b => b.AddIngestion(), app => app.MapIngestion());
-        var answer = await SendAsync(ingestion);
-        var traceId = answer["traceId"]!.GetValue<string>();
-        Assert.Equal(3, answer["accepted"]!.GetValue<int>());
+        var response = await SendAsync(ingestion);
+        var traceId = response["traceId"]!.GetValue<string>();
+        Assert.Equal(3, response["accepted"]!.GetValue<int>());
 
         // No queue exists yet, so all messages wait in the outbox and none is lost.
         await ingestion.Log.WaitAsync("Publishing waits until queue");
@@ -81,11 +81,11 @@ public sealed class WholeFlowTests(Backends backends) : IClassFixture<Backends>,
         string[] expected = [.. _subscribers.Select(queue => $"{queue} process"), "assess payment", "POST /v1/batch"];
         await Eventually.ReadAsync(
             () => Task.FromResult(string.Join(
-                ", ", expected.Except(SpansOf(traceId).Select(span => span.DisplayName)))),
+                ", ", expected.Except(GetSpans(traceId).Select(span => span.DisplayName)))),
             missing => missing.Length == 0);
     }
 
-    private IEnumerable<Activity> SpansOf(string traceId) =>
+    private IEnumerable<Activity> GetSpans(string traceId) =>
         _spans.Where(span => span.TraceId.ToHexString() == traceId);
 
     private async Task<ServiceHost> StartAsync(
@@ -126,9 +126,9 @@ public sealed class WholeFlowTests(Backends backends) : IClassFixture<Backends>,
             }),
             Event("Payment Attempted", new { payment_id = "p-1", order_id = "o-1", amount = 20.0, currency = "GBP" }),
         ];
-        using var answer = await ingestion.CreateClient("ingest").PostAsJsonAsync("/v1/batch", new { batch });
-        Assert.Equal(System.Net.HttpStatusCode.Accepted, answer.StatusCode);
-        return (await answer.Content.ReadFromJsonAsync<JsonNode>())!;
+        using var response = await ingestion.CreateClient("ingest").PostAsJsonAsync("/v1/batch", new { batch });
+        Assert.Equal(System.Net.HttpStatusCode.Accepted, response.StatusCode);
+        return (await response.Content.ReadFromJsonAsync<JsonNode>())!;
 
         object Event(string name, object properties) => new
         {
@@ -153,8 +153,8 @@ public sealed class WholeFlowTests(Backends backends) : IClassFixture<Backends>,
         return Eventually.ReadAsync(
             async () =>
             {
-                using var answer = await client.GetAsync(path);
-                return answer.IsSuccessStatusCode ? await answer.Content.ReadFromJsonAsync<JsonNode>() : null;
+                using var response = await client.GetAsync(path);
+                return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<JsonNode>() : null;
             },
             read => read is not null && fits(read));
     }

@@ -2,9 +2,10 @@ using System.Text.Json;
 using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Orders;
-using Ecom.FeatureStore.Storage;
 using Ecom.Features;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.FeatureStore.Events;
+using Ecom.FeatureStore.TrainingSets;
+using Ecom.Hosting.Keys;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -17,25 +18,25 @@ public sealed class EventRowTests(FeatureStoreFixture fixture) : IClassFixture<F
     private static readonly DateTimeOffset _now = FeatureStoreFixture.Now;
 
     [Fact]
-    public async Task Every_property_of_an_event_comes_back_inserted_or_copied()
+    public async Task Every_event_property_round_trips_through_insert_and_copy()
     {
-        ShopEvent[] events = [Whole(1), Whole(2), Bare(3), Bare(4)];
+        ShopEvent[] events = [Populated(1), Populated(2), Bare(3), Bare(4)];
         var database = fixture.First.Services.GetRequiredService<NpgsqlDataSource>();
-        await fixture.First.Services.GetRequiredService<Months>().EnsureAsync([_now], default);
+        await fixture.First.Services.GetRequiredService<PartitionStore>().EnsureAsync([_now], default);
         await using (var connection = await database.OpenConnectionAsync())
         {
             RecordedMessage One(ShopEvent shopEvent) => new(Guid.NewGuid(), [shopEvent]);
-            await EventInsert.RunAsync(connection, [One(events[0]), One(events[2])], default);
-            await EventInsert.CopyAsync(connection, [One(events[1]), One(events[3])], default);
+            await EventInsertQuery.RunAsync(connection, [One(events[0]), One(events[2])], default);
+            await EventInsertQuery.CopyAsync(connection, [One(events[1]), One(events[3])], default);
         }
 
-        var stored = fixture.First.Services.GetRequiredService<EventHistory>()
+        var stored = fixture.First.Services.GetRequiredService<EventHistoryReader>()
             .EventsAsync([ShopEventKind.PaymentAttempted], _now, _now.AddSeconds(1), default);
         Assert.Equal(events, await stored.OrderBy(shopEvent => shopEvent.Line).ToArrayAsync());
     }
 
     [Fact]
-    public async Task A_wish_that_was_undone_is_not_learnt_from()
+    public async Task A_removed_wishlist_item_is_not_used_for_training()
     {
         Interaction Wish(string product) =>
             ShopMessages.Viewed(_now.AddDays(-3), "wisher", product) with { Kind = InteractionKind.ProductWished };
@@ -59,7 +60,7 @@ public sealed class EventRowTests(FeatureStoreFixture fixture) : IClassFixture<F
         });
         await fixture.QuiesceAsync();
 
-        var history = fixture.First.Services.GetRequiredService<InteractionHistory>();
+        var history = fixture.First.Services.GetRequiredService<InteractionReader>();
         async Task<string[]> ProductsAsync(DateTimeOffset before) => await history
             .InteractionsAsync(null, before, default)
             .Where(row => row.CustomerId == "wisher").Select(row => row.ProductId).Order().ToArrayAsync();
@@ -68,7 +69,7 @@ public sealed class EventRowTests(FeatureStoreFixture fixture) : IClassFixture<F
     }
 
     [Fact]
-    public async Task Orders_tell_what_went_back()
+    public async Task Orders_include_their_refunded_amounts()
     {
         var (first, second) = (Order(_now.AddDays(-9), 4), Order(_now.AddDays(-5), 2));
         await PublishAsync(first.EventId, first);
@@ -129,7 +130,7 @@ public sealed class EventRowTests(FeatureStoreFixture fixture) : IClassFixture<F
     };
 
     // Gives every settable property a distinct value, including properties added later.
-    private static ShopEvent Whole(int line)
+    private static ShopEvent Populated(int line)
     {
         var shopEvent = Bare(line);
         foreach (var property in typeof(ShopEvent).GetProperties().Where(property => property.CanWrite))

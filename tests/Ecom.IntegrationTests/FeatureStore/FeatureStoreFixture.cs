@@ -15,7 +15,7 @@ public sealed class FeatureStoreFixture : IAsyncLifetime
 
     private readonly Backends _backends = new();
     private readonly ConsumedMessages _messages = new();
-    private LentVirtualHost _broker = null!;
+    private PooledVirtualHost _broker = null!;
 
     internal ServiceHost First { get; private set; } = null!;
 
@@ -67,7 +67,7 @@ public sealed class FeatureStoreFixture : IAsyncLifetime
         var host = await ServiceHost.StartAsync(
             builder =>
             {
-                builder.Services.AddSingleton<TimeProvider>(new StandingClock());
+                builder.Services.AddSingleton<TimeProvider>(new FixedClock());
                 builder.AddFeatureStore();
             },
             app => app.MapFeatureStore(),
@@ -76,7 +76,7 @@ public sealed class FeatureStoreFixture : IAsyncLifetime
         return host;
     }
 
-    private sealed class StandingClock : TimeProvider
+    private sealed class FixedClock : TimeProvider
     {
         public override DateTimeOffset GetUtcNow() => Now;
     }

@@ -3,10 +3,11 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.FeatureStore;
-using Ecom.FeatureStore.Storage;
+using Ecom.FeatureStore.Customers;
+using Ecom.FeatureStore.Events;
 using Ecom.IntegrationTests.Infrastructure;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Online;
+using Ecom.Messaging;
+using Ecom.OnlineState;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
@@ -51,16 +52,16 @@ public sealed class FeatureStorePlanTests(Backends backends)
         """;
 
     [Fact]
-    public async Task Looking_for_work_costs_the_same_after_many_events()
+    public async Task Polling_for_work_does_not_scan_the_events()
     {
         await AssertCheapAsync<Generations>(generations => generations.ListAsync(default));
-        await AssertCheapAsync<LogFills>(fills => fills.ListAsync(default));
-        await AssertCheapAsync<Months>(months => months.FindNewestAsync(_now, default));
-        await AssertCheapAsync<EventHistory>(history => history.FreshnessAsync(default));
+        await AssertCheapAsync<LogFillStore>(fills => fills.ListAsync(default));
+        await AssertCheapAsync<PartitionStore>(months => months.FindNewestAsync(_now, default));
+        await AssertCheapAsync<EventHistoryReader>(history => history.FreshnessAsync(default));
     }
 
     [Fact]
-    public async Task Events_cost_the_same_after_many_others()
+    public async Task Recording_events_does_not_scan_the_history()
     {
         await Get<Generations>().RefreshAsync(default);
         var amount = new Money { Amount = 100, Currency = "EUR", BaseAmount = 100, BaseCurrency = "EUR" };
@@ -90,13 +91,13 @@ public sealed class FeatureStorePlanTests(Backends backends)
             Customer = "c1",
             Anonymous = "b2",
         };
-        await AssertCheapAsync<EventRecorder>(recorder => recorder.RecordAsync(Entry(), [signIn], default));
-        await AssertCheapAsync<EventRecorder>(recorder => recorder.RecordPaymentAsync(Entry(), payment, default));
-        await AssertCheapAsync<EventRecorder>(recorder => recorder.RecordDisputeAsync(Entry(), dispute, default));
+        await AssertCheapAsync<EventWriter>(recorder => recorder.RecordAsync(Entry(), [signIn], default));
+        await AssertCheapAsync<EventWriter>(recorder => recorder.RecordPaymentAsync(Entry(), payment, default));
+        await AssertCheapAsync<EventWriter>(recorder => recorder.RecordDisputeAsync(Entry(), dispute, default));
     }
 
     [Fact]
-    public async Task A_customer_is_forgotten_without_a_look_at_the_others()
+    public async Task Erasing_a_customer_does_not_scan_other_customers()
     {
         await Get<Generations>().RefreshAsync(default);
         var erased = new CustomerErased
@@ -108,15 +109,15 @@ public sealed class FeatureStorePlanTests(Backends backends)
             RequestedAt = _now,
             PartitionKey = "c1",
         };
-        await AssertCheapAsync<Erasure>(erasure => erasure.EraseAsync(Entry(), erased, default));
+        await AssertCheapAsync<ErasureStore>(erasure => erasure.EraseAsync(Entry(), erased, default));
     }
 
     [Fact]
-    public Task A_rebuild_reads_only_its_page() => AssertCheapAsync<EventHistory>(async history => await history
+    public Task A_rebuild_reads_only_its_page() => AssertCheapAsync<EventHistoryReader>(async history => await history
         .MessagesAsync([ShopEventKind.ProductViewed], _now.AddYears(-1), Guid.Empty, Page, default).FirstAsync());
 
     [Fact]
-    public async Task A_rebuild_gets_each_message_once_and_whole()
+    public async Task A_rebuild_gets_each_message_once_with_all_its_events()
     {
         // Seven messages of 30 events over two months, after all others. The fourth has no relevant event.
         await RunAsync($$"""
@@ -125,7 +126,7 @@ public sealed class FeatureStorePlanTests(Backends backends)
                    case m when 4 then 'OrderPlaced' else 'ProductViewed' end, {{_at}} - interval '2 days' * i, false
             from generate_series(1, 30) i, generate_series(1, 7) m
             """);
-        IAsyncEnumerable<RecordedMessage> After(Guid message, int page) => Get<EventHistory>()
+        IAsyncEnumerable<RecordedMessage> After(Guid message, int page) => Get<EventHistoryReader>()
             .MessagesAsync([ShopEventKind.ProductViewed], _now.AddYears(-1), message, page, default);
 
         foreach (var page in new[] { 1, 29, 30, 50, 1_000 })

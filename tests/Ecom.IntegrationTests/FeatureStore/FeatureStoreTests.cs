@@ -5,10 +5,10 @@ using System.Text.Json;
 using Dapper;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
-using Ecom.FeatureStore.Definitions;
 using Ecom.Features;
 using Ecom.Features.Online;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.FeatureStore.Features;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -66,7 +66,7 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
     }
 
     [Fact]
-    public async Task Two_replicas_give_what_one_fold_gives()
+    public async Task Two_replicas_produce_the_same_state_as_a_single_fold()
     {
         var random = new Random(7);
         var messages = Enumerable.Range(0, 120).Select(i => new InteractionsRecorded
@@ -128,7 +128,7 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
     }
 
     [Fact]
-    public async Task A_training_row_sees_nothing_of_its_future_and_its_label_nothing_of_its_past()
+    public async Task Training_features_use_only_the_past_and_labels_only_the_future()
     {
         await PublishAsync(ShopMessages.Order(_now.AddDays(-50), "c4", ("p4", 1)));
         await PublishAsync(ShopMessages.Order(_now.AddDays(-20), "c4", ("p4", 2)));
@@ -187,7 +187,7 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
     }
 
     [Fact]
-    public async Task What_a_browser_did_shows_at_its_customer_once_it_is_known()
+    public async Task Anonymous_events_count_for_the_customer_once_identified()
     {
         await PublishAsync(ShopMessages.Viewed(_now.AddDays(-1), null, "p6", anonymous: "a6"));
         await PublishAsync(ShopMessages.Viewed(_now.AddHours(-1), "c6", "p6"));
@@ -235,7 +235,7 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
     }
 
     [Fact]
-    public async Task Whoever_shared_a_browser_with_an_erased_customer_keeps_what_is_theirs()
+    public async Task A_customer_who_shared_a_browser_with_an_erased_one_keeps_their_data()
     {
         await PublishAsync(ShopMessages.Identified(_now.AddDays(-3), "c11", "a11"));
         await PublishAsync(ShopMessages.Identified(_now.AddDays(-2), "c11b", "a11"));
@@ -282,7 +282,7 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
     }
 
     [Fact]
-    public async Task The_trace_of_an_event_goes_on_here()
+    public async Task The_trace_of_an_event_continues_in_the_feature_store()
     {
         var trace = ActivityTraceId.CreateRandom();
         var seen = new List<string>();
@@ -313,16 +313,16 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
     }
 
     [Fact]
-    public async Task Many_entities_are_read_in_their_order_and_wrong_questions_are_refused()
+    public async Task A_batch_read_preserves_order_and_invalid_requests_are_rejected()
     {
         var read = await _client.PostAsJsonAsync("/v1/features/read", new
         {
             entities = new object[] { new { entity = "product", id = "x" }, new { entity = "customer", id = "y" } },
             names = new[] { "customer_orders_30d" },
         });
-        var answers = await read.Content.ReadFromJsonAsync<JsonElement[]>();
-        Assert.Equal(["x", "y"], answers!.Select(answer => answer.GetProperty("id").GetString()));
-        Assert.Equal(0, answers![0].GetProperty("features").GetArrayLength());
+        var responses = await read.Content.ReadFromJsonAsync<JsonElement[]>();
+        Assert.Equal(["x", "y"], responses!.Select(response => response.GetProperty("id").GetString()));
+        Assert.Equal(0, responses![0].GetProperty("features").GetArrayLength());
 
         var many = Enumerable.Range(0, 501).Select(i => new { entity = "customer", id = $"{i}" });
         Assert.Equal(HttpStatusCode.BadRequest, (await _client.GetAsync("/v1/features/planet/1")).StatusCode);
@@ -356,7 +356,7 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
             freshness.GetProperty("kinds").EnumerateArray(),
             kind => kind.GetProperty("kind").GetString() == "ProductViewed");
         Assert.Equal(
-            ShopFeatures.Set.FeaturesOf(EntityKind.Customer).Count,
+            ShopFeatures.Set.GetFeatures(EntityKind.Customer).Count,
             statistics.GetProperty("features").GetArrayLength());
     }
 
@@ -383,11 +383,11 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
     private Task<JsonElement> ReadAsync(string entity, string id) =>
         _client.GetFromJsonAsync<JsonElement>($"/v1/features/{entity}/{id}");
 
-    private async Task<IReadOnlyList<JsonElement>> TrainingRowsAsync(object asked)
+    private async Task<IReadOnlyList<JsonElement>> TrainingRowsAsync(object request)
     {
-        using var answer = await _client.PostAsJsonAsync("/v1/training-sets", asked);
-        var text = await answer.Content.ReadAsStringAsync();
-        Assert.True(answer.IsSuccessStatusCode, text);
+        using var response = await _client.PostAsJsonAsync("/v1/training-sets", request);
+        var text = await response.Content.ReadAsStringAsync();
+        Assert.True(response.IsSuccessStatusCode, text);
         return [.. text.Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => JsonSerializer.Deserialize<JsonElement>(line))];
     }

@@ -1,9 +1,8 @@
 using Dapper;
-using Ecom.FeatureStore;
-using Ecom.FeatureStore.Jobs;
-using Ecom.FeatureStore.Storage;
 using Ecom.Features;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.FeatureStore;
+using Ecom.FeatureStore.Events;
+using Ecom.Messaging;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -21,7 +20,7 @@ public sealed class HistoryRetentionTests(Backends backends) : IClassFixture<Bac
     private static readonly DateTimeOffset _now = new(2026, 6, 15, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task Months_beyond_their_age_go_and_the_others_stay()
+    public async Task Only_months_past_the_retention_period_are_dropped()
     {
         await using var store = await StartAsync(("FeatureStore:KeepEventDays", "400"));
         await RecordAsync(store, _now, _now.AddDays(-300), _now.AddDays(-400), _now.AddDays(-450));
@@ -45,7 +44,7 @@ public sealed class HistoryRetentionTests(Backends backends) : IClassFixture<Bac
     }
 
     [Fact]
-    public async Task History_without_age_is_kept_for_ever()
+    public async Task History_without_a_retention_period_is_kept_forever()
     {
         await using var store = await StartAsync(("FeatureStore:KeepEventDays", "0"));
         await RecordAsync(store, _now, _now.AddDays(-9_000));
@@ -56,7 +55,7 @@ public sealed class HistoryRetentionTests(Backends backends) : IClassFixture<Bac
     }
 
     [Fact]
-    public async Task An_event_of_a_month_that_went_is_recorded_and_goes_again()
+    public async Task An_event_in_a_dropped_month_is_recorded_and_dropped_again()
     {
         var clock = new SetClock(_now);
         await using var store = await StartAsync(clock, ("FeatureStore:KeepEventDays", "400"));
@@ -80,7 +79,7 @@ public sealed class HistoryRetentionTests(Backends backends) : IClassFixture<Bac
     [Theory]
     [InlineData("395")]
     [InlineData("-1")]
-    public async Task History_shorter_than_the_longest_window_does_not_start(string days) =>
+    public async Task A_retention_shorter_than_the_longest_window_prevents_startup(string days) =>
         await Assert.ThrowsAsync<OptionsValidationException>(
             () => StartAsync(("FeatureStore:KeepEventDays", days)));
 
@@ -115,7 +114,7 @@ public sealed class HistoryRetentionTests(Backends backends) : IClassFixture<Bac
 
     private static async Task RecordAsync(ServiceHost store, params DateTimeOffset[] times)
     {
-        var recorder = store.Services.GetRequiredService<EventRecorder>();
+        var recorder = store.Services.GetRequiredService<EventWriter>();
         foreach (var at in times)
         {
             var entry = new InboxEntry("test", Guid.NewGuid());
@@ -128,7 +127,7 @@ public sealed class HistoryRetentionTests(Backends backends) : IClassFixture<Bac
         store.Services.GetRequiredService<RetentionJob>().PruneAsync(default);
 
     private static Task PruneElsewhereAsync(ServiceHost store) =>
-        new Months(store.Services.GetRequiredService<NpgsqlDataSource>(), new SetClock(_now))
+        new PartitionStore(store.Services.GetRequiredService<NpgsqlDataSource>(), new SetClock(_now))
             .DropAsync(_now.AddDays(-400), default);
 
     private static async Task<DateTimeOffset[]> TimesAsync(ServiceHost store)

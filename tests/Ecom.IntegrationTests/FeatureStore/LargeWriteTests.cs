@@ -1,7 +1,7 @@
 using System.Diagnostics.Metrics;
 using Ecom.Features;
 using Ecom.Features.Online;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Storage.Redis;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using StackExchange.Redis;
@@ -17,7 +17,7 @@ public sealed class LargeWriteTests(Backends backends) : IClassFixture<Backends>
         [RedisFeatureStoreTests.Definition(EntityKind.Customer, "orders", Aggregation.Count, null)]);
 
     [Fact]
-    public async Task A_read_passes_a_large_write()
+    public async Task A_large_write_does_not_block_a_read()
     {
         var options = await StartRedisAsync();
         await using var redis = await ConnectionMultiplexer.ConnectAsync(options);

@@ -1,11 +1,11 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
-using Ecom.FeatureStore;
 using Ecom.Features.Online;
+using Ecom.FeatureStore;
+using Ecom.Hosting.Keys;
 using Ecom.Ingestion;
 using Ecom.IntegrationTests.Ingestion;
-using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -19,7 +19,7 @@ namespace Ecom.IntegrationTests.FeatureStore;
 public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task A_store_that_came_late_is_filled_from_the_log_and_twice_changes_nothing()
+    public async Task A_late_store_is_backfilled_from_the_log_idempotently()
     {
         await using var ingestion = await ServiceHost.StartAsync(
             builder => builder.AddIngestion(),
@@ -73,7 +73,7 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Between_history_and_live_nothing_is_lost_and_nothing_counts_twice()
+    public async Task Switching_from_backfill_to_live_events_loses_and_duplicates_nothing()
     {
         var broker = (await backends.CreateVirtualHostAsync()).ToString();
         await using var ingestion = await ServiceHost.StartAsync(
@@ -131,7 +131,7 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
         using var client = ingestion.CreateClient(Scopes.Ingest);
         foreach (var i in Enumerable.Range(from, count))
         {
-            using var answer = await client.PostAsJsonAsync("/v1/track", new
+            using var response = await client.PostAsJsonAsync("/v1/track", new
             {
                 type = "track",
                 @event = "Product Viewed",
@@ -139,7 +139,7 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
                 messageId = $"view-{i}",
                 properties = new { product_id = "p1" },
             });
-            Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
+            Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
         }
     }
 
@@ -179,8 +179,8 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
             },
         });
         using var client = ingestion.CreateClient(Scopes.Ingest);
-        using var answer = await client.PostAsJsonAsync("/v1/batch", new { batch = events });
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
+        using var response = await client.PostAsJsonAsync("/v1/batch", new { batch = events });
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
     }
 
     private static async Task FillAsync(HttpClient client)

@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;

@@ -1,7 +1,7 @@
 using Ecom.Contracts.Behaviour;
 using Ecom.Features;
 using Ecom.Features.Online;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Storage.Redis;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -13,7 +13,7 @@ public sealed class OldEventTests(FeatureStoreFixture fixture) : IClassFixture<F
     private static readonly DateTimeOffset _now = FeatureStoreFixture.Now;
 
     [Fact]
-    public async Task A_session_of_long_ago_takes_no_room_and_is_no_difference_where_it_has_expired()
+    public async Task An_expired_session_uses_no_memory_and_is_not_reported_as_a_difference()
     {
         var online = fixture.First.Services.GetRequiredService<OnlineFeatures>();
         var viewed = ShopMessages.Viewed(_now.AddDays(-20), "c-old", "p-old", session: "s-old");

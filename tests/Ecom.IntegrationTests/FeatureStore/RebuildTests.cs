@@ -2,11 +2,11 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Cli.Services;
 using Ecom.Contracts.Behaviour;
-using Ecom.FeatureStore.Definitions;
 using Ecom.Features;
 using Ecom.Features.Online;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Online;
+using Ecom.FeatureStore.Features;
+using Ecom.Hosting.Keys;
+using Ecom.OnlineState;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -19,7 +19,7 @@ public sealed class RebuildTests(FeatureStoreFixture fixture) : IClassFixture<Fe
     private readonly Dictionary<EntityKey, EntityState> _expected = [];
 
     [Fact]
-    public async Task A_rebuilt_generation_equals_the_old_one_bit_for_bit_while_events_go_on()
+    public async Task A_rebuilt_generation_equals_the_old_one_exactly_while_events_arrive()
     {
         using var client = fixture.First.CreateClient(Scopes.Ops);
         var online = fixture.First.Services.GetRequiredService<OnlineFeatures>();
@@ -51,21 +51,21 @@ public sealed class RebuildTests(FeatureStoreFixture fixture) : IClassFixture<Fe
     }
 
     [Fact]
-    public async Task A_read_is_live_work_and_a_look_at_the_health_is_not()
+    public async Task A_read_counts_as_live_traffic_and_a_health_check_does_not()
     {
         using var client = fixture.First.CreateClient(Scopes.Admin);
-        var pace = fixture.First.Services.GetRequiredService<RebuildPace>();
+        var throttle = fixture.First.Services.GetRequiredService<RebuildThrottle>();
         await fixture.QuiesceAsync();
-        pace.TakeLiveWork();
+        throttle.TakeLiveWork();
 
         await client.GetStringAsync("/health/ready");
-        Assert.False(pace.TakeLiveWork());
+        Assert.False(throttle.TakeLiveWork());
         await client.GetStringAsync("/v1/features/customer/somebody");
-        Assert.True(pace.TakeLiveWork());
+        Assert.True(throttle.TakeLiveWork());
     }
 
     [Fact]
-    public async Task A_value_that_history_does_not_give_is_found()
+    public async Task A_value_that_differs_from_history_is_detected()
     {
         using var client = fixture.First.CreateClient(Scopes.Ops);
         var online = fixture.First.Services.GetRequiredService<OnlineFeatures>();

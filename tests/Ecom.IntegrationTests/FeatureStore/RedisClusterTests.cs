@@ -1,6 +1,6 @@
 using System.Globalization;
-using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.OnlineState;
+using Ecom.Storage.Redis;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -20,7 +20,7 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
     private RedisEpoch Epochs => Store.Services.GetRequiredService<RedisEpoch>();
 
     [Fact]
-    public async Task A_killed_primary_and_a_fail_over_cost_only_the_last_moments()
+    public async Task A_killed_primary_and_a_failover_replay_only_recent_messages()
     {
         await PublishAsync(40);
         await PositionsAsync();
@@ -31,20 +31,20 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
         // The other primaries have later positions than the restarted one.
         await PositionsAsync();
         await PositionsAsync();
-        var underWay = PublishAsync(40);
+        var inFlight = PublishAsync(40);
         await _cluster[1].KillAsync();
         Assert.Null(await Epochs.TryReadAsync());
         _cluster[1].ReplaceFiles(older);
         await _cluster[1].StartAsync();
-        await underWay;
+        await inFlight;
         Assert.Equal(1, await EqualsExpectedAsync());
 
         var replica = await _cluster.AddReplicaAsync(2);
         await PositionsAsync();
-        underWay = PublishAsync(40);
+        inFlight = PublishAsync(40);
         await _cluster[2].KillAsync();
         await _cluster.RunAsync(replica, "CLUSTER", "FAILOVER", "TAKEOVER");
-        await underWay;
+        await inFlight;
         Assert.Equal(1, await EqualsExpectedAsync());
         Assert.Equal(0u, await ErrorsAsync());
 
@@ -56,7 +56,7 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
     }
 
     [Fact]
-    public async Task A_primary_without_its_files_or_emptied_by_hand_means_a_rebuild()
+    public async Task A_primary_that_lost_its_files_or_was_flushed_triggers_a_rebuild()
     {
         await PublishAsync(40);
         await PositionsAsync();

@@ -1,6 +1,6 @@
 using Ecom.Features;
 using Ecom.Features.Online;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Storage.Jobs;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using StackExchange.Redis;
@@ -54,7 +54,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
-    public async Task Redis_holds_bit_for_bit_what_memory_holds(int seed)
+    public async Task Redis_state_equals_the_in_memory_state_exactly(int seed)
     {
         var random = new Random(seed);
         var memory = new Dictionary<EntityKey, EntityState>();
@@ -74,7 +74,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
         {
             foreach (var delta in _set.Fold([message]))
             {
-                StateIn(memory, delta.Entity).Apply(delta);
+                GetState(memory, delta.Entity).Apply(delta);
             }
         }
 
@@ -89,7 +89,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
     }
 
     [Fact]
-    public async Task Messages_that_come_again_between_others_count_once()
+    public async Task Interleaved_redeliveries_count_once()
     {
         var random = new Random(1);
         // Each order updates a customer and a device.
@@ -104,7 +104,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
     }
 
     [Fact]
-    public async Task Deltas_of_two_parts_of_the_definitions_stay_apart_when_applied_together()
+    public async Task Deltas_of_two_definition_subsets_stay_separate_when_applied_together()
     {
         // "spend" has a different index in the subset than in the full set, where that index means "orders".
         var spend = new FeatureSet([Definition(EntityKind.Customer, "spend", Aggregation.Sum, EventField.Amount)]);
@@ -122,7 +122,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
     }
 
     [Fact]
-    public async Task Messages_applied_together_count_once_each_also_when_some_were_in_before()
+    public async Task Batched_messages_count_once_even_if_some_were_already_applied()
     {
         var random = new Random(1);
         var messages = Enumerable.Range(1, 4).Select(number => Received(random, [Order(number)])).ToArray();
@@ -148,7 +148,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
     }
 
     [Fact]
-    public async Task A_message_that_counts_nothing_is_not_lost_beside_one_that_came_before()
+    public async Task A_message_without_counts_is_not_lost_when_batched_with_a_duplicate()
     {
         var (random, customer) = (new Random(1), new EntityKey(EntityKind.Customer, "c1"));
         var order = Received(random, [Order(1)]);
@@ -162,7 +162,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
     }
 
     [Fact]
-    public async Task An_id_is_known_for_seven_days_of_application_and_what_comes_again_later_is_left_to_the_inbox()
+    public async Task Ids_are_remembered_for_seven_days_and_later_duplicates_are_left_to_the_inbox()
     {
         var clock = new SetClock(_start);
         var store = new RedisFeatureStore(_redis.GetDatabase(), _set, "aged", 1, clock);
@@ -179,10 +179,10 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
         // then count again. Redis uses its own clock.
         clock.Now = _start.AddDays(8);
         await _redis.GetDatabase().KeyExpireAsync(
-            store.KeyOf(new EntityKey(EntityKind.Customer, "c1")), TimeSpan.FromDays(364));
+            store.GetKey(new EntityKey(EntityKind.Customer, "c1")), TimeSpan.FromDays(364));
         await store.ApplyAsync(third, default);
         Assert.Equal(1, await store.ApplyAsync(first, default));
-        Assert.True(TimeSpan.FromDays(new RetentionOptions().InboxDays) > RedisFeatureStore.AppliedKept);
+        Assert.True(TimeSpan.FromDays(new RetentionOptions().InboxDays) > RedisFeatureStore.AppliedIdRetention);
     }
 
     [Fact]
@@ -202,7 +202,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
     }
 
     [Fact]
-    public async Task A_customer_includes_its_anonymous_ids_which_stay_apart()
+    public async Task A_customer_includes_its_anonymous_ids_which_are_stored_separately()
     {
         var random = new Random(3);
         var browsed = Order(1) with { Customer = null, Anonymous = "a1" };
@@ -227,14 +227,14 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
 
         Assert.Null((await fraud.ReadAsync([customer], default))[0].NewestAt);
         Assert.Null((await _store.InGeneration(2).ReadAsync([customer], default))[0].NewestAt);
-        Assert.Equal("test:g1:{customer:c1}", _store.KeyOf(customer));
+        Assert.Equal("test:g1:{customer:c1}", _store.GetKey(customer));
     }
 
     [Fact]
     public async Task A_state_expires_a_week_after_its_longest_window_and_its_ids_after_five_weeks()
     {
         await _store.ApplyAsync(Message(new Random(5), [Order(1)]), default);
-        var key = _store.KeyOf(new EntityKey(EntityKind.Customer, "c1"));
+        var key = _store.GetKey(new EntityKey(EntityKind.Customer, "c1"));
 
         foreach (var (each, days) in new[] { (key, 372), (key + ":applied", 35) })
         {
@@ -244,11 +244,11 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
     }
 
     [Fact]
-    public async Task Ids_are_kept_only_for_what_would_count_twice_and_expire_even_if_they_come_later()
+    public async Task Ids_are_stored_only_for_non_idempotent_updates_and_always_expire()
     {
         var seen = new FeatureSet(_set.Definitions.Where(one => one.Aggregation == Aggregation.Distinct))
             .Fold(Guid.NewGuid(), [Order(1)]);
-        var ids = _store.KeyOf(new EntityKey(EntityKind.Customer, "c1")) + ":applied";
+        var ids = _store.GetKey(new EntityKey(EntityKind.Customer, "c1")) + ":applied";
 
         await _store.ApplyAsync([.. seen, .. seen], default);
 
@@ -279,7 +279,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
     }
 
     [Fact]
-    public async Task What_no_read_can_reach_is_pruned_from_redis()
+    public async Task Data_outside_every_window_is_pruned_from_redis()
     {
         var random = new Random(7);
         var events = Enumerable.Range(0, 3_000).Select(i => Order(i + 1) with
@@ -292,7 +292,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
             await _store.ApplyAsync(Message(random, [shopEvent]), default);
         }
 
-        var fields = await _redis.GetDatabase().HashKeysAsync(_store.KeyOf(new EntityKey(EntityKind.Customer, "c1")));
+        var fields = await _redis.GetDatabase().HashKeysAsync(_store.GetKey(new EntityKey(EntityKind.Customer, "c1")));
         var graded = fields.Count(field => field.ToString().StartsWith("customer_graded", StringComparison.Ordinal));
 
         // 1,000 members, 63 days and 72 hours of about eight fields, doubled before pruning, instead of 3,000 minutes
@@ -311,7 +311,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
         state.Read(_start.AddDays(300)).Concat(state.Read(_start.AddHours(1)))
             .Where(value => value.Name == name).Max(value => value.Number);
 
-    private static EntityState StateIn(Dictionary<EntityKey, EntityState> states, EntityKey entity)
+    private static EntityState GetState(Dictionary<EntityKey, EntityState> states, EntityKey entity)
     {
         if (!states.TryGetValue(entity, out var state))
         {

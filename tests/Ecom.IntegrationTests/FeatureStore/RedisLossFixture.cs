@@ -2,15 +2,15 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
 using Ecom.Contracts.Behaviour;
-using Ecom.FeatureStore;
-using Ecom.FeatureStore.Definitions;
 using Ecom.Features;
 using Ecom.Features.Online;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.FeatureStore;
+using Ecom.FeatureStore.Features;
+using Ecom.Hosting;
+using Ecom.Hosting.Keys;
+using Ecom.Messaging;
+using Ecom.OnlineState;
+using Ecom.Storage.Redis;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -27,7 +27,7 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
     private readonly Dictionary<EntityKey, EntityState> _expected = [];
     private string _redis = null!;
     private int _sent;
-    private LentVirtualHost _broker = null!;
+    private PooledVirtualHost _broker = null!;
 
     protected static DateTimeOffset Now { get; } = TimeProvider.System.GetUtcNow();
 
@@ -111,13 +111,13 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
 
     protected async Task<bool> IsDegradedAsync()
     {
-        using var answer = await Client.GetAsync("/v1/features/customer/c0");
-        return answer.IsSuccessStatusCode
-            && (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("degraded").GetBoolean();
+        using var response = await Client.GetAsync("/v1/features/customer/c0");
+        return response.IsSuccessStatusCode
+            && (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("degraded").GetBoolean();
     }
 
     // The store has not recovered if it has not yet detected the loss.
-    protected async Task<bool> IsWholeAsync() =>
+    protected async Task<bool> IsRecoveredAsync() =>
         await Store.Services.GetRequiredService<RedisEpoch>().TryReadAsync() is { } epoch
         && Active.Epoch == epoch
         && !await IsDegradedAsync();
@@ -126,10 +126,10 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
     protected async Task<int> EqualsExpectedAsync()
     {
         await RecordedAsync();
-        await Eventually.BeTrueAsync(IsWholeAsync);
+        await Eventually.BeTrueAsync(IsRecoveredAsync);
         Assert.True(_expected.Count > 15);
         await using var redis = await ConnectAsync();
-        var active = StatesIn(redis);
+        var active = OpenStore(redis);
         foreach (var (entity, state) in _expected)
         {
             StoredStates.AssertEqual(state, await active.ReadStoredAsync(entity, default));
@@ -139,7 +139,7 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
     }
 
     // Uses the test's own connection, because the service's connection times out after one second.
-    protected RedisFeatureStore StatesIn(IConnectionMultiplexer redis) =>
+    protected RedisFeatureStore OpenStore(IConnectionMultiplexer redis) =>
         new(redis.GetDatabase(), ShopFeatures.Set, "feature-store", Active.Number, TimeProvider.System);
 
     protected async Task<uint> ErrorsAsync() => (await Store.Services.GetRequiredService<Broker>()

@@ -5,10 +5,11 @@ using System.Text.Json;
 using Dapper;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
-using Ecom.FeatureStore.Storage;
 using Ecom.Features;
 using Ecom.Features.Online;
-using Ecom.ServiceDefaults.Online;
+using Ecom.FeatureStore.Events;
+using Ecom.FeatureStore.Recovery;
+using Ecom.OnlineState;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -26,7 +27,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     private OwnRedis _redis = null!;
 
     [Fact]
-    public async Task A_rebuild_that_other_definitions_began_gives_way()
+    public async Task A_rebuild_started_with_other_definitions_is_replaced()
     {
         await PublishAsync(40);
         await RecordedAsync();
@@ -48,14 +49,14 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     }
 
     [Fact]
-    public async Task A_rebuild_resumes_after_the_last_message_that_it_noted()
+    public async Task A_rebuild_resumes_from_its_checkpoint()
     {
         await PublishAsync(40);
         await RecordedAsync();
         var online = Store.Services.GetRequiredService<OnlineFeatures>();
-        var all = await Store.Services.GetRequiredService<EventHistory>()
+        var all = await Store.Services.GetRequiredService<EventHistoryReader>()
             .MessagesAsync(online.Set.Events, DateTimeOffset.UnixEpoch, Guid.Empty, 100, default).ToArrayAsync();
-        var fill = await Store.Services.GetRequiredService<LogFills>().FindNewestAsync(default);
+        var fill = await Store.Services.GetRequiredService<LogFillStore>().FindNewestAsync(default);
         await Store.Services.GetRequiredService<GenerationWriter>()
             .FillAsync(online.InGeneration(2), all[..20], default);
 
@@ -87,7 +88,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     }
 
     [Fact]
-    public async Task Deleted_data_are_noticed_and_rebuilt_while_events_go_on()
+    public async Task Deleted_data_is_detected_and_rebuilt_while_events_arrive()
     {
         await PublishAsync(40);
         await RecordedAsync();
@@ -109,7 +110,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     }
 
     [Fact]
-    public async Task A_kill_costs_only_the_last_moments_which_are_applied_again()
+    public async Task After_a_kill_only_recent_messages_are_replayed()
     {
         await PublishAsync(40);
         await PositionAsync();
@@ -160,7 +161,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     [InlineData("", true)]
     [InlineData("aof-load-truncated yes", false)]
     [InlineData("rename-command CONFIG \"\"", false)]
-    public async Task A_second_crash_before_the_next_position_is_repaired_if_the_file_is_known_to_be_sound(
+    public async Task A_second_crash_before_the_next_checkpoint_is_repaired_if_the_file_is_known_to_be_intact(
         string settings, bool isRepaired)
     {
         _redis.Configure(settings);
@@ -183,7 +184,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     [Theory]
     [InlineData(1, "")]
     [InlineData(2, "aof-load-truncated yes")]
-    public async Task Whatever_beginning_of_its_file_is_left_the_rest_is_found(int seed, string settings)
+    public async Task A_truncated_redis_file_is_completed_from_history(int seed, string settings)
     {
         _redis.Configure(settings);
         var random = new Random(seed);
@@ -245,9 +246,9 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
         _redis.ReplaceFiles(copy);
         await _redis.StartAsync();
 
-        await Eventually.BeTrueAsync(IsWholeAsync);
+        await Eventually.BeTrueAsync(IsRecoveredAsync);
         await using var redis = await ConnectAsync();
-        var active = StatesIn(redis);
+        var active = OpenStore(redis);
         Assert.True(active.Generation > 1);
         Assert.Null((await active.ReadStoredAsync(new EntityKey(EntityKind.Customer, "c0"), default)).NewestAt);
         Assert.NotNull((await active.ReadStoredAsync(new EntityKey(EntityKind.Customer, "c1"), default)).NewestAt);
@@ -266,7 +267,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     }
 
     [Fact]
-    public async Task A_lost_disk_and_a_second_loss_while_it_is_rebuilt_do_no_harm()
+    public async Task A_lost_disk_and_a_second_loss_during_the_rebuild_lose_no_data()
     {
         await PublishAsync(40);
         await RecordedAsync();
@@ -322,9 +323,9 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     // Returns null if Redis timed out.
     private async Task<double?> ViewsAsync()
     {
-        using var answer = await Client.GetAsync("/v1/features/customer/late?names=customer_views_30d");
-        return answer.IsSuccessStatusCode
-            ? (await answer.Content.ReadFromJsonAsync<JsonElement>())
+        using var response = await Client.GetAsync("/v1/features/customer/late?names=customer_views_30d");
+        return response.IsSuccessStatusCode
+            ? (await response.Content.ReadFromJsonAsync<JsonElement>())
                 .GetProperty("features")[0].GetProperty("value").GetDouble()
             : null;
     }

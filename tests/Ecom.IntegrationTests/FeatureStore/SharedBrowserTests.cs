@@ -1,7 +1,7 @@
 using Dapper;
-using Ecom.FeatureStore.Storage;
 using Ecom.Features;
 using Ecom.Features.Online;
+using Ecom.FeatureStore.TrainingSets;
 using Ecom.IntegrationTests.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -39,10 +39,10 @@ public sealed class SharedBrowserTests(FeatureStoreFixture fixture) : IClassFixt
 
     private async Task AssertHistoryAsync(SharedTablet tablet, (string Owner, int Minute)[] views, string[] buyers)
     {
-        var (history, end) = (Get<InteractionHistory>(), tablet.At(1_000));
+        var (history, end) = (Get<InteractionReader>(), tablet.At(1_000));
         var interactions = await history.InteractionsAsync(tablet.Start, end, default).ToListAsync();
         var orders = await history.OrdersAsync(tablet.Start, end, default).ToListAsync();
-        var visits = await Get<VisitHistory>().ReadAsync(tablet.Start, default).ToListAsync();
+        var visits = await Get<VisitReader>().ReadAsync(tablet.Start, default).ToListAsync();
         Assert.Equal(
             views.Select(one => one.Owner),
             interactions.Where(row => row.Kind == "ProductViewed").Select(row => row.CustomerId));

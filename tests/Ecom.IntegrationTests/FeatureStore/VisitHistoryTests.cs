@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Ecom.Contracts.Behaviour;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
@@ -9,7 +9,7 @@ namespace Ecom.IntegrationTests.FeatureStore;
 public sealed class VisitHistoryTests(FeatureStoreFixture fixture) : IClassFixture<FeatureStoreFixture>
 {
     [Fact]
-    public async Task Visits_are_listed_by_the_hour_with_when_it_was_known_whose_they_were()
+    public async Task Visits_are_listed_by_hour_with_the_time_their_customer_was_identified()
     {
         var hour = new DateTimeOffset(FeatureStoreFixture.Now.Date, TimeSpan.Zero).AddDays(-2).AddHours(9);
         await ViewAsync(ShopMessages.Viewed(hour.AddMinutes(5), null, "p1", anonymous: "a1"));

@@ -18,7 +18,7 @@ public sealed class DemandTests(Backends backends) : IClassFixture<Backends>, IA
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 
     [Fact]
-    public async Task A_day_that_is_not_over_is_no_day_without_demand()
+    public async Task An_unfinished_day_does_not_count_as_zero_demand()
     {
         await Shop.SellAsync("steady", days: 56, unitsOn: _ => 3);
         await Shop.SellAsync("new", days: 4, unitsOn: _ => 3);
@@ -48,7 +48,7 @@ public sealed class DemandTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task Days_without_a_sale_in_the_whole_shop_are_days_without_demand()
+    public async Task Days_without_any_sale_in_the_shop_count_as_zero_demand()
     {
         await Shop.SellAsync("tea", days: 60, unitsOn: _ => 3, until: 40);
 
@@ -76,7 +76,7 @@ public sealed class DemandTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task Orders_of_robots_are_no_demand()
+    public async Task Bot_orders_do_not_count_as_demand()
     {
         for (var order = 0; order < 10; order++)
         {
@@ -94,7 +94,7 @@ public sealed class DemandTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task What_is_sold_no_more_is_not_forecast()
+    public async Task A_product_that_no_longer_sells_is_not_forecast()
     {
         string[] products = ["off", "ended", "announced", "cancelled", "slow", "tea"];
         foreach (var product in products)

@@ -44,7 +44,7 @@ public sealed class EventTests(Backends backends) : IClassFixture<Backends>, IAs
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 
     [Fact]
-    public async Task Forecasts_count_with_planned_events_and_learn_without_past_ones()
+    public async Task Forecasts_include_planned_events_and_training_excludes_past_ones()
     {
         var before = await Shop.ReadAsync<Forecast>("/v1/products/tea/forecast");
         await PutAsync("""
@@ -70,7 +70,7 @@ public sealed class EventTests(Backends backends) : IClassFixture<Backends>, IAs
     }
 
     [Fact]
-    public async Task An_event_is_entered_changed_and_forgotten()
+    public async Task An_event_is_created_changed_and_deleted()
     {
         const string Path = "/v1/events/closing";
         using var ops = Shop.Service.CreateClient("ops");
@@ -94,9 +94,9 @@ public sealed class EventTests(Backends backends) : IClassFixture<Backends>, IAs
             (new { kind = "other", firstDay = "2026-11-25", category = "Toys" }, "no product"),
         })
         {
-            using var refused = await ops.PutAsJsonAsync(Path, wrong);
-            Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
-            Assert.Contains(why, await refused.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+            using var rejected = await ops.PutAsJsonAsync(Path, wrong);
+            Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
+            Assert.Contains(why, await rejected.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         }
 
         using var gone = await ops.DeleteAsync(Path);
@@ -134,8 +134,8 @@ public sealed class EventTests(Backends backends) : IClassFixture<Backends>, IAs
         Assert.Empty(await FindAsync("search=%25"));
         foreach (var wrong in new[] { "/v1/forecasts?sort=colour", "/v1/demand?by=weather", "/v1/demand?bye=day" })
         {
-            using var refused = await Shop.Service.CreateClient("read").GetAsync(wrong);
-            Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
+            using var rejected = await Shop.Service.CreateClient("read").GetAsync(wrong);
+            Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
         }
     }
 
@@ -182,8 +182,8 @@ public sealed class EventTests(Backends backends) : IClassFixture<Backends>, IAs
     private async Task PutAsync(string sheet, int taken)
     {
         using var content = new StringContent(sheet, Encoding.UTF8, "text/csv");
-        using var answer = await Shop.Service.CreateClient("ops").PutAsync("/v1/events", content);
-        var file = await answer.Content.ReadFromJsonAsync<JsonElement>();
+        using var response = await Shop.Service.CreateClient("ops").PutAsync("/v1/events", content);
+        var file = await response.Content.ReadFromJsonAsync<JsonElement>();
         Assert.True(taken == file.GetProperty("taken").GetInt32(), file.ToString());
     }
 

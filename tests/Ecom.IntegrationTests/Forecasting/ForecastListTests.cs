@@ -12,7 +12,7 @@ namespace Ecom.IntegrationTests.Forecasting;
 public sealed class ForecastListTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task A_category_without_products_is_refused_and_one_without_sales_is_empty()
+    public async Task A_category_without_products_is_rejected_and_one_without_sales_is_empty()
     {
         await using var shop = await RunningForecasting.StartAsync(backends);
         await shop.PublishAsync(shop.Product("tea", stock: 5) with { Category = "Drinks / Tea" });
@@ -30,9 +30,9 @@ public sealed class ForecastListTests(Backends backends) : IClassFixture<Backend
                 ("limit=501", "limit", "limit must be between 1 and 500"),
             })
             {
-                using var refused = await shop.Service.CreateClient("read").GetAsync($"{list}?{query}");
-                Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
-                var errors = (await refused.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");
+                using var rejected = await shop.Service.CreateClient("read").GetAsync($"{list}?{query}");
+                Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
+                var errors = (await rejected.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");
                 Assert.StartsWith(why, errors.GetProperty(field)[0].GetString(), StringComparison.Ordinal);
             }
         }
@@ -70,9 +70,9 @@ public sealed class ForecastListTests(Backends backends) : IClassFixture<Backend
 
     private static async Task<string[][]> ReadFileAsync(RunningForecasting shop, string path)
     {
-        using var answer = await shop.Service.CreateClient("read").GetAsync(path);
-        Assert.Equal("text/csv", answer.Content.Headers.ContentType?.MediaType);
-        var text = await answer.Content.ReadAsStringAsync();
+        using var response = await shop.Service.CreateClient("read").GetAsync(path);
+        Assert.Equal("text/csv", response.Content.Headers.ContentType?.MediaType);
+        var text = await response.Content.ReadAsStringAsync();
         return [.. text.Split("\r\n", StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(','))];
     }
 }

@@ -1,8 +1,11 @@
 using Dapper;
 using Ecom.Forecasting;
-using Ecom.Forecasting.Jobs;
-using Ecom.Forecasting.Storage;
-using Ecom.ServiceDefaults.Jobs;
+using Ecom.Forecasting.Events;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Reorders;
+using Ecom.Forecasting.Sales;
+using Ecom.Storage.Jobs;
 using Ecom.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
@@ -27,7 +30,7 @@ public sealed partial class ForecastingPlanTests
         """;
 
     [Fact]
-    public async Task Plans_and_records_cost_what_they_give()
+    public async Task Plan_and_record_queries_read_only_the_rows_they_return()
     {
         foreach (var from in new DateOnly?[] { _today.AddDays(-100), _today })
         {
@@ -41,30 +44,30 @@ public sealed partial class ForecastingPlanTests
         await AssertCheapAsync<CorrectionStore>(store => store.ReadAllAsync(null, Page, Page, default));
         await AssertCheapAsync<CorrectionStore>(store => store.ReadAllAsync("p1", 0, Page, default));
         await AssertCheapAsync<CorrectionStore>(store => store.ReadAsync(["p1"], _today.AddYears(-1), default));
-        await AssertCheapAsync<AccuracyFalls>(falls => falls.ReadAsync(Page, Page, default));
-        await AssertCheapAsync<AccuracyFalls>(falls => falls.FindAsync(1, _today, default));
-        await AssertCheapAsync<ForecastRecords>(records => records.CompareAsync(_today, default));
-        await AssertCheapAsync<ForecastWeeks>(weeks => weeks.ReadAsync(_today.AddDays(-35), 0, Page, default));
-        await AssertCheapAsync<ForecastRecords>(
+        await AssertCheapAsync<AccuracyDropStore>(falls => falls.ReadAsync(Page, Page, default));
+        await AssertCheapAsync<AccuracyDropStore>(falls => falls.FindAsync(1, _today, default));
+        await AssertCheapAsync<ForecastRecordStore>(records => records.CompareAsync(_today, default));
+        await AssertCheapAsync<ForecastWeekStore>(weeks => weeks.ReadAsync(_today.AddDays(-35), 0, Page, default));
+        await AssertCheapAsync<ForecastRecordStore>(
             records => records.ReadAsync("method", _today.AddDays(-35), 0, Page, default));
 
         // Twenty weeks are due, and for each the 200 cancellations are too few for their index to be used.
-        await AssertCheapAsync<ForecastWeeks>(weeks => weeks.CompareAsync(_today, default), most: 4 * Most);
+        await AssertCheapAsync<ForecastWeekStore>(weeks => weeks.CompareAsync(_today, default), max: 4 * MaxRows);
     }
 
     [Fact]
-    public async Task What_reads_the_catalogue_reads_no_history()
+    public async Task Catalogue_queries_do_not_scan_history()
     {
         await RunAsync(FewProducts);
-        foreach (var by in DemandTotals.Groups)
+        foreach (var by in DemandTotalReader.Groups)
         {
-            await AssertCheapAsync<DemandTotals>(totals => totals.ReadAsync(by, null, 0, Page, default));
+            await AssertCheapAsync<DemandTotalReader>(totals => totals.ReadAsync(by, null, 0, Page, default));
         }
 
-        await AssertCheapAsync<ForecastRecords>(
+        await AssertCheapAsync<ForecastRecordStore>(
             records => records.ReadAsync("category", _today.AddDays(-35), 0, Page, default));
         await AssertCheapAsync<StockHealthStore>(stock => stock.ReadAsync(null, null, 0, Page, default));
-        await AssertCheapAsync<StockStore>(stock => stock.FollowSalesAsync(default));
+        await AssertCheapAsync<StockStore>(stock => stock.SubtractSalesAsync(default));
         await RunAsync("update products set stock = 1 where product_id = 'p2'");
         await AssertCheapAsync<ReorderStore>(store => store.ReviseAsync(DateTimeOffset.UtcNow, default));
     }
@@ -82,7 +85,7 @@ public sealed partial class ForecastingPlanTests
             analyze order_lines, cancelled_orders;
             """);
 
-        await AssertCheapAsync<StockStore>(stock => stock.FollowSalesAsync(default));
+        await AssertCheapAsync<StockStore>(stock => stock.SubtractSalesAsync(default));
 
         Assert.Equal(0, await Get<StockStore>().FindStockAsync("p1", default));
     }
@@ -130,9 +133,9 @@ public sealed partial class ForecastingPlanTests
         // Revises the proposals, repeats if one changed, and afterwards only polls for changes.
         async Task SettleAsync()
         {
-            Assert.Contains(await Plans.RowsOfAsync(() => job.LookAsync(default)), node => node.Node == "ModifyTable");
-            await job.LookAsync(default);
-            Assert.InRange((await Plans.RowsOfAsync(() => job.LookAsync(default))).Count, 1, 2);
+            Assert.Contains(await Plans.MeasureRowsAsync(() => job.PollAsync(default)), node => node.Node == "ModifyTable");
+            await job.PollAsync(default);
+            Assert.InRange((await Plans.MeasureRowsAsync(() => job.PollAsync(default))).Count, 1, 2);
         }
     }
 }

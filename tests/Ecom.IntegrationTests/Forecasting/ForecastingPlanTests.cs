@@ -2,7 +2,11 @@ using Ecom.Contracts;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Forecasting;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Reorders;
+using Ecom.Forecasting.Sales;
+using Ecom.Forecasting.Suppliers;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -84,7 +88,7 @@ public sealed partial class ForecastingPlanTests(Backends backends)
         """;
 
     [Fact]
-    public async Task Lists_cost_what_they_give()
+    public async Task List_queries_read_only_the_rows_they_return()
     {
         foreach (var sort in new[] { "units", "revenue", "productId" })
         {
@@ -109,11 +113,11 @@ public sealed partial class ForecastingPlanTests(Backends backends)
         await AssertCheapAsync<PurchaseOrderStore>(store => store.ReadAsync(null, null, true, 0, Page, default));
         await AssertCheapAsync<PurchaseOrderStore>(store => store.ReadAsync(null, "s1", null, 0, Page, default));
         await AssertCheapAsync<SupplierStore>(store => store.ReadAsync(null, 2 * Page, Page, default));
-        await AssertCheapAsync<SupplierTotals>(store => store.ReadAsync(0, Page, default));
+        await AssertCheapAsync<SupplierTotalReader>(store => store.ReadAsync(0, Page, default));
     }
 
     [Fact]
-    public async Task One_product_or_supplier_costs_the_same_among_many()
+    public async Task Reading_one_product_or_supplier_does_not_scan_the_others()
     {
         var year = _today.AddYears(-1);
         await AssertCheapAsync<ForecastStore>(store => store.FindAsync("p1", default));
@@ -124,15 +128,15 @@ public sealed partial class ForecastingPlanTests(Backends backends)
         await AssertCheapAsync<SalesStore>(store => store.FindUnknownAsync(["p1", "x"], default));
         await AssertCheapAsync<SupplyStore>(store => store.FindAsync("p1", default));
         await AssertCheapAsync<PurchaseOrderStore>(
-            store => store.PlaceAsync(new HandPlacedOrder { ProductId = "p1", Quantity = 1 }, "test", 7, default));
+            store => store.PlaceAsync(new ManualOrderRequest { ProductId = "p1", Quantity = 1 }, "test", 7, default));
         await AssertCheapAsync<ReorderStore>(store => store.FindAsync(Guid.NewGuid(), default));
         await AssertCheapAsync<SupplierStore>(store => store.FindAsync("s1", default));
-        await AssertCheapAsync<SupplierStore>(store => store.FindTooFarAsync("s1", 5, default));
+        await AssertCheapAsync<SupplierStore>(store => store.FindExcessCoverAsync("s1", 5, default));
         await AssertCheapAsync<SupplierStore>(store => store.DeleteAsync("s0", default));
     }
 
     [Fact]
-    public async Task Events_cost_the_same_among_many()
+    public async Task Event_queries_do_not_scan_other_events()
     {
         var now = DateTimeOffset.UtcNow;
         var price = new Money { Amount = 500, Currency = "EUR", BaseAmount = 500, BaseCurrency = "EUR" };
@@ -191,7 +195,7 @@ public sealed partial class ForecastingPlanTests(Backends backends)
 
         // A page may read the cancellations once, where that is cheaper than looking up each of its orders.
         await AssertCheapAsync<SalesStore>(
-            store => store.ReadAsync("p1", window, Page, default), most: Math.Max(Most, Many / 100));
+            store => store.ReadAsync("p1", window, Page, default), max: Math.Max(MaxRows, Many / 100));
         await AssertCheapAsync<SalesStore>(store => store.ReadAsync(["p1", "p2"], window, default));
         await AssertCheapAsync<StockStore>(store => store.ReadStockOutsAsync(["p1"], default));
     }

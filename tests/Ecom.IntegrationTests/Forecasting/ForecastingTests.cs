@@ -110,9 +110,9 @@ public sealed class ForecastingTests(Backends backends) : IClassFixture<Backends
     [Fact]
     public async Task An_unknown_product_is_explained()
     {
-        var answer = await Shop.Service.CreateClient("read").GetAsync("/v1/products/nothing/forecast");
+        var response = await Shop.Service.CreateClient("read").GetAsync("/v1/products/nothing/forecast");
 
-        Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
-        Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        Assert.Equal("application/problem+json", response.Content.Headers.ContentType?.MediaType);
     }
 }

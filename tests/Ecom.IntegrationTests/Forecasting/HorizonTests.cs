@@ -12,7 +12,7 @@ namespace Ecom.IntegrationTests.Forecasting;
 public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task Each_whole_week_ahead_is_compared_once_it_is_over()
+    public async Task Each_full_week_ahead_is_evaluated_once_it_is_over()
     {
         await using var shop = await StartAsync(
             backends, null, ("Forecasting:HorizonDays", "24"), ("Forecasting:RefreshInterval", "30.00:00:00"));
@@ -42,7 +42,7 @@ public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
     [Theory]
     [InlineData("2026-11-21")]
     [InlineData("2026-11-10")]
-    public async Task A_long_correction_is_judged_on_the_days_that_were_forecast(string firstDay)
+    public async Task A_long_correction_is_evaluated_on_the_days_that_were_forecast(string firstDay)
     {
         await using var shop = await StartAsync(backends, null, ("Forecasting:RefreshInterval", "30.00:00:00"));
         await shop.SellAsync("tea", days: 56, _ => 10);
@@ -56,8 +56,8 @@ public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
         await shop.PassAsync(days: 30);
         await shop.ForecastAllAsync();
 
-        var judged = Assert.Single(await shop.ReadAsync<List<Judged>>("/v1/corrections"));
-        Assert.Equal(new Judged(new(2026, 11, 21), new(2026, 12, 18), 280, 560, 500, true), judged);
+        var judged = Assert.Single(await shop.ReadAsync<List<Evaluation>>("/v1/corrections"));
+        Assert.Equal(new Evaluation(new(2026, 11, 21), new(2026, 12, 18), 280, 560, 500, true), judged);
     }
 
     private static async Task SellAsync(RunningForecasting shop, params (int Day, int Units)[] orders)
@@ -80,7 +80,7 @@ public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
             Group, Forecasts, Sold, Expected, Math.Round(Wape, 3), Math.Round(PlainMeanWape, 3), Math.Round(Bias, 3));
     }
 
-    private sealed record Judged(
+    private sealed record Evaluation(
         DateOnly? JudgedFrom,
         DateOnly? JudgedUntil,
         double? Uncorrected,

@@ -10,24 +10,24 @@ namespace Ecom.IntegrationTests.Forecasting;
 public sealed class LeftOutTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task The_effect_of_a_first_promotion_is_said_to_be_unknown()
+    public async Task The_effect_of_a_first_promotion_is_reported_as_unknown()
     {
         await using var shop = await StartAsync(backends);
         await shop.SellAsync("tea", days: 56, _ => 10);
         await shop.ForecastAllAsync();
-        Assert.Equal(new Answer(280, 0, 0, null, null, null), await ReadAsync(shop));
+        Assert.Equal(new Response(280, 0, 0, null, null, null), await ReadAsync(shop));
 
         using var sent = await shop.Service.CreateClient("ops").PutAsJsonAsync(
             "/v1/promotions/first", new { discount = 0.3, firstDay = "2026-11-25", lastDay = "2026-12-01" });
         await shop.ForecastAllAsync();
 
-        var answer = await ReadAsync(shop);
-        Assert.Equal((280, 7, 7), (answer.Next28Days, answer.PromotedDays, answer.DaysOfUnknownEffect));
-        Assert.Contains("is unknown", answer.Warning, StringComparison.Ordinal);
+        var response = await ReadAsync(shop);
+        Assert.Equal((280, 7, 7), (response.Next28Days, response.PromotedDays, response.DaysOfUnknownEffect));
+        Assert.Contains("is unknown", response.Warning, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task The_ten_largest_orders_that_are_set_aside_are_named()
+    public async Task The_ten_largest_excluded_orders_are_listed()
     {
         await using var shop = await StartAsync(backends);
         await shop.SellAsync("tea", days: 56, _ => 10);
@@ -39,24 +39,24 @@ public sealed class LeftOutTests(Backends backends) : IClassFixture<Backends>
         await Eventually.BeTrueAsync(async () => await shop.CountAsync("order_lines") == 67);
         await shop.ForecastAllAsync();
 
-        var answer = await ReadAsync(shop);
-        Assert.Equal((280, 66_000), (answer.Next28Days, answer.UnitsSetAside));
+        var response = await ReadAsync(shop);
+        Assert.Equal((280, 66_000), (response.Next28Days, response.UnitsSetAside));
         Assert.Equal(
             Enumerable.Range(2, 10).Reverse()
-                .Select(back => new Named($"bulk-{back}", new DateOnly(2026, 11, 20 - back), 1_000 * back)),
-            answer.OrdersSetAside);
+                .Select(back => new ExcludedOrder($"bulk-{back}", new DateOnly(2026, 11, 20 - back), 1_000 * back)),
+            response.OrdersSetAside);
     }
 
-    private static Task<Answer> ReadAsync(RunningForecasting shop) =>
-        shop.ReadAsync<Answer>("/v1/products/tea/forecast");
+    private static Task<Response> ReadAsync(RunningForecasting shop) =>
+        shop.ReadAsync<Response>("/v1/products/tea/forecast");
 
-    private sealed record Answer(
+    private sealed record Response(
         double Next28Days,
         int PromotedDays,
         int DaysOfUnknownEffect,
         string? Warning,
         int? UnitsSetAside,
-        List<Named>? OrdersSetAside);
+        List<ExcludedOrder>? OrdersSetAside);
 
-    private sealed record Named(string OrderId, DateOnly Day, int Units);
+    private sealed record ExcludedOrder(string OrderId, DateOnly Day, int Units);
 }

@@ -26,7 +26,7 @@ public sealed class MarketTests(Backends backends) : IClassFixture<Backends>, IA
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 
     [Fact]
-    public async Task The_market_is_forecast_by_its_past()
+    public async Task Market_prices_are_forecast_from_their_history()
     {
         // Expensive and cheap months alternate. The other shop always charges a pound more.
         var sheet = new StringBuilder("productId;competitor;day;price\n");
@@ -50,24 +50,24 @@ public sealed class MarketTests(Backends backends) : IClassFixture<Backends>, IA
             Assert.Equal(120, await Shop.CountAsync("market_prices"));
         }
 
-        var answer = await Shop.ReadAsync<JsonElement>($"{Forecast}?weeks=4");
-        Assert.Equal(JsonValueKind.Null, answer.GetProperty("own").ValueKind);
-        var weeks = answer.GetProperty("market").GetProperty("weeks").EnumerateArray().ToArray();
+        var response = await Shop.ReadAsync<JsonElement>($"{Forecast}?weeks=4");
+        Assert.Equal(JsonValueKind.Null, response.GetProperty("own").ValueKind);
+        var weeks = response.GetProperty("market").GetProperty("weeks").EnumerateArray().ToArray();
         Assert.Equal(4, weeks.Length);
         Assert.All(weeks, week => Assert.InRange(week.GetProperty("expected").GetInt64(), 800, 1100));
         Assert.True(weeks[3].GetProperty("low80").GetInt64() < weeks[3].GetProperty("high80").GetInt64());
 
         // Messages may arrive in any order. The last observation of a day counts.
-        await SeeAsync(Seen(700, hour: 9), 700);
-        await SeeAsync(Seen(1200, hour: 12), 1200);
-        await Shop.PublishAsync(Seen(700, hour: 10));
-        await SeeAsync(Seen(500, hour: 12) with { Competitor = "last.example" }, 500);
+        await ObserveAsync(Observed(700, hour: 9), 700);
+        await ObserveAsync(Observed(1200, hour: 12), 1200);
+        await Shop.PublishAsync(Observed(700, hour: 10));
+        await ObserveAsync(Observed(500, hour: 12) with { Competitor = "last.example" }, 500);
         var competitors = (await Shop.ReadAsync<JsonElement>(Forecast)).GetProperty("competitors");
         Assert.Contains(competitors.EnumerateArray(), one =>
             one.GetProperty("competitor").GetString() == "new.example" && one.GetProperty("price").GetInt64() == 1200);
     }
 
-    private async Task SeeAsync(MarketPriceObserved seen, long price)
+    private async Task ObserveAsync(MarketPriceObserved seen, long price)
     {
         await Shop.PublishAsync(seen);
         await Eventually.ReadAsync(
@@ -78,7 +78,7 @@ public sealed class MarketTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task What_says_too_little_is_refused_with_the_reason()
+    public async Task Insufficient_input_is_rejected_with_the_reason()
     {
         await Shop.PublishAsync(Shop.Product("new", stock: 5) with { Price = Pence(900) });
         await Shop.SellAsync("tea", days: 3, unitsOn: _ => 4);
@@ -99,18 +99,18 @@ public sealed class MarketTests(Backends backends) : IClassFixture<Backends>, IA
 
         foreach (var (price, currency, why) in new[] { (0, "GBP", "More than 0"), (5, "Pound", "ISO 4217") })
         {
-            using var refused = await Shop.Service.CreateClient("ops").PostAsJsonAsync(Prices, new[]
+            using var rejected = await Shop.Service.CreateClient("ops").PostAsJsonAsync(Prices, new[]
             {
                 new { productId = "tea", competitor = "lamps.example", price, currency, observedAt = LastDay },
             });
-            Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
-            Assert.Contains(why, await refused.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+            Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
+            Assert.Contains(why, await rejected.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         }
 
         Assert.Equal(0, await Shop.CountAsync("market_prices"));
     }
 
-    private static MarketPriceObserved Seen(long price, int hour) => new()
+    private static MarketPriceObserved Observed(long price, int hour) => new()
     {
         ProductId = "tea",
         Competitor = "new.example",

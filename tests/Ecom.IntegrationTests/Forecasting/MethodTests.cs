@@ -50,7 +50,7 @@ public sealed class MethodTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task A_fixed_method_makes_forecast_and_proposal_until_it_is_undone()
+    public async Task A_pinned_method_drives_forecast_and_proposal_until_it_is_unpinned()
     {
         await _shop.StockAsync("tea", 3);
         var automatic = await Read.GetForecastAsync("tea");
@@ -76,7 +76,7 @@ public sealed class MethodTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task What_cannot_be_is_refused_or_explained()
+    public async Task Invalid_methods_are_rejected_and_unusable_ones_are_explained()
     {
         var name = await Assert.ThrowsAsync<EcomRequestException>(() => Ops.FixMethodAsync("tea", "prophet"));
         var product = await Assert.ThrowsAsync<EcomRequestException>(() => Ops.FixMethodAsync("tee", "ets"));

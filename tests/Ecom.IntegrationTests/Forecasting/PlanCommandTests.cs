@@ -40,7 +40,7 @@ public sealed class PlanCommandTests(Backends backends) : IClassFixture<Backends
         await File.WriteAllTextAsync(Path.Combine(_checkout, "Ecom.sln"), "");
         var instance = new InstanceDirectory(Path.Combine(_checkout, ".local"));
         instance.Save("state.json", new { forecasting = Shop.Service.Address.Port });
-        instance.Save("secrets/keys.json", new { admin = ServiceHost.KeyOf("admin") });
+        instance.Save("secrets/keys.json", new { admin = ServiceHost.GetKey("admin") });
     }
 
     public async Task DisposeAsync()
@@ -79,7 +79,7 @@ public sealed class PlanCommandTests(Backends backends) : IClassFixture<Backends
     }
 
     [Fact]
-    public async Task Wrong_lines_are_named_and_terms_without_a_column_stay()
+    public async Task Invalid_lines_are_reported_and_terms_without_a_column_are_unchanged()
     {
         var planning = new PlanningClient(Shop.Service.CreateClient("admin"));
         await planning.SetSupplierAsync("Müller", new SupplierTerms { Name = "M", LeadTimeDays = 5, PackSize = 6 });
@@ -94,12 +94,12 @@ public sealed class PlanCommandTests(Backends backends) : IClassFixture<Backends
         var kept = Assert.Single(await planning.GetSuppliersAsync().ToListAsync());
         Assert.Equal(("M", 5, null, 750), (kept.Name, kept.LeadTimeDays, kept.PackSize, kept.OrderCost));
 
-        await AssertRefusedAsync("At least 0.", Sheet);
-        await AssertRefusedAsync("Line 1 names colour", "supplier;colour\nAssam;red");
-        await AssertRefusedAsync("'latin 1' is not the name of a code page", Sheet, "--charset", "latin 1");
+        await AssertRejectedAsync("At least 0.", Sheet);
+        await AssertRejectedAsync("Line 1 names colour", "supplier;colour\nAssam;red");
+        await AssertRejectedAsync("'latin 1' is not the name of a code page", Sheet, "--charset", "latin 1");
     }
 
-    private async Task AssertRefusedAsync(string reason, string sheet, params string[] options)
+    private async Task AssertRejectedAsync(string reason, string sheet, params string[] options)
     {
         var (code, output) = await PlanAsync("suppliers", sheet, options);
         Assert.Contains(reason, output, StringComparison.Ordinal);

@@ -32,7 +32,7 @@ public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, 
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 
     [Fact]
-    public async Task Promotions_are_entered_once_however_often_their_sheet_comes()
+    public async Task Uploading_a_promotion_sheet_repeatedly_enters_each_promotion_once()
     {
         const string Sheet = """
             ID;Discount;First day;Last day;Category;Products
@@ -45,11 +45,11 @@ public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, 
             """;
         for (var time = 0; time < 2; time++)
         {
-            var answer = await PutAsync("promotions", Encoding.Latin1.GetBytes(Sheet));
+            var response = await PutAsync("promotions", Encoding.Latin1.GetBytes(Sheet));
 
-            Assert.Equal("windows-1252", answer.GetProperty("encoding").GetString());
-            Assert.Equal(3, answer.GetProperty("taken").GetInt32());
-            var wrong = answer.GetProperty("wrong").EnumerateArray().ToArray();
+            Assert.Equal("windows-1252", response.GetProperty("encoding").GetString());
+            Assert.Equal(3, response.GetProperty("taken").GetInt32());
+            var wrong = response.GetProperty("wrong").EnumerateArray().ToArray();
             Assert.Equal([5, 6, 7], wrong.Select(line => line.GetProperty("line").GetInt32()));
             Assert.Contains("differs", Reason(wrong[0]), StringComparison.Ordinal);
             Assert.Contains("No product is in the category \"Toys\"", Reason(wrong[1]), StringComparison.Ordinal);
@@ -93,16 +93,16 @@ public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, 
     }
 
     [Fact]
-    public async Task Supply_comes_as_a_sheet_by_the_rules_of_one_product()
+    public async Task A_supply_sheet_follows_the_same_rules_as_a_single_product()
     {
-        var answer = await PutAsync("supply", """
+        var response = await PutAsync("supply", """
             product ID;supplier;lead time (days);pack size;service level;unit cost
             tea;Assam Ltd;9;6;97,5 %;4,80
             mint;Assam Ltd;28;6;;
             pen;;;0;;
             """u8.ToArray());
 
-        Assert.Equal(["leadTimeDays", "packSize"], answer.GetProperty("wrong").EnumerateArray()
+        Assert.Equal(["leadTimeDays", "packSize"], response.GetProperty("wrong").EnumerateArray()
             .Select(line => line.GetProperty("field").GetString()));
         var tea = await Shop.ReadAsync<JsonElement>("/v1/products/tea/supply");
         Assert.Equal((9, 6, 0.975, 480), (tea.GetProperty("leadTimeDays").GetInt32(),
@@ -123,7 +123,7 @@ public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, 
     }
 
     [Fact]
-    public async Task What_is_no_sheet_is_refused_with_the_reason()
+    public async Task An_invalid_sheet_is_rejected_with_the_reason()
     {
         using var ops = Shop.Service.CreateClient("ops");
         using var json = await ops.PutAsJsonAsync("/v1/promotions", new { discount = 0.2 });
@@ -136,9 +136,9 @@ public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, 
     private async Task<JsonElement> PutAsync(string what, byte[] sheet, int? taken = null)
     {
         using var content = new ByteArrayContent(sheet) { Headers = { { "Content-Type", "text/csv" } } };
-        using var answer = await Shop.Service.CreateClient("ops").PutAsync($"/v1/{what}", content);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        var file = await answer.Content.ReadFromJsonAsync<JsonElement>();
+        using var response = await Shop.Service.CreateClient("ops").PutAsync($"/v1/{what}", content);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        var file = await response.Content.ReadFromJsonAsync<JsonElement>();
         Assert.Equal(taken ?? file.GetProperty("taken").GetInt32(), file.GetProperty("taken").GetInt32());
         return file;
     }

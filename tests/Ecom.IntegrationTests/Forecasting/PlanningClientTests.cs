@@ -42,14 +42,14 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
     }
 
     [Fact]
-    public async Task An_order_whose_answer_is_lost_is_not_placed_twice()
+    public async Task An_order_whose_response_is_lost_is_not_placed_twice()
     {
         await using var shop = await StartAsync(backends);
         await shop.StockAsync("tea", 5);
-        using var line = new LossyLine();
+        using var line = new LossyHandler();
         var services = new ServiceCollection().AddEcomClient(settings =>
             (settings.ForecastingAddress, settings.ApiKey, settings.BackgroundTimeout) =
-                (shop.Service.Address, ServiceHost.KeyOf("ops"), TimeSpan.FromMinutes(1)));
+                (shop.Service.Address, ServiceHost.GetKey("ops"), TimeSpan.FromMinutes(1)));
         services.AddHttpClient(EcomClientExtensions.PlannerClient).AddHttpMessageHandler(() => line);
         await using var provider = services.BuildServiceProvider();
         var planning = provider.GetRequiredService<PlanningClient>();
@@ -133,21 +133,21 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
     }
 
     // Forwards every request to the service and can drop a response.
-    private sealed class LossyLine : DelegatingHandler
+    private sealed class LossyHandler : DelegatingHandler
     {
         public bool LosesNext { get; set; }
 
         protected override async Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellationToken)
         {
-            var answer = await base.SendAsync(request, cancellationToken);
+            var response = await base.SendAsync(request, cancellationToken);
             if (!LosesNext)
             {
-                return answer;
+                return response;
             }
 
             LosesNext = false;
-            answer.Dispose();
+            response.Dispose();
             throw new HttpRequestException("The connection was reset.");
         }
     }

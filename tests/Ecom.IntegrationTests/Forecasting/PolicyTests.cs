@@ -26,28 +26,28 @@ public sealed class PolicyTests(Backends backends) : IClassFixture<Backends>, IA
     {
         await SellAsync();
 
-        await TellAsync("""{"policy":"fixed_quantity","orderQuantity":15}""");
+        await SetSupplyAsync("""{"policy":"fixed_quantity","orderQuantity":15}""");
         Assert.Single(await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 30)));
         Assert.Equal(30, await PlanAsync());
 
-        await TellAsync("""{"policy":"base_stock"}""");
+        await SetSupplyAsync("""{"policy":"base_stock"}""");
         Assert.Single(await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 19)));
         Assert.Equal(19, await PlanAsync());
-        await TellAsync("""{"policy":"base_stock","packSize":12,"minimumQuantity":30}""");
+        await SetSupplyAsync("""{"policy":"base_stock","packSize":12,"minimumQuantity":30}""");
         Assert.Single(await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 36)));
         Assert.Equal(36, await PlanAsync());
 
         // The economic order quantity is 15 units (five days): 15 to place an order and 0.41 a day to hold a unit.
-        await TellAsync("""{"orderCost":15,"unitCost":600}""");
+        await SetSupplyAsync("""{"orderCost":15,"unitCost":600}""");
         Assert.Single(await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 34)));
     }
 
     [Fact]
-    public async Task What_is_bought_once_is_ordered_for_the_days_that_it_can_sell()
+    public async Task A_one_time_purchase_is_ordered_for_its_selling_period()
     {
         await SellAsync();
 
-        await TellAsync("""{"policy":"once","lastDay":"2026-12-10"}""");
+        await SetSupplyAsync("""{"policy":"once","lastDay":"2026-12-10"}""");
 
         // Of 60 units in 20 days, 21 fall before an order can arrive.
         var proposals = await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 39));
@@ -63,7 +63,7 @@ public sealed class PolicyTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task What_the_shop_withdraws_soon_is_ordered_for_the_days_that_are_left()
+    public async Task A_product_withdrawn_soon_is_ordered_for_its_remaining_days()
     {
         await SellAsync();
 
@@ -85,9 +85,9 @@ public sealed class PolicyTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task The_service_level_follows_from_costs_and_what_contradicts_itself_is_refused()
+    public async Task The_service_level_follows_from_costs_and_contradictory_terms_are_rejected()
     {
-        await TellAsync("""{"shortageCost":900,"holdingCost":100}""");
+        await SetSupplyAsync("""{"shortageCost":900,"holdingCost":100}""");
         var supply = await Shop.ReadAsync<JsonElement>(Path);
         Assert.Equal(0.9, supply.GetProperty("serviceLevel").GetDouble(), 9);
 
@@ -106,21 +106,21 @@ public sealed class PolicyTests(Backends backends) : IClassFixture<Backends>, IA
         ];
         foreach (var (body, problem) in wrong)
         {
-            using var answer = await PutAsync(body);
-            var text = await answer.Content.ReadAsStringAsync();
+            using var response = await PutAsync(body);
+            var text = await response.Content.ReadAsStringAsync();
             Assert.True(
-                answer.StatusCode == HttpStatusCode.BadRequest && text.Contains(problem, StringComparison.Ordinal),
+                response.StatusCode == HttpStatusCode.BadRequest && text.Contains(problem, StringComparison.Ordinal),
                 $"{body}: {text}");
         }
     }
 
     [Fact]
-    public async Task What_if_says_of_a_longer_lead_time_what_comes_of_it()
+    public async Task What_if_predicts_the_effect_of_a_longer_lead_time()
     {
         await SellAsync();
-        using var answer = await Shop.Service.CreateClient("read").PostAsJsonAsync(
+        using var response = await Shop.Service.CreateClient("read").PostAsJsonAsync(
             "/v1/products/tea/what-if", new { leadTimeDays = 12 });
-        var plans = await answer.Content.ReadFromJsonAsync<JsonElement>();
+        var plans = await response.Content.ReadFromJsonAsync<JsonElement>();
         var (today, changed) = (plans.GetProperty("today"), plans.GetProperty("changed"));
 
         // Three a day for five days more.
@@ -132,9 +132,9 @@ public sealed class PolicyTests(Backends backends) : IClassFixture<Backends>, IA
     // Returns the order quantity that what-if computes for the current terms.
     private async Task<int> PlanAsync()
     {
-        using var answer = await Shop.Service.CreateClient("read").PostAsJsonAsync(
+        using var response = await Shop.Service.CreateClient("read").PostAsJsonAsync(
             "/v1/products/tea/what-if", new { leadTimeDays = 10 });
-        return (await answer.Content.ReadFromJsonAsync<JsonElement>())
+        return (await response.Content.ReadFromJsonAsync<JsonElement>())
             .GetProperty("today").GetProperty("order").GetInt32();
     }
 
@@ -146,10 +146,10 @@ public sealed class PolicyTests(Backends backends) : IClassFixture<Backends>, IA
         await Shop.ReadProposalsAsync(list => list.Count > 0);
     }
 
-    private async Task TellAsync(string supply)
+    private async Task SetSupplyAsync(string supply)
     {
-        using var answer = await PutAsync(supply);
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
+        using var response = await PutAsync(supply);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
     }
 
     private async Task<HttpResponseMessage> PutAsync(string supply)

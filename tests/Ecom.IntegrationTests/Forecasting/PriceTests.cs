@@ -75,7 +75,7 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
         Assert.InRange(prices.GetProperty("elasticity").GetProperty("expected").GetDouble(), -2.9, -1.9);
 
         // Twice as much in one of four weeks.
-        await TellAsync("spring", new
+        await SetPromotionAsync("spring", new
         {
             category = "Drinks", discount = 0.25, firstDay = "2026-11-25", lastDay = "2026-12-01",
         });
@@ -85,8 +85,8 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
         Assert.Equal(2, promoted.Days[5].Expected / promoted.Days[12].Expected, 0.3);
         Assert.Equal(280, (await Shop.ReadAsync<Forecast>("/v1/products/pen/forecast")).Next28Days * 10 / 8, 15.0);
 
-        var answer = await AskAsync("tea", new { price = 750 }, HttpStatusCode.OK);
-        var (today, changed) = (answer.GetProperty("today"), answer.GetProperty("changed"));
+        var response = await WhatIfAsync("tea", new { price = 750 }, HttpStatusCode.OK);
+        var (today, changed) = (response.GetProperty("today"), response.GetProperty("changed"));
         Assert.Equal(2, Units(changed) / Units(today), 0.3);
 
         // Revenue rises by half, minus the 100 of 700 units that are lost before an order can arrive.
@@ -97,9 +97,9 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
         var client = await planning.AskWhatIfAsync("tea", new PlanChange { Price = 750 });
         Assert.Equal(Units(changed), client.Changed.Units, 1e-6);
         Assert.Equal(promoted.Next28Days, (await planning.GetForecastAsync("tea")).Next28Days);
-        var refused = await Assert.ThrowsAsync<EcomRequestException>(
+        var rejected = await Assert.ThrowsAsync<EcomRequestException>(
             () => planning.TellPromotionAsync("no", new PlannedPromotion(0.1, new(2026, 12, 1), new(2026, 12, 2))));
-        Assert.Equal(403, refused.Status);
+        Assert.Equal(403, rejected.Status);
 
         // With an elasticity of −2.4 the price of greatest margin is 6 · 2.4 / 1.4, a little over today's.
         var best = await Shop.ReadAsync<JsonElement>("/v1/products/tea/best-price?step=5");
@@ -130,9 +130,9 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
             StringComparison.Ordinal);
 
         // A different price from tomorrow replaces the planned one.
-        var answer = await AskAsync("tea", new { price = 1000 }, HttpStatusCode.OK);
-        Assert.Equal(280, Units(answer.GetProperty("changed")), 12.0);
-        Assert.Equal(forecast.Next28Days, Units(answer.GetProperty("today")), 1e-6);
+        var response = await WhatIfAsync("tea", new { price = 1000 }, HttpStatusCode.OK);
+        Assert.Equal(280, Units(response.GetProperty("changed")), 12.0);
+        Assert.Equal(forecast.Next28Days, Units(response.GetProperty("today")), 1e-6);
 
         foreach (var (path, price, why) in new[]
         {
@@ -142,9 +142,9 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
             ("/v1/products/tea/prices/2026-11-05", 750, "This day is over"),
         })
         {
-            using var refused = await ops.PutAsJsonAsync(path, new { price });
-            Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
-            Assert.Contains(why, await refused.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+            using var rejected = await ops.PutAsJsonAsync(path, new { price });
+            Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
+            Assert.Contains(why, await rejected.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         }
 
         using var gone = await ops.DeleteAsync(Planned);
@@ -154,9 +154,9 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
     }
 
     [Fact]
-    public async Task What_cannot_be_is_refused_with_the_reason()
+    public async Task Invalid_input_is_rejected_with_the_reason()
     {
-        await TellAsync("office", new
+        await SetPromotionAsync("office", new
         {
             category = "Office", discount = 0.1, firstDay = "2026-12-05", lastDay = "2026-12-10",
         });
@@ -170,10 +170,10 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
         ];
         foreach (var (promotion, why) in wrong)
         {
-            using var refused = await Shop.Service.CreateClient("ops").PutAsync(
+            using var rejected = await Shop.Service.CreateClient("ops").PutAsync(
                 "/v1/promotions/wrong", new StringContent(promotion, null, "application/json"));
-            Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
-            var problem = await refused.Content.ReadFromJsonAsync<JsonElement>();
+            Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
+            var problem = await rejected.Content.ReadFromJsonAsync<JsonElement>();
             var field = problem.GetProperty("errors").EnumerateObject().Single();
             Assert.Contains(why, field.Value[0].GetString(), StringComparison.Ordinal);
         }
@@ -181,17 +181,17 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
         var known = await Shop.ReadAsync<JsonElement>("/v1/promotions?productId=pen");
         Assert.Equal("office", Assert.Single(known.EnumerateArray()).GetProperty("promotionId").GetString());
 
-        await AskAsync("tea", new { price = 0 }, HttpStatusCode.BadRequest);
-        await AskAsync("tea", new { price = 100 }, HttpStatusCode.BadRequest);
-        await AskAsync("tea", new { leadTimeDays = 28 }, HttpStatusCode.BadRequest);
-        await AskAsync("unknown", new { price = 900 }, HttpStatusCode.NotFound);
+        await WhatIfAsync("tea", new { price = 0 }, HttpStatusCode.BadRequest);
+        await WhatIfAsync("tea", new { price = 100 }, HttpStatusCode.BadRequest);
+        await WhatIfAsync("tea", new { leadTimeDays = 28 }, HttpStatusCode.BadRequest);
+        await WhatIfAsync("unknown", new { price = 900 }, HttpStatusCode.NotFound);
         using var best = await Shop.Service.CreateClient("read").GetAsync(
             "/v1/products/tea/best-price?leastMargin=0.9");
         Assert.Equal(HttpStatusCode.UnprocessableEntity, best.StatusCode);
     }
 
     [Fact]
-    public async Task Forecasts_are_compared_with_what_came()
+    public async Task Forecasts_are_compared_with_actual_sales()
     {
         for (var day = 1; day <= 28; day++)
         {
@@ -203,7 +203,7 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
         await Shop.ForecastAllAsync();
         var rows = await Eventually.ReadAsync(
             () => Shop.ReadAsync<JsonElement>("/v1/accuracy?by=product"),
-            answer => answer.GetArrayLength() == _unitsOf.Count);
+            response => response.GetArrayLength() == _unitsOf.Count);
 
         var tea = rows[0];
         Assert.Equal(("tea", 196), (tea.GetProperty("group").GetString(), tea.GetProperty("sold").GetInt32()));
@@ -216,7 +216,7 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
     }
 
     [Fact]
-    public async Task A_correction_by_hand_keeps_who_why_and_whether_it_helped()
+    public async Task A_manual_correction_records_its_author_reason_and_effect()
     {
         using var ops = Shop.Service.CreateClient("ops");
         var correction = new { factor = 2, firstDay = "2026-11-21", lastDay = "2026-11-27", reason = "on television" };
@@ -231,8 +231,8 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
             ("pen", correction with { firstDay = "2026-12-01", lastDay = "2026-12-01", reason = "\0" }),
         })
         {
-            using var refused = await ops.PostAsJsonAsync($"/v1/products/{product}/corrections", wrong);
-            Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
+            using var rejected = await ops.PostAsJsonAsync($"/v1/products/{product}/corrections", wrong);
+            Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
         }
 
         // An invalid price does not cause an order to be lost.
@@ -258,18 +258,18 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
         Assert.Equal(HttpStatusCode.NoContent, gone.StatusCode);
     }
 
-    private async Task TellAsync(string id, object promotion)
+    private async Task SetPromotionAsync(string id, object promotion)
     {
         using var sent = await Shop.Service.CreateClient("ops").PutAsJsonAsync($"/v1/promotions/{id}", promotion);
         Assert.True(sent.IsSuccessStatusCode, await sent.Content.ReadAsStringAsync());
     }
 
-    private async Task<JsonElement> AskAsync(string product, object change, HttpStatusCode status)
+    private async Task<JsonElement> WhatIfAsync(string product, object change, HttpStatusCode status)
     {
-        using var answer = await Shop.Service.CreateClient("read").PostAsJsonAsync(
+        using var response = await Shop.Service.CreateClient("read").PostAsJsonAsync(
             $"/v1/products/{product}/what-if", change);
-        Assert.Equal(status, answer.StatusCode);
-        return await answer.Content.ReadFromJsonAsync<JsonElement>();
+        Assert.Equal(status, response.StatusCode);
+        return await response.Content.ReadFromJsonAsync<JsonElement>();
     }
 
     private static double Units(JsonElement plan) => plan.GetProperty("units").GetDouble();

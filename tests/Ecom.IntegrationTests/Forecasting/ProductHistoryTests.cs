@@ -1,4 +1,5 @@
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Sales;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;

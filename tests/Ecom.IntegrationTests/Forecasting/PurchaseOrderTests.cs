@@ -22,7 +22,7 @@ public sealed class PurchaseOrderTests(Backends backends) : IClassFixture<Backen
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 
     [Fact]
-    public async Task An_order_by_hand_counts_as_stock_and_comes_in_parts()
+    public async Task A_manual_order_counts_as_stock_and_can_be_received_in_parts()
     {
         var proposal = await ProposeAsync();
         var placed = await PostAsync(
@@ -44,17 +44,17 @@ public sealed class PurchaseOrderTests(Backends backends) : IClassFixture<Backen
         Assert.Single(await Shop.ReadAsync<List<PurchaseOrder>>($"{Orders}?late=true&state=partly_received"));
         await Shop.ReadProposalsAsync(
             list => list.Any(one => one.Reason.EndsWith(" 30 ordered units are late and not counted.")), "?state=open");
-        await RefuseAsync($"{Orders}/{placed.OrderId}/received", """{"quantity":41}""", "Only 40 were ordered");
+        await RejectAsync($"{Orders}/{placed.OrderId}/received", """{"quantity":41}""", "Only 40 were ordered");
 
         await PostAsync($"{Orders}/{placed.OrderId}/change", new { quantity = 41 });
         var all = await PostAsync($"{Orders}/{placed.OrderId}/received", new { quantity = 41 });
         Assert.Equal((41, "received", false), (all.ReceivedQuantity, all.State, all.Late));
         Assert.Empty(await Shop.ReadAsync<List<PurchaseOrder>>($"{Orders}?late=true"));
-        await RefuseAsync($"{Orders}/{placed.OrderId}/cancel", "", "nothing left", HttpStatusCode.Conflict);
+        await RejectAsync($"{Orders}/{placed.OrderId}/cancel", "", "nothing left", HttpStatusCode.Conflict);
     }
 
     [Fact]
-    public async Task An_order_may_come_until_the_end_of_its_day()
+    public async Task An_order_is_not_overdue_until_the_end_of_its_day()
     {
         await ProposeAsync();
         var today = new DateTimeOffset(Shop.Clock.Now.UtcDateTime.Date, TimeSpan.Zero);
@@ -80,11 +80,11 @@ public sealed class PurchaseOrderTests(Backends backends) : IClassFixture<Backen
         Assert.Equal(
             (proposal.ProposalId, 30, 20, "partly_received"),
             (order.OrderId, order.Quantity, order.ReceivedQuantity, order.State));
-        await RefuseAsync($"{path}/accept", """{"quantity":10}""", "At least 20");
-        await RefuseAsync($"{path}/received", """{"quantity":31}""", "Only 30 were ordered");
+        await RejectAsync($"{path}/accept", """{"quantity":10}""", "At least 20");
+        await RejectAsync($"{path}/received", """{"quantity":31}""", "Only 30 were ordered");
         Assert.Equal("cancelled", (await PostAsync($"{Orders}/{order.OrderId}/cancel", new { })).State);
-        await RefuseAsync($"{path}/accept", "{}", "was cancelled", HttpStatusCode.Conflict);
-        await RefuseAsync($"{path}/received", """{"quantity":25}""", "was cancelled", HttpStatusCode.Conflict);
+        await RejectAsync($"{path}/accept", "{}", "was cancelled", HttpStatusCode.Conflict);
+        await RejectAsync($"{path}/received", """{"quantity":25}""", "was cancelled", HttpStatusCode.Conflict);
 
         // Nothing is on order any more.
         var next = await Shop.ReadProposalsAsync(list => list.Any(one => one.UnderWay == 0), "?state=open");
@@ -117,17 +117,17 @@ public sealed class PurchaseOrderTests(Backends backends) : IClassFixture<Backen
     }
 
     [Fact]
-    public async Task What_cannot_be_ordered_is_refused()
+    public async Task An_invalid_purchase_order_is_rejected()
     {
         await Shop.PublishAsync(Shop.Product("tea", stock: 5));
         await Eventually.BeTrueAsync(async () => await Shop.CountAsync("products") == 1);
 
-        await RefuseAsync(Orders, """{"productId":"tee","quantity":1}""", "Neither catalogue nor sales know");
-        await RefuseAsync(Orders, """{"productId":"tea","quantity":0}""", "quantity must be 1");
-        await RefuseAsync(Orders, """{"productId":"tea","quantity":1,"supplier":"Asam"}""", "No supplier is called");
-        await RefuseAsync(Orders, """{"productId":"tea","quantity":1,"unitCost":-1}""", "At least 0");
-        await RefuseAsync(Orders, """{"productId":"tea","quantity":1,"cost":1}""", "cost is not a known field");
-        await RefuseAsync(
+        await RejectAsync(Orders, """{"productId":"tee","quantity":1}""", "Neither catalogue nor sales know");
+        await RejectAsync(Orders, """{"productId":"tea","quantity":0}""", "quantity must be 1");
+        await RejectAsync(Orders, """{"productId":"tea","quantity":1,"supplier":"Asam"}""", "No supplier is called");
+        await RejectAsync(Orders, """{"productId":"tea","quantity":1,"unitCost":-1}""", "At least 0");
+        await RejectAsync(Orders, """{"productId":"tea","quantity":1,"cost":1}""", "cost is not a known field");
+        await RejectAsync(
             Orders, """{"productId":"tea","quantity":1,"expectedAt":"2020-01-01T00:00:00Z"}""", "must not be over");
         Assert.Empty(await Shop.ReadAsync<List<PurchaseOrder>>(Orders));
         using var unknown = await Shop.Service.CreateClient("ops")
@@ -145,18 +145,18 @@ public sealed class PurchaseOrderTests(Backends backends) : IClassFixture<Backen
 
     private async Task<PurchaseOrder> PostAsync(string path, object body)
     {
-        using var answer = await Shop.Service.CreateClient("ops").PostAsJsonAsync(path, body);
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
-        return (await answer.Content.ReadFromJsonAsync<PurchaseOrder>())!;
+        using var response = await Shop.Service.CreateClient("ops").PostAsJsonAsync(path, body);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
+        return (await response.Content.ReadFromJsonAsync<PurchaseOrder>())!;
     }
 
-    private async Task RefuseAsync(
+    private async Task RejectAsync(
         string path, string body, string problem, HttpStatusCode status = HttpStatusCode.BadRequest)
     {
         using var content = new StringContent(body, Encoding.UTF8, "application/json");
-        using var answer = await Shop.Service.CreateClient("ops").PostAsync(path, content);
-        var text = await answer.Content.ReadAsStringAsync();
-        Assert.True(answer.StatusCode == status && text.Contains(problem, StringComparison.Ordinal), text);
+        using var response = await Shop.Service.CreateClient("ops").PostAsync(path, content);
+        var text = await response.Content.ReadAsStringAsync();
+        Assert.True(response.StatusCode == status && text.Contains(problem, StringComparison.Ordinal), text);
     }
 
     private sealed record PurchaseOrder(

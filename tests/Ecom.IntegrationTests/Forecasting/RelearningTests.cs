@@ -40,7 +40,7 @@ public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>
     public async Task DisposeAsync() => await _shop.DisposeAsync();
 
     [Fact]
-    public async Task A_deleted_promotion_is_forgotten_at_once()
+    public async Task A_deleted_promotion_is_unlearnt_immediately()
     {
         var right = await LearnAsync();
         await PromoteAsync("mistake", daysBack: 28);
@@ -53,7 +53,7 @@ public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_corrected_price_counts_at_once()
+    public async Task A_corrected_price_takes_effect_immediately()
     {
         var right = await LearnAsync();
         await ListAsync("tea", "Drinks", 500, daysBack: 10);
@@ -65,7 +65,7 @@ public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Another_category_counts_at_once()
+    public async Task A_changed_category_takes_effect_immediately()
     {
         var before = await LearnAsync();
         await ListAsync("tea", "Office", 1000, daysBack: 0);
@@ -78,7 +78,7 @@ public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task The_run_that_finds_a_fall_in_accuracy_has_learnt_from_scratch()
+    public async Task A_run_that_detects_a_drop_in_accuracy_relearns_from_scratch()
     {
         var before = await LearnAsync();
 

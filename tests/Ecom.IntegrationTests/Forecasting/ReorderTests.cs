@@ -58,7 +58,7 @@ public sealed class ReorderTests(Backends backends) : IClassFixture<Backends>, I
     [Theory]
     [InlineData(14)]
     [InlineData(50)]
-    public async Task What_is_sold_out_is_ordered_as_it_sold_before(int daysOut)
+    public async Task A_sold_out_product_is_reordered_at_its_earlier_sales_rate(int daysOut)
     {
         await Shop.SellAsync("tea", days: 100, unitsOn: _ => 5, until: daysOut);
         await Shop.PublishAsync(Order("today", "other", 1, LastDay));
@@ -72,7 +72,7 @@ public sealed class ReorderTests(Backends backends) : IClassFixture<Backends>, I
     }
 
     [Fact]
-    public async Task One_bulk_order_does_not_set_the_next_month()
+    public async Task One_bulk_order_does_not_inflate_the_next_month()
     {
         await Shop.SellAsync("tea", days: 60, unitsOn: _ => 1);
         await Shop.PublishAsync(Order("bulk", "tea", 1_000, LastDay));
@@ -86,7 +86,7 @@ public sealed class ReorderTests(Backends backends) : IClassFixture<Backends>, I
     }
 
     [Fact]
-    public async Task The_first_order_of_a_new_product_does_not_either()
+    public async Task The_first_order_of_a_new_product_does_not_inflate_the_next_month()
     {
         await Shop.SellAsync("tea", days: 30, unitsOn: _ => 2);
         await Shop.PublishAsync(Order("huge", "cards", 80_000, LastDay.AddDays(-2)));
@@ -101,7 +101,7 @@ public sealed class ReorderTests(Backends backends) : IClassFixture<Backends>, I
     }
 
     [Fact]
-    public async Task What_was_ordered_counts_until_it_has_come()
+    public async Task Units_on_order_count_as_stock_until_received()
     {
         await Shop.SellAsync("tea", days: 60, unitsOn: _ => 3);
         await Shop.ForecastAsync("tea", f => f.Next28Days > 83.5);
@@ -131,7 +131,7 @@ public sealed class ReorderTests(Backends backends) : IClassFixture<Backends>, I
     }
 
     [Fact]
-    public async Task What_cannot_be_kept_of_an_order_is_refused()
+    public async Task Invalid_order_details_are_rejected()
     {
         (string Action, string Body, HttpStatusCode Status, string Problem)[] cases =
         [
@@ -148,11 +148,11 @@ public sealed class ReorderTests(Backends backends) : IClassFixture<Backends>, I
         foreach (var (action, body, status, problem) in cases)
         {
             using var content = new StringContent(body, Encoding.UTF8, "application/json");
-            using var answer = await Shop.Service.CreateClient("ops")
+            using var response = await Shop.Service.CreateClient("ops")
                 .PostAsync($"/v1/reorder-proposals/{proposal.ProposalId}/{action}", content);
 
-            Assert.Equal((body, status), (body, answer.StatusCode));
-            var text = await answer.Content.ReadAsStringAsync();
+            Assert.Equal((body, status), (body, response.StatusCode));
+            var text = await response.Content.ReadAsStringAsync();
             Assert.True(text.Contains(problem, StringComparison.Ordinal), text);
             Assert.Equal("open", Assert.Single(await Shop.ReadProposalsAsync(_ => true)).State);
         }
@@ -161,9 +161,9 @@ public sealed class ReorderTests(Backends backends) : IClassFixture<Backends>, I
     private async Task<Proposal> DecideAsync(Proposal proposal, string action, object? body)
     {
         using var content = body is null ? null : JsonContent.Create(body);
-        using var answer = await Shop.Service.CreateClient("ops")
+        using var response = await Shop.Service.CreateClient("ops")
             .PostAsync($"/v1/reorder-proposals/{proposal.ProposalId}/{action}", content);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        return (await answer.Content.ReadFromJsonAsync<Proposal>())!;
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return (await response.Content.ReadFromJsonAsync<Proposal>())!;
     }
 }

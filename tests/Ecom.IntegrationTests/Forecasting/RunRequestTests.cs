@@ -1,5 +1,5 @@
-using Ecom.Forecasting.Storage;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Storage.Postgres;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -11,7 +11,7 @@ namespace Ecom.IntegrationTests.Forecasting;
 public sealed class RunRequestTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task A_request_is_answered_though_the_run_ends_at_that_moment()
+    public async Task A_request_succeeds_even_if_a_run_ends_at_the_same_moment()
     {
         const string EndAtOnce = """
             create function end_runs() returns trigger language plpgsql as $$

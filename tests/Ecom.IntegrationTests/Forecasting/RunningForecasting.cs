@@ -5,7 +5,7 @@ using Ecom.Contracts;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Forecasting;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Reorders;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -20,12 +20,12 @@ internal sealed class RunningForecasting : IAsyncDisposable
     public static readonly DateTimeOffset LastDay = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
     private readonly Dictionary<string, string?> _configuration;
-    private readonly LentVirtualHost _broker;
+    private readonly PooledVirtualHost _broker;
     private ServiceHost? _service;
     private int _versions;
     private bool _hasNewSales;
 
-    private RunningForecasting(Dictionary<string, string?> configuration, LentVirtualHost broker) =>
+    private RunningForecasting(Dictionary<string, string?> configuration, PooledVirtualHost broker) =>
         (_configuration, _broker) = (configuration, broker);
 
     public SetClock Clock { get; } = new(LastDay.AddHours(20));
@@ -207,9 +207,9 @@ internal sealed class RunningForecasting : IAsyncDisposable
             async () =>
             {
                 using var run = await ops.PostAsync("/v1/forecast-runs", null);
-                using var answer = await read.GetAsync($"/v1/products/{product}/forecast");
-                return answer.IsSuccessStatusCode
-                    ? await answer.Content.ReadFromJsonAsync<Forecast>(JsonSerializerOptions.Web)
+                using var response = await read.GetAsync($"/v1/products/{product}/forecast");
+                return response.IsSuccessStatusCode
+                    ? await response.Content.ReadFromJsonAsync<Forecast>(JsonSerializerOptions.Web)
                     : null;
             },
             fits);

@@ -9,7 +9,7 @@ namespace Ecom.IntegrationTests.Forecasting;
 public sealed class StockHealthTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task The_worst_comes_first_and_a_file_keeps_text_as_text()
+    public async Task The_worst_stock_is_listed_first_and_the_export_keeps_text_as_text()
     {
         await using var shop = await StartAsync(backends);
         await shop.RestartAsync("Forecasting:RefreshInterval", "30.00:00:00");
@@ -64,7 +64,7 @@ public sealed class StockHealthTests(Backends backends) : IClassFixture<Backends
     }
 
     [Fact]
-    public async Task A_file_holds_all_that_there_is()
+    public async Task The_export_contains_all_products()
     {
         await using var shop = await StartAsync(backends);
         foreach (var at in Enumerable.Range(0, 60))

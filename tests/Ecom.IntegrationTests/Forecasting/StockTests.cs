@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Dapper;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Sales;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -15,7 +15,7 @@ namespace Ecom.IntegrationTests.Forecasting;
 public sealed class StockTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task Orders_lower_the_stock_until_the_shop_tells_it_again()
+    public async Task Orders_lower_the_stock_until_the_shop_reports_it_again()
     {
         await using var shop = await StartAsync(backends);
         await shop.PublishAsync(shop.Product("tea", stock: 20));
@@ -30,24 +30,24 @@ public sealed class StockTests(Backends backends) : IClassFixture<Backends>
             && await shop.CountAsync("products") == 1);
         shop.Clock.Now = sent.AddDays(1);
 
-        Assert.Equal(17, await FollowAsync(shop));
+        Assert.Equal(17, await RefreshStockAsync(shop));
         Assert.Equal([null, 17, 17], await ReadDaysAsync(shop));
 
         // The shop sends the complete product, whichever field changed.
         await shop.PublishAsync(shop.Product("tea", stock: 20) with { Name = "Green tea" });
         await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where name = 'Green tea'") == 1);
-        Assert.Equal(17, await FollowAsync(shop));
+        Assert.Equal(17, await RefreshStockAsync(shop));
         Assert.Equal([null, 17, 17], await ReadDaysAsync(shop));
 
         // A restocked product may have the same stock as before.
         await shop.PublishAsync(shop.Product("tea", stock: 20) with { StockReportedAt = sent.AddHours(2) });
         await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where stock = 20") == 1);
-        Assert.Equal(20, await FollowAsync(shop));
+        Assert.Equal(20, await RefreshStockAsync(shop));
         Assert.Equal([null, 20, 20], await ReadDaysAsync(shop));
 
         await shop.PublishAsync(shop.Product("tea", stock: 50));
         await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where stock = 50") == 1);
-        Assert.Equal(50, await FollowAsync(shop));
+        Assert.Equal(50, await RefreshStockAsync(shop));
         Assert.Equal([null, 20, 50], await ReadDaysAsync(shop));
 
         var client = shop.Service.CreateClient("read");
@@ -74,7 +74,7 @@ public sealed class StockTests(Backends backends) : IClassFixture<Backends>
         await connection.ExecuteAsync(Sell, new { id = "now", units = 3 });
         await connection.ExecuteAsync("update products set stock = stock - 3");
 
-        var recount = FollowAsync(shop);
+        var recount = RefreshStockAsync(shop);
         await Eventually.BeTrueAsync(async () =>
             await shop.CountAsync("pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'")
             == 1);
@@ -83,17 +83,17 @@ public sealed class StockTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(15, await recount);
     }
 
-    private static async Task<int?> FollowAsync(RunningForecasting shop)
+    private static async Task<int?> RefreshStockAsync(RunningForecasting shop)
     {
         var store = shop.Service.Services.GetRequiredService<StockStore>();
-        await store.FollowSalesAsync(CancellationToken.None);
+        await store.SubtractSalesAsync(CancellationToken.None);
         return await store.FindStockAsync("tea", CancellationToken.None);
     }
 
     private static async Task<IEnumerable<int?>> ReadDaysAsync(RunningForecasting shop)
     {
-        var answer = await shop.ReadAsync<JsonElement>("/v1/products/tea/stock?days=3");
-        return answer.GetProperty("days").EnumerateArray()
+        var response = await shop.ReadAsync<JsonElement>("/v1/products/tea/stock?days=3");
+        return response.GetProperty("days").EnumerateArray()
             .Select(day => day.GetProperty("stock") is { ValueKind: JsonValueKind.Number } stock
                 ? stock.GetInt32() : (int?)null);
     }

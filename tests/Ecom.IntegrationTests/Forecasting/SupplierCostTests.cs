@@ -29,9 +29,9 @@ public sealed class SupplierCostTests(Backends backends) : IClassFixture<Backend
         await AssertAsync(tea with { CoverDays = 2 }, orderCost: null, quantity: 25);
         await AssertAsync(tea with { Policy = "base_stock" }, orderCost: null, quantity: 19);
 
-        var refused = await Assert.ThrowsAsync<EcomRequestException>(
+        var rejected = await Assert.ThrowsAsync<EcomRequestException>(
             () => planning.SetSupplierAsync(Assam, new SupplierTerms { OrderCost = -1 }));
-        Assert.Contains("At least 0", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("At least 0", rejected.Message, StringComparison.Ordinal);
 
         async Task AssertAsync(ProductSupply sent, long? orderCost, int quantity)
         {
@@ -41,7 +41,7 @@ public sealed class SupplierCostTests(Backends backends) : IClassFixture<Backend
     }
 
     [Fact]
-    public async Task What_is_due_has_a_value_by_proposal_and_by_supplier()
+    public async Task Due_orders_have_a_value_by_proposal_and_by_supplier()
     {
         await using var shop = await StartAsync(backends);
         var http = shop.Service.CreateClient("admin");

@@ -47,7 +47,7 @@ public sealed class SupplierTests(Backends backends) : IClassFixture<Backends>, 
     }
 
     [Fact]
-    public async Task A_supplier_stays_as_long_as_it_has_to_deliver()
+    public async Task A_supplier_with_open_orders_cannot_be_deleted()
     {
         await Shop.PublishAsync(Shop.Product("tea", stock: 5));
         await Eventually.BeTrueAsync(async () => await Shop.CountAsync("products") == 1);
@@ -59,9 +59,9 @@ public sealed class SupplierTests(Backends backends) : IClassFixture<Backends>, 
         var id = order.GetProperty("orderId").GetString()!;
         Assert.Equal(Shop.Clock.Now.AddDays(5), order.GetProperty("expectedAt").GetDateTimeOffset());
 
-        using var refused = await client.DeleteAsync(Assam);
-        Assert.Equal(HttpStatusCode.Conflict, refused.StatusCode);
-        Assert.Contains(id, await refused.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        using var rejected = await client.DeleteAsync(Assam);
+        Assert.Equal(HttpStatusCode.Conflict, rejected.StatusCode);
+        Assert.Contains(id, await rejected.Content.ReadAsStringAsync(), StringComparison.Ordinal);
 
         Shop.Clock.Now = Shop.Clock.Now.AddDays(8);
         using var received = await client.PostAsJsonAsync($"/v1/purchase-orders/{id}/received", new { quantity = 9 });
@@ -79,7 +79,7 @@ public sealed class SupplierTests(Backends backends) : IClassFixture<Backends>, 
     }
 
     [Fact]
-    public async Task Terms_that_cannot_hold_are_refused()
+    public async Task Invalid_terms_are_rejected()
     {
         (string Body, string Problem)[] cases =
         [
@@ -94,18 +94,18 @@ public sealed class SupplierTests(Backends backends) : IClassFixture<Backends>, 
         {
             using var content = new StringContent(body, Encoding.UTF8, "application/json");
 
-            using var answer = await Shop.Service.CreateClient("ops").PutAsync(Assam, content);
+            using var response = await Shop.Service.CreateClient("ops").PutAsync(Assam, content);
 
-            Assert.Equal((body, HttpStatusCode.BadRequest), (body, answer.StatusCode));
-            var text = await answer.Content.ReadAsStringAsync();
+            Assert.Equal((body, HttpStatusCode.BadRequest), (body, response.StatusCode));
+            var text = await response.Content.ReadAsStringAsync();
             Assert.True(text.Contains(problem, StringComparison.Ordinal), text);
         }
     }
 
     private async Task<HttpResponseMessage> PutAsync(string path, object body)
     {
-        var answer = await Shop.Service.CreateClient("ops").PutAsJsonAsync(path, body);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        return answer;
+        var response = await Shop.Service.CreateClient("ops").PutAsJsonAsync(path, body);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return response;
     }
 }

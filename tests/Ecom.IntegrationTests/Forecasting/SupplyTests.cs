@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Forecasts;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -23,14 +23,14 @@ public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IA
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 
     [Fact]
-    public async Task A_proposal_waits_as_long_and_comes_in_the_packs_of_its_supplier()
+    public async Task A_proposal_uses_the_lead_time_and_pack_size_of_its_supplier()
     {
         await Shop.SellAsync("tea", days: 60, unitsOn: _ => 3);
         await Shop.ForecastAsync("tea", f => f.Next28Days > 83.5);
         await Shop.PublishAsync(Shop.Product("tea", stock: 5));
         await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 61));
 
-        await TellAsync(new { supplier = "Assam Ltd", leadTimeDays = 12, packSize = 12 });
+        await SetSupplyAsync(new { supplier = "Assam Ltd", leadTimeDays = 12, packSize = 12 });
 
         // 13 days of lead time and 14 days of cover need 81 units. 76 are missing, which is seven packs.
         var proposals = await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 84));
@@ -40,13 +40,13 @@ public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IA
         using var unknown = await Shop.Service.CreateClient("read").GetAsync("/v1/reorder-proposals?supplier=another");
         Assert.Equal(HttpStatusCode.BadRequest, unknown.StatusCode);
 
-        await TellAsync(new { minimumQuantity = 200 });
+        await SetSupplyAsync(new { minimumQuantity = 200 });
         var large = await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 200));
         Assert.Null(Assert.Single(large).Supplier);
     }
 
     [Fact]
-    public async Task What_is_entered_while_a_run_is_at_work_counts_in_the_next()
+    public async Task Changes_made_during_a_run_apply_in_the_next_run()
     {
         await Shop.RestartAsync("Forecasting:RefreshInterval", "30.00:00:00");
         await Shop.SellAsync("tea", days: 60, unitsOn: _ => 3);
@@ -56,7 +56,7 @@ public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IA
         var runs = await Shop.CountAsync("forecast_runs");
 
         await store.RequestRunAsync(CancellationToken.None);
-        await TellAsync(new { leadTimeDays = 12 });
+        await SetSupplyAsync(new { leadTimeDays = 12 });
 
         // The next run starts without another request.
         await Eventually.BeTrueAsync(async () => await Shop.CountAsync("forecast_runs") == runs + 2);
@@ -65,7 +65,7 @@ public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task What_nobody_set_is_as_the_options_say()
+    public async Task Unset_terms_default_to_the_configured_options()
     {
         var supply = await Shop.ReadAsync<JsonElement>(Path);
 
@@ -75,7 +75,7 @@ public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task What_cannot_hold_is_refused()
+    public async Task Invalid_terms_are_rejected()
     {
         (string Field, int Value, string Problem)[] cases =
         [
@@ -87,17 +87,17 @@ public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IA
         ];
         foreach (var (field, value, problem) in cases)
         {
-            using var answer = await Shop.Service.CreateClient("ops")
+            using var response = await Shop.Service.CreateClient("ops")
                 .PutAsJsonAsync(Path, new Dictionary<string, int> { [field] = value });
 
-            Assert.Equal((field, HttpStatusCode.BadRequest), (field, answer.StatusCode));
-            Assert.Contains(problem, await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+            Assert.Equal((field, HttpStatusCode.BadRequest), (field, response.StatusCode));
+            Assert.Contains(problem, await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         }
     }
 
-    private async Task TellAsync(object supply)
+    private async Task SetSupplyAsync(object supply)
     {
-        using var answer = await Shop.Service.CreateClient("ops").PutAsJsonAsync(Path, supply);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        using var response = await Shop.Service.CreateClient("ops").PutAsJsonAsync(Path, supply);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
     }
 }

@@ -11,7 +11,7 @@ namespace Ecom.IntegrationTests.Forecasting;
 /// <summary>Sales update forecasts between runs. Tea sold one order of four units on each of 56 days.</summary>
 public sealed class UpdateTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
-    private const string Kept = "forecast_records join forecast_weeks using (origin, product_id)";
+    private const string StoredForecasts = "forecast_records join forecast_weeks using (origin, product_id)";
 
     private RunningForecasting _shop = null!;
     private long _runs;
@@ -47,7 +47,7 @@ public sealed class UpdateTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task A_rush_today_counts_in_updates_and_runs_but_not_in_what_is_judged()
+    public async Task A_rush_today_affects_updates_and_runs_but_not_the_evaluated_forecast()
     {
         // 4 units are expected and 8 more may be noise. The other 57 count as one day among 57.
         for (var order = 0; order < 23; order++)
@@ -65,7 +65,7 @@ public sealed class UpdateTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task A_first_sale_gets_a_forecast_that_runs_keep_and_a_cancellation_takes_away()
+    public async Task A_first_sale_creates_a_forecast_that_survives_runs_until_it_is_cancelled()
     {
         await _shop.PublishAsync(Order("first", "mug", 2, _shop.Clock.Now));
 
@@ -96,7 +96,7 @@ public sealed class UpdateTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task Replicas_that_did_not_make_the_run_update_all_the_same()
+    public async Task Replicas_that_did_not_perform_the_run_still_update_forecasts()
     {
         await using var second = await _shop.StartReplicaAsync();
         await _shop.RestartAsync("Forecasting:ReviewDays", "1");
@@ -124,9 +124,9 @@ public sealed class UpdateTests(Backends backends) : IClassFixture<Backends>, IA
     private async Task AssertUndisturbedAsync()
     {
         Assert.Equal(_runs, await _shop.CountAsync("forecast_runs"));
-        Assert.Equal(1, await _shop.CountAsync(Kept));
+        Assert.Equal(1, await _shop.CountAsync(StoredForecasts));
         Assert.Equal(1, await _shop.CountAsync(
-            $"{Kept} where round(forecast_records.expected) = 112 and forecast_weeks.expected[1] = 28"));
+            $"{StoredForecasts} where round(forecast_records.expected) = 112 and forecast_weeks.expected[1] = 28"));
     }
 
     private async Task<ProductForecast> ExpectAsync(string product, int? units)
@@ -138,5 +138,5 @@ public sealed class UpdateTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     private Task<LearntShop> LearntAsync() =>
-        _shop.Service.Services.GetRequiredService<LatestLearning>().OfRunAsync(0, default, default);
+        _shop.Service.Services.GetRequiredService<ShopModelCache>().GetForRunAsync(0, default, default);
 }

@@ -3,7 +3,7 @@ using Dapper;
 using DbUp;
 using Ecom.Forecasting;
 using Ecom.IntegrationTests.Infrastructure;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Storage.Postgres;
 using Ecom.Testing.Infrastructure;
 using Npgsql;
 using Xunit;
@@ -45,7 +45,7 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
         """;
 
     [Fact]
-    public async Task A_forecast_and_an_open_proposal_of_the_first_release_open_and_go_on()
+    public async Task A_forecast_and_an_open_proposal_of_the_first_release_still_work()
     {
         var id = Guid.Parse("0193a000-0000-7000-8000-000000000001");
         await using var shop = await RunningForecasting.StartAsync(

@@ -35,13 +35,13 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 
     [Fact]
-    public async Task Intervals_are_of_the_whole_horizon_and_of_revenue_and_margin_too()
+    public async Task Intervals_cover_the_full_horizon_for_units_revenue_and_margin()
     {
         await Shop.RestartAsync("Forecasting:HorizonDays", "56");
         await SellAsync(stock: 500);
-        await PlantAsync(Known);
+        await SeedAsync(Known);
 
-        var (today, changed) = await AskAsync(new { discount = 0.5 });
+        var (today, changed) = await WhatIfAsync(new { discount = 0.5 });
 
         Assert.Equal([84, 126, 168, 210, 252], Interval(today, "units"));
         Assert.Equal([84_000, 126_000, 168_000, 210_000, 252_000], Interval(today, "revenue"));
@@ -52,56 +52,56 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
         Assert.Equal([-50_400, -42_000, -33_600, -25_200, -16_800], Interval(changed, "margin"));
 
         // Where demand is certain, the elasticity is not: 336 · 2^(±0.5 · 1.2816), and ±0.5 · 1.96.
-        await PlantAsync(
+        await SeedAsync(
             "elasticity_deviation = 0.5, total_low80 = 84, total_high80 = 84, total_low95 = 84, total_high95 = 84");
-        (_, changed) = await AskAsync(new { price = 500 });
+        (_, changed) = await WhatIfAsync(new { price = 500 });
         Assert.Equal([170, 215, 336, 524, 663], Interval(changed, "units"));
     }
 
     [Fact]
-    public async Task What_is_bought_once_is_ordered_as_a_proposal_would()
+    public async Task A_one_time_purchase_is_ordered_in_the_same_quantity_as_its_proposal()
     {
         await SellAsync(stock: 5);
-        await TellAsync(Supply, new { policy = "once", lastDay = "2026-12-10" });
-        await PlantAsync(Known);
+        await PutAsync(Supply, new { policy = "once", lastDay = "2026-12-10" });
+        await SeedAsync(Known);
 
-        var (today, later) = await AskAsync(new { leadTimeDays = 12 });
-        Assert.Equal((39, 24), (Of(today, "order"), Of(later, "order")));
-        Assert.Equal(78, Of((await AskAsync(new { price = 500 })).Changed, "order"));
-        Assert.Equal(0, Of((await AskAsync(new { leadTimeDays = 20 })).Changed, "order"));
+        var (today, later) = await WhatIfAsync(new { leadTimeDays = 12 });
+        Assert.Equal((39, 24), (Rounded(today, "order"), Rounded(later, "order")));
+        Assert.Equal(78, Rounded((await WhatIfAsync(new { price = 500 })).Changed, "order"));
+        Assert.Equal(0, Rounded((await WhatIfAsync(new { leadTimeDays = 20 })).Changed, "order"));
 
         using var placed = await Shop.Service.CreateClient("ops").PostAsJsonAsync(
             "/v1/purchase-orders", new { productId = "tea", quantity = 20 });
-        Assert.Equal(0, Of((await AskAsync(new { stock = 0 })).Changed, "order"));
+        Assert.Equal(0, Rounded((await WhatIfAsync(new { stock = 0 })).Changed, "order"));
     }
 
     [Fact]
-    public async Task Another_lead_time_orders_what_is_proposed_once_it_holds()
+    public async Task A_simulated_lead_time_orders_what_is_proposed_once_it_is_set()
     {
         await SellAsync(stock: 5, until: new DateTimeOffset(2026, 12, 16, 0, 0, 0, TimeSpan.Zero));
 
         // With 12 days it is the last order: 75 in the 25 days that are left, 36 of them before it comes.
-        var (today, later) = await AskAsync(new { leadTimeDays = 12 });
-        Assert.Equal((61, 39), (Of(today, "order"), Of(later, "order")));
-        await TellAsync(Supply, new { leadTimeDays = 12 });
+        var (today, later) = await WhatIfAsync(new { leadTimeDays = 12 });
+        Assert.Equal((61, 39), (Rounded(today, "order"), Rounded(later, "order")));
+        await PutAsync(Supply, new { leadTimeDays = 12 });
         await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 39));
-        Assert.Equal(61, Of((await AskAsync(new { leadTimeDays = 7 })).Changed, "order"));
+        Assert.Equal(61, Rounded((await WhatIfAsync(new { leadTimeDays = 7 })).Changed, "order"));
 
         // Five days of cover cost least.
-        await TellAsync(Supply, new { orderCost = 15, unitCost = 600 });
-        (today, later) = await AskAsync(new { leadTimeDays = 9 });
-        Assert.Equal((34, 40), (Of(today, "order"), Of(later, "order")));
+        await PutAsync(Supply, new { orderCost = 15, unitCost = 600 });
+        (today, later) = await WhatIfAsync(new { leadTimeDays = 9 });
+        Assert.Equal((34, 40), (Rounded(today, "order"), Rounded(later, "order")));
     }
 
     [Fact]
-    public async Task What_sells_out_before_an_order_can_come_earns_nothing()
+    public async Task Demand_lost_before_an_order_can_arrive_earns_nothing()
     {
         await SellAsync(stock: 5);
-        await PlantAsync(Known);
+        await SeedAsync(Known);
 
-        var (today, empty) = await AskAsync(new { stock = 0 });
-        Assert.Equal((16, 68_000, 27_200), (Of(today, "unitsLost"), Of(today, "revenue"), Of(today, "margin")));
-        Assert.Equal((84, 21, 66), (Of(empty, "units"), Of(empty, "unitsLost"), Of(empty, "order")));
+        var (today, empty) = await WhatIfAsync(new { stock = 0 });
+        Assert.Equal((16, 68_000, 27_200), (Rounded(today, "unitsLost"), Rounded(today, "revenue"), Rounded(today, "margin")));
+        Assert.Equal((84, 21, 66), (Rounded(empty, "units"), Rounded(empty, "unitsLost"), Rounded(empty, "order")));
         Assert.Equal([31_500, 47_250, 63_000, 78_750, 94_500], Interval(empty, "revenue"));
 
         // Of 42 units in the first week, 30 sell at half price. Later, 63 sell at full price.
@@ -112,19 +112,19 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
 
         using var placed = await Shop.Service.CreateClient("ops").PostAsJsonAsync(
             "/v1/purchase-orders", new { productId = "tea", quantity = 10 });
-        (today, empty) = await AskAsync(new { stock = 0 });
-        Assert.Equal((6, 11), (Of(today, "unitsLost"), Of(empty, "unitsLost")));
+        (today, empty) = await WhatIfAsync(new { stock = 0 });
+        Assert.Equal((6, 11), (Rounded(today, "unitsLost"), Rounded(empty, "unitsLost")));
     }
 
     [Fact]
-    public async Task Without_a_cost_in_the_catalogue_that_of_the_supply_counts()
+    public async Task The_supply_cost_is_used_when_the_catalogue_has_no_cost()
     {
         await SellAsync(stock: 500, cost: null);
-        await TellAsync(Supply, new { unitCost = 700 });
-        await PlantAsync(Known);
+        await PutAsync(Supply, new { unitCost = 700 });
+        await SeedAsync(Known);
 
-        Assert.Equal(25_200, Of((await AskAsync(new { })).Today, "margin"));
-        Assert.Equal(35_000, Of((await Shop.ReadAsync<JsonElement>(Best)).GetProperty("changed"), "margin"));
+        Assert.Equal(25_200, Rounded((await WhatIfAsync(new { })).Today, "margin"));
+        Assert.Equal(35_000, Rounded((await Shop.ReadAsync<JsonElement>(Best)).GetProperty("changed"), "margin"));
     }
 
     [Fact]
@@ -133,7 +133,7 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
         await SellAsync(stock: 500);
 
         // The greatest margin is at 6 · 4 / 3 pounds. 100 units sell at 10 · 0.84^(1/4).
-        await PlantAsync("elasticity = -4");
+        await SeedAsync("elasticity = -4");
         Assert.Equal(800, await BestAsync("mostChange=0.5&step=10"));
         Assert.Equal(900, await BestAsync("mostChange=0.1"));
         Assert.Equal(958, await BestAsync("mostUnits=100"));
@@ -144,13 +144,13 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
         using var none = await Shop.Service.CreateClient("read").GetAsync($"{Best}?mostUnits=10");
         Assert.Equal(HttpStatusCode.UnprocessableEntity, none.StatusCode);
 
-        await PlantAsync("point = array_fill(0::float8, array[28])");
+        await SeedAsync("point = array_fill(0::float8, array[28])");
         Assert.Equal(1000, await BestAsync(""));
         Assert.Equal(990, await BestAsync("step=30"));
     }
 
     [Fact]
-    public async Task A_price_that_never_moved_is_announced_but_no_other_can_be_judged()
+    public async Task A_price_that_never_changed_is_reported_and_no_other_price_is_evaluated()
     {
         var heard = new ConcurrentQueue<PriceForecasted>();
         await Shop.Service.Services.GetRequiredService<IBusControl>().ConnectReceiveEndpoint(
@@ -168,24 +168,24 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
         using var price = await read.PostAsJsonAsync("/v1/products/tea/what-if", new { price = 900 });
         using var discount = await read.PostAsJsonAsync("/v1/products/tea/what-if", new { discount = 0.1 });
         using var best = await read.GetAsync(Best);
-        foreach (var answer in new[] { price, discount, best })
+        foreach (var response in new[] { price, discount, best })
         {
-            Assert.Equal(HttpStatusCode.UnprocessableEntity, answer.StatusCode);
-            Assert.Contains("changed too rarely", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+            Assert.Equal(HttpStatusCode.UnprocessableEntity, response.StatusCode);
+            Assert.Contains("changed too rarely", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         }
     }
 
     [Fact]
-    public async Task A_long_lead_time_shortens_the_cover_that_nobody_asked_for()
+    public async Task A_long_lead_time_shortens_the_default_cover()
     {
         await SellAsync(stock: 5);
 
-        await TellAsync("/v1/suppliers/assam", new { leadTimeDays = 14 });
-        await TellAsync(Supply, new { supplier = "assam" });
+        await PutAsync("/v1/suppliers/assam", new { leadTimeDays = 14 });
+        await PutAsync(Supply, new { supplier = "assam" });
 
-        Assert.Equal(13, Of(await Shop.ReadAsync<JsonElement>(Supply), "coverDays"));
+        Assert.Equal(13, Rounded(await Shop.ReadAsync<JsonElement>(Supply), "coverDays"));
         await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 79));
-        await TellAsync(Supply, new { leadTimeDays = 27 });
+        await PutAsync(Supply, new { leadTimeDays = 27 });
         using var asked = await Shop.Service.CreateClient("ops").PutAsJsonAsync(
             Supply, new { leadTimeDays = 14, coverDays = 14 });
         Assert.Contains("and cover are 29 days", await asked.Content.ReadAsStringAsync(), StringComparison.Ordinal);
@@ -202,7 +202,7 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
         await Shop.ForecastAllAsync();
     }
 
-    private async Task TellAsync(string path, object terms)
+    private async Task PutAsync(string path, object terms)
     {
         using var sent = await Shop.Service.CreateClient("ops").PutAsJsonAsync(path, terms);
         Assert.True(sent.IsSuccessStatusCode, await sent.Content.ReadAsStringAsync());
@@ -210,28 +210,28 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     // Seeds the learnt values of a forecast with round numbers.
-    private async Task PlantAsync(string columns)
+    private async Task SeedAsync(string columns)
     {
         await using var update = Shop.Service.Services.GetRequiredService<NpgsqlDataSource>()
             .CreateCommand($"update forecasts set {columns}");
         await update.ExecuteNonQueryAsync();
     }
 
-    private async Task<(JsonElement Today, JsonElement Changed)> AskAsync(object change)
+    private async Task<(JsonElement Today, JsonElement Changed)> WhatIfAsync(object change)
     {
-        using var answer = await Shop.Service.CreateClient("read").PostAsJsonAsync("/v1/products/tea/what-if", change);
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
-        var plans = await answer.Content.ReadFromJsonAsync<JsonElement>();
+        using var response = await Shop.Service.CreateClient("read").PostAsJsonAsync("/v1/products/tea/what-if", change);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
+        var plans = await response.Content.ReadFromJsonAsync<JsonElement>();
         return (plans.GetProperty("today"), plans.GetProperty("changed"));
     }
 
     private async Task<int> BestAsync(string query) =>
-        Of(await Shop.ReadAsync<JsonElement>($"{Best}?{query}"), "bestPrice");
+        Rounded(await Shop.ReadAsync<JsonElement>($"{Best}?{query}"), "bestPrice");
 
-    private static int Of(JsonElement plan, string field) => (int)Math.Round(plan.GetProperty(field).GetDouble());
+    private static int Rounded(JsonElement plan, string field) => (int)Math.Round(plan.GetProperty(field).GetDouble());
 
     private static int[] Interval(JsonElement plan, string of) =>
     [
-        Of(plan, $"{of}Low95"), Of(plan, $"{of}Low80"), Of(plan, of), Of(plan, $"{of}High80"), Of(plan, $"{of}High95"),
+        Rounded(plan, $"{of}Low95"), Rounded(plan, $"{of}Low80"), Rounded(plan, of), Rounded(plan, $"{of}High80"), Rounded(plan, $"{of}High95"),
     ];
 }

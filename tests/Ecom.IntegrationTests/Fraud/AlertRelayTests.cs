@@ -1,8 +1,8 @@
 using System.Net.Http.Json;
 using Dapper;
 using Ecom.Fraud;
-using Ecom.Fraud.Jobs;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Fraud.Alerts;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Npgsql;
@@ -30,7 +30,7 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
     public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]
-    public async Task An_alert_that_was_committed_and_not_published_comes_after_the_restart_once_and_in_order()
+    public async Task An_unpublished_alert_is_published_once_and_in_order_after_a_restart()
     {
         await using (var first = await StartAsync())
         {
@@ -57,7 +57,7 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
                 (await client.PostAsJsonAsync("/v1/assess", payment)).EnsureSuccessStatusCode();
             }
 
-            await JobCycle.WaitAsync<AlertRelay>(second);
+            await JobCycle.WaitAsync<AlertRelayJob>(second);
             Assert.Empty(await team.ReadAsync(second));
         }
 
@@ -82,7 +82,7 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_new_alert_wakes_whoever_listens_on_any_replica()
+    public async Task A_new_alert_notifies_listeners_on_every_replica()
     {
         await using var service = await StartAsync();
         await using var listener = new NpgsqlConnection(_database.ConnectionString + ";Pooling=false");

@@ -8,11 +8,11 @@ using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Cases;
-using Ecom.Fraud.Endpoints;
-using Ecom.Fraud.Payments;
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults.Http;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -34,14 +34,14 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     private readonly HttpClient _client = fixture.First.CreateClient(Scopes.Fraud);
 
     [Fact]
-    public async Task Payments_of_one_key_at_once_on_two_replicas_are_one_alert_announced_in_order()
+    public async Task Concurrent_payments_of_one_key_on_two_replicas_make_one_alert_with_ordered_events()
     {
         await CrowdAsync("crowd", 6);
         var other = fixture.Second.CreateClient(Scopes.Fraud);
-        var answers = await Task.WhenAll(Enumerable.Range(7, 20).Select(i =>
+        var responses = await Task.WhenAll(Enumerable.Range(7, 20).Select(i =>
             AssessAsync(Request("crowd", i), i % 2 == 0 ? _client : other)));
 
-        var alertId = Assert.Single(answers.Select(answer => answer.AlertId).Distinct())!.Value;
+        var alertId = Assert.Single(responses.Select(response => response.AlertId).Distinct())!.Value;
         var alert = await ReadAsync(alertId);
         Assert.Equal((20, 20 * 5_000L, 20), (alert.Occurrences, alert.AmountAtRisk.BaseAmount, alert.Version));
         Assert.Equal(FraudSeverity.Critical, alert.Severity);
@@ -56,7 +56,7 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     }
 
     [Fact]
-    public async Task Writers_that_share_no_lock_but_the_alerts_own_make_one_alert()
+    public async Task Writers_that_share_only_the_alert_lock_create_one_alert()
     {
         await Task.WhenAll(Enumerable.Range(1, 6).Select(async i =>
         {
@@ -67,7 +67,7 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
                 .OpenConnectionAsync();
             await using var transaction = await connection.BeginTransactionAsync();
             await using var batch = new NpgsqlBatch(connection);
-            DecisionInsert.Add(batch, payment, decision, PackedVector.Pack(1, decision.Vector.Values));
+            DecisionInsertQuery.Add(batch, payment, decision, PackedVector.Pack(1, decision.Vector.Values));
             await batch.ExecuteNonQueryAsync();
             await host.Services.GetRequiredService<AlertWriter>()
                 .RaiseAsync(connection, payment, decision, ring: null, default);
@@ -79,7 +79,7 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     }
 
     [Fact]
-    public async Task Another_window_or_a_closed_alert_begins_a_new_one()
+    public async Task Another_window_or_a_closed_alert_starts_a_new_alert()
     {
         await CrowdAsync("window", 5);
         var first = await AssessAsync(Request("window", 6) with { AttemptedAt = _now.AddMinutes(-1) });
@@ -96,12 +96,12 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     }
 
     [Fact]
-    public async Task Dear_goods_for_many_cards_and_one_postal_address_are_one_alert_that_names_it()
+    public async Task Expensive_orders_with_many_cards_to_one_postal_address_make_one_alert_that_names_it()
     {
-        var answers = new List<DecisionResponse>();
+        var responses = new List<DecisionResponse>();
         for (var i = 1; i <= 5; i++)
         {
-            answers.Add(await AssessAsync(Request("drop", i) with
+            responses.Add(await AssessAsync(Request("drop", i) with
             {
                 DeviceId = $"d-drop-{i}",
                 Amount = 25_000,
@@ -111,8 +111,8 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
             }));
         }
 
-        Assert.All(answers.Take(2), answer => Assert.Null(answer.AlertId));
-        var alertId = Assert.Single(answers.Skip(2).Select(answer => answer.AlertId).Distinct())!.Value;
+        Assert.All(responses.Take(2), response => Assert.Null(response.AlertId));
+        var alertId = Assert.Single(responses.Skip(2).Select(response => response.AlertId).Distinct())!.Value;
         var alert = await ReadAsync(alertId);
         Assert.Equal((3, 75_000), (alert.Occurrences, alert.AmountAtRisk.BaseAmount));
         Assert.Equal("address_cards_7d", alert.Raised.Reasons[0].Code);
@@ -160,7 +160,7 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     }
 
     [Fact]
-    public async Task Lists_are_filtered_and_a_wrong_filter_is_explained()
+    public async Task Lists_are_filtered_and_an_invalid_filter_is_explained()
     {
         await CrowdAsync("list", 5);
         await AssessAsync(Request("list", 6));
@@ -181,9 +181,9 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
             "severity=7", "decision=x", "state=x", "limit=0", "after=-1", "since=x", "customerId=list-c6",
         })
         {
-            var answer = await _client.GetAsync($"/v1/alerts?{wrong}");
-            Assert.Equal((wrong, HttpStatusCode.BadRequest), (wrong, answer.StatusCode));
-            Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
+            var response = await _client.GetAsync($"/v1/alerts?{wrong}");
+            Assert.Equal((wrong, HttpStatusCode.BadRequest), (wrong, response.StatusCode));
+            Assert.Equal("application/problem+json", response.Content.Headers.ContentType?.MediaType);
         }
 
         Assert.Equal(
@@ -191,7 +191,7 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     }
 
     [Fact]
-    public async Task An_erased_customer_leaves_an_alert_that_others_are_in()
+    public async Task An_erased_customer_is_removed_from_a_shared_alert()
     {
         await CrowdAsync("shared", 5);
         var alertId = (await AssessAsync(Request("shared", 6))).AlertId;
@@ -224,7 +224,7 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     {
         PaymentId = payment.PaymentId,
         Amount = payment.Amount,
-        Verdict = FraudDecision.Review,
+        Action = FraudDecision.Review,
         Score = 0.6,
         Reasons = [new FraudReason { Code = "device_ring", Text = "x", Value = 3, Threshold = 3 }],
         DecidedBy = "test",
@@ -255,8 +255,8 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     private async Task<Alert> ReadAsync(Guid alertId) =>
         (await _client.GetFromJsonAsync<Alert>($"/v1/alerts/{alertId}", _json))!;
 
-    private static async Task<T> ReadAsync<T>(HttpResponseMessage answer) =>
-        (await answer.Content.ReadFromJsonAsync<T>(_json))!;
+    private static async Task<T> ReadAsync<T>(HttpResponseMessage response) =>
+        (await response.Content.ReadFromJsonAsync<T>(_json))!;
 
     private async Task<IReadOnlyList<Alert>> ListAsync(string query) =>
         (await _client.GetFromJsonAsync<Page<Alert>>($"/v1/alerts?{query}", _json))!.Items;

@@ -6,12 +6,11 @@ using Dapper;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Alerts;
-using Ecom.Fraud.Endpoints;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rings;
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults.Http;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -31,20 +30,20 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     private readonly HttpClient _client = fixture.First.CreateClient(Scopes.Fraud);
 
     [Fact]
-    public async Task Alerts_of_customers_become_one_when_their_ring_is_seen()
+    public async Task Customer_alerts_merge_when_their_ring_is_detected()
     {
-        var first = await PayAsync("farm", 1, RingFixture.Dear);
-        var second = await PayAsync("farm", 2, RingFixture.Dear);
+        var first = await PayAsync("farm", 1, RingFixture.AlertAmount);
+        var second = await PayAsync("farm", 2, RingFixture.AlertAmount);
         Assert.NotEqual(first, second);
 
-        var third = await PayAsync("farm", 3, RingFixture.Dear);
+        var third = await PayAsync("farm", 3, RingFixture.AlertAmount);
         var cheap = await PayAsync("farm", 4, 100);
-        var fifth = await PayAsync("farm", 5, RingFixture.Dear);
+        var fifth = await PayAsync("farm", 5, RingFixture.AlertAmount);
 
         Assert.Equal((first, null, first), (third, cheap, fifth));
         var (alert, merged) = (await ReadAsync(first!.Value), await ReadAsync(second!.Value));
         Assert.Equal(
-            (4, 4 * RingFixture.Dear, 5), (alert.Occurrences, alert.AmountAtRisk.BaseAmount, alert.RingCustomers));
+            (4, 4 * RingFixture.AlertAmount, 5), (alert.Occurrences, alert.AmountAtRisk.BaseAmount, alert.RingCustomers));
         Assert.StartsWith($"ring:{alert.RingId}|campaign|", alert.DedupKey, StringComparison.Ordinal);
         Assert.Equal(("closed", null, first), (merged.State, merged.Outcome, merged.MergedInto));
         Assert.Equal(alert.CaseId, merged.CaseId);
@@ -67,30 +66,30 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     }
 
     [Fact]
-    public async Task Whoever_works_on_a_case_keeps_it_and_a_later_alert_of_the_ring_joins_it()
+    public async Task An_assigned_case_keeps_its_assignee_and_a_later_alert_of_the_ring_joins_it()
     {
-        var first = await PayAsync("work", 1, RingFixture.Dear);
-        var second = await PayAsync("work", 2, RingFixture.Dear);
+        var first = await PayAsync("work", 1, RingFixture.AlertAmount);
+        var second = await PayAsync("work", 2, RingFixture.AlertAmount);
         var locked = (await ReadAsync(second!.Value)).CaseId;
         (await _client.PostAsJsonAsync($"/v1/cases/{locked}/lock", new { minutes = 5 })).EnsureSuccessStatusCode();
 
-        await PayAsync("work", 3, RingFixture.Dear);
+        await PayAsync("work", 3, RingFixture.AlertAmount);
         Assert.Equal(1, await CountAsync($"cases where case_id = '{locked}' and state = 'open'"));
 
         // Two days later, the campaign's window has ended.
-        var later = await PayAsync("work", 4, RingFixture.Dear, _now.AddDays(2));
+        var later = await PayAsync("work", 4, RingFixture.AlertAmount, _now.AddDays(2));
         Assert.NotEqual(first, later);
         Assert.Equal((await ReadAsync(first!.Value)).CaseId, (await ReadAsync(later!.Value)).CaseId);
         Assert.Equal((await ReadAsync(first.Value)).RingId, (await ReadAsync(later.Value)).RingId);
     }
 
     [Fact]
-    public async Task Payments_of_a_ring_at_once_on_two_replicas_are_one_ring_and_one_alert()
+    public async Task Concurrent_payments_of_a_ring_on_two_replicas_make_one_ring_and_one_alert()
     {
         // Eight customers in pairs: each pair shares a device, and one address links them all.
         for (var i = 0; i < 8; i++)
         {
-            await DecideAsync(Of("pairs", i, 100, _now.AddMinutes(i - 60)) with
+            await DecideAsync(CreatePayment("pairs", i, 100, _now.AddMinutes(i - 60)) with
             {
                 Source = new() { DeviceId = $"pairs-d{i / 2}", IpHash = "pairs-ip" },
             });
@@ -98,7 +97,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
 
         // No two of these share a lock.
         var decisions = await Task.WhenAll(Enumerable.Range(0, 4).Select(i => DecideAsync(
-            Of("pairs", 2 * i, RingFixture.Dear, _now) with
+            CreatePayment("pairs", 2 * i, RingFixture.AlertAmount, _now) with
             {
                 PaymentId = $"pairs-again-{i}",
                 Source = new() { DeviceId = $"pairs-d{i}" },
@@ -113,7 +112,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     }
 
     [Theory]
-    [InlineData("loud", RingFixture.Dear)]
+    [InlineData("loud", RingFixture.AlertAmount)]
     [InlineData("quiet", 100)]
     public async Task When_rings_merge_their_alerts_do(string name, long amount)
     {
@@ -122,13 +121,13 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
         {
             for (var i = 1; i <= 3; i++)
             {
-                var alert = await PayAsync($"{name}-{ring}", i, RingFixture.Dear);
+                var alert = await PayAsync($"{name}-{ring}", i, RingFixture.AlertAmount);
                 alerts.AddRange(i == 3 ? [alert!.Value] : []);
             }
         }
 
         Assert.NotEqual((await ReadAsync(alerts[0])).RingId, (await ReadAsync(alerts[1])).RingId);
-        var joint = Of($"{name}-a", 1, amount, _now) with
+        var joint = CreatePayment($"{name}-a", 1, amount, _now) with
         {
             PaymentId = $"{name}-joint",
             Source = new() { IpHash = $"{name}-b-ip" },
@@ -137,11 +136,11 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
         var (one, other) = (await ReadAsync(alerts[0]), await ReadAsync(alerts[1]));
         Assert.Equal(one.RingId, other.RingId ?? one.RingId);
         Assert.Equal(6, await CountAsync($"ring_customers where ring_id = '{one.RingId}'"));
-        await PayAsync($"{name}-b", 4, RingFixture.Dear);
+        await PayAsync($"{name}-b", 4, RingFixture.AlertAmount);
 
         (one, other) = (await ReadAsync(alerts[0]), await ReadAsync(alerts[1]));
         Assert.Equal(("open", "closed", (Guid?)alerts[0]), (one.State, other.State, other.MergedInto));
-        Assert.Equal((amount == RingFixture.Dear ? 8 : 7, 7), (one.Occurrences, one.RingCustomers));
+        Assert.Equal((amount == RingFixture.AlertAmount ? 8 : 7, 7), (one.Occurrences, one.RingCustomers));
         var absorbed = await ScalarAsync<Guid>($"select ring_id from rings where merged_into = '{one.RingId}'");
         Assert.Equal(one.RingId, (await RingAsync(absorbed)).Ring.RingId);
         Assert.Equal(1, await CountAsync(
@@ -150,11 +149,11 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     }
 
     [Fact]
-    public async Task Every_message_three_times_leaves_one_alert_and_the_same_counts()
+    public async Task Triple_delivery_leaves_one_alert_and_the_same_counts()
     {
         foreach (var i in new[] { 1, 2, 1, 3, 2, 4, 3, 4, 1, 2, 3, 4 })
         {
-            var payment = Of("thrice", i, RingFixture.Dear, _now.AddMinutes(i));
+            var payment = CreatePayment("thrice", i, RingFixture.AlertAmount, _now.AddMinutes(i));
             await fixture.PublishAsync(new Guid(i, 7, 7, [0, 0, 0, 0, 0, 0, 0, 7]), payment);
             await Eventually.BeTrueAsync(async () => await CountAsync($"""
                 decisions
@@ -170,14 +169,14 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     }
 
     [Fact]
-    public async Task A_ring_shows_who_is_in_it_what_ties_them_and_how_it_grew()
+    public async Task A_ring_shows_its_members_links_and_growth()
     {
         for (var i = 1; i <= 4; i++)
         {
-            await PayAsync("show", i, RingFixture.Dear, _now.AddDays(-3).AddHours(i), "show-shared");
+            await PayAsync("show", i, RingFixture.AlertAmount, _now.AddDays(-3).AddHours(i), "show-shared");
         }
 
-        var late = await PayAsync("show", 5, RingFixture.Dear, _now, "show-shared");
+        var late = await PayAsync("show", 5, RingFixture.AlertAmount, _now, "show-shared");
         var alert = await ReadAsync(late!.Value);
         var ring = await RingAsync(alert.RingId!.Value);
 
@@ -203,7 +202,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     }
 
     [Fact]
-    public async Task A_wrong_question_for_rings_is_explained()
+    public async Task An_invalid_ring_query_is_explained()
     {
         foreach (var wrong in new[] { "least=1", "least=1001", "minCustomers=1", "limit=0", "after=-1" })
         {
@@ -216,28 +215,28 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     }
 
     [Fact]
-    public async Task Imported_history_ties_and_raises_nothing()
+    public async Task Imported_history_creates_links_but_raises_no_alert()
     {
         for (var i = 1; i <= 3; i++)
         {
             var decision = await DecideAsync(
-                Of("import", i, RingFixture.Dear, _now.AddMinutes(i - 30)) with { Backfill = true });
+                CreatePayment("import", i, RingFixture.AlertAmount, _now.AddMinutes(i - 30)) with { Backfill = true });
             Assert.Null(decision.AlertId);
         }
 
-        var alert = await PayAsync("import", 4, RingFixture.Dear);
+        var alert = await PayAsync("import", 4, RingFixture.AlertAmount);
 
         Assert.Equal(4, (await ReadAsync(alert!.Value)).RingCustomers);
         Assert.Equal(0, await CountAsync("alerts where payment_id like 'import-%' and payment_id <> 'import-4'"));
     }
 
     [Fact]
-    public async Task An_erased_customer_leaves_ring_and_alerts()
+    public async Task An_erased_customer_is_removed_from_rings_and_alerts()
     {
         // Devices link one with two, and three with four. Only the second customer's address links two with three.
-        var first = await PayAsync("erase", 1, RingFixture.Dear, device: "erase-d1");
-        var second = await PayAsync("erase", 2, RingFixture.Dear, device: "erase-d1");
-        var third = await PayAsync("erase", 3, RingFixture.Dear, device: "erase-d2");
+        var first = await PayAsync("erase", 1, RingFixture.AlertAmount, device: "erase-d1");
+        var second = await PayAsync("erase", 2, RingFixture.AlertAmount, device: "erase-d1");
+        var third = await PayAsync("erase", 3, RingFixture.AlertAmount, device: "erase-d2");
         var ringId = (await ReadAsync(first!.Value)).RingId;
         Assert.Equal((first, 3), (third, await CountAsync($"ring_customers where ring_id = '{ringId}'")));
 
@@ -257,9 +256,9 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     }
 
     [Fact]
-    public async Task Ties_that_nobody_used_for_long_hold_nothing()
+    public async Task Expired_links_no_longer_connect_a_ring()
     {
-        var rings = fixture.First.Services.GetRequiredService<RingExpiry>();
+        var rings = fixture.First.Services.GetRequiredService<RingExpiryStore>();
         for (var i = 1; i <= 5; i++)
         {
             await PayAsync("old", i, 100, device: $"old-d{(i < 3 ? 1 : 2)}");
@@ -277,7 +276,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
         Assert.Equal(2, await ScalarAsync<int>($"select customers from rings where ring_id = '{part}'"));
 
         // They are linked again, and the link expires again.
-        await DecideAsync(Of("old", 1, 100, _now) with
+        await DecideAsync(CreatePayment("old", 1, 100, _now) with
         {
             PaymentId = "old-again",
             Source = new() { DeviceId = "old-d2" },
@@ -299,7 +298,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     }
 
     // Creates a payment with its own device and card, from a shared address.
-    private static PaymentAttempted Of(string name, int i, long amount, DateTimeOffset at) =>
+    private static PaymentAttempted CreatePayment(string name, int i, long amount, DateTimeOffset at) =>
         FraudFixture.Payment($"{name}-{i}", $"{name}-c{i}", $"{name}-d{i}", at) with
         {
             Amount = new() { Amount = amount, Currency = "GBP", BaseAmount = amount, BaseCurrency = "GBP" },
@@ -309,7 +308,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     private async Task<Guid?> PayAsync(
         string name, int i, long amount, DateTimeOffset? at = null, string? device = null)
     {
-        var payment = Of(name, i, amount, at ?? _now.AddMinutes(i - 30));
+        var payment = CreatePayment(name, i, amount, at ?? _now.AddMinutes(i - 30));
         return (await DecideAsync(device is null ? payment : payment with
         {
             Source = payment.Source with { DeviceId = device },

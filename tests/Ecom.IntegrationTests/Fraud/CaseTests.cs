@@ -3,8 +3,10 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Dapper;
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Fraud.Alerts;
+using Ecom.Fraud.Labels;
+using Ecom.Fraud.Payments;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Npgsql;
 using Xunit;
@@ -52,7 +54,7 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
     }
 
     [Fact]
-    public async Task A_false_alarm_takes_back_what_was_confirmed_and_a_fraud_leaves_what_was_dismissed()
+    public async Task A_false_alarm_reverts_confirmed_alerts_and_a_fraud_leaves_dismissed_ones_unchanged()
     {
         foreach (var (name, first, then, confirmed) in new[]
         {
@@ -62,9 +64,9 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
             var caseId = await AttackAsync(name, 7);
             var alert = (string)(await GetAsync($"/v1/alerts?case={caseId}"))["items"]![0]!["raised"]!["alertId"]!;
             await DoneAsync($"/v1/alerts/{alert}/resolve", new { outcome = first });
-            var refused = await PostAsync($"/v1/alerts/{alert}/resolve", new { outcome = then });
-            Assert.Equal(HttpStatusCode.Conflict, refused.Status);
-            Assert.Contains("POST /v1/labels", (string)refused.Body!["detail"]!, StringComparison.Ordinal);
+            var rejected = await PostAsync($"/v1/alerts/{alert}/resolve", new { outcome = then });
+            Assert.Equal(HttpStatusCode.Conflict, rejected.Status);
+            Assert.Contains("POST /v1/labels", (string)rejected.Body!["detail"]!, StringComparison.Ordinal);
             await DoneAsync($"/v1/cases/{caseId}/close", new { outcome = then });
 
             Assert.Equal(confirmed, await CountAsync($"alerts where case_id = '{caseId}' and state = 'confirmed'"));
@@ -76,17 +78,17 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
     }
 
     [Fact]
-    public async Task Two_people_at_once_one_wins_and_the_other_sees_the_current_version()
+    public async Task Of_two_concurrent_edits_one_wins_and_the_other_sees_the_current_version()
     {
         var path = $"/v1/cases/{await AttackAsync("race", 3)}";
-        var answers = await Task.WhenAll(Enumerable.Range(0, 6).Select(i => PostAsync(
+        var responses = await Task.WhenAll(Enumerable.Range(0, 6).Select(i => PostAsync(
             $"{path}/assign", new { assignee = $"person-{i}", version = 1 }, i % 2 == 0 ? _client : _other)));
 
-        Assert.Single(answers, answer => answer.Status == HttpStatusCode.OK);
-        Assert.All(answers.Where(answer => answer.Status != HttpStatusCode.OK), answer =>
+        Assert.Single(responses, response => response.Status == HttpStatusCode.OK);
+        Assert.All(responses.Where(response => response.Status != HttpStatusCode.OK), response =>
         {
-            Assert.Equal(HttpStatusCode.Conflict, answer.Status);
-            Assert.Equal(2, (int)answer.Body!["current"]!["version"]!);
+            Assert.Equal(HttpStatusCode.Conflict, response.Status);
+            Assert.Equal(2, (int)response.Body!["current"]!["version"]!);
         });
 
         await DoneAsync($"{path}/lock", new { minutes = 5 });
@@ -134,13 +136,13 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
     }
 
     [Fact]
-    public async Task An_erasure_has_no_verdict_next_to_it()
+    public async Task An_erasure_does_not_run_concurrently_with_a_case_decision()
     {
         var one = await AttackAsync("beside", 3);
         var alert = (string)(await GetAsync($"/v1/alerts?case={one}"))["items"]![0]!["raised"]!["alertId"]!;
         var other = (string)(await PostAsync("/v1/cases", new { deviceId = "d-else", note = "odd" })).Body!["caseId"]!;
         await BlockedAsync(
-            connection => Locks.HoldErasureAsync(connection, CancellationToken.None),
+            connection => LockStore.HoldErasureAsync(connection, CancellationToken.None),
             () => Task.CompletedTask,
             () => PostAsync($"/v1/alerts/{alert}/ack", new { }),
             () => DoneAsync($"/v1/alerts/{alert}/resolve", new { outcome = "suspected" }),
@@ -149,12 +151,12 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
     }
 
     [Fact]
-    public async Task No_case_or_label_appears_behind_one_that_was_listed()
+    public async Task No_case_or_label_appears_before_an_already_listed_one()
     {
         const string Drawn = "generate_series(1, (select last_value from cases_position_seq))";
         var before = await CountAsync(Drawn);
         await BlockedAsync(
-            async connection => await EventLog.HoldAsync(connection, CancellationToken.None),
+            async connection => await EventLogStore.LockAsync(connection, CancellationToken.None),
             async () => Assert.Equal(before, await CountAsync(Drawn)),
             () => PostAsync("/v1/cases", new { deviceId = "d-position-1", note = "odd" }),
             () => AttackAsync("position", 3));
@@ -166,7 +168,7 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
     }
 
     [Fact]
-    public async Task A_case_is_opened_by_hand_once_alerts_join_it_and_it_becomes_overdue()
+    public async Task A_case_is_opened_manually_once_and_gains_alerts_and_becomes_overdue()
     {
         Assert.Equal(HttpStatusCode.BadRequest, (await PostAsync("/v1/cases", new { note = "odd" })).Status);
         var wish = new { caseId = Guid.NewGuid(), deviceId = "d-hand", note = "odd calls", assignee = "ann" };
@@ -196,13 +198,13 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
     }
 
     [Fact]
-    public async Task A_stream_resumes_behind_the_last_event_that_was_seen_on_any_replica()
+    public async Task A_stream_resumes_after_the_last_seen_event_on_any_replica()
     {
         await AttackAsync("sse", 3);
         using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(5));
         const string Kinds = "kinds=alert.raised,alert.updated";
         var all = await ReadAsync(
-            _client, null, $"?after=0&{Kinds}", seen => PaymentOf(seen[^1]) == "sse-3", timeout.Token);
+            _client, null, $"?after=0&{Kinds}", seen => GetPaymentId(seen[^1]) == "sse-3", timeout.Token);
         var last = all[^1].Id;
 
         // One event is stored before the stream resumes, and one arrives while it is open.
@@ -215,14 +217,14 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
 
         Assert.All(next, one => Assert.True(one.Id > last, $"{one.Id} was seen already."));
         Assert.Equal(["alert.raised", "alert.updated"], next.Select(one => one.Kind));
-        Assert.Equal(["sse-4", "sse-5"], next.Select(PaymentOf));
+        Assert.Equal(["sse-4", "sse-5"], next.Select(GetPaymentId));
         foreach (var query in new[] { "?after=-1", "?kinds=nonsense" })
         {
             Assert.Equal(HttpStatusCode.BadRequest, (await _client.GetAsync("/v1/alerts/stream" + query)).StatusCode);
         }
     }
 
-    private static string PaymentOf((long Id, string Kind, string Data) heard) =>
+    private static string GetPaymentId((long Id, string Kind, string Data) heard) =>
         (string)JsonNode.Parse(heard.Data)!["paymentId"]!;
 
     private static async Task<List<(long Id, string Kind, string Data)>> ReadAsync(
@@ -238,10 +240,10 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
             request.Headers.Add("Last-Event-ID", id.ToString(System.Globalization.CultureInfo.InvariantCulture));
         }
 
-        using var answer = await client.SendAsync(
+        using var response = await client.SendAsync(
             request, HttpCompletionOption.ResponseHeadersRead, cancellation);
-        Assert.Equal("text/event-stream", answer.Content.Headers.ContentType?.MediaType);
-        using var reader = new StreamReader(await answer.Content.ReadAsStreamAsync(cancellation));
+        Assert.Equal("text/event-stream", response.Content.Headers.ContentType?.MediaType);
+        using var reader = new StreamReader(await response.Content.ReadAsStreamAsync(cancellation));
         var events = new List<(long, string, string)>();
         var (position, kind) = (0L, "");
         while ((events.Count == 0 || !isEnough(events)) && await reader.ReadLineAsync(cancellation) is { } line)
@@ -310,17 +312,17 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
 
     private async Task<JsonNode> DoneAsync(string path, object body, HttpClient? client = null)
     {
-        var (status, answer) = await PostAsync(path, body, client);
-        Assert.True(status == HttpStatusCode.OK, $"{path}: {status} {answer?.ToJsonString()}");
-        return answer!;
+        var (status, response) = await PostAsync(path, body, client);
+        Assert.True(status == HttpStatusCode.OK, $"{path}: {status} {response?.ToJsonString()}");
+        return response!;
     }
 
     private async Task<(HttpStatusCode Status, JsonNode? Body)> PostAsync(
         string path, object body, HttpClient? client = null)
     {
-        var answer = await (client ?? _client).PostAsJsonAsync(path, body);
-        var text = await answer.Content.ReadAsStringAsync();
-        return (answer.StatusCode, text.Length == 0 ? null : JsonSerializer.Deserialize<JsonNode>(text));
+        var response = await (client ?? _client).PostAsJsonAsync(path, body);
+        var text = await response.Content.ReadAsStringAsync();
+        return (response.StatusCode, text.Length == 0 ? null : JsonSerializer.Deserialize<JsonNode>(text));
     }
 
     private async Task<long> CountAsync(string what)

@@ -1,8 +1,8 @@
 using Dapper;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Payments;
-using Ecom.Fraud.Payments;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Screening;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -32,7 +32,7 @@ public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<Fra
     }
 
     [Fact]
-    public async Task Payments_of_one_group_count_for_the_domain_of_those_after_them()
+    public async Task Payments_in_a_batch_count_towards_the_domain_features_of_later_ones()
     {
         PendingPayment[] group =
         [
@@ -46,7 +46,7 @@ public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<Fra
     }
 
     [Fact]
-    public async Task One_that_cannot_be_stored_keeps_nobody_from_a_decision()
+    public async Task A_payment_that_cannot_be_stored_does_not_fail_its_batch()
     {
         // PostgreSQL text cannot contain NUL.
         var decisions = await DecideAsync(Enumerable.Range(0, 20).Select(i => i == 9
@@ -67,7 +67,7 @@ public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<Fra
     }
 
     [Fact]
-    public async Task Of_an_erased_customer_among_others_nothing_is_kept()
+    public async Task Nothing_is_stored_for_an_erased_customer_in_a_batch()
     {
         var erased = new CustomerErased
         {

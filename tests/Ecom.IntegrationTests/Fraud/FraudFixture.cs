@@ -14,7 +14,7 @@ public class FraudFixture : IAsyncLifetime
 {
     private readonly Backends _backends = new();
     private readonly TeamQueue _team = new();
-    private LentVirtualHost _broker = null!;
+    private PooledVirtualHost _broker = null!;
 
     /// <summary>Gets rules under which a few customers on one device raise an alert, at any time of day.</summary>
     public static IReadOnlyDictionary<string, string?> StrictRules { get; } = new Dictionary<string, string?>
@@ -102,11 +102,11 @@ public class FraudFixture : IAsyncLifetime
 public sealed class RingFixture : FraudFixture
 {
     /// <summary>The amount from which a payment raises a customer alert.</summary>
-    internal const long Dear = 40_000;
+    internal const long AlertAmount = 40_000;
 
     protected override Dictionary<string, string?> Settings { get; } = new()
     {
-        ["Fraud:Rules:dear:When"] = $"amount >= {Dear}",
+        ["Fraud:Rules:dear:When"] = $"amount >= {AlertAmount}",
         ["Fraud:Rules:dear:Weight"] = "0.6",
         ["Fraud:Rules:dear:Text"] = "Dear.",
         ["Fraud:Rules:dear_at_night:Enabled"] = "false",

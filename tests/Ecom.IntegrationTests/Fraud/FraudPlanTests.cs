@@ -4,17 +4,26 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud;
 using Ecom.Fraud.Alerts;
+using Ecom.Fraud.Api;
 using Ecom.Fraud.Cases;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Imports;
+using Ecom.Fraud.Labels;
+using Ecom.Fraud.Lists;
 using Ecom.Fraud.Payments;
+using Ecom.Fraud.Privacy;
+using Ecom.Fraud.Replay;
+using Ecom.Fraud.Rings;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Screening;
 using Ecom.IntegrationTests.Infrastructure;
-using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Storage;
-using Ecom.ServiceDefaults.Webhooks;
+using Ecom.OnlineState;
+using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Ecom.Webhooks;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
@@ -32,7 +41,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
     private static readonly string _alert = JsonSerializer.Serialize(
         new FraudAlertRaised
         {
-            AlertId = IdOf(1),
+            AlertId = GetId(1),
             PaymentId = "p1",
             Decision = FraudDecision.Review,
             Score = 0.5,
@@ -136,7 +145,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
             new() { Reason = "dear" },
             new() { Reason = "unknown" },
             new() { Assignee = "anna" },
-            new() { CaseId = IdOf(39) },
+            new() { CaseId = GetId(39) },
             new() { Since = _now.AddDays(-1) },
             new() { Since = _now.AddDays(-40) },
             new() { Until = _now.AddDays(-40) },
@@ -156,7 +165,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
             new() { Overdue = true },
             new() { Overdue = false },
         ];
-        await KeepPlansAsync();
+        await ForceGenericPlansAsync();
         foreach (var filter in ofAlerts)
         {
             await AssertPagesAsync<AlertStore>((store, after) => store.ListAsync(filter, after, Page, default), filter);
@@ -179,27 +188,27 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
     }
 
     [Fact]
-    public async Task Other_lists_cost_what_they_give()
+    public async Task Other_list_queries_read_only_the_rows_they_return()
     {
-        await KeepPlansAsync();
-        var id = IdOf(39);
-        await AssertPagesAsync<EventLog>((log, after) => log.ListOfAlertAsync(id, after, Page, default), "alert");
-        await AssertPagesAsync<EventLog>((log, after) => log.ListOfCaseAsync(id, after, Page, default), "case");
+        await ForceGenericPlansAsync();
+        var id = GetId(39);
+        await AssertPagesAsync<EventLogStore>((log, after) => log.ListForAlertAsync(id, after, Page, default), "alert");
+        await AssertPagesAsync<EventLogStore>((log, after) => log.ListForCaseAsync(id, after, Page, default), "case");
         await AssertPagesAsync<CaseStore>((cases, after) => cases.ListNotesAsync(id, after, Page, default), "notes");
-        await AssertCheapAsync<AlertStore>(alerts => alerts.ListPaymentsAsync(IdOf(1), "", Page, default));
-        await AssertCheapAsync<AlertStore>(alerts => alerts.ListPaymentsAsync(IdOf(1), "p3", Page, default));
+        await AssertCheapAsync<AlertStore>(alerts => alerts.ListPaymentsAsync(GetId(1), "", Page, default));
+        await AssertCheapAsync<AlertStore>(alerts => alerts.ListPaymentsAsync(GetId(1), "p3", Page, default));
         await AssertPagesAsync<LabelStore>((labels, after) => labels.ListAsync(after, Page, default), "labels");
         await AssertPagesAsync<RingReader>((rings, after) => rings.ListAsync(2, after, Page, default), "rings");
         await AssertPagesAsync<RingReader>((rings, after) => rings.ListAsync(50, after, Page, default), "large rings");
-        await AssertCheapAsync<RingReader>(rings => rings.FindAsync(IdOf(19), default));
+        await AssertCheapAsync<RingReader>(rings => rings.FindAsync(GetId(19), default));
         await AssertPagesAsync<ListStore>((lists, after) => lists.PageAsync("second", after, Page, default), "entries");
         await AssertCheapAsync<ListStore>(lists => lists.FindEntityAsync("second", default));
-        await AssertCheapAsync<RuleChanges>(changes => changes.ListAsync("list", "first", Page, default));
+        await AssertCheapAsync<ChangeLogStore>(changes => changes.ListAsync("list", "first", Page, default));
         await AssertCheapAsync<ModelStore>(models => models.ListChangesAsync(Page, default));
         await AssertCheapAsync<QualityStore>(quality => quality.ListAsync(Page, default));
-        await AssertCheapAsync<DecisionVerification>(past => past.VerifyAsync("p3", Page, default));
+        await AssertCheapAsync<VerificationReader>(past => past.VerifyAsync("p3", Page, default));
         await AssertCheapAsync<DecisionStore>(decisions => decisions.FindAsync("p39", default));
-        await AssertCheapAsync<PaymentHistory>(
+        await AssertCheapAsync<PaymentHistoryReader>(
             history => history.ReadAsync(_now.AddHours(-40), null, default).ToListAsync().AsTask());
         var dear = new RuleDefinition { When = "amount >= 1000", Weight = 1, Action = RuleAction.Block, Text = "Dear" };
         var rule = new NamedRule { Code = "dear", Version = 1, Rule = dear };
@@ -208,63 +217,63 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
     }
 
     [Fact]
-    public async Task Old_ties_are_looked_for_once_and_go_without_a_look_at_other_rings()
+    public async Task Expired_links_are_found_once_and_removed_without_scanning_other_rings()
     {
-        await KeepPlansAsync();
+        await ForceGenericPlansAsync();
         await RunAsync("update ring_ties set noted_at = now() - interval '50 years' where customer_id = 'c39'");
-        var expiry = new RingExpiry(Database, Get<IOptions<FraudOptions>>(), new SetClock(_now.AddYears(-40)));
+        var expiry = new RingExpiryStore(Database, Get<IOptions<FraudOptions>>(), new SetClock(_now.AddYears(-40)));
 
-        var rows = await Plans.RowsOfAsync(async () => Assert.Equal(1, await expiry.RunAsync(Page, Page, default)));
+        var rows = await Plans.MeasureRowsAsync(async () => Assert.Equal(1, await expiry.RunAsync(Page, Page, default)));
 
-        Assert.Single(rows, node => node.Rows > Most);
+        Assert.Single(rows, node => node.Rows > MaxRows);
     }
 
     [Fact]
-    public async Task What_is_asked_again_and_again_costs_what_it_gives()
+    public async Task Recurring_queries_read_only_the_rows_they_return()
     {
-        await KeepPlansAsync();
-        await AssertCheapAsync<EventLog>(events => events.ReadLastAsync(default));
-        await AssertPagesAsync<EventLog>((events, after) => events.ListAsync(after, Page, default), "stream");
-        await AssertCheapAsync<EventLog>(events => events.ListUnpublishedAsync(Page, default));
-        await AssertCheapAsync<EventLog>(events => events.MarkPublishedAsync([39], default));
+        await ForceGenericPlansAsync();
+        await AssertCheapAsync<EventLogStore>(events => events.ReadLastAsync(default));
+        await AssertPagesAsync<EventLogStore>((events, after) => events.ListAsync(after, Page, default), "stream");
+        await AssertCheapAsync<EventLogStore>(events => events.ListUnpublishedAsync(Page, default));
+        await AssertCheapAsync<EventLogStore>(events => events.MarkPublishedAsync([39], default));
         await AssertCheapAsync<DeliveryStore>(deliveries => deliveries.FanOutAsync(default));
         await AssertCheapAsync<DeliveryStore>(deliveries => deliveries.ListDueWebhooksAsync(default));
-        await AssertCheapAsync<DeliveryStore>(deliveries => deliveries.ListDueAsync(IdOf(1), Page, default));
-        await AssertCheapAsync<RuleChanges>(changes => changes.ReadNewestAsync(default));
+        await AssertCheapAsync<DeliveryStore>(deliveries => deliveries.ListDueAsync(GetId(1), Page, default));
+        await AssertCheapAsync<ChangeLogStore>(changes => changes.ReadNewestAsync(default));
         await AssertCheapAsync<PolicyStore>(policies => policies.ReadCurrentAsync(default));
         await AssertCheapAsync<ModelStore>(models => models.ReadRolesAsync(default));
         await AssertCheapAsync<QualityStore>(quality => quality.MeasureAsync(_now, default));
-        await AssertCheapAsync<RecentDecisions>(async recent => await recent.ReadVectorsAsync(
+        await AssertCheapAsync<RecentDecisionReader>(async recent => await recent.ReadVectorsAsync(
             [.. await recent.ListNewestAsync(_now.AddDays(-30), Page, default)], default));
-        await AssertCheapAsync<RecentDecisions>(recent => recent.CountOutcomesAsync(1, ["p3"], default));
-        await AssertCheapAsync<RecentChanges>(recent => recent.PruneAsync(default));
-        await AssertCheapAsync<PaymentLedger>(ledger => ledger.ReadUncountedAsync(_now, Page, default));
+        await AssertCheapAsync<RecentDecisionReader>(recent => recent.CountOutcomesAsync(1, ["p3"], default));
+        await AssertCheapAsync<RecentChangeStore>(recent => recent.PruneAsync(default));
+        await AssertCheapAsync<PaymentReader>(ledger => ledger.ReadUncountedAsync(_now, Page, default));
         await AssertCheapAsync<LabelStore>(labels => labels.MatureAsync(TimeSpan.FromDays(30), Page, default));
-        await AssertCheapAsync<LabelState>(labels => labels.CountAsync(0, Page, default));
-        await AssertCheapAsync<LabelState>(labels => labels.ReadNewestAsync(default));
-        await AssertCheapAsync<ImportQueue>(
+        await AssertCheapAsync<LabelFeatureWriter>(labels => labels.CountAsync(0, Page, default));
+        await AssertCheapAsync<LabelFeatureWriter>(labels => labels.ReadNewestAsync(default));
+        await AssertCheapAsync<ImportQueueStore>(
             async imports => await imports.AdvanceAsync(await imports.ReadAsync(Page, default), [], default));
 
         // A rebuild.
-        await AssertCheapAsync<PaymentLedger>(ledger => ledger.ListAfterAsync(PaymentKey.Start, Page, default));
-        await AssertCheapAsync<PaymentLedger>(ledger => ledger.ListAfterAsync(new("c3", "p3"), Page, default));
+        await AssertCheapAsync<PaymentReader>(ledger => ledger.ListAfterAsync(PaymentKey.Start, Page, default));
+        await AssertCheapAsync<PaymentReader>(ledger => ledger.ListAfterAsync(new("c3", "p3"), Page, default));
         await using var connection = await Database.OpenConnectionAsync();
-        var payments = await PaymentLedger.ReadManyAsync(
+        var payments = await PaymentReader.ReadManyAsync(
             connection, [.. Enumerable.Range(2_000, Page).Select(number => $"p{number}")], default);
-        await AssertCheapAsync<LabelState>(_ => LabelState.DeltasOfAsync(connection, payments, default));
+        await AssertCheapAsync<LabelFeatureWriter>(_ => LabelFeatureWriter.GetDeltasAsync(connection, payments, default));
     }
 
     [Fact]
-    public async Task A_new_alert_costs_the_same_among_many_open_cases()
+    public async Task A_new_alert_does_not_scan_the_open_cases()
     {
         // So few that a scan in order looks like the cheapest way to find the oldest match.
         await RunAsync($"""
             truncate cases cascade;
             insert into cases (case_id, dedup_base, customer_id, device_id, opened_at, changed_at)
-            select gen_random_uuid(), i, i, i, now(), now() from generate_series(1, {Most} + 500) as i;
+            select gen_random_uuid(), i, i, i, now(), now() from generate_series(1, {MaxRows} + 500) as i;
             analyze cases
             """);
-        await FollowOnceAsync();
+        await RefreshCachesAsync();
         var listed = FraudFixture.Payment("next", "c40", "other", _now);
 
         await AssertCheapAsync<FraudEngine>(async decisions =>
@@ -272,9 +281,9 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
     }
 
     [Fact]
-    public async Task A_payment_costs_the_same_among_many()
+    public async Task Deciding_a_payment_does_not_scan_other_payments()
     {
-        await FollowOnceAsync();
+        await RefreshCachesAsync();
 
         // A customer on no list, one on a list (twice), and one in a ring whose customers have open alerts.
         foreach (var (number, customer) in new[] { Many * 3 / 2, 39, 39, (2 * Many) - 1 }.Index())
@@ -284,17 +293,17 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
                 decisions => decisions.DecideAsync(payment, Arrival.Request, default), $"payment of c{customer}");
         }
 
-        var seen = PaymentVector.EventOf(FraudFixture.Payment("seen", "c39", "d39", _now));
+        var seen = PaymentVector.ToEvent(FraudFixture.Payment("seen", "c39", "d39", _now));
         await AssertCheapAsync<FeatureWriter>(writer => writer.RecordAsync(Guid.NewGuid(), [seen], default));
         var verdict = new CaseCommand { Action = CaseAction.Close, Outcome = Outcome.FalsePositive };
         await AssertCheapAsync<CaseStore>(
-            cases => cases.ApplyAsync(IdOf((2 * Many) - 99), verdict, new Expected(null, false), "anna", default));
+            cases => cases.ApplyAsync(GetId((2 * Many) - 99), verdict, new ExpectedVersion(null, false), "anna", default));
     }
 
     [Fact]
     public async Task A_customer_is_erased_without_reading_the_others()
     {
-        await FollowOnceAsync();
+        await RefreshCachesAsync();
 
         // The table holds only recent changes, and an erasure empties it.
         await RunAsync("truncate recent_changes");
@@ -308,7 +317,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
             RequestedAt = _now,
             PartitionKey = "c",
         };
-        await AssertCheapAsync<Erasure>(erasure => erasure.EraseAsync(erased, default));
+        await AssertCheapAsync<ErasureStore>(erasure => erasure.EraseAsync(erased, default));
 
         Assert.Equal(
             [1], await Database.QueryAsync<long>("select position from cases where dedup_base is null", null, default));
@@ -322,10 +331,10 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
     }
 
     // Returns the id of the alert that payment p1, p3, … raised, which is also the id of its case.
-    private static Guid IdOf(int number) => new($"{number:x32}");
+    private static Guid GetId(int number) => new($"{number:x32}");
 
     // Loads the in-memory caches that decisions need.
-    private async Task FollowOnceAsync()
+    private async Task RefreshCachesAsync()
     {
         foreach (var follower in Get<IEnumerable<IHostedService>>()
             .Where(one => one is GenerationWatch or CurrentRules or CurrentModels))
@@ -336,7 +345,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
     }
 
     // Forces generic plans, which PostgreSQL may otherwise choose only after several calls.
-    private async Task KeepPlansAsync()
+    private async Task ForceGenericPlansAsync()
     {
         await RunAsync("""
             do $$ begin

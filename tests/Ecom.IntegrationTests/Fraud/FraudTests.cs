@@ -6,14 +6,15 @@ using Dapper;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
-using Ecom.Fraud.Endpoints;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Labels;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Http;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Shops;
 using Ecom.Testing;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
@@ -34,7 +35,7 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     private readonly HttpClient _client = fixture.First.CreateClient(Scopes.Fraud);
 
     [Fact]
-    public async Task Amounts_that_nobody_configured_follow_the_shops_currency()
+    public async Task Default_amounts_follow_the_shop_currency()
     {
         await SellInAsync("SEK", "amount >= 300000 ", reviewCost: 3_000);
         await SellInAsync("GBP", "amount >= 30000 ", reviewCost: 300);
@@ -43,7 +44,7 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         {
             foreach (var replica in new[] { fixture.First, fixture.Second })
             {
-                replica.Services.GetRequiredService<Shop>().Become(new ShopOptions { BaseCurrency = currency });
+                replica.Services.GetRequiredService<Shop>().Update(new ShopOptions { BaseCurrency = currency });
             }
 
             await Eventually.BeTrueAsync(async () =>
@@ -78,8 +79,8 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         // Three cards on a device raise an alert. The fourth has another leading reason and raises a second alert,
         // which the fifth joins.
         var ids = new[] { ring[2], ring[3], ring[3] }.Select(payment => PaymentIds.Alert(payment.PaymentId)).ToArray();
-        await Eventually.ReadAsync(async () => (await AlertsOfAsync("ring")).Count, count => count == ids.Length);
-        var alerts = await AlertsOfAsync("ring");
+        await Eventually.ReadAsync(async () => (await FindAlertsAsync("ring")).Count, count => count == ids.Length);
+        var alerts = await FindAlertsAsync("ring");
 
         Assert.Equal(ids, alerts.Select(alert => alert.AlertId));
         Assert.Equal(["p-3", "p-4", "p-5"], alerts.Select(alert => alert.PaymentId!.Replace("ring-", "p-")));
@@ -93,19 +94,19 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     }
 
     [Fact]
-    public async Task What_is_remembered_of_a_device_is_shown_and_an_unknown_kind_of_thing_is_refused()
+    public async Task Device_features_are_returned_and_an_unknown_entity_kind_is_rejected()
     {
         await AssessAsync(Request("shown-1", "una", "d-shown"));
 
         var shown = await _client.GetFromJsonAsync<JsonElement>("/v1/features/device/d-shown");
         Assert.Equal(1, shown.GetProperty("features").GetProperty("device_payments_1d").GetDouble());
-        using var refused = await _client.GetAsync("/v1/features/shoe/d-shown");
-        Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
-        Assert.Contains("customer", await refused.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        using var rejected = await _client.GetAsync("/v1/features/shoe/d-shown");
+        Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
+        Assert.Contains("customer", await rejected.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Features_are_of_strictly_earlier_events_and_judging_them_again_gives_the_same()
+    public async Task Features_use_strictly_earlier_events_and_rescoring_gives_the_same_result()
     {
         var first = await AssessAsync(Request("early-1", "ed", "d-early") with { AttemptedAt = _now.AddMinutes(-20) });
         var second = await AssessAsync(Request("early-2", "ed", "d-early"));
@@ -115,7 +116,7 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         Assert.Equal(1, second.Features["device_customers_7d_with_this"]);
         Assert.Equal(1, second.Features["amount_over_customer_mean"]);
         var stored = await DecisionAsync("early-2");
-        var again = fixture.Second.Services.GetRequiredService<CurrentRules>().Now.Active.Judge(new PaymentFacts
+        var again = fixture.Second.Services.GetRequiredService<CurrentRules>().Now.Active.Evaluate(new PaymentFacts
         {
             Vector = stored.Features,
             Texts = stored.Texts,
@@ -126,17 +127,17 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     }
 
     [Fact]
-    public async Task Bus_and_requests_at_once_on_two_replicas_give_one_decision_and_count_once()
+    public async Task A_payment_sent_concurrently_by_bus_and_request_to_two_replicas_is_decided_once()
     {
         var payment = FraudFixture.Payment("both-1", "bo", "d-both", _now.AddMinutes(-5));
         var request = Request("both-1", "bo", "d-both") with { AttemptedAt = payment.AttemptedAt };
         var other = fixture.Second.CreateClient(Scopes.Fraud);
         var delivery = fixture.PublishAsync(payment.EventId, payment);
-        var answers = await Task.WhenAll(Enumerable.Range(0, 8).Select(i =>
+        var responses = await Task.WhenAll(Enumerable.Range(0, 8).Select(i =>
             AssessAsync(request, i % 2 == 0 ? _client : other)));
         await delivery;
 
-        Assert.Single(answers.Select(answer => (answer.DecidedAt, answer.Arrival, answer.Score)).Distinct());
+        Assert.Single(responses.Select(response => (response.DecidedAt, response.Arrival, response.Score)).Distinct());
         await fixture.PublishAsync(payment.EventId, payment);
         var next = await AssessAsync(Request("both-2", "bo", "d-both"));
         Assert.Equal(1, next.Features["customer_payments_1d"]);
@@ -151,9 +152,9 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         await Eventually.BeTrueAsync(async () =>
             (await _client.GetAsync("/v1/decisions/bus-1")).StatusCode == HttpStatusCode.OK);
 
-        var answer = await AssessAsync(Request("bus-1", "bu", "d-bus"));
+        var response = await AssessAsync(Request("bus-1", "bu", "d-bus"));
 
-        Assert.Equal(Arrival.Bus, answer.Arrival);
+        Assert.Equal(Arrival.Bus, response.Arrival);
     }
 
     [Fact]
@@ -212,7 +213,7 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     }
 
     [Fact]
-    public async Task A_known_fraud_holds_what_its_card_account_or_device_pays_next()
+    public async Task A_known_fraud_holds_later_payments_of_its_card_account_or_device()
     {
         var stolen = Request("caught-1", "caught", "d-caught") with
         {
@@ -231,14 +232,14 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
             ("email_known_fraud", Request("caught-5", "fourth", "d-fourth") with { Email = "Caught@example.com" }),
         })
         {
-            var answer = await AssessAsync(next);
-            Assert.Equal((FraudDecision.Review, code), (answer.Decision, answer.Reasons[0].Code));
-            Assert.NotNull(answer.AlertId);
+            var response = await AssessAsync(next);
+            Assert.Equal((FraudDecision.Review, code), (response.Decision, response.Reasons[0].Code));
+            Assert.NotNull(response.AlertId);
         }
     }
 
     [Fact]
-    public async Task A_payment_that_is_tried_again_with_another_card_says_that_it_was_not_judged()
+    public async Task A_payment_retried_with_another_card_reports_that_it_was_not_evaluated()
     {
         var first = Request("again-1", "again", "d-again");
 
@@ -275,13 +276,13 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     }
 
     [Fact]
-    public async Task A_wrong_question_is_explained()
+    public async Task An_invalid_request_is_explained()
     {
-        var answer = await _client.PostAsJsonAsync(
+        var response = await _client.PostAsJsonAsync(
             "/v1/assess", new { amount = -1, currency = "USD", ip = "nowhere", cardHash = "4111" });
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        var errors = (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        var errors = (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");
         foreach (var field in new[] { "paymentId", "amount", "baseAmount", "ip", "cardHash" })
         {
             Assert.True(errors.TryGetProperty(field, out _), $"{field} is not explained.");
@@ -305,13 +306,13 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     }
 
     [Fact]
-    public async Task A_checkout_may_ask_and_nothing_else()
+    public async Task A_checkout_key_can_only_assess_payments()
     {
         var checkout = fixture.First.CreateClient(Scopes.Assess);
 
-        var answer = await checkout.PostAsJsonAsync("/v1/assess", Request("till-1", "till", "d-till"));
+        var response = await checkout.PostAsJsonAsync("/v1/assess", Request("till-1", "till", "d-till"));
 
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         foreach (var path in new[] { "/v1/decisions/till-1", "/v1/alerts", "/v1/rules", "/v1/models", "/v1/lists" })
         {
             Assert.Equal((path, HttpStatusCode.Forbidden), (path, (await checkout.GetAsync(path)).StatusCode));
@@ -347,15 +348,15 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         return ring;
     }
 
-    private async Task<IReadOnlyList<QueuedEvent>> AlertsOfAsync(string name) =>
+    private async Task<IReadOnlyList<QueuedEvent>> FindAlertsAsync(string name) =>
         [.. (await fixture.ReadAlertsAsync())
             .Where(alert => alert.PaymentId?.StartsWith(name + "-", StringComparison.Ordinal) == true)];
 
     private async Task<DecisionResponse> AssessAsync(AssessRequest request, HttpClient? client = null)
     {
-        var answer = await (client ?? _client).PostAsJsonAsync("/v1/assess", request, _json);
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
-        return (await answer.Content.ReadFromJsonAsync<DecisionResponse>(_json))!;
+        var response = await (client ?? _client).PostAsJsonAsync("/v1/assess", request, _json);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
+        return (await response.Content.ReadFromJsonAsync<DecisionResponse>(_json))!;
     }
 
     private async Task<DecisionResponse> DecisionAsync(string paymentId) =>

@@ -1,4 +1,4 @@
-using Ecom.ServiceDefaults.Online;
+using Ecom.OnlineState;
 using Npgsql;
 using Xunit;
 
@@ -10,7 +10,7 @@ public sealed class GenerationReadingTests(FraudFixture fixture) : IClassFixture
     [Theory]
     [InlineData(1, true)]
     [InlineData(3, false)]
-    public async Task What_was_read_stands_unless_the_next_read_began_later(long began, bool stands)
+    public async Task A_read_result_is_kept_unless_the_next_read_started_later(long began, bool stands)
     {
         await using var database = NpgsqlDataSource.Create(fixture.Database.ConnectionString);
         var generations = new Generations(database, new Ticks(new([2, began])));

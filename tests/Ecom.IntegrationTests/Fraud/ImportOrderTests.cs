@@ -3,10 +3,11 @@ using System.Text.Json.Nodes;
 using Dapper;
 using Ecom.Contracts.Payments;
 using Ecom.Features.Payments;
-using Ecom.Fraud.Jobs;
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Online;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Recovery;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Keys;
+using Ecom.OnlineState;
 using Ecom.Testing;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
@@ -29,9 +30,9 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
     private static readonly DateTimeOffset _start = new(2024, 3, 1, 0, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task A_shuffled_history_gives_the_vectors_of_one_that_came_in_order()
+    public async Task A_shuffled_history_gives_the_same_vectors_as_an_ordered_one()
     {
-        var history = new InventedHistory(_start.AddYears(1), payments: 520);
+        var history = new SyntheticHistory(_start.AddYears(1), payments: 520);
         await PublishAsync(history.Shuffled());
         await AgeAsync(hours: 2, "true");
         await WaitUntilAsync(waiting: 0);
@@ -46,7 +47,7 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
     }
 
     [Fact]
-    public async Task While_more_keep_coming_only_the_earliest_that_waited_for_long_are_taken()
+    public async Task During_an_import_only_the_earliest_long_waiting_payments_are_processed()
     {
         var payments = Enumerable.Range(0, 4).Select(day => Payment($"trickle-{day}", "trickle", day)).ToArray();
         await PublishAsync([payments[3], payments[2], payments[0]]);
@@ -65,7 +66,7 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
     }
 
     [Fact]
-    public async Task One_that_cannot_be_stored_is_parked_and_can_be_replayed_while_the_others_go_on()
+    public async Task A_payment_that_cannot_be_stored_is_parked_for_replay_without_blocking_others()
     {
         // PostgreSQL text cannot contain NUL.
         var bad = Payment("parked-1", "parked-1", -9) with { OrderId = "\0" };
@@ -88,7 +89,7 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
     }
 
     [Fact]
-    public async Task One_that_can_no_longer_be_read_is_parked_while_the_others_go_on()
+    public async Task An_unreadable_payment_is_parked_without_blocking_others()
     {
         var bad = Payment("unread-0", "unread", -20);
         await PublishAsync([bad, Payment("unread-1", "unread", -19)]);
@@ -101,7 +102,7 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
     }
 
     [Fact]
-    public async Task A_history_waits_while_what_Redis_holds_is_incomplete()
+    public async Task An_import_waits_while_Redis_is_incomplete()
     {
         IServiceProvider[] replicas = [fixture.First.Services, fixture.Second.Services];
         await Task.WhenAll(replicas.SelectMany(replica => replica.GetServices<IHostedService>().OfType<StateRebuild>())

@@ -1,9 +1,9 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Ecom.Fraud;
+using Ecom.Fraud.Lists;
 using Ecom.Fraud.Rules;
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -36,7 +36,7 @@ public sealed class ListExpiryTests(Backends backends) : IClassFixture<Backends>
         var end = clock.Now.AddSeconds(12);
         await PostAsync("/v1/lists", new { name = "stolen", entity = "card", action = "Block", description = "Lost." });
         await PostAsync("/v1/lists/stolen/entries", new { value = "f-1", reason = "For a moment", expiresAt = end });
-        var newest = await fraud.Services.GetRequiredService<RuleChanges>().ReadNewestAsync(default);
+        var newest = await fraud.Services.GetRequiredService<ChangeLogStore>().ReadNewestAsync(default);
         await Eventually.BeTrueAsync(() => Task.FromResult(
             fraud.Services.GetRequiredService<CurrentRules>().Now.Change >= newest));
 
@@ -47,7 +47,7 @@ public sealed class ListExpiryTests(Backends backends) : IClassFixture<Backends>
 
         async Task<string> DecideAsync(string id)
         {
-            var answer = await PostAsync("/v1/assess", new
+            var response = await PostAsync("/v1/assess", new
             {
                 paymentId = id,
                 customerId = $"c-{id}",
@@ -56,14 +56,14 @@ public sealed class ListExpiryTests(Backends backends) : IClassFixture<Backends>
                 cardFingerprint = "f-1",
                 deviceId = $"d-{id}",
             });
-            return (string)JsonNode.Parse(answer)!["decision"]!;
+            return (string)JsonNode.Parse(response)!["decision"]!;
         }
 
         async Task<string> PostAsync(string path, object body)
         {
-            using var answer = await client.PostAsJsonAsync(path, body);
-            var text = await answer.Content.ReadAsStringAsync();
-            Assert.True(answer.IsSuccessStatusCode, text);
+            using var response = await client.PostAsJsonAsync(path, body);
+            var text = await response.Content.ReadAsStringAsync();
+            Assert.True(response.IsSuccessStatusCode, text);
             return text;
         }
     }

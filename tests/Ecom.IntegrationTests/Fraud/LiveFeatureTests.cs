@@ -6,13 +6,14 @@ using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Features.Payments;
-using Ecom.Fraud.Endpoints;
-using Ecom.Fraud.Jobs;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Labels;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults.Http;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -35,7 +36,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     private LabelStore Labels => fixture.First.Services.GetRequiredService<LabelStore>();
 
     [Fact]
-    public async Task Served_vectors_are_the_replayed_ones_bit_for_bit_and_a_lost_payment_would_show()
+    public async Task Served_vectors_equal_replayed_ones_exactly_and_a_lost_payment_is_detected()
     {
         var (whole, lacking) = (new FeatureMemory(FraudFeatures.Set), new FeatureMemory(FraudFeatures.Set));
         var (options, rings) = (new RingOptions(), new RingMemory(new RingOptions()));
@@ -44,9 +45,9 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         {
             var payment = Payment("live", i);
             var decision = await Engine.DecideAsync(payment, Arrival.Request, CancellationToken.None);
-            var shopEvent = PaymentVector.EventOf(payment);
-            var plan = RingPayment.Of(payment, options) is { } tied ? rings.Add(tied) : null;
-            var ring = RingFeatures.Of(plan, options.Window);
+            var shopEvent = PaymentVector.ToEvent(payment);
+            var plan = RingPayment.From(payment, options) is { } tied ? rings.Add(tied) : null;
+            var ring = RingFeatures.Compute(plan, options.Window);
             differing += Same(decision.Vector, Replayed(whole, shopEvent, ring)) ? 0 : 1;
             differingIfLost += Same(decision.Vector, Replayed(lacking, shopEvent, ring)) ? 0 : 1;
             whole.Add(shopEvent);
@@ -61,8 +62,8 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
                     Guid.NewGuid(), $"live-{i - 2}", i % 8 == 3, "analyst", null, payment.AttemptedAt.AddMinutes(5));
                 await Labels.RecordAsync(label, CancellationToken.None);
                 await CountedAsync(label.PaymentId);
-                var known = PaymentVector.LabelOf(
-                    PaymentVector.EventOf(Payment("live", i - 2)), label.Fraud, label.KnownAt);
+                var known = PaymentVector.ToLabelEvent(
+                    PaymentVector.ToEvent(Payment("live", i - 2)), label.Fraud, label.KnownAt);
                 whole.Add(known);
                 lacking.Add(known);
             }
@@ -73,7 +74,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     }
 
     [Fact]
-    public async Task Every_message_three_times_in_the_order_A_B_A_leaves_the_counters_of_one_clean_replay()
+    public async Task Interleaved_triple_delivery_leaves_the_counters_of_a_single_replay()
     {
         var payments = Enumerable.Range(0, 16).Select(i => Payment("aba", i)).ToArray();
         var disputes = Enumerable.Range(0, 5).Select(i => new PaymentDisputed
@@ -103,20 +104,20 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         var memory = new FeatureMemory(FraudFeatures.Set);
         foreach (var payment in payments)
         {
-            memory.Add(PaymentVector.EventOf(payment));
+            memory.Add(PaymentVector.ToEvent(payment));
         }
 
         foreach (var dispute in disputes)
         {
-            memory.Add(PaymentVector.LabelOf(
-                PaymentVector.EventOf(payments.Single(payment => payment.PaymentId == dispute.PaymentId)),
+            memory.Add(PaymentVector.ToLabelEvent(
+                PaymentVector.ToEvent(payments.Single(payment => payment.PaymentId == dispute.PaymentId)),
                 LabelStore.IsFraud(dispute),
                 dispute.DisputedAt));
         }
 
         var store = fixture.Second.Services.GetRequiredService<OnlineFeatures>().Active;
         // The shop entity includes the payments of all tests.
-        var entities = payments.Select(PaymentVector.EventOf).SelectMany(PaymentVector.EntitiesOf).Distinct()
+        var entities = payments.Select(PaymentVector.ToEvent).SelectMany(PaymentVector.GetEntities).Distinct()
             .Where(entity => entity.Kind != EntityKind.Shop).ToArray();
         Assert.True(entities.Length > 15);
         foreach (var entity in entities)
@@ -129,7 +130,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     }
 
     [Fact]
-    public async Task A_verdict_counts_once_from_its_arrival_whoever_says_it_again()
+    public async Task A_label_counts_once_from_its_arrival_even_if_repeated()
     {
         await Engine.DecideAsync(Payment("once", 0), Arrival.Request, CancellationToken.None);
         var label = new LabelRequest
@@ -159,7 +160,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     }
 
     [Fact]
-    public async Task A_fraud_that_was_none_counts_no_more_until_it_is_one_again()
+    public async Task A_retracted_fraud_label_does_not_count_until_it_is_reinstated()
     {
         await Engine.DecideAsync(Payment("wrong", 0), Arrival.Request, CancellationToken.None);
         var counts = new List<double?>();
@@ -184,7 +185,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     [InlineData("late", false, new[] { 3, 2 })]
     [InlineData("acquitted-twice", false, new[] { 1, 3, 2 })]
     [InlineData("confirmed-twice", true, new[] { 1, 3, 2 })]
-    public async Task The_newest_verdict_stands_when_an_older_one_arrives_late(string who, bool fraud, int[] minutes)
+    public async Task The_newest_label_wins_when_an_older_one_arrives_late(string who, bool fraud, int[] minutes)
     {
         await Engine.DecideAsync(Payment(who, 0), Arrival.Request, CancellationToken.None);
         foreach (var at in minutes)
@@ -254,19 +255,19 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     }
 
     [Fact]
-    public async Task A_wrong_label_is_explained()
+    public async Task An_invalid_label_is_explained()
     {
-        using var answer = await _client.PostAsJsonAsync(
+        using var response = await _client.PostAsJsonAsync(
             "/v1/labels", new LabelRequest { PaymentId = "", KnownAt = _now.AddDays(1) });
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        var errors = (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        var errors = (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");
         Assert.Equal(
             ["fraud", "knownAt", "paymentId"], errors.EnumerateObject().Select(error => error.Name).Order());
     }
 
     [Fact]
-    public async Task A_label_from_before_its_payment_is_refused()
+    public async Task A_label_dated_before_its_payment_is_rejected()
     {
         var payment = Payment("early", 0);
         await Engine.DecideAsync(payment, Arrival.Request, CancellationToken.None);
@@ -286,13 +287,13 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     [InlineData("""{"paymentId":"bad","amount":5,"baseAmount":5,"currency":"QQQ"}""", "currency")]
     [InlineData("""{"paymentId":"  ","amount":5,"currency":"GBP"}""", "paymentId")]
     [InlineData("""{"paymentId":"bad","amount":5,"currency":"GBP","ipNetworkHash":"10.0.0"}""", "ipNetworkHash")]
-    public async Task A_bad_payment_is_refused_and_leaves_nothing(string body, string field)
+    public async Task An_invalid_payment_is_rejected_and_not_stored(string body, string field)
     {
         using var content = new StringContent(body, System.Text.Encoding.UTF8, "application/json");
-        using var answer = await _client.PostAsync("/v1/assess", content);
+        using var response = await _client.PostAsync("/v1/assess", content);
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        var errors = (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        var errors = (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");
         Assert.True(errors.TryGetProperty(field, out _));
         Assert.Equal(0, await ScalarAsync("select count(*) from decisions where payment_id = 'bad'"));
     }
@@ -341,8 +342,8 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
 
     private static IReadOnlyDictionary<string, double?> Replayed(
         FeatureMemory memory, ShopEvent payment, double[] ring) =>
-        PaymentVector.Of(
-            payment, [.. PaymentVector.EntitiesOf(payment).Select(memory.Find).OfType<EntityState>()], ring);
+        PaymentVector.Compute(
+            payment, [.. PaymentVector.GetEntities(payment).Select(memory.Find).OfType<EntityState>()], ring);
 
     private static bool Same(IReadOnlyDictionary<string, double?> left, IReadOnlyDictionary<string, double?> right) =>
         left.Count == right.Count && left.All(pair => Bits(pair.Value) == Bits(right[pair.Key]));
@@ -355,8 +356,8 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
 
     private async Task<HttpStatusCode> PostAsync(LabelRequest label)
     {
-        using var answer = await _client.PostAsJsonAsync("/v1/labels", label);
-        return answer.StatusCode;
+        using var response = await _client.PostAsJsonAsync("/v1/labels", label);
+        return response.StatusCode;
     }
 
     private async Task ExecuteAsync(string sql)

@@ -24,11 +24,11 @@ public sealed class ModelFixture : IAsyncLifetime
     private readonly Backends _backends = new();
     private readonly ConcurrentDictionary<int, byte[]> _artefacts = [];
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-models").FullName;
-    private readonly ConcurrentQueue<object> _heard = [];
+    private readonly ConcurrentQueue<object> _received = [];
     private readonly Sentinel _sentinel = new();
     private WebApplication _training = null!;
     private int _challenger;
-    private LentVirtualHost _broker = null!;
+    private PooledVirtualHost _broker = null!;
 
     internal ServiceHost First { get; private set; } = null!;
 
@@ -59,9 +59,9 @@ public sealed class ModelFixture : IAsyncLifetime
         var ear = First.Services.GetRequiredService<IBus>().ConnectReceiveEndpoint("test-ear", endpoint =>
         {
             _sentinel.AddTo(endpoint);
-            Hear<PaymentScored>(endpoint);
-            Hear<TrainModel>(endpoint);
-            Hear<ModelOutcomesMeasured>(endpoint);
+            Subscribe<PaymentScored>(endpoint);
+            Subscribe<TrainModel>(endpoint);
+            Subscribe<ModelOutcomesMeasured>(endpoint);
         });
         await ear.Ready;
     }
@@ -118,18 +118,18 @@ public sealed class ModelFixture : IAsyncLifetime
     }
 
     /// <summary>Waits for a matching message, and asserts that no second one is on its way.</summary>
-    internal async Task<T> HearAsync<T>(Func<T, bool> fits)
+    internal async Task<T> ReceiveAsync<T>(Func<T, bool> fits)
     {
-        await Eventually.BeTrueAsync(() => Task.FromResult(_heard.OfType<T>().Any(fits)));
+        await Eventually.BeTrueAsync(() => Task.FromResult(_received.OfType<T>().Any(fits)));
         await _sentinel.WaitAsync(First);
-        return Assert.Single(_heard.OfType<T>(), message => fits(message));
+        return Assert.Single(_received.OfType<T>(), message => fits(message));
     }
 
-    private void Hear<T>(IReceiveEndpointConfigurator endpoint)
+    private void Subscribe<T>(IReceiveEndpointConfigurator endpoint)
         where T : class =>
         endpoint.Handler<T>(context =>
         {
-            _heard.Enqueue(context.Message);
+            _received.Enqueue(context.Message);
             return Task.CompletedTask;
         });
 

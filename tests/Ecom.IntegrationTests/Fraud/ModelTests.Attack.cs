@@ -4,8 +4,9 @@ using Ecom.Algorithms.Fraud;
 using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Models;
-using Ecom.Fraud.Payments;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Labels;
+using Ecom.Fraud.Screening;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -29,9 +30,9 @@ public sealed partial class ModelTests
 
         // A few customers who were blocked by mistake do not refute the model.
         await LabelGenuineAsync("attack", 25);
-        Assert.Equal(FraudDecision.Block, (await DecideAsync("attack-next", Suspicious)).Verdict);
+        Assert.Equal(FraudDecision.Block, (await DecideAsync("attack-next", Suspicious)).Action);
         Assert.Null((string?)(await WaitForGuardAsync(payments: 61))["suspendedBecause"]);
-        await fixture.HearAsync<TrainModel>(request => request.RequestedAt >= _now);
+        await fixture.ReceiveAsync<TrainModel>(request => request.RequestedAt >= _now);
         await CloseAlertsAsync();
     }
 
@@ -61,7 +62,7 @@ public sealed partial class ModelTests
     }
 
     // Creates a model whose training data always had a device, and which blocks payments without one.
-    private FraudModel DeviceModel() => PlantedFraudModel.Make(
+    private FraudModel DeviceModel() => PlantedFraudModel.Create(
         -1, 0.001, 0.99, _now.AddDays(-10), names: [DeviceFeature, .. PlantedFraudModel.Names.Skip(1)]);
 
     private Task<Decision> DecideWithoutDeviceAsync(string id) =>

@@ -6,11 +6,11 @@ using Ecom.Algorithms.Fraud;
 using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Models;
-using Ecom.Fraud.Jobs;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Labels;
 using Ecom.Fraud.Scoring;
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -28,18 +28,18 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
     private readonly HttpClient _client = fixture.First.CreateClient(Scopes.Fraud);
 
     [Fact]
-    public async Task A_promoted_version_decides_with_the_rules_on_every_replica_and_can_be_asked_again()
+    public async Task A_promoted_version_decides_with_the_rules_on_every_replica_and_is_verifiable()
     {
         await ServeAsync(101, Model());
         var suspicious = await DecideAsync("decides-1", Suspicious);
         var harmless = await DecideAsync("decides-2", Harmless, fixture.Second);
 
-        Assert.Equal((FraudDecision.Block, FraudDecision.Allow), (suspicious.Verdict, harmless.Verdict));
-        Assert.Equal(101, suspicious.Opinion!.Version);
+        Assert.Equal((FraudDecision.Block, FraudDecision.Allow), (suspicious.Action, harmless.Action));
+        Assert.Equal(101, suspicious.Prediction!.Version);
         Assert.Equal(0.99, suspicious.Score, 6);
         Assert.Equal("model:amount", suspicious.Reasons[0].Code);
         Assert.Empty(harmless.Reasons);
-        var heard = await fixture.HearAsync<PaymentScored>(scored => scored.PaymentId == "decides-1");
+        var heard = await fixture.ReceiveAsync<PaymentScored>(scored => scored.PaymentId == "decides-1");
         Assert.Equal(101, heard.ModelVersion);
         Assert.Equal(suspicious.Reasons, heard.Reasons);
         Assert.NotNull(suspicious.AlertId);
@@ -55,10 +55,10 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
     }
 
     [Fact]
-    public async Task An_unusual_amount_is_named_once_and_the_decision_keeps_all_that_it_rests_on()
+    public async Task An_unusual_amount_is_named_once_and_the_decision_stores_all_its_inputs()
     {
         string[] names = ["amount_over_customer_habit", "customer_payments_1d", "amount"];
-        await ServeAsync(151, PlantedFraudModel.Make(4, 0.99, 0.001, _now.AddDays(-10), names: names));
+        await ServeAsync(151, PlantedFraudModel.Create(4, 0.99, 0.001, _now.AddDays(-10), names: names));
         for (var days = 23; days > 20; days--)
         {
             await DecideAsync($"usual-{days}", 2_000, at: _now.AddDays(-days), customer: "usual");
@@ -68,16 +68,16 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
 
         Assert.Equal(["model:amount_over_customer_habit", "amount_unusual"], decision.Reasons.Select(one => one.Code));
         Assert.True(await IsSameAsync("unusual-1"));
-        var heard = await fixture.HearAsync<PaymentScored>(scored => scored.PaymentId == "unusual-1");
+        var heard = await fixture.ReceiveAsync<PaymentScored>(scored => scored.PaymentId == "unusual-1");
         Assert.Equal("amount_unusual", Assert.Single(heard.Reasons).Code);
-        var answer = await _client.GetFromJsonAsync<JsonElement>("/v1/decisions/unusual-1");
+        var response = await _client.GetFromJsonAsync<JsonElement>("/v1/decisions/unusual-1");
         var alert = await _client.GetFromJsonAsync<JsonElement>($"/v1/alerts/{decision.AlertId}");
-        Assert.All([answer, alert.GetProperty("raised")], one => Assert.Equal(
+        Assert.All([response, alert.GetProperty("raised")], one => Assert.Equal(
             heard.Reasons, one.GetProperty("reasons").Deserialize<FraudReason[]>(JsonSerializerOptions.Web)));
     }
 
     [Fact]
-    public async Task A_challenger_is_asked_and_has_no_effect()
+    public async Task A_challenger_is_scored_and_has_no_effect()
     {
         await ServeAsync(201, Model());
         await fixture.TrainAsync(202, Model(from: 4_000));
@@ -88,7 +88,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
 
         var decision = await DecideAsync("challenged-1", Harmless);
 
-        Assert.Equal((FraudDecision.Allow, 201), (decision.Verdict, decision.Opinion!.Version));
+        Assert.Equal((FraudDecision.Allow, 201), (decision.Action, decision.Prediction!.Version));
         Assert.Equal((FraudDecision.Block, 202), (decision.Challenger!.Decision, decision.Challenger.Version));
         Assert.Equal(decision.Challenger with { Anomaly = null }, (await FindAsync("challenged-1")).Challenger);
         var models = await _client.GetFromJsonAsync<JsonElement>("/v1/models");
@@ -116,7 +116,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
     }
 
     [Fact]
-    public async Task A_person_suspends_the_model_and_rules_decide_alone_and_say_so()
+    public async Task After_a_manual_suspension_the_rules_decide_alone_and_report_it()
     {
         await ServeAsync(401, Model());
         Assert.Equal(HttpStatusCode.BadRequest, await PostAsync("suspend", 401, null));
@@ -130,18 +130,18 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
         Assert.Equal(JsonValueKind.Null, models.GetProperty("serving").ValueKind);
         var decision = await DecideAsync("suspended-1", Suspicious, fixture.Second);
 
-        Assert.Equal((FraudDecision.Allow, null), (decision.Verdict, decision.Opinion));
+        Assert.Equal((FraudDecision.Allow, null), (decision.Action, decision.Prediction));
         Assert.Equal("Too many false alarms.", decision.Fallback);
-        var heard = await fixture.HearAsync<PaymentScored>(scored => scored.PaymentId == "suspended-1");
+        var heard = await fixture.ReceiveAsync<PaymentScored>(scored => scored.PaymentId == "suspended-1");
         Assert.Equal("Too many false alarms.", heard.Fallback);
         Assert.True(await IsSameAsync("suspended-1"));
         Assert.Equal(HttpStatusCode.NoContent, await PostAsync("resume", 401, "Looked at it."));
         await FallbackAsync(null);
-        Assert.Equal(FraudDecision.Block, (await DecideAsync("suspended-2", Suspicious)).Verdict);
+        Assert.Equal(FraudDecision.Block, (await DecideAsync("suspended-2", Suspicious)).Action);
     }
 
     [Fact]
-    public async Task When_an_input_is_broken_the_guard_suspends_and_asks_for_a_training()
+    public async Task When_an_input_is_broken_the_guard_suspends_the_model_and_requests_training()
     {
         await ServeAsync(501, DeviceModel());
         for (var i = 0; i < 60; i++)
@@ -153,7 +153,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
         var fallback = Models(fixture.First).Fallback!;
         Assert.Contains(DeviceFeature, fallback, StringComparison.Ordinal);
         Assert.Equal(fallback, (await DecideAsync("drift-rules", Suspicious)).Fallback);
-        var asked = await fixture.HearAsync<TrainModel>(request => request.RequestedAt >= _now);
+        var asked = await fixture.ReceiveAsync<TrainModel>(request => request.RequestedAt >= _now);
         Assert.True(asked.Retrain);
         Assert.Equal(("fraud-trees", "drift"), (asked.Trainer, asked.Reason));
         Assert.Equal(1, await ScalarAsync(
@@ -170,7 +170,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
     }
 
     [Fact]
-    public async Task A_version_that_the_guard_suspended_comes_back_when_payments_are_as_it_knows_them()
+    public async Task A_version_that_the_guard_suspended_resumes_when_the_drift_ends()
     {
         await ServeAsync(551, DeviceModel());
         for (var i = 0; i < 60; i++)
@@ -185,11 +185,11 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
         }
 
         await FallbackAsync(null);
-        Assert.Equal(FraudDecision.Block, (await DecideWithoutDeviceAsync("drift-trusted")).Verdict);
+        Assert.Equal(FraudDecision.Block, (await DecideWithoutDeviceAsync("drift-trusted")).Action);
     }
 
     [Fact]
-    public async Task A_model_whose_file_is_lost_leaves_the_one_before_in_service()
+    public async Task A_model_whose_file_is_lost_leaves_the_previous_one_in_service()
     {
         await ServeAsync(601, Model());
         await fixture.PromoteAsync(602, model: null, TimeProvider.System.GetUtcNow());
@@ -197,7 +197,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
             "select version from model_roles where role = 'champion'") == 602);
         await JobCycle.WaitAsync<CurrentModels>(fixture.First);
 
-        Assert.Equal(601, (await DecideAsync("lost-1", Suspicious)).Opinion!.Version);
+        Assert.Equal(601, (await DecideAsync("lost-1", Suspicious)).Prediction!.Version);
 
         // A suspended version stays suspended until its successor is loaded.
         await ServeAsync(603, Model());
@@ -213,16 +213,16 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
     }
 
     [Fact]
-    public async Task Two_versions_of_one_file_are_told_apart()
+    public async Task Two_versions_of_one_file_are_distinguished()
     {
         await ServeAsync(651, Model());
         await ServeAsync(652, Model());
 
-        Assert.Equal(652, (await DecideAsync("twin-1", Suspicious)).Opinion!.Version);
+        Assert.Equal(652, (await DecideAsync("twin-1", Suspicious)).Prediction!.Version);
     }
 
     [Fact]
-    public async Task Scores_are_judged_by_the_labels_that_arrived_and_training_hears_of_it()
+    public async Task Scores_are_evaluated_against_labels_and_reported_to_training()
     {
         await ServeAsync(701, Model());
         var at = _now.AddDays(-4);
@@ -247,7 +247,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
         await fixture.First.Services.GetRequiredService<QualityStore>().MeasureAsync(_now, CancellationToken.None);
         await fixture.First.Services.GetRequiredService<QualityStore>().MeasureAsync(_now, CancellationToken.None);
 
-        var heard = await fixture.HearAsync<ModelOutcomesMeasured>(measured => measured.Version == 701);
+        var heard = await fixture.ReceiveAsync<ModelOutcomesMeasured>(measured => measured.Version == 701);
         Assert.Equal(("fraud", 10, 3), (heard.Model, heard.SampleSize, heard.Metrics["frauds"]));
         Assert.Equal(
             ((2 * (0.99 - 1) * (0.99 - 1)) + (0.99 * 0.99) + ((0.001 - 1) * (0.001 - 1)) + (6 * 0.001 * 0.001)) / 10,
@@ -258,7 +258,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
     }
 
     [Fact]
-    public async Task Rules_can_name_what_the_model_says()
+    public async Task Rules_can_reference_the_model_output()
     {
         await ServeAsync(801, Model());
         await DecideAsync("named-1", Harmless);
@@ -272,7 +272,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
     }
 
     // By default, the model is trained on amounts between 4,500 and 5,500, all of them harmless.
-    private FraudModel Model(float from = 10_000) => PlantedFraudModel.Make(from, 0.99, 0.001, _now.AddDays(-10));
+    private FraudModel Model(float from = 10_000) => PlantedFraudModel.Create(from, 0.99, 0.001, _now.AddDays(-10));
 
     private static ModelsSnapshot Models(ServiceHost host) =>
         host.Services.GetRequiredService<CurrentModels>().Now;
@@ -311,15 +311,15 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
     private async Task<bool?> IsSameAsync(string id)
     {
         // A cursor just before the id.
-        var page = await fixture.Second.Services.GetRequiredService<DecisionVerification>()
+        var page = await fixture.Second.Services.GetRequiredService<VerificationReader>()
             .VerifyAsync(id[..^1], 1_000, CancellationToken.None);
         return page.Items.Single(item => item.PaymentId == id).Same;
     }
 
     private async Task<HttpStatusCode> PostAsync(string verb, int version, string? reason)
     {
-        using var answer = await _client.PostAsJsonAsync($"/v1/models/{verb}", new { version, reason });
-        return answer.StatusCode;
+        using var response = await _client.PostAsJsonAsync($"/v1/models/{verb}", new { version, reason });
+        return response.StatusCode;
     }
 
     private async Task ExecuteAsync(string sql)

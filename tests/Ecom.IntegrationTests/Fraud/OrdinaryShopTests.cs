@@ -6,8 +6,8 @@ using Ecom.Contracts;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
-using Ecom.Fraud.Endpoints;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Xunit;
 
@@ -22,25 +22,25 @@ public sealed class OrdinaryShopTests(DefaultFixture fixture) : IClassFixture<De
     private readonly HttpClient _client = fixture.First.CreateClient(Scopes.Fraud);
 
     [Fact]
-    public async Task New_customers_of_one_office_all_buy()
+    public async Task New_customers_from_one_office_are_all_allowed()
     {
         for (var i = 0; i < 12; i++)
         {
             var mine = $"office-{i}";
-            var answer = await AskAsync(new
+            var response = await AssessAsync(new
             {
                 paymentId = mine, customerId = mine, deviceId = mine, cardFingerprint = mine, ip = "203.0.113.80",
                 email = $"{mine}@example.com", billingAddress = $"{mine} Street", shippingAddress = $"{mine} Street",
                 amount = 3_000 + (131 * i), currency = "GBP", attemptedAt = _now.AddMinutes(-120 + (10 * i)),
             });
-            Assert.Equal((mine, "Allow"), (mine, answer.GetProperty("decision").GetString()));
+            Assert.Equal((mine, "Allow"), (mine, response.GetProperty("decision").GetString()));
         }
     }
 
     [Theory]
     [InlineData(0)]
     [InlineData(60)]
-    public async Task Accounts_on_one_device_are_held_whether_a_batch_has_times_or_not(int secondsBetween)
+    public async Task Accounts_on_one_device_are_held_whether_or_not_a_batch_has_timestamps(int secondsBetween)
     {
         var name = $"batch{secondsBetween}";
         var payments = Enumerable.Range(0, 8).Select(i => FraudFixture.Payment(
@@ -70,7 +70,7 @@ public sealed class OrdinaryShopTests(DefaultFixture fixture) : IClassFixture<De
     [Theory]
     [InlineData(3, "Review")]
     [InlineData(2, "Allow")]
-    public async Task Whoever_sends_everything_back_is_looked_at(int sentBack, string decision)
+    public async Task A_customer_who_returns_everything_is_sent_to_review(int sentBack, string decision)
     {
         var customer = $"returns-{sentBack}";
         for (var i = 0; i < 3; i++)
@@ -86,17 +86,17 @@ public sealed class OrdinaryShopTests(DefaultFixture fixture) : IClassFixture<De
         }
 
         await WaitForRefundsAsync(customer, sentBack);
-        var answer = await AskAsync(new
+        var response = await AssessAsync(new
         {
             paymentId = $"{customer}-next", customerId = customer, deviceId = customer,
             amount = 5_000, currency = "GBP", attemptedAt = _now,
         });
 
-        Assert.Equal(decision, answer.GetProperty("decision").GetString());
+        Assert.Equal(decision, response.GetProperty("decision").GetString());
     }
 
     [Fact]
-    public async Task Whoever_ordered_as_a_guest_is_no_new_customer()
+    public async Task A_former_guest_is_not_treated_as_a_new_customer()
     {
         var at = _now.AddDays(-9);
         await fixture.PublishAsync(Guid.NewGuid(), new OrderPlaced
@@ -124,16 +124,16 @@ public sealed class OrdinaryShopTests(DefaultFixture fixture) : IClassFixture<De
 
         var tries = 0;
         await Eventually.ReadAsync(
-            () => AskAsync(new
+            () => AssessAsync(new
             {
                 paymentId = $"guest-{tries++}", customerId = "once-guest", amount = 5_000, currency = "GBP",
                 attemptedAt = _now,
             }),
-            answer => answer.GetProperty("features").GetProperty("customer_is_new").GetDouble() == 0);
+            response => response.GetProperty("features").GetProperty("customer_is_new").GetDouble() == 0);
     }
 
     [Fact]
-    public async Task A_checkout_hears_of_fields_that_nobody_knows()
+    public async Task Unknown_request_fields_are_reported()
     {
         using var listener = new MeterListener();
         var counted = 0L;
@@ -152,14 +152,14 @@ public sealed class OrdinaryShopTests(DefaultFixture fixture) : IClassFixture<De
             ip_country = "NG", cardd_country = "GB",
         };
 
-        var answer = await AskAsync(asked);
-        var refused = await _client.PostAsJsonAsync("/v1/assess?strict=true", asked with { payment_id = "names-2" });
+        var response = await AssessAsync(asked);
+        var rejected = await _client.PostAsJsonAsync("/v1/assess?strict=true", asked with { payment_id = "names-2" });
 
-        Assert.Equal(["cardd_country"], answer.GetProperty("ignored").EnumerateArray().Select(one => one.GetString()));
-        Assert.Equal(0, answer.GetProperty("features").GetProperty("card_payments_1h").GetDouble());
-        Assert.Equal("NG", answer.GetProperty("texts").GetProperty("ip_country").GetString());
-        Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
-        var problem = await refused.Content.ReadFromJsonAsync<JsonElement>();
+        Assert.Equal(["cardd_country"], response.GetProperty("ignored").EnumerateArray().Select(one => one.GetString()));
+        Assert.Equal(0, response.GetProperty("features").GetProperty("card_payments_1h").GetDouble());
+        Assert.Equal("NG", response.GetProperty("texts").GetProperty("ip_country").GetString());
+        Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
+        var problem = await rejected.Content.ReadFromJsonAsync<JsonElement>();
         Assert.Equal(["cardd_country"], problem.GetProperty("errors").EnumerateObject().Select(one => one.Name));
         Assert.Equal(2, counted);
         Assert.Equal(HttpStatusCode.NotFound, (await _client.GetAsync("/v1/decisions/names-2")).StatusCode);
@@ -170,7 +170,7 @@ public sealed class OrdinaryShopTests(DefaultFixture fixture) : IClassFixture<De
     [InlineData("[]", HttpStatusCode.BadRequest)]
     [InlineData("", HttpStatusCode.BadRequest)]
     [InlineData(null, HttpStatusCode.RequestEntityTooLarge)]
-    public async Task A_body_that_cannot_be_read_is_refused(string? body, HttpStatusCode status)
+    public async Task An_unreadable_body_is_rejected(string? body, HttpStatusCode status)
     {
         using var content = new StringContent(
             body ?? $"{{\"orderId\":\"{new string('x', 70_000)}\"}}", mediaType: new("application/json"));
@@ -179,7 +179,7 @@ public sealed class OrdinaryShopTests(DefaultFixture fixture) : IClassFixture<De
     }
 
     [Fact]
-    public async Task The_document_of_the_service_shows_what_to_ask()
+    public async Task The_OpenAPI_document_describes_the_assess_request()
     {
         var document = await _client.GetFromJsonAsync<JsonElement>("/openapi/v1.json");
 
@@ -188,11 +188,11 @@ public sealed class OrdinaryShopTests(DefaultFixture fixture) : IClassFixture<De
             .GetProperty("application/json").GetProperty("schema").GetProperty("$ref").GetString());
     }
 
-    private async Task<JsonElement> AskAsync(object payment)
+    private async Task<JsonElement> AssessAsync(object payment)
     {
-        var answer = await _client.PostAsJsonAsync("/v1/assess", payment);
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
-        return await answer.Content.ReadFromJsonAsync<JsonElement>();
+        var response = await _client.PostAsJsonAsync("/v1/assess", payment);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
+        return await response.Content.ReadFromJsonAsync<JsonElement>();
     }
 
     private Task RefundAsync(PaymentAttempted payment, DateTimeOffset at)

@@ -4,10 +4,13 @@ using Dapper;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Payments;
 using Ecom.Features.Payments;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Labels;
+using Ecom.Fraud.Replay;
 using Ecom.Fraud.Rings;
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -25,7 +28,7 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
     private LabelStore Labels => fixture.First.Services.GetRequiredService<LabelStore>();
 
     [Fact]
-    public async Task Payments_come_in_the_order_of_time_with_vector_score_and_card_after_the_names()
+    public async Task Payments_follow_the_header_in_time_order_with_vector_score_and_card()
     {
         await DecideAsync(Payment("late", Day(2001, 3)) with { CardHash = "one" });
         await DecideAsync(Payment("early", Day(2001, 1)) with { CardHash = "two", Backfill = true });
@@ -53,7 +56,7 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
     }
 
     [Fact]
-    public async Task Vectors_of_earlier_releases_lack_what_was_not_known_then()
+    public async Task Vectors_of_earlier_releases_omit_newer_features()
     {
         var decision = await DecideAsync(Payment("old", Day(2002, 1)));
         var then = new Dictionary<string, double?>(decision.Vector) { ["gone"] = 1 };
@@ -71,7 +74,7 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
     }
 
     [Fact]
-    public async Task The_score_is_that_of_the_rules_whatever_a_model_said()
+    public async Task The_exported_score_is_the_rule_score_and_not_the_model_score()
     {
         var decision = await DecideAsync(Payment("asked", Day(2008, 1)) with
         {
@@ -91,7 +94,7 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
     }
 
     [Fact]
-    public async Task Labels_of_people_and_disputes_come_with_their_arrival_and_silence_is_none()
+    public async Task Only_analyst_and_dispute_labels_are_exported_with_their_arrival_time()
     {
         foreach (var id in new[] { "silent", "turned" })
         {
@@ -109,7 +112,7 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
     }
 
     [Fact]
-    public async Task What_was_never_paid_comes_only_with_a_label_and_never_matures()
+    public async Task An_unpaid_payment_is_exported_only_with_a_label_and_never_matures()
     {
         foreach (var (id, succeeded) in new (string, bool?)[]
         {
@@ -131,7 +134,7 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
     }
 
     [Fact]
-    public async Task What_was_decided_without_its_history_is_left_out()
+    public async Task A_payment_decided_without_its_history_is_excluded()
     {
         await DecideAsync(Payment("blind", Day(2009, 1)));
         await DecideAsync(Payment("seeing", Day(2009, 2)));
@@ -143,7 +146,7 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
     }
 
     [Fact]
-    public async Task An_erased_customer_has_left_it()
+    public async Task Payments_of_an_erased_customer_are_excluded()
     {
         await DecideAsync(Payment("gone", Day(2005, 1)) with { CustomerId = "leaver" });
         await DecideAsync(Payment("stays", Day(2005, 2)));
@@ -161,11 +164,11 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
     }
 
     [Fact]
-    public async Task Many_pages_are_of_one_instant()
+    public async Task All_pages_come_from_one_snapshot()
     {
         await DecideAsync(Payment("many", Day(2006, 1)));
         await CopyAsync("many", 2_499);
-        var history = fixture.First.Services.GetRequiredService<PaymentHistory>();
+        var history = fixture.First.Services.GetRequiredService<PaymentHistoryReader>();
         var times = new List<DateTimeOffset>();
         await foreach (var line in history.ReadAsync(Day(2006, 1), Day(2007, 1), default).OfType<PastPaymentLine>())
         {
@@ -187,11 +190,11 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
     [InlineData(null, "", HttpStatusCode.Unauthorized)]
     [InlineData(Scopes.Ops, "?from=2001-01-02T00:00:00Z&to=2001-01-02T00:00:00Z", HttpStatusCode.BadRequest)]
     [InlineData(Scopes.Ops, "?from=yesterday", HttpStatusCode.BadRequest)]
-    public async Task Forbidden_and_wrong_requests_get_nothing(string? scope, string query, HttpStatusCode status)
+    public async Task Forbidden_and_invalid_requests_return_no_data(string? scope, string query, HttpStatusCode status)
     {
         using var client = fixture.First.CreateClient(scope);
-        using var answer = await client.GetAsync($"/v1/history/payments{query}");
-        Assert.Equal(status, answer.StatusCode);
+        using var response = await client.GetAsync($"/v1/history/payments{query}");
+        Assert.Equal(status, response.StatusCode);
     }
 
     private static DateTimeOffset Day(int year, int day) => new DateTimeOffset(year, 1, 1, 12, 0, 0, TimeSpan.Zero)
@@ -238,18 +241,18 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
         where payment_id = '{paymentId}'
         """);
 
-    private Task<(PaymentHistoryHead Head, List<PastPaymentLine> Lines)> ReadAsync(int year) =>
+    private Task<(PaymentHistoryHeader Head, List<PastPaymentLine> Lines)> ReadAsync(int year) =>
         ReadAsync($"?from={year}-01-01T00:00:00Z&to={year + 1}-01-01T00:00:00Z");
 
-    private async Task<(PaymentHistoryHead Head, List<PastPaymentLine> Lines)> ReadAsync(string query)
+    private async Task<(PaymentHistoryHeader Head, List<PastPaymentLine> Lines)> ReadAsync(string query)
     {
         using var client = fixture.First.CreateClient(Scopes.Ops);
-        using var answer = await client.GetAsync($"/v1/history/payments{query}");
-        answer.EnsureSuccessStatusCode();
-        Assert.Equal("application/x-ndjson", answer.Content.Headers.ContentType?.MediaType);
-        var lines = (await answer.Content.ReadAsStringAsync()).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        using var response = await client.GetAsync($"/v1/history/payments{query}");
+        response.EnsureSuccessStatusCode();
+        Assert.Equal("application/x-ndjson", response.Content.Headers.ContentType?.MediaType);
+        var lines = (await response.Content.ReadAsStringAsync()).Split('\n', StringSplitOptions.RemoveEmptyEntries);
         return (
-            JsonSerializer.Deserialize<PaymentHistoryHead>(lines[0], JsonSerializerOptions.Web)!,
+            JsonSerializer.Deserialize<PaymentHistoryHeader>(lines[0], JsonSerializerOptions.Web)!,
             [.. lines.Skip(1).Select(line =>
                 JsonSerializer.Deserialize<PastPaymentLine>(line, JsonSerializerOptions.Web)!)]);
     }

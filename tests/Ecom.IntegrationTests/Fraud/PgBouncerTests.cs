@@ -1,8 +1,8 @@
 using Dapper;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud;
-using Ecom.Fraud.Payments;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Screening;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -22,7 +22,7 @@ public sealed class PgBouncerTests(Backends backends) : IClassFixture<Backends>
     private readonly DateTimeOffset _now = TimeProvider.System.GetUtcNow().AddMinutes(-30);
 
     [Fact]
-    public async Task Payments_of_one_device_take_turns_and_leave_no_lock()
+    public async Task Payments_of_one_device_are_serialized_and_leave_no_lock()
     {
         var database = await backends.CreateEmptyDatabaseAsync("fraud");
         await using var direct = new NpgsqlConnection(database.ConnectionString);

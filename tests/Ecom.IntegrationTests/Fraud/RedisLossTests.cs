@@ -5,14 +5,15 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Dapper;
 using Ecom.Fraud;
-using Ecom.Fraud.Endpoints;
-using Ecom.Fraud.Jobs;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Payments;
+using Ecom.Fraud.Recovery;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Keys;
 using Ecom.Ingestion;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Messaging;
+using Ecom.OnlineState;
+using Ecom.Storage.Redis;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -37,7 +38,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     private OwnRedis _server = null!;
     private ConnectionMultiplexer _redis = null!;
     private HttpClient _client = null!;
-    private LentVirtualHost _broker = null!;
+    private PooledVirtualHost _broker = null!;
 
     private Generation Active => _fraud.Services.GetRequiredService<Generations>().Active;
 
@@ -85,9 +86,9 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     }
 
     [Fact]
-    public async Task What_is_remembered_comes_back_bit_for_bit_and_decisions_meanwhile_say_that_they_are_degraded()
+    public async Task State_is_rebuilt_exactly_and_decisions_are_marked_degraded_meanwhile()
     {
-        await RememberAsync();
+        await SeedAsync();
         var before = await StoredHashes.ReadAsync(_redis, 1);
         Assert.True(before.Count > 10, $"{before.Count} states are too few to mean anything.");
 
@@ -115,48 +116,48 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     }
 
     [Fact]
-    public async Task What_Redis_had_not_written_when_it_died_is_counted_again_in_place()
+    public async Task Writes_lost_in_a_Redis_crash_are_replayed_in_place()
     {
         var file = await FilesWithPositionAsync();
-        await RememberAsync();
+        await SeedAsync();
         var before = await StoredHashes.ReadAsync(_redis, 1);
         await _server.StopAsync();
         _server.ReplaceFiles(file);
         await _server.StartAsync();
 
-        await Eventually.BeTrueAsync(async () => _redis.IsConnected && await IsWholeAsync());
+        await Eventually.BeTrueAsync(async () => _redis.IsConnected && await IsRecoveredAsync());
         Assert.Equal(1, Active.Number);
-        await AssertRememberedAsync(before);
+        await AssertRestoredAsync(before);
     }
 
     [Fact]
-    public async Task Whatever_beginning_of_its_file_is_left_the_rest_is_found()
+    public async Task A_truncated_Redis_file_is_completed_from_history()
     {
         var random = new Random(1);
         foreach (var (round, keepsPosition) in new[] { true, true, false }.Index())
         {
             var withPosition = await FilesWithPositionAsync();
-            await RememberAsync(round);
+            await SeedAsync(round);
             var before = await StoredHashes.ReadAsync(_redis, 1);
             await _server.KillAsync();
             var files = _server.ReadFiles();
             var last = files.Keys.Where(name => name.EndsWith(".incr.aof", StringComparison.Ordinal))
                 .MaxBy(name => int.Parse(name.Split('.')[2], CultureInfo.InvariantCulture))!;
-            var least = keepsPosition ? withPosition[last].Length : 0;
-            files[last] = files[last][..random.Next(least, files[last].Length)];
+            var min = keepsPosition ? withPosition[last].Length : 0;
+            files[last] = files[last][..random.Next(min, files[last].Length)];
             _server.ReplaceFiles(files);
             await _server.StartAsync();
 
-            await Eventually.BeTrueAsync(async () => _redis.IsConnected && await IsWholeAsync());
+            await Eventually.BeTrueAsync(async () => _redis.IsConnected && await IsRecoveredAsync());
             Assert.True(Active.Number == 1 || !keepsPosition, "The generation was replaced for no reason.");
-            await AssertRememberedAsync(before);
+            await AssertRestoredAsync(before);
         }
     }
 
     [Fact]
-    public async Task A_rebuild_on_request_compares_both_generations_while_payments_go_on()
+    public async Task A_requested_rebuild_compares_both_generations_while_payments_arrive()
     {
-        await RememberAsync();
+        await SeedAsync();
         using var begun = await _client.PostAsync("/v1/generations?verify=1000", null);
         begun.EnsureSuccessStatusCode();
         var sent = 0;
@@ -174,10 +175,10 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     }
 
     [Fact]
-    public async Task A_rebuild_that_was_interrupted_goes_on_where_it_was()
+    public async Task An_interrupted_rebuild_resumes_from_its_checkpoint()
     {
-        await RememberAsync();
-        var place = new RebuildPlace { Payment = new PaymentKey("c1", "before-4"), Payments = 1_000 };
+        await SeedAsync();
+        var place = new RebuildPosition { Payment = new PaymentKey("c1", "before-4"), Payments = 1_000 };
         await ExecuteAsync($"""
             insert into generations (generation, state, definitions, epoch, done, reached)
             select generation + 1, 'building', definitions, epoch, 1000, '{place.Encode()}'
@@ -197,19 +198,19 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     [Fact]
     public async Task A_rebuild_that_was_interrupted_a_week_ago_starts_again()
     {
-        await RememberAsync();
+        await SeedAsync();
         var before = await StoredHashes.ReadAsync(_redis, 1);
 
         await ExecuteAsync($"""
             insert into generations (generation, state, definitions, epoch, created_at, reached)
             select 2, 'building', definitions, epoch, now() - interval '7 days',
-                '{new RebuildPlace { Payment = null }.Encode()}'
+                '{new RebuildPosition { Payment = null }.Encode()}'
             from generations
             """);
 
         Assert.Equal(3, (await ActiveAsync(after: 1)).GetProperty("number").GetInt32());
         Assert.Equal(0, await ScalarAsync("select count(reached) from generations"));
-        await AssertRememberedAsync(before);
+        await AssertRestoredAsync(before);
     }
 
     [Fact]
@@ -222,9 +223,9 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
 
         await ExecuteAsync("update decisions set customer_id = null where customer_id = 'c2'");
 
-        foreach (var atOnce in new[] { 1, 2, 3, 10 })
+        foreach (var limit in new[] { 1, 2, 3, 10 })
         {
-            Assert.Equal(["p2", "p5", "p8", "p0", "p3", "p6", "p1", "p4", "p7"], await PaymentsAsync(atOnce));
+            Assert.Equal(["p2", "p5", "p8", "p0", "p3", "p6", "p1", "p4", "p7"], await PaymentsAsync(limit));
         }
     }
 
@@ -247,19 +248,19 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         Assert.False(next.Degraded);
     }
 
-    private async Task<IEnumerable<string>> PaymentsAsync(int atOnce)
+    private async Task<IEnumerable<string>> PaymentsAsync(int limit)
     {
-        var ledger = _fraud.Services.GetRequiredService<PaymentLedger>();
+        var ledger = _fraud.Services.GetRequiredService<PaymentReader>();
         var payments = new List<PaymentKey>();
-        for (var pages = 0; payments.Count == pages * atOnce; pages++)
+        for (var pages = 0; payments.Count == pages * limit; pages++)
         {
-            payments.AddRange(await ledger.ListAfterAsync(payments.LastOrDefault(PaymentKey.Start), atOnce, default));
+            payments.AddRange(await ledger.ListAfterAsync(payments.LastOrDefault(PaymentKey.Start), limit, default));
         }
 
         return payments.Select(payment => payment.PaymentId);
     }
 
-    private async Task RememberAsync(int round = 0)
+    private async Task SeedAsync(int round = 0)
     {
         var first = 12 * round;
         var events = Enumerable.Range(first, 12).Select(i => (object)new
@@ -280,8 +281,8 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
             },
         });
         using var sender = _ingestion.CreateClient(Scopes.Ingest);
-        using var answer = await sender.PostAsJsonAsync("/v1/batch", new { batch = events });
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
+        using var response = await sender.PostAsJsonAsync("/v1/batch", new { batch = events });
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
         for (var i = first; i < first + 12; i++)
         {
             await AssessAsync($"before-{i}", $"c{i % 3}", $"d{i % 3}", succeeded: i % 4 == 1 ? false : null);
@@ -317,12 +318,12 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
                 bytes => Encoding.Latin1.GetString(bytes).Contains(noted!, StringComparison.Ordinal)));
     }
 
-    private async Task<bool> IsWholeAsync() =>
+    private async Task<bool> IsRecoveredAsync() =>
         await _fraud.Services.GetRequiredService<RedisEpoch>().TryReadAsync() is { } epoch
         && Active is { IsLost: false } active
         && active.Epoch == epoch;
 
-    private async Task AssertRememberedAsync(Dictionary<string, SortedDictionary<string, string>> before)
+    private async Task AssertRestoredAsync(Dictionary<string, SortedDictionary<string, string>> before)
     {
         var after = await StoredHashes.ReadAsync(_redis, Active.Number);
         Assert.True(before.Count > 10, $"{before.Count} states are too few to mean anything.");
@@ -355,7 +356,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     private async Task<DecisionResponse> AssessAsync(
         string id, string customer, string device, bool? succeeded = null)
     {
-        var answer = await _client.PostAsJsonAsync(
+        var response = await _client.PostAsJsonAsync(
             "/v1/assess",
             new AssessRequest
             {
@@ -372,8 +373,8 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
                 Succeeded = succeeded,
             },
             _json);
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
-        return (await answer.Content.ReadFromJsonAsync<DecisionResponse>(_json))!;
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
+        return (await response.Content.ReadFromJsonAsync<DecisionResponse>(_json))!;
     }
 
     private async Task<int> ExecuteAsync(string sql)

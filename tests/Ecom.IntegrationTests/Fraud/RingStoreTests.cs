@@ -1,9 +1,9 @@
 using Dapper;
 using Ecom.Contracts.Payments;
 using Ecom.Features;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rings;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Screening;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -18,7 +18,7 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
         TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds());
 
     [Fact]
-    public async Task Served_features_are_those_of_a_replay_in_memory_bit_for_bit()
+    public async Task Served_features_equal_an_in_memory_replay_exactly()
     {
         var (options, random) = (new RingOptions(), new Random(17));
         var memory = new RingMemory(options);
@@ -29,7 +29,7 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
             var payment = Payment("replay", i, random, 30, at);
             var decision = await DecideAsync(payment, i);
 
-            var expected = RingFeatures.Of(memory.Add(RingPayment.Of(payment, options)!), options.Window);
+            var expected = RingFeatures.Compute(memory.Add(RingPayment.From(payment, options)!), options.Window);
             Assert.Equal(expected, RingFeatures.Names.Select(name => decision.Vector[name] ?? double.NaN));
         }
 
@@ -38,7 +38,7 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
     }
 
     [Fact]
-    public async Task Payments_at_once_on_two_replicas_leave_the_rings_that_their_ties_make()
+    public async Task Concurrent_payments_on_two_replicas_leave_rings_that_match_their_links()
     {
         var random = new Random(3);
         var payments = Enumerable.Range(0, 100)
@@ -52,7 +52,7 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
     }
 
     [Fact]
-    public async Task Rings_that_several_payments_unite_at_once_become_one()
+    public async Task Rings_joined_by_concurrent_payments_merge_into_one()
     {
         const int Rings = 5;
         for (var round = 0; round < 12; round++)
@@ -79,7 +79,7 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
     }
 
     [Fact]
-    public async Task Ties_run_out_while_payments_come_and_nobody_waits_in_a_circle()
+    public async Task Links_expire_while_payments_arrive_without_a_deadlock()
     {
         var random = new Random(29);
         var payments = Enumerable.Range(0, 200)
@@ -88,16 +88,16 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
         var waned = 0;
         while (!deciding.IsCompleted)
         {
-            await WaneAsync();
+            await ExpireAsync();
         }
 
         await deciding;
 
         // A few payments may have been decided before the first link expired.
-        await Eventually.BeTrueAsync(async () => await WaneAsync() > 20);
+        await Eventually.BeTrueAsync(async () => await ExpireAsync() > 20);
         await AllCountsAreRightAsync();
 
-        async Task<int> WaneAsync()
+        async Task<int> ExpireAsync()
         {
             await ScalarAsync("""
                 with old as (
@@ -108,13 +108,13 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
                     returning 1)
                 select count(*) from old
                 """);
-            return waned += await fixture.Second.Services.GetRequiredService<RingExpiry>()
+            return waned += await fixture.Second.Services.GetRequiredService<RingExpiryStore>()
                 .RunAsync(1_000, 50, default);
         }
     }
 
     [Fact]
-    public async Task An_address_ties_for_its_own_window_and_a_device_goes_on_to()
+    public async Task An_address_link_expires_after_its_own_window_while_a_device_link_remains()
     {
         await DecideAsync(FraudFixture.Payment("brief-1", "brief-c1", "d-brief", _now.AddMinutes(-2)), 0);
         await DecideAsync(FraudFixture.Payment("brief-2", "brief-c2", "d-brief", _now.AddMinutes(-1)), 0);
@@ -124,7 +124,7 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
             select count(*) from old
             """);
 
-        Assert.True(await fixture.First.Services.GetRequiredService<RingExpiry>().RunAsync(1_000, 1, default) >= 2);
+        Assert.True(await fixture.First.Services.GetRequiredService<RingExpiryStore>().RunAsync(1_000, 1, default) >= 2);
 
         Assert.Equal(0, await ScalarAsync(
             "select count(*) from ring_ties where customer_id like 'brief-%' and kind = 'Ip'"));
@@ -134,7 +134,7 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
     }
 
     [Fact]
-    public async Task A_payment_that_comes_three_times_ties_once()
+    public async Task A_payment_delivered_three_times_links_once()
     {
         foreach (var i in Enumerable.Range(0, 3))
         {
@@ -191,7 +191,7 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
             $"select customer_id from ring_customers where customer_id like '{name}-%'");
         var ties = await connection.QueryAsync<(string Kind, string Entity, string Customer, bool Binds)>(
             $"select kind, entity, customer_id, binds from ring_ties where customer_id like '{name}-%'");
-        var parts = RingComponents.Of([.. customers], ties.Select(tie => new RingTie(
+        var parts = RingComponents.Find([.. customers], ties.Select(tie => new RingEdge(
             new EntityKey(Enum.Parse<EntityKind>(tie.Kind), tie.Entity), tie.Customer, tie.Binds)));
         return
         [

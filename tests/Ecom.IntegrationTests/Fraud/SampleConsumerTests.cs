@@ -1,11 +1,11 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
-using Ecom.Fraud.Jobs;
+using Ecom.Fraud.Alerts;
+using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Messaging;
+using Ecom.Messaging;
 using Ecom.Samples;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
 using Ecom.Testing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -19,7 +19,7 @@ namespace Ecom.IntegrationTests.Fraud;
 public sealed class SampleConsumerTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
     [Fact]
-    public async Task It_handles_each_version_once_tries_again_and_leaves_what_is_broken_to_the_dead_letters()
+    public async Task The_sample_handles_each_version_once_retries_and_dead_letters_broken_messages()
     {
         await using var channel = await fixture.First.Services.GetRequiredService<Broker>().OpenChannelAsync(default);
         await channel.BasicPublishAsync("", AlertConsumer.Queue, mandatory: true, "not json"u8.ToArray());
@@ -68,9 +68,9 @@ public sealed class SampleConsumerTests(FraudFixture fixture) : IClassFixture<Fr
         Assert.Equal(
             ["FraudAlertRaised 1 s-3", "FraudAlertRaised 1 s-4", "FraudAlertUpdated 2 s-5", "Sentinel 1 last"],
             handled.Order());
-        await GivenBack.OftenAsync(channel, AlertRelay.DeadQueue);
+        await Requeue.RepeatedlyAsync(channel, AlertRelayJob.DeadLetterQueue);
         var dead = await Eventually.ReadAsync(
-            () => channel.BasicGetAsync(AlertRelay.DeadQueue, autoAck: true), got => got is not null);
+            () => channel.BasicGetAsync(AlertRelayJob.DeadLetterQueue, autoAck: true), got => got is not null);
         Assert.Equal("not json", System.Text.Encoding.UTF8.GetString(dead!.Body.Span));
         await stop.CancelAsync();
         await running;

@@ -2,7 +2,8 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Features;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Privacy;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -31,7 +32,7 @@ public sealed class SharedBrowserTests(DefaultFixture fixture) : IClassFixture<D
         await Eventually.BeTrueAsync(async () => await ReadPaymentsAsync("visitor/tablet") == 3);
         Assert.Equal(0, await ReadPaymentsAsync($"customer/{tablet.Bob}"));
 
-        await fixture.First.Services.GetRequiredService<Erasure>().EraseAsync(tablet.AnnErased, default);
+        await fixture.First.Services.GetRequiredService<ErasureStore>().EraseAsync(tablet.AnnErased, default);
 
         Assert.Equal(1, await ReadPaymentsAsync($"customer/{tablet.Bob}"));
         foreach (var (customer, minute) in tablet.SignIns[..3])

@@ -9,7 +9,7 @@ namespace Ecom.IntegrationTests.Fraud;
 public sealed class SimulatedRingTests(ShopFixture fixture, ITestOutputHelper output) : IClassFixture<ShopFixture>
 {
     [Fact]
-    public async Task Each_ring_is_alerted_by_its_third_account_in_one_alert_and_few_honest_payments_are()
+    public async Task Each_ring_raises_one_alert_by_its_third_account_with_few_false_positives()
     {
         var simulated = new SimulatedRings(seed: 11);
         await simulated.FeedAsync(fixture);

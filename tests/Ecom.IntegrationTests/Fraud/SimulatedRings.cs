@@ -1,7 +1,7 @@
 using Dapper;
 using Ecom.Contracts.Payments;
-using Ecom.Fraud.Payments;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Screening;
 using Ecom.Simulator;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -12,14 +12,14 @@ namespace Ecom.IntegrationTests.Fraud;
 internal sealed class SimulatedRings
 {
     // The service decides concurrent payments in a batch, but keeps the order of those that share an entity.
-    private const int AtOnce = 32;
+    private const int Concurrency = 32;
 
     // The first days are imported, so that the service knows the customers.
     private static readonly TimeSpan _imported = TimeSpan.FromDays(30);
 
     private readonly ShopHistory _shop;
     private readonly DateTimeOffset _from;
-    private readonly Dictionary<string, Guid?> _atOnce = [];
+    private readonly Dictionary<string, Guid?> _raised = [];
 
     /// <summary>
     /// Gets the end of the history. It is fixed because seasons and weekdays change the simulated shop.
@@ -55,14 +55,14 @@ internal sealed class SimulatedRings
     {
         var stores = new[] { fixture.First, fixture.Second }
             .Select(host => host.Services.GetRequiredService<FraudEngine>()).ToArray();
-        foreach (var (index, payments) in Payments().Chunk(AtOnce).Index())
+        foreach (var (index, payments) in Payments().Chunk(Concurrency).Index())
         {
             var arrival = index % 3 == 0 ? Arrival.Request : Arrival.Bus;
             var decisions = await Task.WhenAll(payments.Select(
                 payment => stores[index % 2].DecideAsync(payment, arrival, CancellationToken.None)));
             foreach (var (payment, decision) in payments.Zip(decisions))
             {
-                _atOnce[payment.PaymentId] = decision.AlertId;
+                _raised[payment.PaymentId] = decision.AlertId;
             }
         }
     }
@@ -89,10 +89,10 @@ internal sealed class SimulatedRings
             return new RingOutcome(
                 ring.Ring,
                 accounts.Length,
-                FirstAlerted: 1 + Array.FindIndex(accounts, payments => payments.Any(id => _atOnce[id] is not null)),
+                FirstAlerted: 1 + Array.FindIndex(accounts, payments => payments.Any(id => _raised[id] is not null)),
                 Alerts: alerts.Select(alert => alert.AlertId).Distinct().Count(),
                 IsCampaign: alerts.Length > 0 && alerts.All(alert => alert.IsCampaign),
-                ThirdIsAlerted: accounts[2].Any(id => _atOnce[id] is not null));
+                ThirdIsAlerted: accounts[2].Any(id => _raised[id] is not null));
         }).ToArray();
         var inCampaigns = alerted.Where(pair => pair.Value.IsCampaign).Select(pair => pair.Key).ToArray();
         return new RingFigures
@@ -104,14 +104,14 @@ internal sealed class SimulatedRings
             AlertedPayments = alerted.Count,
             FraudulentAlertedPayments = alerted.Keys.Count(Truth.FraudPayments.ContainsKey),
             Alerts = alerted.Values.Distinct().Count(),
-            Payments = _atOnce.Count,
+            Payments = _raised.Count,
         };
     }
 
     public IEnumerable<PaymentAttempted> Payments() =>
-        _shop.Events.Where(one => one.Name == "Payment Attempted").Select(one => PaymentOf(one, one.At < _from));
+        _shop.Events.Where(one => one.Name == "Payment Attempted").Select(one => ToPayment(one, one.At < _from));
 
-    private static PaymentAttempted PaymentOf(ShopEvent one, bool backfill)
+    private static PaymentAttempted ToPayment(ShopEvent one, bool backfill)
     {
         var json = one.Parse();
         var (properties, context) = (json.GetProperty("properties"), json.GetProperty("context"));

@@ -1,6 +1,6 @@
 using System.Net;
 using Ecom.Fraud;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
@@ -11,7 +11,7 @@ namespace Ecom.IntegrationTests.Fraud;
 public sealed class StreamLimitTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task One_too_many_is_refused_and_a_stop_ends_the_others()
+    public async Task A_stream_over_the_limit_is_rejected_and_shutdown_ends_the_others()
     {
         var configuration = new Dictionary<string, string?>
         {
@@ -23,10 +23,10 @@ public sealed class StreamLimitTests(Backends backends) : IClassFixture<Backends
         var fraud = await ServiceHost.StartAsync(app => app.AddFraud(), app => app.MapFraud(), configuration);
         using var client = fraud.CreateClient(Scopes.Fraud);
         using var open = await OpenAsync(client);
-        using (var refused = await OpenAsync(client))
+        using (var rejected = await OpenAsync(client))
         {
-            Assert.Equal(HttpStatusCode.ServiceUnavailable, refused.StatusCode);
-            Assert.NotNull(refused.Headers.RetryAfter);
+            Assert.Equal(HttpStatusCode.ServiceUnavailable, rejected.StatusCode);
+            Assert.NotNull(rejected.Headers.RetryAfter);
         }
 
         using var reader = new StreamReader(await open.Content.ReadAsStreamAsync());

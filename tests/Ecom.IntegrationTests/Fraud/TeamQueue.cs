@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Ecom.Fraud.Jobs;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Fraud.Alerts;
+using Ecom.Messaging;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.Configuration;
@@ -25,7 +25,7 @@ internal sealed class TeamQueue : IDisposable
     public static Task UntilDeclaredAsync(Backends backends, ServiceHost host)
     {
         var broker = new Uri(host.Services.GetRequiredService<IConfiguration>().GetConnectionString("RabbitMq")!);
-        return Eventually.BeTrueAsync(() => backends.IsBoundAsync(broker, AlertRelay.Exchange, AlertRelay.Queue));
+        return Eventually.BeTrueAsync(() => backends.IsBoundAsync(broker, AlertRelayJob.Exchange, AlertRelayJob.Queue));
     }
 
     /// <summary>Returns every message received so far, in order.</summary>
@@ -36,7 +36,7 @@ internal sealed class TeamQueue : IDisposable
         try
         {
             await using var channel = await host.Services.GetRequiredService<Broker>().OpenChannelAsync(default);
-            while (await channel.BasicGetAsync(AlertRelay.Queue, autoAck: false) is { } got)
+            while (await channel.BasicGetAsync(AlertRelayJob.Queue, autoAck: false) is { } got)
             {
                 _taken.Add(new QueuedEvent(
                     got.BasicProperties.MessageId,

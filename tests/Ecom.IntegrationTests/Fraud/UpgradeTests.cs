@@ -2,10 +2,10 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Dapper;
 using Ecom.Fraud;
-using Ecom.Fraud.Payments;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Infrastructure;
-using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -58,7 +58,7 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Whoever_paid_before_there_were_rings_is_known_and_tied_by_the_next_payment()
+    public async Task A_customer_who_paid_before_rings_existed_is_linked_by_the_next_payment()
     {
         var database = await backends.CreateEmptyDatabaseAsync("fraud");
         OldDatabase.MigrateTo("008", "fraud", typeof(FraudOptions).Assembly, database.ConnectionString);

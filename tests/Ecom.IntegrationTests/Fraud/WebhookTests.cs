@@ -4,10 +4,10 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Dapper;
 using Ecom.Fraud;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Webhooks;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Ecom.Webhooks;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -29,7 +29,7 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
     private TestDatabase _database = null!;
     private HttpClient _client = null!;
     private bool _isFailing = true;
-    private LentVirtualHost _broker = null!;
+    private PooledVirtualHost _broker = null!;
 
     public async Task InitializeAsync()
     {
@@ -67,7 +67,7 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
     }
 
     [Fact]
-    public async Task One_that_fails_and_one_that_hangs_hold_up_nobody_and_dead_letters_are_replayed()
+    public async Task Failing_and_hanging_receivers_block_no_others_and_dead_letters_are_replayed()
     {
         var (ok, secret) = await SubscribeAsync("ok");
         var (fails, _) = await SubscribeAsync("fails");
@@ -79,7 +79,7 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
 
         Assert.Equal(
             first!.Signature,
-            WebhookSignature.Of([secret], DateTimeOffset.FromUnixTimeSeconds(SecondsOf(first)), first.Body));
+            WebhookSignature.Compute([secret], DateTimeOffset.FromUnixTimeSeconds(ParseTimestamp(first)), first.Body));
         var heard = JsonNode.Parse(first.Body)!;
         Assert.Equal(("alert.raised", "one-3"), ((string)heard["kind"]!, (string)heard["data"]!["paymentId"]!));
         await StateAsync(ok, "delivered", 1);
@@ -111,11 +111,11 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
     }
 
     [Fact]
-    public async Task A_receiver_is_called_while_another_is_still_waited_for()
+    public async Task A_receiver_is_called_while_a_call_to_another_is_pending()
     {
         // A round can fail if the machine stalls for the ten seconds of an attempt.
-        var isAtOnce = false;
-        for (var round = 0; round < 3 && !isAtOnce; round++)
+        var isConcurrent = false;
+        for (var round = 0; round < 3 && !isConcurrent; round++)
         {
             string[] paths = [$"hangs-a{round}", $"hangs-b{round}"];
             var (first, _) = await SubscribeAsync(paths[0]);
@@ -125,18 +125,18 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
             {
                 var areCalled = paths.All(path => _received.Any(one => one.Path == path));
                 var hasEnded = await HasFailedAsync(first) || await HasFailedAsync(second);
-                isAtOnce = areCalled && !hasEnded;
+                isConcurrent = areCalled && !hasEnded;
                 return areCalled || hasEnded;
             });
         }
 
-        Assert.True(isAtOnce, "One receiver was called only after the other had been given up.");
+        Assert.True(isConcurrent, "One receiver was called only after the other had been given up.");
 
         async Task<bool> HasFailedAsync(string webhook) => (await DeliveryAsync(webhook))?["lastError"] is not null;
     }
 
     [Fact]
-    public async Task A_rotated_secret_signs_next_to_its_successor_and_none_is_shown_or_stored_in_clear()
+    public async Task A_rotated_secret_signs_alongside_its_successor_and_neither_is_exposed_in_plain_text()
     {
         var (id, old) = await SubscribeAsync("rotated");
         var rotated = await _client.PostAsJsonAsync($"/v1/webhooks/{id}/rotate", new { overlapHours = 1 });
@@ -145,13 +145,13 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         var both = await ReceivedAsync("rotated", 1);
         Assert.Equal(
             both.Signature,
-            WebhookSignature.Of([secret, old], DateTimeOffset.FromUnixTimeSeconds(SecondsOf(both)), both.Body));
+            WebhookSignature.Compute([secret, old], DateTimeOffset.FromUnixTimeSeconds(ParseTimestamp(both)), both.Body));
         _clock.Now += TimeSpan.FromHours(2);
         await AttackAsync("rot2");
         var one = await ReceivedAsync("rotated", 2);
         Assert.Equal(
             one.Signature,
-            WebhookSignature.Of([secret], DateTimeOffset.FromUnixTimeSeconds(SecondsOf(one)), one.Body));
+            WebhookSignature.Compute([secret], DateTimeOffset.FromUnixTimeSeconds(ParseTimestamp(one)), one.Body));
 
         var shown = await _client.GetStringAsync("/v1/webhooks");
         await using var connection = new NpgsqlConnection(_database.ConnectionString);
@@ -162,8 +162,8 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         var receiver = new UriBuilder(_receiver.Urls.First());
         foreach (var url in new[] { $"ftp://{receiver.Host}/", $"http://ann:secret@{receiver.Host}/", "x" })
         {
-            var refused = await _client.PostAsJsonAsync("/v1/webhooks", new { url });
-            Assert.Equal((url, HttpStatusCode.BadRequest), (url, refused.StatusCode));
+            var rejected = await _client.PostAsJsonAsync("/v1/webhooks", new { url });
+            Assert.Equal((url, HttpStatusCode.BadRequest), (url, rejected.StatusCode));
         }
 
         Assert.Equal(HttpStatusCode.NoContent, (await _client.DeleteAsync($"/v1/webhooks/{id}")).StatusCode);
@@ -171,14 +171,14 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
     }
 
     [Fact]
-    public async Task What_was_delivered_long_ago_is_deleted_while_the_same_replica_goes_on_sending()
+    public async Task Old_deliveries_are_deleted_while_the_same_replica_keeps_sending()
     {
         var (webhook, _) = await SubscribeAsync("ok");
         await AttackAsync("past");
         await StateAsync(webhook, "delivered", 1);
 
         _clock.Now += TimeSpan.FromDays(29);
-        await _fraud.Services.GetRequiredService<DeliveryStore>().PruneSomeAsync(default);
+        await _fraud.Services.GetRequiredService<DeliveryStore>().PruneBatchAsync(default);
         Assert.NotNull(await DeliveryAsync(webhook));
 
         // Keep advancing the clock, by less than a day in total: a pruning that ends only now delays the next by an
@@ -191,7 +191,7 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         });
     }
 
-    private static long SecondsOf(Received one) => long.Parse(
+    private static long ParseTimestamp(Received one) => long.Parse(
         one.Signature.Split(',')[0][2..], System.Globalization.CultureInfo.InvariantCulture);
 
     private async Task<IResult> ReceiveAsync(string path, HttpRequest request)
@@ -213,9 +213,9 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
     private async Task<(string Id, string Secret)> SubscribeAsync(string path)
     {
         var url = $"{_receiver.Urls.First()}/{path}";
-        var answer = await _client.PostAsJsonAsync("/v1/webhooks", new { url, kinds = new[] { "alert.raised" } });
-        Assert.Equal(HttpStatusCode.Created, answer.StatusCode);
-        var made = (await answer.Content.ReadFromJsonAsync<JsonNode>())!;
+        var response = await _client.PostAsJsonAsync("/v1/webhooks", new { url, kinds = new[] { "alert.raised" } });
+        Assert.Equal(HttpStatusCode.Created, response.StatusCode);
+        var made = (await response.Content.ReadFromJsonAsync<JsonNode>())!;
         return ((string)made["webhook"]!["webhookId"]!, (string)made["secret"]!);
     }
 

@@ -26,8 +26,8 @@ public sealed class BackendsTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal("fraud", await ScalarAsync(connection, SchemaOfTable));
         foreach (var forbidden in new[] { "select * from profiling.profiles", "create table public.stray (id int)" })
         {
-            var refused = await Assert.ThrowsAsync<PostgresException>(() => RunAsync(connection, forbidden));
-            Assert.Equal(PostgresErrorCodes.InsufficientPrivilege, refused.SqlState);
+            var rejected = await Assert.ThrowsAsync<PostgresException>(() => RunAsync(connection, forbidden));
+            Assert.Equal(PostgresErrorCodes.InsufficientPrivilege, rejected.SqlState);
         }
     }
 
@@ -78,7 +78,7 @@ public sealed class BackendsTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task An_own_broker_keeps_address_and_messages_while_it_is_away()
+    public async Task A_private_broker_keeps_its_address_and_messages_across_an_outage()
     {
         var broker = await backends.StartOwnBrokerAsync();
         await PublishAsync(broker.Address, "kept");

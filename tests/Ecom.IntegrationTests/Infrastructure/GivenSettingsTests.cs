@@ -17,31 +17,31 @@ public sealed class GivenSettingsTests : IAsyncLifetime
     private readonly InstanceDirectory _instance = new(Directory.CreateTempSubdirectory("ecom-").FullName);
 
     [Fact]
-    public void A_setting_concerns_the_service_that_reads_it_and_a_common_one_all()
+    public void A_setting_applies_to_the_service_that_reads_it_and_a_common_one_to_all()
     {
         var given = Given((Currency, "EUR"), ("Retention__InboxDays", "7"), ("HOME", "/"), ("__TOOL", "1"));
 
-        Assert.Equal([Currency, "Retention__InboxDays"], given.For(_ingestion).Keys.Order());
-        Assert.Equal(["Retention__InboxDays"], given.For(_fraud).Keys);
+        Assert.Equal([Currency, "Retention__InboxDays"], given.GetSettings(_ingestion).Keys.Order());
+        Assert.Equal(["Retention__InboxDays"], given.GetSettings(_fraud).Keys);
     }
 
     [Fact]
-    public async Task A_running_service_keeps_what_is_not_given_again_and_no_value_is_written()
+    public async Task A_running_service_keeps_omitted_settings_and_no_value_is_written()
     {
         var first = Given((Ahead, "17"));
-        first.Remember(SettingsOf(first));
-        Run(first.For(_ingestion));
+        first.Save(GetSettings(first));
+        Run(first.GetSettings(_ingestion));
 
         var second = Given();
-        Assert.Equal("17", second.For(_ingestion)[Ahead]);
-        Assert.Empty(second.Remember(SettingsOf(second)));
-        Assert.Equal("9", Given((Ahead, "9")).For(_ingestion)[Ahead]);
+        Assert.Equal("17", second.GetSettings(_ingestion)[Ahead]);
+        Assert.Empty(second.Save(GetSettings(second)));
+        Assert.Equal("9", Given((Ahead, "9")).GetSettings(_ingestion)[Ahead]);
         Assert.DoesNotContain("17", await File.ReadAllTextAsync(Path.Combine(_instance.Root, "settings.json")));
 
         await StopAsync();
         var third = Given();
-        Assert.Empty(third.For(_ingestion));
-        Assert.Equal([Ahead], third.Remember(SettingsOf(third)));
+        Assert.Empty(third.GetSettings(_ingestion));
+        Assert.Equal([Ahead], third.Save(GetSettings(third)));
     }
 
     [Theory]
@@ -53,20 +53,20 @@ public sealed class GivenSettingsTests : IAsyncLifetime
     [InlineData("ingestion", Currency)]
     [InlineData("ingestion", "Ingestion__Rates__0__Rate")]
     [InlineData("forecasting", "Shop__TimeZone")]
-    public void Retention_and_the_shop_outlast_a_reboot_until_another_is_given(string service, string name)
+    public void Retention_and_shop_settings_survive_a_reboot_until_replaced(string service, string name)
     {
         var first = Given((name, "3000"), (Ahead, "17"));
-        first.Remember(SettingsOf(first));
+        first.Save(GetSettings(first));
 
         var second = Given();
-        Assert.Equal("3000", SettingsOf(second)[service][name]);
+        Assert.Equal("3000", GetSettings(second)[service][name]);
         Assert.Equal([$"{name}=3000"], second.Kept);
-        Assert.Equal([Ahead], second.Remember(SettingsOf(second)));
+        Assert.Equal([Ahead], second.Save(GetSettings(second)));
 
         var third = Given((name.ToUpperInvariant(), "900"));
-        third.Remember(SettingsOf(third));
+        third.Save(GetSettings(third));
         Assert.Empty(third.Kept);
-        Assert.Equal(["900"], SettingsOf(Given())[service].Values);
+        Assert.Equal(["900"], GetSettings(Given())[service].Values);
     }
 
     [Theory]
@@ -74,12 +74,12 @@ public sealed class GivenSettingsTests : IAsyncLifetime
     [InlineData(Currency, "Shop__BaseCurrency", false)]
     [InlineData("Shop__BaseCurrency", "Fraud__BaseCurrency", true)]
     [InlineData(Currency, "Shop__Name", true)]
-    public void Kept_rates_and_currencies_do_not_mix_with_new_ones(string kept, string given, bool stays)
+    public void Stored_rates_and_currencies_do_not_mix_with_new_ones(string kept, string given, bool stays)
     {
         var first = Given((kept, "EUR"));
-        first.Remember(SettingsOf(first));
+        first.Save(GetSettings(first));
 
-        Assert.Equal(stays, Given((given, "CHF")).For(_ingestion).ContainsKey(kept));
+        Assert.Equal(stays, Given((given, "CHF")).GetSettings(_ingestion).ContainsKey(kept));
     }
 
     [Fact]
@@ -87,16 +87,16 @@ public sealed class GivenSettingsTests : IAsyncLifetime
     {
         Run(new Dictionary<string, string> { [Currency] = "EUR", ["Messaging__Subscribers__0"] = "gone" });
 
-        Assert.Equal([Currency], Given().For(_ingestion).Keys);
+        Assert.Equal([Currency], Given().GetSettings(_ingestion).Keys);
     }
 
     [Fact]
-    public void A_name_that_no_service_knows_is_refused_with_the_nearest_one()
+    public void An_unknown_setting_is_rejected_with_the_closest_name()
     {
-        var refused = Assert.Throws<SetupException>(() => Given(("Ingestion__BaseCurency", "EUR")));
+        var rejected = Assert.Throws<SetupException>(() => Given(("Ingestion__BaseCurency", "EUR")));
 
         Assert.Contains(
-            $"Ingestion__BaseCurency is not a setting of a service. The nearest one is {Currency}.", refused.Message);
+            $"Ingestion__BaseCurency is not a setting of a service. The nearest one is {Currency}.", rejected.Message);
     }
 
     public Task InitializeAsync() => Task.CompletedTask;
@@ -108,20 +108,20 @@ public sealed class GivenSettingsTests : IAsyncLifetime
     }
 
     private GivenSettings Given(params (string Name, string Value)[] variables) => new(
-        _instance, variables.ToDictionary(given => given.Name, given => given.Value), KnownSettings.OfPrograms);
+        _instance, variables.ToDictionary(given => given.Name, given => given.Value), KnownSettings.FromPrograms);
 
-    private static Dictionary<string, IReadOnlyDictionary<string, string>> SettingsOf(GivenSettings settings) =>
-        ServiceDefinition.All.ToDictionary(service => service.Name, settings.For);
+    private static Dictionary<string, IReadOnlyDictionary<string, string>> GetSettings(GivenSettings settings) =>
+        ServiceDefinition.All.ToDictionary(service => service.Name, settings.GetSettings);
 
     private void Run(IReadOnlyDictionary<string, string> environment) => _instance.Processes.Start(new DetachedStart
     {
         Name = _ingestion.Name,
         Command = ["sleep", "60"],
-        LogPath = _instance.LogOf(_ingestion.Name),
+        LogPath = _instance.GetLogPath(_ingestion.Name),
         WorkingDirectory = _instance.Root,
         Environment = environment,
     });
 
     private Task StopAsync() => _instance.Processes.StopAsync(
-        _ingestion.Name, OwnProcesses.Terminate, TimeSpan.FromSeconds(5), default);
+        _ingestion.Name, InstanceProcesses.Terminate, TimeSpan.FromSeconds(5), default);
 }

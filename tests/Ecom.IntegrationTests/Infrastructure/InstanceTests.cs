@@ -22,15 +22,15 @@ public sealed class InstanceTests : IDisposable
         var other = new InstanceDirectory(Path.Combine(_folder, "other"));
         var id = Start(other, "sleeper");
 
-        await mine.Processes.StopAsync("sleeper", OwnProcesses.Terminate, TimeSpan.FromSeconds(1), default);
+        await mine.Processes.StopAsync("sleeper", InstanceProcesses.Terminate, TimeSpan.FromSeconds(1), default);
         Assert.Equal(id, other.Processes.Find("sleeper")?.Id);
 
-        await other.Processes.StopAsync("sleeper", OwnProcesses.Terminate, TimeSpan.FromSeconds(5), default);
+        await other.Processes.StopAsync("sleeper", InstanceProcesses.Terminate, TimeSpan.FromSeconds(5), default);
         Assert.Null(other.Processes.Find("sleeper"));
     }
 
     [Fact]
-    public async Task A_process_that_was_just_started_is_found_at_once()
+    public async Task A_newly_started_process_is_found_immediately()
     {
         var instance = new InstanceDirectory(Path.Combine(_folder, "fresh"));
         for (var start = 0; start < 40; start++)
@@ -38,12 +38,12 @@ public sealed class InstanceTests : IDisposable
             var name = $"sleeper-{start}";
             var id = Start(instance, name);
             Assert.All(Enumerable.Range(0, 10), _ => Assert.Equal(id, instance.Processes.Find(name)?.Id));
-            await instance.Processes.StopAsync(name, OwnProcesses.Terminate, TimeSpan.FromSeconds(5), default);
+            await instance.Processes.StopAsync(name, InstanceProcesses.Terminate, TimeSpan.FromSeconds(5), default);
         }
     }
 
     [Fact]
-    public async Task What_shall_come_back_does_so_until_it_is_stopped()
+    public async Task A_supervised_process_restarts_until_it_is_stopped()
     {
         var instance = new InstanceDirectory(Path.Combine(_folder, "kept"));
         Start(instance, "kept", comesBack: true);
@@ -58,15 +58,15 @@ public sealed class InstanceTests : IDisposable
             () => Task.FromResult(instance.Processes.Find("kept") is { } next && next.Id != first.Id));
         Assert.Contains("ended with status 137, starts again", instance.LogTail("kept"), StringComparison.Ordinal);
 
-        await instance.Processes.StopAsync("kept", OwnProcesses.Terminate, TimeSpan.FromSeconds(5), default);
+        await instance.Processes.StopAsync("kept", InstanceProcesses.Terminate, TimeSpan.FromSeconds(5), default);
         Assert.Empty(instance.Processes.All());
     }
 
     [Fact]
-    public async Task A_long_log_is_put_aside_and_its_writer_goes_on()
+    public async Task A_long_log_is_rotated_while_its_writer_continues()
     {
         var instance = new InstanceDirectory(Path.Combine(_folder, "talking"));
-        var log = instance.LogOf("talker");
+        var log = instance.GetLogPath("talker");
         instance.Processes.Start(new DetachedStart
         {
             Name = "talker",
@@ -75,7 +75,7 @@ public sealed class InstanceTests : IDisposable
             WorkingDirectory = "/",
             Environment = new Dictionary<string, string>(),
         });
-        LogRotation.Start(instance, mostBytes: 1_000, secondsBetweenLooks: 0.1);
+        LogRotation.Start(instance, maxBytes: 1_000, intervalSeconds: 0.1);
 
         await Eventually.BeTrueAsync(
             () => Task.FromResult(new FileInfo(log + ".1") is { Exists: true, Length: > 1_000 }));
@@ -85,7 +85,7 @@ public sealed class InstanceTests : IDisposable
         Assert.StartsWith("a line of the log\n", text, StringComparison.Ordinal);
         foreach (var name in new[] { LogRotation.Name, "talker" })
         {
-            await instance.Processes.StopAsync(name, OwnProcesses.Terminate, TimeSpan.FromSeconds(5), default);
+            await instance.Processes.StopAsync(name, InstanceProcesses.Terminate, TimeSpan.FromSeconds(5), default);
         }
     }
 
@@ -93,19 +93,19 @@ public sealed class InstanceTests : IDisposable
     public async Task Ports_and_secrets_are_remembered_and_secrets_are_private()
     {
         var first = new InstanceDirectory(_folder);
-        var port = await first.Ports.ForAsync("redis", default);
+        var port = await first.Ports.AssignAsync("redis", default);
         var secret = first.Secret("redis");
         first.SaveState();
 
         var second = new InstanceDirectory(_folder);
 
-        Assert.Equal(port, second.Ports.Known("redis"));
+        Assert.Equal(port, second.Ports.Get("redis"));
         Assert.Equal(secret, second.Secret("redis"));
         Assert.Equal(OwnerOnly, File.GetUnixFileMode(Path.Combine(_folder, "secrets", "secrets.json")));
     }
 
     [Fact]
-    public void Keys_are_made_once_and_those_of_others_stay()
+    public void Keys_are_created_once_and_other_keys_are_kept()
     {
         var instance = new InstanceDirectory(_folder);
         var clear = ApiKeyFile.Ensure(instance);
@@ -125,7 +125,7 @@ public sealed class InstanceTests : IDisposable
     }
 
     [Fact]
-    public void A_revoked_key_comes_back_neither_with_a_backup_nor_with_a_start()
+    public void A_revoked_key_is_not_restored_by_a_backup_or_a_restart()
     {
         var instance = new InstanceDirectory(_folder);
         var clear = ApiKeyFile.Ensure(instance);
@@ -134,7 +134,7 @@ public sealed class InstanceTests : IDisposable
         instance.Save("config/keys.json", new HashedKeys { Keys = [.. hashed.Except([leaked])] });
         var said = new List<string>();
 
-        _ = BackupSecrets.Of(instance);
+        _ = BackupSecrets.From(instance);
         var again = ApiKeyFile.Ensure(instance, said.Add);
 
         var now = instance.Load<HashedKeys>("config/keys.json")!.Keys;
@@ -145,7 +145,7 @@ public sealed class InstanceTests : IDisposable
     }
 
     [Fact]
-    public void An_installation_without_a_key_for_pages_gets_one_for_those_of_its_own_machine()
+    public void An_installation_without_a_browser_key_gets_one_for_local_pages()
     {
         var instance = new InstanceDirectory(_folder);
         ApiKeyFile.Ensure(instance);
@@ -164,7 +164,7 @@ public sealed class InstanceTests : IDisposable
     }
 
     [Fact]
-    public void A_copy_of_a_program_follows_the_build_and_leaves_what_runs_alone()
+    public void A_program_copy_is_updated_after_a_build_without_affecting_running_processes()
     {
         var build = Directory.CreateDirectory(Path.Combine(_folder, "build")).FullName;
         var copy = Path.Combine(_folder, "copy");
@@ -189,10 +189,10 @@ public sealed class InstanceTests : IDisposable
     private static int Start(
         InstanceDirectory instance, string name, bool comesBack = false) => instance.Processes.Start(new DetachedStart
     {
-        ComesBack = comesBack,
+        AutoRestart = comesBack,
         Name = name,
         Command = ["sleep", "60"],
-        LogPath = instance.LogOf(name),
+        LogPath = instance.GetLogPath(name),
         WorkingDirectory = instance.Root,
         Environment = new Dictionary<string, string>(),
     });

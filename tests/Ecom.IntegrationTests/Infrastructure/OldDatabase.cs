@@ -1,6 +1,6 @@
 using System.Reflection;
 using DbUp;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Storage.Postgres;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Infrastructure;

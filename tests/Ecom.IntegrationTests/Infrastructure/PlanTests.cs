@@ -26,19 +26,19 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
     protected const int Page = 50;
 
     /// <summary>The maximum number of rows that a query may read for one page, far fewer than a table has.</summary>
-    protected const int Most = 20 * Page;
+    protected const int MaxRows = 20 * Page;
 
-    private const int Usual = 20_000;
+    private const int DefaultRows = 20_000;
 
     private readonly List<string> _costly = [];
     private WebApplication _service = null!;
-    private LentVirtualHost _broker = null!;
+    private PooledVirtualHost _broker = null!;
 
     /// <summary>
     /// Gets the number of rows in a growing table: 20,000, or a multiple of it set by <c>ECOM_TEST_PLAN_ROWS</c>.
     /// </summary>
     protected static int Many { get; } = int.Parse(
-        Environment.GetEnvironmentVariable("ECOM_TEST_PLAN_ROWS") ?? $"{Usual}", CultureInfo.InvariantCulture);
+        Environment.GetEnvironmentVariable("ECOM_TEST_PLAN_ROWS") ?? $"{DefaultRows}", CultureInfo.InvariantCulture);
 
     /// <summary>Gets the spacing of rows whose number does not grow with history, such as open items.</summary>
     protected static int Rare => Many / 20;
@@ -91,7 +91,7 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
         Plans.Dispose();
 
         // Each test has its own copy, and large copies must not accumulate until the class finishes.
-        if (Many > Usual)
+        if (Many > DefaultRows)
         {
             var name = new NpgsqlConnectionStringBuilder(Database.ConnectionString).Database!;
             await ServiceDatabase.DropAsync(backends.PostgresAdministrator, name, role: null);
@@ -116,13 +116,13 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
     /// the end of the test, because refilling large tables takes minutes.
     /// </summary>
     protected async Task AssertCheapAsync<TStore>(
-        Func<TStore, Task> read, [CallerArgumentExpression(nameof(read))] string what = "", int most = Most)
+        Func<TStore, Task> read, [CallerArgumentExpression(nameof(read))] string what = "", int max = MaxRows)
         where TStore : notnull
     {
         var store = Get<TStore>();
-        var rows = await Plans.RowsOfAsync(() => read(store));
+        var rows = await Plans.MeasureRowsAsync(() => read(store));
         Assert.NotEmpty(rows);
         _costly.AddRange(
-            rows.Where(node => node.Rows > most).Select(node => $"{what}: {node.Node} reads {node.Rows} rows."));
+            rows.Where(node => node.Rows > max).Select(node => $"{what}: {node.Node} reads {node.Rows} rows."));
     }
 }

@@ -13,7 +13,7 @@ public sealed class PrivateInfrastructureTests : IAsyncLifetime
 {
     private const int Kill = 9;
     private const int MaxLogBytes = 32 * 1024 * 1024;
-    private const string Patience = ",connectTimeout=60000,asyncTimeout=60000";
+    private const string Timeouts = ",connectTimeout=60000,asyncTimeout=60000";
 
     private readonly InstanceDirectory _instance =
         new(Path.Combine(Repository.OwnTestInstances, Guid.NewGuid().ToString("n")[..12]));
@@ -30,7 +30,7 @@ public sealed class PrivateInfrastructureTests : IAsyncLifetime
         var addresses = await StartAsync();
         await RunAsync(addresses, "create table kept as select 1 as id");
         await using (var redis = await ConnectionMultiplexer.ConnectAsync(
-            $"{addresses.Redis}{Patience},allowAdmin=true"))
+            $"{addresses.Redis}{Timeouts},allowAdmin=true"))
         {
             await redis.GetDatabase().StringSetAsync("kept", "yes");
             await Eventually.ReadAsync(
@@ -45,7 +45,7 @@ public sealed class PrivateInfrastructureTests : IAsyncLifetime
 
         Assert.Equal(addresses, again);
         await RunAsync(again, "select id from kept");
-        await using var reconnected = await ConnectionMultiplexer.ConnectAsync(again.Redis + Patience);
+        await using var reconnected = await ConnectionMultiplexer.ConnectAsync(again.Redis + Timeouts);
         Assert.Equal("yes", await reconnected.GetDatabase().StringGetAsync("kept"));
 
         await _infrastructure.StopAsync(_ => { }, default);
@@ -56,7 +56,7 @@ public sealed class PrivateInfrastructureTests : IAsyncLifetime
     public async Task The_log_that_the_broker_reads_at_its_start_stays_small()
     {
         var broker = new RabbitMqServer(_instance, management: false);
-        await broker.TakePortsAsync(default);
+        await broker.AssignPortsAsync(default);
         await broker.StartAsync(default);
         await using var connection = await new ConnectionFactory { Uri = broker.Address }.CreateConnectionAsync();
         await using var channel = await connection.CreateChannelAsync(new CreateChannelOptions(true, true));

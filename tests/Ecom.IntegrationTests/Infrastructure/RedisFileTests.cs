@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Text;
 using Ecom.Cli.Infrastructure;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Hosting;
+using Ecom.OnlineState;
+using Ecom.Storage.Redis;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using StackExchange.Redis;
@@ -18,7 +18,7 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
     private const string Commands = "appendonly.aof.1.incr.aof";
 
     // Given only this file, Redis' checker would mistake it for a manifest, because a line starts with "file".
-    private const string Whole = "*3\r\n$3\r\nSET\r\n$4\r\nkept\r\n$5\r\nfiled\r\n";
+    private const string Complete = "*3\r\n$3\r\nSET\r\n$4\r\nkept\r\n$5\r\nfiled\r\n";
     private const string Half = "*1\r\n$5\r\nMULTI\r\n*2\r\n$4\r\nINCR\r\n$4\r\nhalf\r\n*2\r\n$4\r\nIN";
 
     // After a power cut, a file can have its new length without the new content.
@@ -27,12 +27,12 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task An_unfinished_write_is_cut_off(bool isPowerCut)
+    public async Task An_unfinished_write_is_truncated(bool isPowerCut)
     {
         var redis = await backends.StartOwnRedisAsync();
         await redis.KillAsync();
         var files = redis.ReadFiles();
-        files[Commands] = Encoding.ASCII.GetBytes(Whole + (isPowerCut ? Zeros : Half));
+        files[Commands] = Encoding.ASCII.GetBytes(Complete + (isPowerCut ? Zeros : Half));
         redis.ReplaceFiles(files);
 
         for (var start = 1; start <= 2; start++)
@@ -51,7 +51,7 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
     [Theory]
     [InlineData("", true)]
     [InlineData("aof-load-truncated yes", false)]
-    public async Task Only_a_file_that_may_hold_half_a_transaction_is_rewritten_before_a_position_is_noted(
+    public async Task Only_a_file_that_may_hold_half_a_transaction_is_rewritten_before_a_checkpoint(
         string settings, bool isNotedAtOnce)
     {
         var redis = await backends.StartOwnRedisAsync();
@@ -71,12 +71,12 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task The_script_for_containers_cuts_it_off_too_and_passes_a_stop_on()
+    public async Task The_container_script_also_truncates_the_file_and_forwards_a_stop_signal()
     {
         await DebianPackages.EnsureAsync([RedisServer.Name], _ => { }, default);
         var data = Directory.CreateTempSubdirectory("ecom-redis-");
         var files = data.CreateSubdirectory("appendonlydir").FullName;
-        await File.WriteAllTextAsync(Path.Combine(files, Commands), Whole + Half);
+        await File.WriteAllTextAsync(Path.Combine(files, Commands), Complete + Half);
         await File.WriteAllTextAsync(Path.Combine(files, "appendonly.aof.manifest"), $"file {Commands} seq 1 type i\n");
         var start = new ProcessStartInfo("sh",
         [
@@ -96,7 +96,7 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
         try
         {
             await Eventually.ReadAsync(LogAsync, log => log.Contains("to accept conn", StringComparison.Ordinal));
-            Assert.Equal(Whole, await File.ReadAllTextAsync(Path.Combine(files, Commands)));
+            Assert.Equal(Complete, await File.ReadAllTextAsync(Path.Combine(files, Commands)));
             await ExternalCommand.RunAsync("sh", ["-c", $"kill {script.Id}"], default);
             await script.WaitForExitAsync(limit.Token);
             Assert.Contains("ready to exit", await LogAsync(), StringComparison.Ordinal);

@@ -37,9 +37,9 @@ public sealed class ServerRestartTests : IAsyncLifetime
             process.Kill();
         }
 
-        await Eventually.BeTrueAsync(() => new PostgresServer(_instance, durable: true).AnswersAsync(default));
-        await Eventually.BeTrueAsync(new RedisServer(_instance, durable: true).AnswersAsync);
-        await Eventually.BeTrueAsync(() => new RabbitMqServer(_instance, management: false).AnswersAsync(default));
+        await Eventually.BeTrueAsync(() => new PostgresServer(_instance, durable: true).IsReadyAsync(default));
+        await Eventually.BeTrueAsync(new RedisServer(_instance, durable: true).IsReadyAsync);
+        await Eventually.BeTrueAsync(() => new RabbitMqServer(_instance, management: false).IsReadyAsync(default));
         await Assert.ThrowsAnyAsync<NpgsqlException>(() => query);
         await servers.StopAsync(_ => { }, default);
         Assert.Empty(_instance.Processes.All());
@@ -48,7 +48,7 @@ public sealed class ServerRestartTests : IAsyncLifetime
     [Fact]
     public async Task A_server_that_cannot_start_is_reported_with_its_log_and_not_left_restarting()
     {
-        await _instance.Ports.ForAsync(RedisServer.Name, default);
+        await _instance.Ports.AssignAsync(RedisServer.Name, default);
 
         var error = await Assert.ThrowsAsync<SetupException>(
             () => new RedisServer(_instance, durable: true, "no-such-setting yes").StartAsync(default));

@@ -12,7 +12,7 @@ public sealed class AliasTests(IngestionFixture ingestion) : IClassFixture<Inges
         {"event":"Order Completed","userId":"ID","properties":{
          "order_id":"o-ID","products":[{"product_id":"a","price":5}]}}
         """)]
-    public async Task Two_customers_are_not_merged_and_the_answer_says_so(string known)
+    public async Task Two_customers_are_not_merged_and_the_response_says_so(string known)
     {
         var id = $"bob-{known.Length}";
         await ingestion.SendAsync(
@@ -30,16 +30,16 @@ public sealed class AliasTests(IngestionFixture ingestion) : IClassFixture<Inges
     [Theory]
     [InlineData("seen", """{"event":"Product Viewed","userId":"seen","properties":{"product_id":"a"}}""", 0)]
     [InlineData("known", """{"type":"identify","userId":"known","traits":{"country":"FR"}}""", 1)]
-    public async Task What_comes_in_the_same_batch_counts_as_if_it_had_come_before(
-        string id, string before, int refused)
+    public async Task Events_in_the_same_batch_count_as_if_they_had_arrived_earlier(
+        string id, string before, int rejected)
     {
         var alias = $$"""{"type":"alias","userId":"ann","previousId":"{{id}}"}""";
 
         var together = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(before, alias));
         var later = await AliasAsync(id);
 
-        Assert.Equal(refused, together.Body.GetProperty("rejected").GetInt32());
-        Assert.Equal(refused == 0 ? 200 : 422, later.Status);
+        Assert.Equal(rejected, together.Body.GetProperty("rejected").GetInt32());
+        Assert.Equal(rejected == 0 ? 200 : 422, later.Status);
     }
 
     private Task<Reply> AliasAsync(string previousId) => ingestion.SendAsync(

@@ -16,27 +16,27 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
     private const string Key = "a key with a limit";
 
     [Fact]
-    public async Task A_key_beyond_its_rate_gets_429_with_a_time_to_wait_and_goes_on_later()
+    public async Task A_key_over_its_rate_limit_gets_429_with_a_retry_time_and_succeeds_later()
     {
         await using var alone = await StartAsync(("Keys:Path", WriteKeyFile(requestsPerSecond: 5)));
         using var client = new HttpClient { BaseAddress = alone.Service.Address };
         client.DefaultRequestHeaders.Add("X-Api-Key", Key);
 
         // Send concurrently: sequential requests on a slow machine may stay within the limit.
-        var answers = new List<HttpResponseMessage>();
-        while (answers.All(answer => answer.StatusCode == HttpStatusCode.Accepted))
+        var responses = new List<HttpResponseMessage>();
+        while (responses.All(result => result.StatusCode == HttpStatusCode.Accepted))
         {
-            answers.AddRange(await Task.WhenAll(Enumerable.Range(answers.Count, 30).Select(
+            responses.AddRange(await Task.WhenAll(Enumerable.Range(responses.Count, 30).Select(
                 i => client.PostAsync("/v1/track", Json(IngestionFixture.View($"m{i}"))))));
         }
 
-        var accepted = answers.Count(answer => answer.StatusCode == HttpStatusCode.Accepted);
-        var refused = answers.Last(answer => answer.StatusCode == HttpStatusCode.TooManyRequests);
+        var accepted = responses.Count(result => result.StatusCode == HttpStatusCode.Accepted);
+        var rejected = responses.Last(result => result.StatusCode == HttpStatusCode.TooManyRequests);
         Assert.True(accepted >= 5, $"{accepted} accepted");
         Assert.Equal(
-            answers.Count - accepted, answers.Count(answer => answer.StatusCode == HttpStatusCode.TooManyRequests));
-        Assert.Equal("application/problem+json", refused.Content.Headers.ContentType?.MediaType);
-        Assert.Equal(TimeSpan.FromSeconds(1), refused.Headers.RetryAfter!.Delta);
+            responses.Count - accepted, responses.Count(result => result.StatusCode == HttpStatusCode.TooManyRequests));
+        Assert.Equal("application/problem+json", rejected.Content.Headers.ContentType?.MediaType);
+        Assert.Equal(TimeSpan.FromSeconds(1), rejected.Headers.RetryAfter!.Delta);
 
         using var later = await Eventually.ReadAsync(
             () => client.PostAsync("/v1/track", Json(IngestionFixture.View("later"))),
@@ -46,7 +46,7 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
     }
 
     [Fact]
-    public async Task Requests_beyond_those_that_may_wait_get_503_and_the_waiting_ones_are_written()
+    public async Task Requests_over_the_queue_limit_get_503_and_the_queued_ones_are_written()
     {
         await using var alone = await StartAsync(("Ingestion:MaxWaitingRequests", "2"));
         await alone.SendAsync(IngestionFixture.View("warm"));
@@ -54,21 +54,21 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
 
         // One is being written and two are queued. A batch may have taken more than one, but no more than were queued.
         var first = alone.SendAsync(IngestionFixture.View("first"));
-        await alone.HeldUpAsync();
+        await alone.WaitUntilBlockedAsync();
         Task<Reply>[] others =
             [.. Enumerable.Range(0, 6).Select(i => alone.SendAsync(IngestionFixture.View($"other-{i}")))];
-        Reply[] refused = await Task.WhenAll(await FirstAsync(others, 4));
+        Reply[] rejected = await Task.WhenAll(await FirstAsync(others, 4));
         await stall.EndAsync();
         var all = await Task.WhenAll([first, .. others]);
 
-        Assert.All(refused, reply => AssertBusy(reply, "Too many requests wait to be written."));
+        Assert.All(rejected, reply => AssertBusy(reply, "Too many requests wait to be written."));
         Assert.Equal(3, all.Count(reply => reply.Status == 202));
         Assert.Equal(4, await alone.CountAsync("events"));
         Assert.Equal(202, (await alone.SendAsync(IngestionFixture.View("after"))).Status);
     }
 
     [Fact]
-    public async Task A_flood_holds_no_more_bodies_than_may_be_under_way()
+    public async Task A_flood_buffers_no_more_bodies_than_the_in_flight_limit()
     {
         const int Requests = 400;
         const int BodyBytes = 100_000;
@@ -81,19 +81,19 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
             .. Enumerable.Range(0, Requests).Select(i => alone.SendAsync(
                 IngestionFixture.View($"m{i}").PadRight(BodyBytes))),
         ];
-        Reply[] refused = await Task.WhenAll(await FirstAsync(flood, Requests - 20));
+        Reply[] rejected = await Task.WhenAll(await FirstAsync(flood, Requests - 20));
         Assert.Equal(Requests - 20, flood.Count(sent => sent.IsCompleted));
         await stall.EndAsync();
         var all = await Task.WhenAll(flood);
 
-        Assert.All(refused, reply => AssertBusy(reply, "Too many requests are under way."));
+        Assert.All(rejected, reply => AssertBusy(reply, "Too many requests are under way."));
         Assert.Equal(20, all.Count(reply => reply.Status == 202));
         Assert.Equal(21, await alone.CountAsync("events"));
         Assert.Equal(202, (await alone.SendAsync(IngestionFixture.View("after"))).Status);
     }
 
     [Fact]
-    public async Task A_body_up_to_the_limit_is_read_and_a_larger_one_is_refused()
+    public async Task A_body_up_to_the_limit_is_read_and_a_larger_one_is_rejected()
     {
         await using var alone = await StartAsync();
         var events = Enumerable.Range(0, 400).Select(i => IngestionFixture.View($"m{i}").PadRight(2_200)).ToArray();
@@ -120,20 +120,20 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
     }
 
     [Fact]
-    public async Task A_client_that_sends_slowly_or_goes_away_gives_its_place_back()
+    public async Task A_slow_or_disconnected_client_releases_its_slot()
     {
         await using var alone = await StartAsync(
             ("Ingestion:MaxBytesInFlight", "100000"), ("Ingestion:BodyTimeout", "00:00:03"));
         using var slow = await HoldAsync(alone);
-        var answer = ReadAsync(slow);
+        var response = ReadAsync(slow);
         await Eventually.BeTrueAsync(async () =>
         {
             // The service may have closed it already.
             await Task.WhenAny(slow.SendAsync(new byte[100]));
-            return answer.IsCompleted;
+            return response.IsCompleted;
         });
 
-        Assert.StartsWith("HTTP/1.1 408", await answer, StringComparison.Ordinal);
+        Assert.StartsWith("HTTP/1.1 408", await response, StringComparison.Ordinal);
         await Eventually.ReadAsync(
             () => alone.SendAsync(IngestionFixture.View("between").PadRight(20_000)), reply => reply.Status == 202);
 
@@ -143,7 +143,7 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
     }
 
     [Fact]
-    public async Task Connections_beyond_their_number_are_closed_and_others_serve_on()
+    public async Task Connections_over_the_limit_are_closed_and_the_others_keep_working()
     {
         await using var alone = await StartAsync(("Ingestion:MaxConnections", "3"));
         Socket[] held = [await ConnectAsync(alone.Service), await ConnectAsync(alone.Service)];
@@ -170,10 +170,10 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
         held[1].Dispose();
     }
 
-    private async Task<Alone> StartAsync(params (string Key, string Value)[] more)
+    private async Task<IsolatedService> StartAsync(params (string Key, string Value)[] more)
     {
-        var (service, database) = await ingestion.StartAloneAsync(null, more);
-        return new Alone(service, database);
+        var (service, database) = await ingestion.StartIsolatedAsync(null, more);
+        return new IsolatedService(service, database);
     }
 
     private static void AssertBusy(Reply reply, string detail)
@@ -218,8 +218,8 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
         while (true)
         {
             var socket = await ConnectAsync(service);
-            var question = "GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n"u8.ToArray();
-            await ((Task)socket.SendAsync(question)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var request = "GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n"u8.ToArray();
+            await ((Task)socket.SendAsync(request)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if ((await ReadAsync(socket)).Length > 0)
             {
                 return socket;
@@ -233,14 +233,14 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
     {
         var socket = await ConnectAsync(service);
         await socket.SendAsync(Encoding.ASCII.GetBytes(
-            $"POST /v1/track HTTP/1.1\r\nHost: x\r\nX-Api-Key: {ServiceHost.KeyOf("ingest")}\r\n"
+            $"POST /v1/track HTTP/1.1\r\nHost: x\r\nX-Api-Key: {ServiceHost.GetKey("ingest")}\r\n"
             + $"Content-Type: application/json\r\nContent-Length: {bodyBytes}\r\n\r\n{{"));
         return socket;
     }
 
     // Starts a request of 90,000 bytes that is admitted and then stalls. Retries if it ended before another request
     // overlapped it.
-    private static async Task<Socket> HoldAsync(Alone alone)
+    private static async Task<Socket> HoldAsync(IsolatedService alone)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -273,7 +273,7 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
     }
 
     /// <summary>A service with its own database.</summary>
-    private sealed class Alone(ServiceHost service, NpgsqlDataSource database) : IAsyncDisposable
+    private sealed class IsolatedService(ServiceHost service, NpgsqlDataSource database) : IAsyncDisposable
     {
         public ServiceHost Service => service;
 
@@ -295,7 +295,7 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
         }
 
         /// <summary>Waits until the stall blocks a write.</summary>
-        public Task HeldUpAsync() => Eventually.BeTrueAsync(async () =>
+        public Task WaitUntilBlockedAsync() => Eventually.BeTrueAsync(async () =>
         {
             await using var connection = await database.OpenConnectionAsync();
             return await connection.ExecuteScalarAsync<bool>("""

@@ -56,7 +56,7 @@ public sealed class BadInputTests(IngestionFixture ingestion) : IClassFixture<In
                 null, "event_too_large", "placeholder_id", "timestamp_in_future", "timestamp_too_old", "missing_user",
                 "event_too_deep", "not_an_object", null,
             ],
-            Enumerable.Range(0, 9).Select(reply.ReasonOf));
+            Enumerable.Range(0, 9).Select(reply.GetReason));
         Assert.Equal("good-1", reply.Result(0).GetProperty("messageId").GetString());
         Assert.Equal("$.event", reply.Result(2).GetProperty("path").GetString());
         Assert.Equal(2, await ingestion.ScalarAsync<int>("select count(*) from events where message_id like 'good-%'"));
@@ -68,7 +68,7 @@ public sealed class BadInputTests(IngestionFixture ingestion) : IClassFixture<In
         "$.timestamp")]
     [InlineData("""{"event":"Cart Viewed","userId":1,"timestamp":"1989-01-01"}""", "timestamp_too_old", "$.timestamp")]
     [InlineData("""{"event":"Cart Viewed"}""", "missing_user", "$")]
-    public async Task One_event_that_is_refused_is_422_with_reason_and_path(string json, string reason, string path)
+    public async Task A_single_rejected_event_is_422_with_reason_and_path(string json, string reason, string path)
     {
         var reply = await ingestion.SendAsync("/v1/track", json);
 
@@ -87,7 +87,7 @@ public sealed class BadInputTests(IngestionFixture ingestion) : IClassFixture<In
     }
 
     [Fact]
-    public async Task A_batch_over_500_events_is_413_and_one_of_500_is_taken()
+    public async Task A_batch_over_500_events_is_413_and_one_of_500_is_accepted()
     {
         string[] Events(int count, string prefix) =>
             [.. Enumerable.Range(0, count).Select(i => IngestionFixture.View($"{prefix}-{i}"))];
@@ -100,7 +100,7 @@ public sealed class BadInputTests(IngestionFixture ingestion) : IClassFixture<In
     }
 
     [Fact]
-    public async Task A_text_that_postgres_cannot_hold_harms_nothing()
+    public async Task Text_that_postgres_cannot_store_affects_nothing_else()
     {
         var reply = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(
             """{"type":"page","userId":"nul\u0000","properties":{"path":"/\u0000x"}}""",
@@ -111,7 +111,7 @@ public sealed class BadInputTests(IngestionFixture ingestion) : IClassFixture<In
 
         Assert.Equal(
             ["accepted", "rejected", "rejected", "rejected", "accepted"],
-            Enumerable.Range(0, 5).Select(reply.StatusOf));
+            Enumerable.Range(0, 5).Select(reply.GetStatus));
     }
 
     private static void AssertProblem(Reply reply, int status)

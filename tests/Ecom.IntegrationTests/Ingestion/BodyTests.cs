@@ -18,11 +18,11 @@ public sealed class BodyTests(IngestionFixture ingestion) : IClassFixture<Ingest
     {
         var reply = await Batch(IngestionFixture.View(compression), compression).ToAsync(ingestion.Service);
 
-        Assert.Equal("accepted", reply.StatusOf(0));
+        Assert.Equal("accepted", reply.GetStatus(0));
     }
 
     [Fact]
-    public async Task An_unknown_compression_is_named()
+    public async Task An_unknown_compression_is_reported()
     {
         var request = Batch(IngestionFixture.View("unknown"), "zstd");
 
@@ -36,7 +36,7 @@ public sealed class BodyTests(IngestionFixture ingestion) : IClassFixture<Ingest
     [Theory]
     [InlineData(Key)]
     [InlineData(null)]
-    public async Task A_small_body_that_becomes_huge_is_refused_at_little_cost(string? user)
+    public async Task A_decompression_bomb_is_rejected_cheaply(string? user)
     {
         var bomb = Bomb(megabytes: 512);
         var request = Batch("", "gzip") with { User = user };
@@ -55,7 +55,7 @@ public sealed class BodyTests(IngestionFixture ingestion) : IClassFixture<Ingest
     [Theory]
     [InlineData(Key)]
     [InlineData(null)]
-    public async Task A_compressed_body_that_is_cut_off_is_400(string? user)
+    public async Task A_truncated_compressed_body_is_400(string? user)
     {
         var views = Enumerable.Range(0, 50).Select(i => IngestionFixture.View($"cut-{i}"));
         var request = Batch(string.Join(',', views), "gzip") with { User = user };
@@ -69,7 +69,7 @@ public sealed class BodyTests(IngestionFixture ingestion) : IClassFixture<Ingest
     }
 
     [Fact]
-    public async Task A_byte_order_mark_is_skipped_and_another_encoding_named()
+    public async Task A_byte_order_mark_is_skipped_and_another_encoding_is_reported()
     {
         var request = Batch(IngestionFixture.View("marked"), null);
 
@@ -77,7 +77,7 @@ public sealed class BodyTests(IngestionFixture ingestion) : IClassFixture<Ingest
         var wide = await request.ToAsync(
             ingestion.Service, [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(request.Body)]);
 
-        Assert.Equal("accepted", marked.StatusOf(0));
+        Assert.Equal("accepted", marked.GetStatus(0));
         Assert.Equal(400, wide.Status);
         Assert.Contains("UTF-16", wide.Body.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }

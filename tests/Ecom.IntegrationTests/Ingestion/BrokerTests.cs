@@ -19,10 +19,10 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
     private readonly string _queue = $"test-{Guid.NewGuid():n}";
 
     [Fact]
-    public async Task What_is_accepted_without_broker_is_delivered_when_it_is_back()
+    public async Task Events_accepted_during_a_broker_outage_are_delivered_afterwards()
     {
         var broker = fixture.Broker;
-        var (service, database) = await ingestion.StartAloneAsync(
+        var (service, database) = await ingestion.StartIsolatedAsync(
             broker.Address, ("Messaging:Subscribers:0", _queue), ("Ingestion:MaxBacklog", "1000000"));
         await using var stopping = service;
         await using var closing = database;
@@ -33,7 +33,7 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
         await bus.StopAsync();
 
         await broker.StopAsync();
-        var away = await IngestionFixture.SendAsync(service, "/v1/batch", IngestionFixture.Batch(
+        var unavailable = await IngestionFixture.SendAsync(service, "/v1/batch", IngestionFixture.Batch(
         [
             .. Enumerable.Range(0, 300).Select(i => IngestionFixture.View($"away-{i}")),
             """
@@ -46,17 +46,17 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
         await broker.StartAsync();
         bus = await SubscribeAsync(broker.Address, received);
 
-        Assert.Equal(301, away.Body.GetProperty("accepted").GetInt32());
+        Assert.Equal(301, unavailable.Body.GetProperty("accepted").GetInt32());
         Assert.Equal(200, (int)ready.StatusCode);
         await Eventually.ReadAsync(() => Task.FromResult(received.Count), count => count == 302);
         await bus.StopAsync();
     }
 
     [Fact]
-    public async Task What_waits_does_not_go_to_a_broker_that_came_back_without_its_queues()
+    public async Task The_backlog_is_not_sent_to_a_broker_that_lost_its_queues()
     {
         var broker = fixture.Broker;
-        var (service, database) = await ingestion.StartAloneAsync(
+        var (service, database) = await ingestion.StartIsolatedAsync(
             broker.Address, ("Messaging:Subscribers:0", _queue));
         await using var stopping = service;
         await using var closing = database;
@@ -79,10 +79,10 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
     }
 
     [Fact]
-    public async Task What_is_accepted_during_the_brokers_alarm_is_delivered_when_it_ends()
+    public async Task Events_accepted_during_a_broker_alarm_are_delivered_when_it_ends()
     {
         var broker = fixture.Broker;
-        var (service, database) = await ingestion.StartAloneAsync(
+        var (service, database) = await ingestion.StartIsolatedAsync(
             broker.Address, ("Messaging:Subscribers:0", _queue));
         await using var stopping = service;
         await using var closing = database;
@@ -96,7 +96,7 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
         {
             var during = await IngestionFixture.SendAsync(
                 service, "/v1/batch", IngestionFixture.Batch(IngestionFixture.View($"during-{i}")));
-            Assert.Equal("accepted", during.StatusOf(0));
+            Assert.Equal("accepted", during.GetStatus(0));
         }
 
         // The relay has claimed rows, and waits for the broker to confirm them.
@@ -110,12 +110,12 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
     }
 
     [Fact]
-    public async Task A_long_backlog_is_delivered_whole_though_the_broker_dies_again_meanwhile()
+    public async Task A_long_backlog_is_fully_delivered_despite_another_broker_crash()
     {
         const int Messages = 2_000;
         const int EventsInOne = 100;
         var broker = fixture.Broker;
-        var (service, database) = await ingestion.StartAloneAsync(
+        var (service, database) = await ingestion.StartIsolatedAsync(
             broker.Address, ("Messaging:Subscribers:0", _queue));
         await using var stopping = service;
         await using var closing = database;
@@ -153,7 +153,7 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
     {
         var broker = fixture.Broker;
         using var proxy = new StallingProxy(broker.Address, "application/vnd.masstransit"u8.ToArray());
-        var (service, database) = await ingestion.StartAloneAsync(proxy.Address, ("Messaging:Subscribers:0", _queue));
+        var (service, database) = await ingestion.StartIsolatedAsync(proxy.Address, ("Messaging:Subscribers:0", _queue));
         await using var stopping = service;
         await using var closing = database;
         var received = new ConcurrentDictionary<Guid, int>();
@@ -168,7 +168,7 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
     }
 
     [Fact]
-    public async Task What_comes_without_a_notification_is_published_too()
+    public async Task Outbox_rows_without_a_notification_are_published_too()
     {
         var database = await ingestion.CreateDatabaseAsync();
         await using var service = await ingestion.StartOnAsync(database);
@@ -182,7 +182,7 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
     }
 
     [Fact]
-    public async Task What_waits_is_published_in_the_order_in_which_it_was_recorded()
+    public async Task The_backlog_is_published_in_recorded_order()
     {
         var database = await ingestion.CreateDatabaseAsync();
         await (await ingestion.StartOnAsync(database)).DisposeAsync();
@@ -212,9 +212,9 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
     }
 
     [Fact]
-    public async Task A_full_backlog_shuts_the_door_with_503_and_opens_it_again()
+    public async Task A_full_backlog_causes_503_until_it_drains()
     {
-        var (service, database) = await ingestion.StartAloneAsync(
+        var (service, database) = await ingestion.StartIsolatedAsync(
             null, ("Messaging:Subscribers:0", "none-such"), ("Ingestion:MaxBacklog", "5"));
         await using var stopping = service;
         await using var closing = database;

@@ -15,7 +15,7 @@ public sealed class BusinessKeyMigrationTests(IngestionFixture ingestion) : ICla
         """;
 
     [Fact]
-    public async Task What_was_stored_before_there_were_keys_counts_as_taken()
+    public async Task Events_stored_before_business_keys_existed_count_as_duplicates()
     {
         var database = await ingestion.CreateDatabaseAsync();
         await using (var before = await ingestion.StartOnAsync(database))
@@ -36,7 +36,7 @@ public sealed class BusinessKeyMigrationTests(IngestionFixture ingestion) : ICla
     }
 
     [Fact]
-    public async Task Orders_and_costs_that_were_stored_before_are_found_by_refunds_and_changes_of_stock()
+    public async Task Orders_and_costs_stored_earlier_are_found_by_refunds_and_stock_changes()
     {
         const string Order = """
             {"event":"Order Completed","userId":"u","properties":{"order_id":"old","products":[
@@ -77,6 +77,6 @@ public sealed class BusinessKeyMigrationTests(IngestionFixture ingestion) : ICla
         var reply = await IngestionFixture.SendAsync(service, "/v1/batch", IngestionFixture.Batch(
             Refund.Replace("ID", $"{messageId}-1", StringComparison.Ordinal),
             Dispute.Replace("ID", $"{messageId}-2", StringComparison.Ordinal)));
-        return [reply.StatusOf(0), reply.StatusOf(1)];
+        return [reply.GetStatus(0), reply.GetStatus(1)];
     }
 }

@@ -6,7 +6,7 @@ namespace Ecom.IntegrationTests.Ingestion;
 public sealed class ClientTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Fact]
-    public async Task A_storefront_gets_typed_verdicts()
+    public async Task A_storefront_gets_typed_results()
     {
         using var http = ingestion.Service.CreateClient("ingest");
         var client = new IngestionClient(http);

@@ -1,7 +1,7 @@
 using Dapper;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
@@ -15,7 +15,7 @@ public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixt
         """;
 
     [Fact]
-    public async Task A_refund_that_names_its_order_alone_gives_all_of_it_back_once()
+    public async Task A_refund_with_only_an_order_id_refunds_the_full_order_once()
     {
         await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(Order));
         string Whole(string id) => Refund(id, "back-1", "");
@@ -23,13 +23,13 @@ public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixt
         var first = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(Whole("whole-1")));
         var again = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(Whole("whole-2")));
 
-        Assert.Equal(("accepted", "duplicate"), (first.StatusOf(0), again.StatusOf(0)));
+        Assert.Equal(("accepted", "duplicate"), (first.GetStatus(0), again.GetStatus(0)));
         var refund = await MessageAsync<OrderRefunded>("whole-1");
         Assert.Equal((1700, 2, 2), (refund.Total.Amount, refund.Lines.Count, refund.Lines[0].Quantity));
     }
 
     [Fact]
-    public async Task After_a_partial_refund_the_order_alone_gives_back_the_rest()
+    public async Task After_a_partial_refund_an_order_id_alone_refunds_the_rest()
     {
         var order = Order.Replace("back-1", "back-4", StringComparison.Ordinal);
         await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(
@@ -42,7 +42,7 @@ public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixt
             Refund("rest", "back-4", "")));
         var nothing = await ingestion.SendAsync("/v1/track", Refund("more", "back-4", "", """ "refund_id":"r-9", """));
 
-        Assert.Equal(["duplicate", "accepted", "accepted"], Enumerable.Range(0, 3).Select(reply.StatusOf));
+        Assert.Equal(["duplicate", "accepted", "accepted"], Enumerable.Range(0, 3).Select(reply.GetStatus));
         var rest = await MessageAsync<OrderRefunded>("rest");
         Assert.Equal(("a", 1), (Assert.Single(rest.Lines).ProductId, rest.Lines[0].Quantity));
         Assert.Equal((900, 900), (rest.Total.Amount, rest.Total.BaseAmount));
@@ -50,20 +50,20 @@ public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixt
     }
 
     [Fact]
-    public async Task More_money_than_was_paid_leaves_nothing_to_refund()
+    public async Task Refunding_more_than_was_paid_leaves_nothing_to_refund()
     {
         var order = Order.Replace("back-1", "back-5", StringComparison.Ordinal);
         var reply = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(
             order, Refund("generous", "back-5", "", """ "total":27, """), Refund("whole", "back-5", "")));
 
-        Assert.Equal([null, null, "nothing_left"], Enumerable.Range(0, 3).Select(reply.ReasonOf));
+        Assert.Equal([null, null, "nothing_left"], Enumerable.Range(0, 3).Select(reply.GetReason));
     }
 
     [Theory]
     [InlineData("userId", "")]
     [InlineData("userId", """ "total":5, """)]
     [InlineData("anonymousId", """ "total":5, """)]
-    public async Task A_refund_belongs_to_whom_the_order_does(string field, string total)
+    public async Task A_refund_belongs_to_the_owner_of_its_order(string field, string total)
     {
         var id = $"owned-{field}-{total.Length}";
         await ingestion.SendAsync(
@@ -78,22 +78,22 @@ public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixt
     }
 
     [Fact]
-    public async Task Goods_without_prices_went_back_at_what_was_paid()
+    public async Task Products_without_prices_are_refunded_at_the_price_paid()
     {
         var order = Order.Replace("back-1", "back-2", StringComparison.Ordinal);
         var reply = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(
             order, Refund("part-1", "back-2", """,{"product_id":"a","quantity":1}"""),
             Refund("part-2", "back-2", """,{"product_id":"z"}""")));
 
-        Assert.Equal([null, null, "price_missing"], Enumerable.Range(0, 3).Select(reply.ReasonOf));
+        Assert.Equal([null, null, "price_missing"], Enumerable.Range(0, 3).Select(reply.GetReason));
         var refund = await MessageAsync<OrderRefunded>("part-1");
         Assert.Equal((500, 500), (refund.Total.Amount, refund.Lines[0].UnitPrice.Amount));
     }
 
     [Fact]
-    public async Task A_refund_without_a_currency_is_in_that_of_its_order()
+    public async Task A_refund_without_a_currency_uses_the_currency_of_its_order()
     {
-        var (service, database) = await ingestion.StartAloneAsync(
+        var (service, database) = await ingestion.StartIsolatedAsync(
             null, ("Ingestion:Rates:0:Currency", "EUR"), ("Ingestion:Rates:0:Rate", "0.8"),
             ("Ingestion:Rates:1:Currency", "JPY"), ("Ingestion:Rates:1:Rate", "0.005"));
         await using var running = service;
@@ -120,7 +120,7 @@ public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixt
     }
 
     [Fact]
-    public async Task A_refund_that_is_ahead_of_its_order_is_kept_and_taken_later()
+    public async Task A_refund_that_arrives_before_its_order_is_stored_and_accepted_later()
     {
         var early = await ingestion.SendAsync("/v1/track", Refund("early", "back-3", ""));
         Assert.Equal("order_unknown", early.Body.GetProperty("reason").GetString());
@@ -176,7 +176,7 @@ public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixt
     }
 
     [Fact]
-    public async Task A_merged_product_keeps_what_is_not_stated()
+    public async Task A_merged_product_keeps_omitted_fields()
     {
         await PutAsync("merged", """{"name":"Mug","brand":"Lumen","price":5,"stock":9}""");
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Dapper;
 using Ecom.Contracts.Customers;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
 using Ecom.Testing;
 using Npgsql;
 using Xunit;
@@ -123,7 +123,7 @@ public sealed class ConsentTests(IngestionFixture ingestion) : IClassFixture<Ing
     }
 
     [Fact]
-    public async Task The_source_is_kept_and_unknown_fields_are_reported()
+    public async Task The_source_is_stored_and_unknown_fields_are_reported()
     {
         var reply = await SendAsync(
             "'traits':{'consents':[{'purpose':'marketing','granted':true,'source':'checkout','form':7}]}");

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Ecom.Contracts.Behaviour;
-using Ecom.Ingestion.Storage;
+using Ecom.Ingestion.Operations;
 using Ecom.Testing;
 using Npgsql;
 using Xunit;
@@ -11,7 +11,7 @@ namespace Ecom.IntegrationTests.Ingestion;
 public sealed class CustomEventLogTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Fact]
-    public async Task They_are_kept_counted_found_given_out_and_forgotten()
+    public async Task Custom_events_are_stored_counted_searched_exported_and_erased()
     {
         var before = await ingestion.GetAsync("/v1/summary", "ops");
         var sent = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(
@@ -36,7 +36,7 @@ public sealed class CustomEventLogTests(IngestionFixture ingestion) : IClassFixt
     }
 
     [Fact]
-    public async Task Whoever_reads_the_log_gets_them_only_if_asked_for()
+    public async Task The_log_returns_custom_events_only_on_request()
     {
         await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(
             Custom("log-1", "Chat Opened", "log-customer", "{}"), IngestionFixture.View("log-2", "log-customer")));
@@ -58,9 +58,9 @@ public sealed class CustomEventLogTests(IngestionFixture ingestion) : IClassFixt
     }
 
     [Fact]
-    public async Task Names_beyond_the_limit_are_taken_and_counted_together()
+    public async Task Names_beyond_the_limit_are_accepted_and_counted_together()
     {
-        var (service, database) = await ingestion.StartAloneAsync(null, ("Ingestion:MaxEventNames", "2"));
+        var (service, database) = await ingestion.StartIsolatedAsync(null, ("Ingestion:MaxEventNames", "2"));
         await using var stopping = service;
         await using var closing = database;
         foreach (var name in new[] { "First", "Second", "Order 1001 Seen", "Order 1002 Seen", "First" })
@@ -76,12 +76,12 @@ public sealed class CustomEventLogTests(IngestionFixture ingestion) : IClassFixt
     }
 
     [Fact]
-    public async Task A_search_by_name_reads_what_it_gives()
+    public async Task A_search_by_name_reads_only_the_rows_it_returns()
     {
-        var (service, database) = await ingestion.StartAloneAsync();
+        var (service, database) = await ingestion.StartIsolatedAsync();
         await using var stopping = service;
         await using var closing = database;
-        await IngestionFixture.MakeDaysAsync(service);
+        await IngestionFixture.CreatePartitionsAsync(service);
         await using var connection = await database.OpenConnectionAsync();
         await using (var fill = new NpgsqlCommand(
             """
@@ -98,7 +98,7 @@ public sealed class CustomEventLogTests(IngestionFixture ingestion) : IClassFixt
         }
 
         var plan = string.Empty;
-        var search = RecentEvents.OfOneName.Replace("@name", "'Rare'", StringComparison.Ordinal)
+        var search = RecentEventReader.ByName.Replace("@name", "'Rare'", StringComparison.Ordinal)
             .Replace("@limit", "20", StringComparison.Ordinal);
         await using var explain = new NpgsqlCommand($"explain (analyze) {search}", connection);
         await using var row = await explain.ExecuteReaderAsync();

@@ -15,7 +15,7 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
     : IClassFixture<IngestionFixture>, IClassFixture<Backends>
 {
     [Fact]
-    public async Task A_read_only_server_answers_503_and_takes_events_again_afterwards()
+    public async Task A_read_only_server_causes_503_until_it_is_writable_again()
     {
         var server = await backends.StartOwnPostgresAsync();
         await using var alone = await StartAsync(await server.CreateDatabaseAsync("ingestion"));
@@ -23,18 +23,18 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
 
         await server.ExecuteAsync("alter system set default_transaction_read_only = on");
         await server.ExecuteAsync("select pg_reload_conf()");
-        await alone.RefusesAsync("a", "PostgreSQL is read-only");
-        await alone.RefusesAsync("b", "PostgreSQL is read-only");
+        await alone.RejectsAsync("a", "PostgreSQL is read-only");
+        await alone.RejectsAsync("b", "PostgreSQL is read-only");
         await alone.IsReadyAsync(false);
 
         await server.ExecuteAsync("alter system reset default_transaction_read_only");
         await server.ExecuteAsync("select pg_reload_conf()");
         await alone.IsReadyAsync(true);
-        await alone.TakesAgainAsync();
+        await alone.AcceptsAgainAsync();
     }
 
     [Fact]
-    public async Task Sessions_that_began_read_only_are_thrown_away()
+    public async Task Sessions_that_started_read_only_are_discarded()
     {
         var database = await ingestion.CreateDatabaseAsync();
         await using var alone = await StartAsync(database);
@@ -44,34 +44,34 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
         // A database setting applies only to new sessions, so end the current ones.
         await alone.ExecuteAsync($"alter database \"{name}\" set default_transaction_read_only = on");
         await alone.EndSessionsAsync();
-        await alone.RefusesAsync("a", "PostgreSQL is read-only");
-        await alone.RefusesAsync("b", "PostgreSQL is read-only");
+        await alone.RejectsAsync("a", "PostgreSQL is read-only");
+        await alone.RejectsAsync("b", "PostgreSQL is read-only");
         await alone.IsReadyAsync(false);
 
         await alone.ExecuteAsync($"alter database \"{name}\" reset default_transaction_read_only");
-        await alone.TakesAgainAsync();
+        await alone.AcceptsAgainAsync();
         await alone.IsReadyAsync(true);
     }
 
     [Fact]
-    public async Task A_server_that_stops_and_starts_is_found_again()
+    public async Task The_service_reconnects_after_a_server_restart()
     {
         var server = await backends.StartOwnPostgresAsync();
         await using var alone = await StartAsync(await server.CreateDatabaseAsync("ingestion"));
         Assert.Equal("accepted", await alone.StatusAsync("a"));
 
         await server.StopAsync();
-        await alone.RefusesAsync("a", "PostgreSQL cannot be reached");
-        await alone.RefusesAsync("b", "PostgreSQL cannot be reached");
+        await alone.RejectsAsync("a", "PostgreSQL cannot be reached");
+        await alone.RejectsAsync("b", "PostgreSQL cannot be reached");
         await alone.IsReadyAsync(false);
 
         await server.StartAsync();
-        await alone.TakesAgainAsync();
+        await alone.AcceptsAgainAsync();
         await alone.IsReadyAsync(true);
     }
 
     [Fact]
-    public async Task A_server_without_a_connection_left_answers_503()
+    public async Task A_server_without_free_connections_causes_503()
     {
         var database = await ingestion.CreateDatabaseAsync();
         await using var alone = await StartAsync(database);
@@ -81,15 +81,15 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
         // Limit the database, not the role, which the databases of other tests share.
         await alone.ExecuteAsync($"alter database \"{name}\" connection limit 0");
         await alone.EndSessionsAsync();
-        await alone.RefusesAsync("a", "PostgreSQL has no connection left");
-        await alone.RefusesAsync("b", "PostgreSQL has no connection left");
+        await alone.RejectsAsync("a", "PostgreSQL has no connection left");
+        await alone.RejectsAsync("b", "PostgreSQL has no connection left");
 
         await alone.ExecuteAsync($"alter database \"{name}\" connection limit -1");
-        await alone.TakesAgainAsync();
+        await alone.AcceptsAgainAsync();
     }
 
     [Fact]
-    public async Task A_full_disk_answers_503_and_what_was_accepted_before_is_there()
+    public async Task A_full_disk_causes_503_and_earlier_events_are_intact()
     {
         const int BatchEvents = 200;
         var clock = new SetClock(new DateTimeOffset(2026, 3, 1, 12, 0, 0, TimeSpan.Zero));
@@ -108,8 +108,8 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
             Assert.True(batch < 100, "The disk never became full.");
         }
 
-        AssertRefused(reply, "The disk of PostgreSQL is full");
-        await alone.RefusesManyAsync(Batch(batch), "The disk of PostgreSQL is full");
+        AssertRejected(reply, "The disk of PostgreSQL is full");
+        await alone.RejectsManyAsync(Batch(batch), "The disk of PostgreSQL is full");
         Assert.Equal(accepted, await alone.CountAsync());
 
         await disk.GrowAsync();
@@ -134,23 +134,23 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
     [InlineData("58030", "PostgreSQL cannot use its files")]
     [InlineData("40P01", "PostgreSQL is busy")]
     [InlineData("55P03", "PostgreSQL is busy")]
-    public async Task Every_fault_of_the_server_answers_503_with_its_name(string state, string title)
+    public async Task Every_server_failure_causes_503_with_its_own_title(string state, string title)
     {
         await using var alone = await StartAsync(await ingestion.CreateDatabaseAsync());
         Assert.Equal("accepted", await alone.StatusAsync("a"));
 
         await alone.FailWritesAsync(state);
-        await alone.RefusesAsync("b", title);
+        await alone.RejectsAsync("b", title);
         Reply[] together = await Task.WhenAll(
             Enumerable.Range(0, 20)
                 .Select(i => alone.SendAsync(IngestionFixture.Batch(IngestionFixture.View($"{i}")))));
-        Assert.All(together, reply => AssertRefused(reply, title));
+        Assert.All(together, reply => AssertRejected(reply, title));
 
-        await alone.MendWritesAsync();
-        await alone.TakesAgainAsync();
+        await alone.RestoreWritesAsync();
+        await alone.AcceptsAgainAsync();
     }
 
-    private static void AssertRefused(Reply reply, string title)
+    private static void AssertRejected(Reply reply, string title)
     {
         Assert.Equal(503, reply.Status);
         Assert.Equal("application/problem+json", reply.MediaType);
@@ -158,38 +158,38 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
         Assert.NotNull(reply.Headers.RetryAfter?.Delta);
     }
 
-    private async Task<Alone> StartAsync(TestDatabase database, TimeProvider? clock = null) =>
+    private async Task<IsolatedService> StartAsync(TestDatabase database, TimeProvider? clock = null) =>
         new(await ingestion.StartOnAsync(database, clock), database);
 
     /// <summary>A service with its own database.</summary>
-    private sealed class Alone(ServiceHost service, TestDatabase database) : IAsyncDisposable
+    private sealed class IsolatedService(ServiceHost service, TestDatabase database) : IAsyncDisposable
     {
         public Task<Reply> SendAsync(string json) => IngestionFixture.SendAsync(service, "/v1/batch", json);
 
         public async Task<string> StatusAsync(string messageId) =>
-            (await SendAsync(IngestionFixture.Batch(IngestionFixture.View(messageId)))).StatusOf(0);
+            (await SendAsync(IngestionFixture.Batch(IngestionFixture.View(messageId)))).GetStatus(0);
 
-        public Task RefusesAsync(string messageId, string title) =>
-            RefusesManyAsync(IngestionFixture.Batch(IngestionFixture.View(messageId)), title);
+        public Task RejectsAsync(string messageId, string title) =>
+            RejectsManyAsync(IngestionFixture.Batch(IngestionFixture.View(messageId)), title);
 
         // The first responses may still report the terminated sessions, or arrive before the sessions have read a
         // changed setting, because the server signals them without waiting.
-        public async Task RefusesManyAsync(string json, string title)
+        public async Task RejectsManyAsync(string json, string title)
         {
             var reply = await Eventually.ReadAsync(
                 () => SendAsync(json),
                 sent => sent.Body.TryGetProperty("title", out var read) && read.GetString() == title);
-            AssertRefused(reply, title);
+            AssertRejected(reply, title);
         }
 
         /// <summary>
         /// Asserts that "a", accepted earlier, is stored once, and that "b", rejected earlier, is now accepted once.
         /// </summary>
-        public async Task TakesAgainAsync()
+        public async Task AcceptsAgainAsync()
         {
-            Assert.Equal("duplicate", await TakenAsync("a"));
-            Assert.Equal("accepted", await TakenAsync("b"));
-            Assert.Equal("duplicate", await TakenAsync("b"));
+            Assert.Equal("duplicate", await AcceptedAsync("a"));
+            Assert.Equal("accepted", await AcceptedAsync("b"));
+            Assert.Equal("duplicate", await AcceptedAsync("b"));
             Assert.Equal(2, await CountAsync());
             await using var connection = new NpgsqlConnection(database.ConnectionString);
             Assert.Equal(2, await connection.ExecuteScalarAsync<long>("select count(distinct message_id) from events"));
@@ -198,16 +198,16 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
         }
 
         // One session may still reject writes when another already accepts them.
-        private async Task<string> TakenAsync(string messageId) => (await Eventually.ReadAsync(
+        private async Task<string> AcceptedAsync(string messageId) => (await Eventually.ReadAsync(
             () => SendAsync(IngestionFixture.Batch(IngestionFixture.View(messageId))),
-            reply => reply.Status == 202)).StatusOf(0);
+            reply => reply.Status == 202)).GetStatus(0);
 
         public Task IsReadyAsync(bool isReady) => Eventually.ReadAsync(
             async () =>
             {
                 using var client = service.CreateClient();
-                using var answer = await client.GetAsync("/health/ready");
-                return (int)answer.StatusCode;
+                using var response = await client.GetAsync("/health/ready");
+                return (int)response.StatusCode;
             },
             status => status == (isReady ? 200 : 503));
 
@@ -224,7 +224,7 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
             for each row execute function {database.Schema}.fail()
             """);
 
-        public Task MendWritesAsync() => ExecuteAsync($"drop trigger fail on {database.Schema}.events");
+        public Task RestoreWritesAsync() => ExecuteAsync($"drop trigger fail on {database.Schema}.events");
 
         public Task EndSessionsAsync() => ExecuteAsync("""
             select pg_terminate_backend(pid) from pg_stat_activity

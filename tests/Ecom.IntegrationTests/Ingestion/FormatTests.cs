@@ -10,7 +10,7 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
     private const string Google = $"/mp/collect?measurement_id=G-1&api_secret={Key}";
 
     [Fact]
-    public async Task A_purchase_of_google_is_an_order_that_counts_once()
+    public async Task A_google_purchase_is_an_order_that_counts_once()
     {
         var purchase = new SentRequest(Google, """
             {"client_id":"g-1.2","user_id":"google-ann","timestamp_micros":"1771000000000000","events":[
@@ -24,8 +24,8 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
         var first = await purchase.ToAsync(ingestion.Service);
         var again = await purchase.ToAsync(ingestion.Service);
 
-        Assert.Equal((200, "accepted"), (first.Status, first.StatusOf(0)));
-        Assert.Equal((200, "duplicate", "duplicate"), (again.Status, again.StatusOf(0), again.StatusOf(1)));
+        Assert.Equal((200, "accepted"), (first.Status, first.GetStatus(0)));
+        Assert.Equal((200, "duplicate", "duplicate"), (again.Status, again.GetStatus(0), again.GetStatus(1)));
         var order = await BodyAsync("google-ann", "OrderPlaced");
         Assert.Equal("g-order", order.GetProperty("orderId").GetString());
         Assert.Equal("2026-02-13T16:26:40+00:00", order.GetProperty("placedAt").GetString());
@@ -36,7 +36,7 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
     }
 
     [Fact]
-    public async Task What_google_says_of_a_known_user_identifies_them_and_only_denied_is_a_refusal()
+    public async Task A_google_event_identifies_a_known_user_and_only_denied_withdraws_consent()
     {
         const string Said = """
             "user_properties":{"city":{"value":"Cork"},"gender":"odd"},"events":[{"name":"view_cart"}],
@@ -45,7 +45,7 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
 
         var known = await new SentRequest(Google, $$"""{"user_id":"google-cy",{{Said}}}""").ToAsync(ingestion.Service);
 
-        Assert.Equal((200, "accepted", "accepted"), (known.Status, known.StatusOf(0), known.StatusOf(1)));
+        Assert.Equal((200, "accepted", "accepted"), (known.Status, known.GetStatus(0), known.GetStatus(1)));
         var identified = await BodyAsync("google-cy", "CustomerIdentified");
         Assert.Equal("Cork", identified.GetProperty("city").GetString());
         Assert.Equal(
@@ -55,7 +55,7 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
     }
 
     [Fact]
-    public async Task Each_product_that_google_tells_of_at_once_has_a_view()
+    public async Task Each_product_of_a_google_event_gets_a_view()
     {
         var reply = await new SentRequest(Google, """
             {"client_id":"g-3","events":[
@@ -83,7 +83,7 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
     [InlineData("""{"client_id":"x","timestamp_micros":"\ud83d","events":[{"name":"search"}]}""", 422, "$.timestamp")]
     [InlineData("""{"events":[{"name":"view_cart","\ud83d":1,"params":{"\ud83d":1}}]}""", 400, "name of a field")]
     [InlineData("""{"events":[{"name":"view_cart"}]}""", 422, "missing_user")]
-    public async Task What_google_would_swallow_is_refused_with_its_reason(string json, int status, string reason)
+    public async Task Input_that_google_would_drop_is_rejected_with_a_reason(string json, int status, string reason)
     {
         var reply = await new SentRequest(Google, json).ToAsync(ingestion.Service);
 
@@ -92,7 +92,7 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
     }
 
     [Fact]
-    public async Task A_short_request_does_not_become_a_long_one()
+    public async Task A_small_request_cannot_expand_into_a_large_one()
     {
         var items = string.Join(',', Enumerable.Repeat("{}", 100_000));
         var many = await new SentRequest(
@@ -129,7 +129,7 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
     }
 
     [Fact]
-    public async Task A_cloud_event_may_hold_an_event_of_ours_and_come_in_a_batch_or_in_headers()
+    public async Task A_cloud_event_can_wrap_a_native_event_in_batch_or_binary_mode()
     {
         var view = IngestionFixture.View("in-cloud", "cloud-view");
         var batch = await new SentRequest("/v1/events", $$"""
@@ -152,14 +152,14 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
             },
         }.ToAsync(ingestion.Service);
 
-        Assert.Equal(["accepted", "rejected", "rejected"], Enumerable.Range(0, 3).Select(batch.StatusOf));
-        Assert.Equal(("event_missing", "not_an_object"), (batch.ReasonOf(1), batch.ReasonOf(2)));
+        Assert.Equal(["accepted", "rejected", "rejected"], Enumerable.Range(0, 3).Select(batch.GetStatus));
+        Assert.Equal(("event_missing", "not_an_object"), (batch.GetReason(1), batch.GetReason(2)));
         Assert.Equal(202, binary.Status);
         Assert.Equal("mug", (await BodyAsync("cloud-header", "Searched")).GetProperty("query").GetString());
     }
 
     [Fact]
-    public async Task What_is_not_a_cloud_event_is_refused_with_the_right_address()
+    public async Task A_body_that_is_not_a_cloud_event_is_rejected_with_the_right_address()
     {
         var reply = await new SentRequest("/v1/events", IngestionFixture.View("lost")) { User = Key }
             .ToAsync(ingestion.Service);

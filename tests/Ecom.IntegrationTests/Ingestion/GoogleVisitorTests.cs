@@ -23,13 +23,13 @@ public sealed class GoogleVisitorTests(IngestionFixture ingestion) : IClassFixtu
             """);
 
         var source = (await BodyAsync("g-visit")).GetProperty("source");
-        Assert.Equal(("IE", "tablet"), (TextOf(source, "ipCountry"), TextOf(source, "deviceKind")));
+        Assert.Equal(("IE", "tablet"), (GetText(source, "ipCountry"), GetText(source, "deviceKind")));
         Assert.Equal((await BodyAsync("s-visit")).GetProperty("source").ToString(), source.ToString());
         Assert.Equal(["$.user_location property_not_kept", "$.device property_not_kept"], google);
     }
 
     [Fact]
-    public async Task An_address_among_the_parameters_is_hashed_and_a_robot_stays_one_on_any_device()
+    public async Task An_address_in_the_parameters_is_hashed_and_a_bot_is_detected_on_any_device()
     {
         var ignored = await SendAsync("""
             "user_id":"g-own","device":{"category":"mobile","model":""},"user_location":[],"events":[
@@ -39,8 +39,8 @@ public sealed class GoogleVisitorTests(IngestionFixture ingestion) : IClassFixtu
         var body = await BodyAsync("g-own");
         var source = body.GetProperty("source");
         Assert.Equal("score", Assert.Single(body.GetProperty("properties").EnumerateObject()).Name);
-        Assert.Matches("^[0-9a-f]{32}$", TextOf(source, "ipHash"));
-        Assert.Equal(("mobile", true), (TextOf(source, "deviceKind"), source.GetProperty("isBot").GetBoolean()));
+        Assert.Matches("^[0-9a-f]{32}$", GetText(source, "ipHash"));
+        Assert.Equal(("mobile", true), (GetText(source, "deviceKind"), source.GetProperty("isBot").GetBoolean()));
         Assert.Empty(ignored);
     }
 
@@ -49,7 +49,7 @@ public sealed class GoogleVisitorTests(IngestionFixture ingestion) : IClassFixtu
     [InlineData(""" "device":"mobile" """, "$.device property_not_kept")]
     [InlineData(""" "user_location":{"country_id":"Atlantis"} """, "$.context.country country_unknown")]
     [InlineData(""" "user_data":"ann" """, "$.traits.user_data trait_not_kept")]
-    public async Task What_cannot_be_read_is_named_and_costs_no_event(string field, string ignored) => Assert.Equal(
+    public async Task Unreadable_fields_are_reported_and_the_event_is_kept(string field, string ignored) => Assert.Equal(
         [ignored], await SendAsync($$""" "user_id":"g-odd",{{field}},"events":[{"name":"view_cart"}] """));
 
     [Fact]
@@ -78,7 +78,7 @@ public sealed class GoogleVisitorTests(IngestionFixture ingestion) : IClassFixtu
     }
 
     [Fact]
-    public async Task Googles_hashes_are_not_kept_as_properties_either()
+    public async Task Google_hashes_are_not_stored_as_properties_either()
     {
         var ignored = await SendAsync($$"""
             "user_id":"g-lead","events":[{"name":"lead","params":{"user_data":{"sha256_phone_number":"{{Hash}}"} } }]
@@ -89,7 +89,7 @@ public sealed class GoogleVisitorTests(IngestionFixture ingestion) : IClassFixtu
     }
 
     [Fact]
-    public async Task What_is_personal_is_recognised_inside_other_properties_too()
+    public async Task Personal_data_is_recognised_inside_other_properties_too()
     {
         var ignored = await SendAsync("""
             "user_id":"g-deep","events":[{"name":"lead","params":{
@@ -99,7 +99,7 @@ public sealed class GoogleVisitorTests(IngestionFixture ingestion) : IClassFixtu
         var kept = (await BodyAsync("g-deep")).GetProperty("properties");
         Assert.Equal(["$.properties.contact.address property_not_kept"], ignored);
         Assert.Equal(["contact.kind", "contact.phone_number"], kept.EnumerateObject().Select(one => one.Name).Order());
-        Assert.Matches("^[0-9a-f]{32}$", TextOf(kept, "contact.phone_number"));
+        Assert.Matches("^[0-9a-f]{32}$", GetText(kept, "contact.phone_number"));
     }
 
     [Theory]
@@ -114,11 +114,11 @@ public sealed class GoogleVisitorTests(IngestionFixture ingestion) : IClassFixtu
             """);
 
         var body = await BodyAsync($"g-{name}");
-        Assert.Equal("trade", TextOf(body.GetProperty("properties"), "kind"));
+        Assert.Equal("trade", GetText(body.GetProperty("properties"), "kind"));
         Assert.DoesNotContain(clear, body.ToString(), StringComparison.Ordinal);
     }
 
-    private static string? TextOf(JsonElement parent, string name) => parent.GetProperty(name).GetString();
+    private static string? GetText(JsonElement parent, string name) => parent.GetProperty(name).GetString();
 
     // Returns the fields that the results report as ignored.
     private async Task<string[]> SendAsync(string fields)
@@ -129,7 +129,7 @@ public sealed class GoogleVisitorTests(IngestionFixture ingestion) : IClassFixtu
         return [.. reply.Body.GetProperty("results").EnumerateArray()
             .Where(result => result.TryGetProperty("ignored", out _))
             .SelectMany(result => result.GetProperty("ignored").EnumerateArray())
-            .Select(one => $"{TextOf(one, "path")} {TextOf(one, "reason")}")];
+            .Select(one => $"{GetText(one, "path")} {GetText(one, "reason")}")];
     }
 
     private async Task<JsonElement> BodyAsync(string customerId) => JsonSerializer.Deserialize<JsonElement>(

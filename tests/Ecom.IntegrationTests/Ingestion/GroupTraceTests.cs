@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using Dapper;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Xunit;
 
@@ -15,16 +15,16 @@ public sealed class GroupTraceTests(IngestionFixture ingestion) : IClassFixture<
     {
         using var exported = new ExportedSpans(ingestion.Service.Services);
         var alone = await SendAsync();
-        Assert.Contains(exported.Of(alone), IsWrite);
+        Assert.Contains(exported.Find(alone), IsWrite);
 
         var traces = await Eventually.ReadAsync(
-            SendTogetherAsync, sent => sent.SelectMany(exported.Of).Any(span => span.DisplayName == "write group"));
+            SendTogetherAsync, sent => sent.SelectMany(exported.Find).Any(span => span.DisplayName == "write group"));
 
-        var groups = traces.SelectMany(exported.Of).Where(span => span.DisplayName == "write group").ToArray();
+        var groups = traces.SelectMany(exported.Find).Where(span => span.DisplayName == "write group").ToArray();
         Assert.All(groups, group => Assert.Contains(
-            exported.Of(group.TraceId), span => IsWrite(span) && span.ParentSpanId == group.SpanId));
+            exported.Find(group.TraceId), span => IsWrite(span) && span.ParentSpanId == group.SpanId));
         Assert.Equivalent(
-            traces.Where(trace => !exported.Of(trace).Any(IsWrite)).Select(trace => $"{trace}"),
+            traces.Where(trace => !exported.Find(trace).Any(IsWrite)).Select(trace => $"{trace}"),
             groups.SelectMany(group => group.Links).Select(link => $"{link.Context.TraceId}"),
             strict: true);
 
@@ -52,12 +52,12 @@ public sealed class GroupTraceTests(IngestionFixture ingestion) : IClassFixture<
     {
         var trace = ActivityTraceId.CreateRandom();
         using var client = new HttpClient(new SocketsHttpHandler { ActivityHeadersPropagator = null });
-        client.DefaultRequestHeaders.Add("X-Api-Key", ServiceHost.KeyOf(Scopes.Ingest));
-        client.DefaultRequestHeaders.Add("traceparent", ExportedSpans.ParentIn(trace, sampled: true));
+        client.DefaultRequestHeaders.Add("X-Api-Key", ServiceHost.GetKey(Scopes.Ingest));
+        client.DefaultRequestHeaders.Add("traceparent", ExportedSpans.CreateParent(trace, sampled: true));
         using var body = new StringContent(
             IngestionFixture.Batch([IngestionFixture.View($"traced-{trace}")]), Encoding.UTF8, "application/json");
-        using var answer = await client.PostAsync(new Uri(ingestion.Service.Address, "/v1/batch"), body);
-        answer.EnsureSuccessStatusCode();
+        using var response = await client.PostAsync(new Uri(ingestion.Service.Address, "/v1/batch"), body);
+        response.EnsureSuccessStatusCode();
         return trace;
     }
 }

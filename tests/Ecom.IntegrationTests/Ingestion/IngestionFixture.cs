@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.Json;
 using Dapper;
 using Ecom.Ingestion;
-using Ecom.Ingestion.Storage;
+using Ecom.Ingestion.RawLog;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -40,7 +40,7 @@ public sealed class IngestionFixture : IAsyncLifetime
     public Task<ServiceHost> StartReplicaAsync() => StartAsync(TestDatabase, null);
 
     /// <summary>Starts the service on a database of its own.</summary>
-    public async Task<(ServiceHost Service, NpgsqlDataSource Database)> StartAloneAsync(
+    public async Task<(ServiceHost Service, NpgsqlDataSource Database)> StartIsolatedAsync(
         Uri? broker = null, params (string Key, string Value)[] more)
     {
         var database = await _backends.CreateDatabaseAsync("ingestion");
@@ -91,9 +91,9 @@ public sealed class IngestionFixture : IAsyncLifetime
     /// Creates all that the job would. Otherwise the job would wait for a test's open transaction and block all
     /// writers.
     /// </remarks>
-    public static async Task MakeDaysAsync(ServiceHost service)
+    public static async Task CreatePartitionsAsync(ServiceHost service)
     {
-        var partitions = service.Services.GetRequiredService<EventPartitions>();
+        var partitions = service.Services.GetRequiredService<EventPartitionStore>();
         var today = DateOnly.FromDateTime(DateTime.UtcNow);
         for (var ahead = 0; ahead <= new IngestionOptions().PartitionDaysAhead; ahead++)
         {
@@ -161,7 +161,7 @@ public sealed record Reply(int Status, string? MediaType, HttpResponseHeaders He
 {
     public JsonElement Result(int index) => Body.GetProperty("results")[index];
 
-    public string StatusOf(int index) => Result(index).GetProperty("status").GetString()!;
+    public string GetStatus(int index) => Result(index).GetProperty("status").GetString()!;
 
-    public string? ReasonOf(int index) => Result(index).GetProperty("reason").GetString();
+    public string? GetReason(int index) => Result(index).GetProperty("reason").GetString();
 }

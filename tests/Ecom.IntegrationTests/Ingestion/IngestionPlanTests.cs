@@ -1,12 +1,16 @@
 using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 using Ecom.Ingestion;
+using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.Envelopes;
-using Ecom.Ingestion.Storage;
+using Ecom.Ingestion.Events;
+using Ecom.Ingestion.Operations;
+using Ecom.Ingestion.RawLog;
+using Ecom.Ingestion.Refunds;
 using Ecom.IntegrationTests.Infrastructure;
-using Ecom.ServiceDefaults.Jobs;
-using Ecom.ServiceDefaults.Messaging.Failures;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Messaging.Failures;
+using Ecom.Storage.Jobs;
+using Ecom.Storage.Postgres;
 using Ecom.Testing.Infrastructure;
 using Npgsql;
 using Xunit;
@@ -48,23 +52,23 @@ public sealed class IngestionPlanTests(Backends backends)
         """;
 
     [Fact]
-    public async Task A_page_of_the_log_costs_what_it_gives_however_long_the_log_is()
+    public async Task A_log_page_reads_only_the_rows_it_returns()
     {
         var transaction = await Database.QuerySingleAsync<long>(
             "select transaction_id::text::bigint from events limit 1", null, default);
         foreach (var cursor in new LogCursor[] { default, new(transaction, Many / 3), new(transaction, Many) })
         {
-            await AssertCheapAsync<LogReader>(log => log.ReadAsync(cursor, Page, default), most: Page + 1);
+            await AssertCheapAsync<LogReader>(log => log.ReadAsync(cursor, Page, default), max: Page + 1);
             await AssertCheapAsync<LogReader>(
-                async log => Assert.Equal(cursor.Position < Many, await log.HasMoreAsync(cursor, default)), most: 1);
+                async log => Assert.Equal(cursor.Position < Many, await log.HasMoreAsync(cursor, default)), max: 1);
         }
 
-        await AssertCheapAsync<RecentEvents>(events => events.ReadAsync(Page, default));
-        await AssertCheapAsync<RecentEvents>(events => events.ReadNamedAsync("Rare", Page, default));
-        await AssertCheapAsync<RecentEvents>(events => events.ReadNamedAsync("Usual", Page, default));
+        await AssertCheapAsync<RecentEventReader>(events => events.ReadAsync(Page, default));
+        await AssertCheapAsync<RecentEventReader>(events => events.ReadNamedAsync("Rare", Page, default));
+        await AssertCheapAsync<RecentEventReader>(events => events.ReadNamedAsync("Usual", Page, default));
 
         // A search by kind scans the newest 10,000 events.
-        await AssertCheapAsync<RecentEvents>(events => events.ReadKindAsync("None", Page, default), most: 10_001);
+        await AssertCheapAsync<RecentEventReader>(events => events.ReadKindAsync("None", Page, default), max: 10_001);
     }
 
     [Fact]
@@ -77,9 +81,9 @@ public sealed class IngestionPlanTests(Backends backends)
             update events set customer_id = 'b7' where message_id = '98';
             """);
 
-        await AssertCheapAsync<CustomerData>(
+        await AssertCheapAsync<CustomerDataStore>(
             async data => Assert.Equal(10, (await data.ExportAsync("c7", default))!.Events.Count));
-        await AssertCheapAsync<CustomerData>(
+        await AssertCheapAsync<CustomerDataStore>(
             async data => Assert.True(await data.EraseAsync("c7", default) is { Events: 10, Rejections: 1 }));
     }
 
@@ -93,9 +97,9 @@ public sealed class IngestionPlanTests(Backends backends)
             analyze identities, sign_ins;
             """);
 
-        await AssertCheapAsync<CustomerData>(
+        await AssertCheapAsync<CustomerDataStore>(
             async data => Assert.Equal(10, (await data.ExportAsync("c12", default))!.Events.Count));
-        await AssertCheapAsync<CustomerData>(
+        await AssertCheapAsync<CustomerDataStore>(
             async data => Assert.True(await data.EraseAsync("c12", default) is { Events: 10, Browsers: 0 }));
     }
 
@@ -106,7 +110,7 @@ public sealed class IngestionPlanTests(Backends backends)
             $"{ConnectionString};Maximum Pool Size=1;Max Auto Prepare=40;Auto Prepare Min Usages=1");
         await new LogReader(database).ReadAsync(default, Page, default);
         await new LogReader(database).HasMoreAsync(default, default);
-        await new RecentEvents(database).ReadAsync(Page, default);
+        await new RecentEventReader(database).ReadAsync(Page, default);
         await using var connection = await database.OpenConnectionAsync();
         await using var transaction = await connection.BeginTransactionAsync();
         await LookUpAsync(connection);
@@ -140,10 +144,10 @@ public sealed class IngestionPlanTests(Backends backends)
                 foreach (var state in new[] { null, "parked", "replayed", "discarded" })
                 {
                     // Finding replayed messages may scan the pending ones, but not older ones.
-                    var most = state == "replayed" ? (Many / 10) + Most : Most;
+                    var max = state == "replayed" ? (Many / 10) + MaxRows : MaxRows;
                     var filter = new ParkedFilter(name, null, state);
                     await AssertCheapAsync<ParkedMessages>(
-                        parked => parked.ListAsync(filter, before, Page, default), $"{filter} before {before}", most);
+                        parked => parked.ListAsync(filter, before, Page, default), $"{filter} before {before}", max);
                 }
             }
         }
@@ -151,22 +155,22 @@ public sealed class IngestionPlanTests(Backends backends)
         var waiting = new ParkedFilter(null, null, "parked");
         await AssertCheapAsync<RejectionStore>(store => store.FindAsync(Guid.NewGuid(), default));
         await AssertCheapAsync<ParkedMessages>(parked => parked.FindAsync(Guid.NewGuid(), default));
-        await AssertCheapAsync<ParkedMessages>(parked => parked.CountAsync(waiting, default), most: Many / 10);
+        await AssertCheapAsync<ParkedMessages>(parked => parked.CountAsync(waiting, default), max: Many / 10);
         await AssertCheapAsync<ParkedMessages>(parked => parked.DiscardAsync(waiting, Page, "test", "", default));
         await AssertCheapAsync<ParkedMessages>(
             parked => parked.ReplayAsync(waiting, Page, "test", _ => Task.CompletedTask, default));
     }
 
     [Fact]
-    public async Task What_is_old_goes_in_small_steps()
+    public async Task Old_rows_are_deleted_in_small_batches()
     {
         var before = DateTimeOffset.UtcNow.AddDays(-90);
         await AssertCheapAsync<MessageRetention>(async old => Assert.Equal(20, await old.PruneAsync(default)));
-        await AssertCheapAsync<LogRetention>(
+        await AssertCheapAsync<RetentionStore>(
             async old => Assert.Equal(20, await old.PruneRejectionsAsync(before, default)));
 
         // The number of rows in 256 pages.
-        await AssertCheapAsync<LogRetention>(old => old.PruneKeysAsync("order_keys", before, default), most: 9_000);
+        await AssertCheapAsync<RetentionStore>(old => old.PruneKeysAsync("order_keys", before, default), max: 9_000);
     }
 
     // Runs the log queries of a batch with many aliases and a full refund.
@@ -197,8 +201,8 @@ public sealed class IngestionPlanTests(Backends backends)
             BusinessId = "r",
             FromOrder = new FromOrder(IsWhole: true, HasTotal: false, HasCurrency: false, new HashSet<string>()),
         };
-        await RefundedOrders.CompleteAsync(connection, [refund], default);
-        await Aliases.CheckAsync(
+        await RefundedOrderReader.CompleteAsync(connection, [refund], default);
+        await AliasStore.CheckAsync(
             connection,
             [.. Enumerable.Range(0, 500).Select(number => read with { IsAlias = true, AnonymousId = $"b{number}" })],
             default);

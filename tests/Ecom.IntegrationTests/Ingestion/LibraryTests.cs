@@ -18,7 +18,7 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
         { "java", new SentRequest("/v1/import", Batch("java")) { User = Key, Compression = "gzip" } },
         { "dotnet", new SentRequest("/v1/import", DotNetBatch("dotnet")) { User = Key } },
         { "csharp", new SentRequest("/v1/b", DotNetBatch("csharp")) { ContentType = null, Compression = "gzip" } },
-        { "rudder-phone", OfRudderPhone(Batch("rudder-phone")) },
+        { "rudder-phone", FromRudderPhone(Batch("rudder-phone")) },
         {
             "php", new SentRequest("/v1/batch", Batch("php"))
             {
@@ -130,7 +130,7 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
     [InlineData("""{"type":"page"}""", "browser-ä")]
     [InlineData("""{"type":"page","anonymousId":"own"}""", "own")]
     [InlineData("""{"type":"page","userId":"u"}""", null)]
-    public async Task An_event_that_names_nobody_is_of_the_browser_that_the_header_names(string json, string? expected)
+    public async Task An_event_without_an_identity_belongs_to_the_browser_in_the_header(string json, string? expected)
     {
         var reply = await new SentRequest("/v1/batch", $$"""{"batch":[{{json}}]}""")
         {
@@ -144,7 +144,7 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
     }
 
     [Fact]
-    public async Task A_refused_event_is_a_failure_that_the_library_can_read()
+    public async Task A_rejected_event_returns_an_error_that_the_library_can_read()
     {
         const string Refused = """{"event":"Order Completed","userId":"u","writeKey":"test-ingest"}""";
 
@@ -159,22 +159,22 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
         Assert.Equal("order_id_missing", one.Body.GetProperty("code").GetString());
         Assert.Equal("order_id_missing", all.Body.GetProperty("code").GetString());
         Assert.Equal(JsonValueKind.String, one.Body.GetProperty("message").ValueKind);
-        Assert.Equal("rejected", some.StatusOf(0));
+        Assert.Equal("rejected", some.GetStatus(0));
     }
 
     [Fact]
-    public async Task A_refused_event_does_not_hold_up_a_phone_that_would_send_it_for_ever()
+    public async Task A_rejected_event_does_not_make_a_mobile_library_retry_forever()
     {
-        var reply = await OfRudderPhone("""{"batch":[{"type":"track","event":"Order Completed","userId":"u"}]}""")
+        var reply = await FromRudderPhone("""{"batch":[{"type":"track","event":"Order Completed","userId":"u"}]}""")
             .ToAsync(ingestion.Service);
 
-        Assert.Equal((200, "rejected"), (reply.Status, reply.StatusOf(0)));
+        Assert.Equal((200, "rejected"), (reply.Status, reply.GetStatus(0)));
     }
 
     [Theory]
     [InlineData(2_500, 200, 2_500)]
     [InlineData(2_501, 413, 0)]
-    public async Task A_library_may_send_as_many_events_at_once_as_Segment_takes(int events, int status, int stored)
+    public async Task A_library_may_send_batches_as_large_as_Segment_accepts(int events, int status, int stored)
     {
         var views = Enumerable.Range(0, events).Select(number => IngestionFixture.View($"burst-{events}-{number}"));
 
@@ -198,15 +198,15 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
     }
 
     [Fact]
-    public async Task Two_keys_that_differ_are_refused_and_a_header_counts_alone()
+    public async Task Two_different_keys_are_rejected_and_a_header_key_takes_precedence()
     {
         var body = Batch("two-keys", withKey: true);
 
-        var refused = await new SentRequest("/beacon/v1/batch?writeKey=other", body).ToAsync(ingestion.Service);
+        var rejected = await new SentRequest("/beacon/v1/batch?writeKey=other", body).ToAsync(ingestion.Service);
         var headed = await new SentRequest("/v1/b?writeKey=other", body) { User = Key }.ToAsync(ingestion.Service);
 
-        Assert.Equal(400, refused.Status);
-        Assert.Equal("Two keys", refused.Body.GetProperty("title").GetString());
+        Assert.Equal(400, rejected.Status);
+        Assert.Equal("Two keys", rejected.Body.GetProperty("title").GetString());
         Assert.Equal(200, headed.Status);
         Assert.Equal(1, await CountAsync("two-keys"));
     }
@@ -221,7 +221,7 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
     }
 
     [Fact]
-    public async Task Settings_send_a_library_back_to_the_address_that_it_asked()
+    public async Task Settings_point_a_library_to_the_address_that_it_requested()
     {
         var segment = await new SentRequest($"/v1/projects/{Key}/settings", "") { Method = HttpMethod.Get }
             .ToAsync(ingestion.Service);
@@ -254,7 +254,7 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
           "integrations":null,"context":{"library":{"name":"Analytics"} } }],"writeKey":"{{Key}}"}
         """;
 
-    private static SentRequest OfRudderPhone(string batch) => new("/v1/batch", batch)
+    private static SentRequest FromRudderPhone(string batch) => new("/v1/batch", batch)
     {
         User = Key,
         Compression = "gzip",

@@ -8,7 +8,7 @@ namespace Ecom.IntegrationTests.Ingestion;
 public sealed class LogContinuationTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Fact]
-    public async Task A_log_of_a_server_that_had_counted_further_is_read_at_once_and_goes_on_behind_its_cursors()
+    public async Task A_log_restored_with_higher_transaction_ids_is_readable_and_continues_after_its_cursors()
     {
         // A dump of another server can contain transaction ids that this server has not reached.
         const string Move = """
@@ -59,7 +59,7 @@ public sealed class LogContinuationTests(IngestionFixture ingestion) : IClassFix
         // Open transactions of other tests on the same server delay the visible end of the log.
         var page = await Eventually.ReadAsync(
             () => IngestionFixture.GetAsync(service, $"/v1/log?after={after}", "read"),
-            answer => answer.GetProperty("caughtUp").GetBoolean());
+            response => response.GetProperty("caughtUp").GetBoolean());
         var products = page.GetProperty("messages").EnumerateArray()
             .SelectMany(message => message.GetProperty("body").GetProperty("interactions").EnumerateArray())
             .Select(interaction => interaction.GetProperty("productId").GetString()!);

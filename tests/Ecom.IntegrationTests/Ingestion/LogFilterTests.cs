@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Xunit;
 
@@ -26,25 +26,25 @@ public sealed class LogFilterTests(IngestionFixture ingestion) : IClassFixture<I
 
         var some = await ingestion.GetAsync($"/v1/log?{query}", "read");
 
-        Assert.Equal(expected, string.Join(' ', EventsOf(some).Select(one => one.Name)));
-        Assert.Subset(EventsOf(all).ToHashSet(), EventsOf(some).ToHashSet());
+        Assert.Equal(expected, string.Join(' ', GetEvents(some).Select(one => one.Name)));
+        Assert.Subset(GetEvents(all).ToHashSet(), GetEvents(some).ToHashSet());
         Assert.Equal(4, some.GetProperty("events").GetInt32());
         Assert.Equal(all.GetProperty("next").GetString(), some.GetProperty("next").GetString());
     }
 
     [Fact]
-    public async Task An_unknown_kind_is_refused_with_the_known_ones()
+    public async Task An_unknown_kind_is_rejected_with_the_known_ones()
     {
         using var client = ingestion.Service.CreateClient(Scopes.Read);
 
-        using var answer = await client.GetAsync("/v1/log?kinds=OrderPlaced,Viewed");
+        using var response = await client.GetAsync("/v1/log?kinds=OrderPlaced,Viewed");
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        Assert.Contains("ProductViewed", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Contains("ProductViewed", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
     // Names an interaction by its product, and anything else by its type.
-    private static IEnumerable<(Guid Message, string? Name)> EventsOf(JsonElement log) =>
+    private static IEnumerable<(Guid Message, string? Name)> GetEvents(JsonElement log) =>
         log.GetProperty("messages").EnumerateArray().SelectMany(
             message => message.GetProperty("body").TryGetProperty("interactions", out var many)
                 ? many.EnumerateArray().Select(one => one.GetProperty("productId").GetString())

@@ -8,10 +8,10 @@ namespace Ecom.IntegrationTests.Ingestion;
 public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Fact]
-    public async Task The_log_gives_the_bus_messages_again_with_ids_content_and_grouping()
+    public async Task The_log_returns_the_bus_messages_with_the_same_ids_content_and_grouping()
     {
         // The gate names a queue that no one declares, so that all messages stay in the outbox to compare with.
-        var (service, database) = await ingestion.StartAloneAsync(null, ("Messaging:Subscribers:0", "none"));
+        var (service, database) = await ingestion.StartIsolatedAsync(null, ("Messaging:Subscribers:0", "none"));
         await using var stopping = service;
         await using var closing = database;
         var views = Enumerable.Range(0, 250).Select(i => IngestionFixture.View($"grouped-{i}", $"u{i}"));
@@ -52,7 +52,7 @@ public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<Ingesti
     public async Task A_reader_misses_nothing_while_writers_commit_in_any_order()
     {
         await using var replica = await ingestion.StartReplicaAsync();
-        await IngestionFixture.MakeDaysAsync(ingestion.Service);
+        await IngestionFixture.CreatePartitionsAsync(ingestion.Service);
         var start = await EndOfLogAsync();
         using var writing = new CancellationTokenSource();
         var read = new List<string>();

@@ -25,7 +25,7 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
     ];
 
     // A browser key may not send these events.
-    private static readonly string[] _ofServers = ["Order Cancelled", "Order Completed", "Order Refunded"];
+    private static readonly string[] _serverOnly = ["Order Cancelled", "Order Completed", "Order Refunded"];
 
     private readonly KeyFile _keys = new KeyFile()
         .With("browser", ["collect"], ["http://127.0.0.1:*"])
@@ -38,7 +38,7 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
 
     public async Task InitializeAsync()
     {
-        (_service, _database) = await ingestion.StartAloneAsync(null, ("Keys:Path", _keys.Path));
+        (_service, _database) = await ingestion.StartIsolatedAsync(null, ("Keys:Path", _keys.Path));
         var builder = WebApplication.CreateBuilder();
         builder.Logging.ClearProviders();
         _pages = builder.Build();
@@ -61,7 +61,7 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
     }
 
     [Fact]
-    public async Task Segment_in_node_sends_each_event_once_and_learns_what_is_refused()
+    public async Task Segment_in_node_sends_each_event_once_and_reports_rejections()
     {
         var start = new ProcessStartInfo("node", [Path.Combine(_folder, "segment.js"), Address, "server"]);
 
@@ -74,7 +74,7 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
     }
 
     [Fact]
-    public async Task Segment_in_a_page_sends_each_event_once_and_learns_which_are_refused()
+    public async Task Segment_in_a_page_sends_each_event_once_and_reports_rejections()
     {
         await using var browser = Open("segment.html");
 
@@ -82,42 +82,42 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
 
         var sent = Reported("sent", reports);
         Assert.Equal(
-            _spec.Except(_ofServers).Concat(["identify", "page"]).Order(), sent.Select(one => one.Name).Order());
+            _spec.Except(_serverOnly).Concat(["identify", "page"]).Order(), sent.Select(one => one.Name).Order());
         await AssertLogHoldsAsync(sent);
-        Assert.Equal(_ofServers, Reported("failed", reports).Select(one => one.Name).Order());
+        Assert.Equal(_serverOnly, Reported("failed", reports).Select(one => one.Name).Order());
         Assert.Empty(await ReadAsync("select customer_id from identities"));
     }
 
     [Theory]
     [InlineData("")]
     [InlineData("&beacon")]
-    public async Task RudderStack_in_a_page_sends_each_event_once_and_reports_errors_only_of_the_refused(
+    public async Task RudderStack_in_a_page_sends_each_event_once_and_reports_only_rejections_as_errors(
         string transport)
     {
         await using var browser = Open("rudderstack.html", transport);
         var calls = _spec.Length + 1;
 
         // A beacon gets no response.
-        var failures = transport.Length == 0 ? _ofServers.Length : 0;
+        var failures = transport.Length == 0 ? _serverOnly.Length : 0;
         await Eventually.ReadAsync(
             async () => (await ReadAsync("select kind from events union all select kind from rejections")).Count(),
             judged => judged >= calls);
         var reports = await ReportsAsync(calls + failures);
 
         var taken = Reported("sent", reports);
-        var refused = taken.Where(one => _ofServers.Contains(one.Name)).ToArray();
+        var rejected = taken.Where(one => _serverOnly.Contains(one.Name)).ToArray();
         Assert.Equal(_spec.Append("page").Order(), taken.Select(one => one.Name).Order());
-        await AssertLogHoldsAsync(taken.Except(refused));
+        await AssertLogHoldsAsync(taken.Except(rejected));
         Assert.Equal(
             ["PageViewed", "ProductViewed"],
             await ReadAsync("select kind from events where kind like 'P%Viewed' order by kind"));
         Assert.Equal(
-            refused.Select(one => $"{one.MessageId} public_key").Order(),
+            rejected.Select(one => $"{one.MessageId} public_key").Order(),
             (await ReadAsync("select message_id || ' ' || reason from rejections")).Order());
         var errors = reports.Where(one => one.StartsWith("error ", StringComparison.Ordinal)).ToArray();
         Assert.Equal(failures, errors.Length);
         Assert.All(errors, error => Assert.Contains("status 422", error, StringComparison.Ordinal));
-        Assert.All(refused.Take(failures), one =>
+        Assert.All(rejected.Take(failures), one =>
             Assert.Single(errors, error => error.Contains(one.MessageId, StringComparison.Ordinal)));
     }
 

@@ -90,7 +90,7 @@ public sealed class OperationsTests(IngestionFixture ingestion) : IClassFixture<
     }
 
     [Fact]
-    public async Task The_newest_events_show_no_whole_id_of_a_person()
+    public async Task Recent_events_show_only_truncated_personal_ids()
     {
         await ingestion.SendAsync("/v1/track", IngestionFixture.View("recent", userId: "customer-c2f9x"));
 
@@ -101,7 +101,7 @@ public sealed class OperationsTests(IngestionFixture ingestion) : IClassFixture<
     }
 
     [Fact]
-    public async Task An_erased_customer_leaves_log_rejections_and_identity_and_is_refused_from_then_on()
+    public async Task An_erased_customer_is_removed_from_log_rejections_and_identity_and_then_rejected()
     {
         const string Id = "forget-me";
         await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(
@@ -126,7 +126,7 @@ public sealed class OperationsTests(IngestionFixture ingestion) : IClassFixture<
         Assert.Equal(202, erasure.Status);
         Assert.Equal((3, 1), (erasure.Body.GetProperty("events").GetInt32(),
             erasure.Body.GetProperty("rejections").GetInt32()));
-        Assert.Equal(["erased", "erased", null], Enumerable.Range(0, 3).Select(later.ReasonOf));
+        Assert.Equal(["erased", "erased", null], Enumerable.Range(0, 3).Select(later.GetReason));
         await using var connection = await ingestion.Database.OpenConnectionAsync();
         var left = await connection.QueryAsync<string>(
             "select message_id from events where message_id like 'e-_' order by 1");

@@ -24,7 +24,7 @@ public sealed class PageKeyTests(IngestionFixture ingestion) : IClassFixture<Ing
     private NpgsqlDataSource _database = null!;
 
     public async Task InitializeAsync() =>
-        (_service, _database) = await ingestion.StartAloneAsync(null, ("Keys:Path", _keys.Path));
+        (_service, _database) = await ingestion.StartIsolatedAsync(null, ("Keys:Path", _keys.Path));
 
     public async Task DisposeAsync()
     {
@@ -34,7 +34,7 @@ public sealed class PageKeyTests(IngestionFixture ingestion) : IClassFixture<Ing
     }
 
     [Fact]
-    public async Task A_browser_learns_without_a_key_whose_pages_may_call()
+    public async Task A_preflight_request_needs_no_key_and_reports_the_allowed_origins()
     {
         (string Path, string Origin, bool Allowed)[] cases =
         [
@@ -62,13 +62,13 @@ public sealed class PageKeyTests(IngestionFixture ingestion) : IClassFixture<Ing
             {
                 Assert.Equal(204, reply.Status);
                 var headers = reply.Headers.GetValues("Access-Control-Allow-Headers").Single();
-                Assert.Contains("anonymousid", headers, Ignoring);
+                Assert.Contains("anonymousid", headers, IgnoreCase);
             }
         }
     }
 
     [Fact]
-    public async Task A_key_is_taken_from_its_pages_and_no_others()
+    public async Task A_key_is_accepted_only_from_its_own_origins()
     {
         var own = await From(Page, "browser", View("own")).ToAsync(_service);
         var other = await From(Stranger, "browser", View("other")).ToAsync(_service);
@@ -76,13 +76,13 @@ public sealed class PageKeyTests(IngestionFixture ingestion) : IClassFixture<Ing
 
         Assert.Equal((200, Page), (own.Status, AllowedOrigin(own)));
         Assert.Equal((403, null), (other.Status, AllowedOrigin(other)));
-        Assert.Contains(Stranger, other.Body.GetProperty("detail").GetString(), Ignoring);
+        Assert.Contains(Stranger, other.Body.GetProperty("detail").GetString(), IgnoreCase);
         Assert.Equal(200, server.Status);
         Assert.Equal(["own", "server"], await ReadAsync("select message_id from events order by 1"));
     }
 
     [Fact]
-    public async Task A_stranger_can_be_no_customer()
+    public async Task A_public_key_cannot_act_as_a_customer()
     {
         var view = await From(Page, "browser", View("claimed", userId: "ann")).ToAsync(_service);
         var nobody = await From(Page, "browser", IngestionFixture.View("nobody", "ann")).ToAsync(_service);
@@ -100,7 +100,7 @@ public sealed class PageKeyTests(IngestionFixture ingestion) : IClassFixture<Ing
     }
 
     [Fact]
-    public async Task A_stranger_sends_no_money_and_an_operator_replays_none()
+    public async Task Money_events_sent_with_a_public_key_are_rejected_and_cannot_be_replayed()
     {
         string[] cases =
         [
@@ -128,7 +128,7 @@ public sealed class PageKeyTests(IngestionFixture ingestion) : IClassFixture<Ing
     }
 
     [Fact]
-    public async Task A_stranger_changes_no_product_and_reads_nothing()
+    public async Task A_public_key_cannot_change_products_or_read_data()
     {
         (string Method, string Path)[] cases =
         [
@@ -147,7 +147,7 @@ public sealed class PageKeyTests(IngestionFixture ingestion) : IClassFixture<Ing
     }
 
     [Fact]
-    public async Task One_address_cannot_use_up_the_key_for_all()
+    public async Task One_address_cannot_exhaust_the_rate_limit_of_a_key()
     {
         Assert.Equal(200, (await From(Page, "busy", View("busy")).ToAsync(_service)).Status);
         // Send concurrently: sequential requests on a slow machine may stay within the limit.
@@ -156,7 +156,7 @@ public sealed class PageKeyTests(IngestionFixture ingestion) : IClassFixture<Ing
         Assert.Equal(200, (await From(Page, "browser", View("calm")).ToAsync(_service)).Status);
     }
 
-    private const StringComparison Ignoring = StringComparison.OrdinalIgnoreCase;
+    private const StringComparison IgnoreCase = StringComparison.OrdinalIgnoreCase;
 
     private static SentRequest From(string origin, string key, string json) => new("/v1/t", json)
     {

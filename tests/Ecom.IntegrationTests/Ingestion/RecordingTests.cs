@@ -16,19 +16,19 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
             "/v1/batch", IngestionFixture.Batch(IngestionFixture.View("again-1"), IngestionFixture.View("again-2")));
 
         Assert.Equal("accepted", first.Body.GetProperty("result").GetProperty("status").GetString());
-        Assert.Equal(["duplicate", "accepted"], [second.StatusOf(0), second.StatusOf(1)]);
+        Assert.Equal(["duplicate", "accepted"], [second.GetStatus(0), second.GetStatus(1)]);
         Assert.Equal(
             first.Body.GetProperty("result").GetProperty("eventId").GetString(),
             second.Result(0).GetProperty("eventId").GetString());
     }
 
     [Fact]
-    public async Task An_event_twice_in_one_batch_is_taken_once()
+    public async Task An_event_twice_in_one_batch_is_accepted_once()
     {
         var reply = await ingestion.SendAsync(
             "/v1/batch", IngestionFixture.Batch(IngestionFixture.View("twin"), IngestionFixture.View("twin")));
 
-        Assert.Equal(["accepted", "duplicate"], [reply.StatusOf(0), reply.StatusOf(1)]);
+        Assert.Equal(["accepted", "duplicate"], [reply.GetStatus(0), reply.GetStatus(1)]);
         Assert.Equal(
             reply.Result(0).GetProperty("eventId").GetString(), reply.Result(1).GetProperty("eventId").GetString());
         Assert.Equal(1, await ingestion.ScalarAsync<int>("select count(*) from events where message_id = 'twin'"));
@@ -44,7 +44,7 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
     }
 
     [Fact]
-    public async Task An_order_and_a_payment_are_taken_once_whatever_their_message_ids()
+    public async Task An_order_and_a_payment_are_accepted_once_whatever_their_message_ids()
     {
         var reply = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(
             Order("m-1", "order-1"), Order("m-2", "order-1"), Payment("m-3", "pay-1"), Payment("m-4", "pay-1")));
@@ -52,8 +52,8 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
             Order("m-5", "order-1"), Payment("m-6", "pay-1"), Order("m-7", "order-2")));
 
         Assert.Equal(
-            ["accepted", "duplicate", "accepted", "duplicate"], Enumerable.Range(0, 4).Select(reply.StatusOf));
-        Assert.Equal(["duplicate", "duplicate", "accepted"], Enumerable.Range(0, 3).Select(later.StatusOf));
+            ["accepted", "duplicate", "accepted", "duplicate"], Enumerable.Range(0, 4).Select(reply.GetStatus));
+        Assert.Equal(["duplicate", "duplicate", "accepted"], Enumerable.Range(0, 3).Select(later.GetStatus));
         Assert.Equal(
             reply.Result(0).GetProperty("eventId").GetString(), later.Result(0).GetProperty("eventId").GetString());
         Assert.Equal(
@@ -64,7 +64,7 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
     [InlineData("Order Refunded", """ "refund_id":"ID","total":1 """)]
     [InlineData("Order Cancelled", """ "order_id":"ID" """)]
     [InlineData("Payment Disputed", """ "payment_id":"ID","reason":"fraudulent" """)]
-    public async Task What_a_webhook_repeats_is_taken_once(string name, string properties)
+    public async Task An_event_that_a_webhook_repeats_is_accepted_once(string name, string properties)
     {
         string EventWith(string messageId, string id) => $$$"""
             {"event":"{{{name}}}","messageId":"{{{name}}}-{{{messageId}}}","userId":"u",
@@ -76,14 +76,14 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
             IngestionFixture.Batch(EventWith("1", "sent-1"), EventWith("2", "sent-1"), EventWith("3", "sent-2")));
         var later = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(EventWith("4", "sent-1")));
 
-        Assert.Equal(["accepted", "duplicate", "accepted"], Enumerable.Range(0, 3).Select(first.StatusOf));
-        Assert.Equal("duplicate", later.StatusOf(0));
+        Assert.Equal(["accepted", "duplicate", "accepted"], Enumerable.Range(0, 3).Select(first.GetStatus));
+        Assert.Equal("duplicate", later.GetStatus(0));
         Assert.Equal(
             first.Result(0).GetProperty("eventId").GetString(), later.Result(0).GetProperty("eventId").GetString());
     }
 
     [Fact]
-    public async Task Refunds_without_an_id_of_their_own_are_told_apart_by_message()
+    public async Task Refunds_without_their_own_id_are_distinguished_by_message_id()
     {
         const string Refund = """{"event":"Order Refunded","messageId":"ID","userId":"u","properties":{"total":1}}""";
 
@@ -91,7 +91,7 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
             Refund.Replace("ID", "own-1", StringComparison.Ordinal),
             Refund.Replace("ID", "own-2", StringComparison.Ordinal)));
 
-        Assert.Equal(["accepted", "accepted"], Enumerable.Range(0, 2).Select(reply.StatusOf));
+        Assert.Equal(["accepted", "accepted"], Enumerable.Range(0, 2).Select(reply.GetStatus));
     }
 
     [Fact]
@@ -101,7 +101,7 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
             """{"event":"Cart Viewed","messageId":"left-1","userId":"u","context":{"country":"Atlantis"}}""",
             IngestionFixture.View("left-2")));
 
-        Assert.Equal(["accepted", "accepted"], [reply.StatusOf(0), reply.StatusOf(1)]);
+        Assert.Equal(["accepted", "accepted"], [reply.GetStatus(0), reply.GetStatus(1)]);
         var ignored = Assert.Single(reply.Result(0).GetProperty("ignored").EnumerateArray());
         Assert.Equal("$.context.country", ignored.GetProperty("path").GetString());
         Assert.Equal("country_unknown", ignored.GetProperty("reason").GetString());
@@ -109,7 +109,7 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
     }
 
     [Fact]
-    public async Task The_context_of_a_batch_holds_for_its_events()
+    public async Task The_context_of_a_batch_applies_to_its_events()
     {
         await ingestion.SendAsync(
             "/v1/batch",
@@ -120,7 +120,7 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
     }
 
     [Fact]
-    public async Task Faulty_lines_are_answered_counted_and_kept()
+    public async Task Invalid_lines_are_reported_counted_and_stored()
     {
         var order = """
             {"type":"track","event":"Order Completed","messageId":"lines","userId":"u","properties":{
@@ -159,7 +159,7 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
             method: HttpMethod.Put);
 
         Assert.Equal(
-            ["accepted", "duplicate", "accepted", "rejected"], Enumerable.Range(0, 4).Select(bulk.StatusOf));
+            ["accepted", "duplicate", "accepted", "rejected"], Enumerable.Range(0, 4).Select(bulk.GetStatus));
         await using var connection = await ingestion.Database.OpenConnectionAsync();
         var bodies = await connection.QueryAsync<string>(
             "select body from events where subject = 'mug' and kind = 'ProductChanged' order by position");
@@ -199,7 +199,7 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
     }
 
     [Fact]
-    public async Task A_group_with_a_request_that_cannot_be_written_fails_that_request_alone()
+    public async Task A_request_that_cannot_be_written_does_not_fail_the_rest_of_its_batch()
     {
         await using var administrator = new Npgsql.NpgsqlConnection(ingestion.TestDatabase.ConnectionString);
         await administrator.OpenAsync();
@@ -222,7 +222,7 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
     }
 
     [Fact]
-    public async Task Requests_that_come_together_share_transactions()
+    public async Task Concurrent_requests_share_transactions()
     {
         // The batch size depends on the machine. Without batching there would always be 200 transactions.
         var time = 0;
@@ -239,7 +239,7 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
     }
 
     [Fact]
-    public async Task Nothing_personal_is_stored_in_clear()
+    public async Task No_personal_data_is_stored_in_plain_text()
     {
         await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(
             """

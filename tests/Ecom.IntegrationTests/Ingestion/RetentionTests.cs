@@ -1,7 +1,6 @@
 using Dapper;
-using Ecom.Ingestion.Jobs;
-using Ecom.Ingestion.Storage;
-using Ecom.ServiceDefaults.Jobs;
+using Ecom.Ingestion.RawLog;
+using Ecom.Storage.Jobs;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -18,7 +17,7 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
     private static readonly DateTimeOffset _start = new(2026, 1, 1, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task Days_of_the_log_beyond_their_age_go_and_the_others_stay()
+    public async Task Only_log_days_past_the_retention_period_are_dropped()
     {
         var clock = new SetClock(_start);
         await using var alone = await StartAsync(clock);
@@ -44,7 +43,7 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
     }
 
     [Fact]
-    public async Task A_day_whose_removal_was_cut_off_goes_with_the_next_call()
+    public async Task An_interrupted_removal_of_a_day_is_completed_by_the_next_run()
     {
         var clock = new SetClock(_start);
         await using var alone = await StartAsync(clock);
@@ -58,7 +57,7 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
     }
 
     [Fact]
-    public async Task A_log_without_age_is_kept_for_ever()
+    public async Task A_log_without_a_retention_period_is_kept_forever()
     {
         var clock = new SetClock(_start);
         await using var alone = await StartAsync(clock, ("Ingestion:KeepLogDays", "0"));
@@ -72,7 +71,7 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
     }
 
     [Fact]
-    public async Task A_message_id_is_known_for_its_days_and_counts_as_new_beyond_them()
+    public async Task A_message_id_is_a_duplicate_only_within_its_retention_period()
     {
         var clock = new SetClock(_start);
         await using var alone = await StartAsync(clock);
@@ -99,7 +98,7 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
     }
 
     [Fact]
-    public async Task An_order_and_a_payment_are_known_as_long_as_the_log()
+    public async Task Orders_and_payments_are_deduplicated_as_long_as_the_log_is_retained()
     {
         var clock = new SetClock(_start);
         await using var alone = await StartAsync(clock);
@@ -120,7 +119,7 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
     }
 
     [Fact]
-    public async Task Rejections_beyond_their_age_go_and_the_others_can_be_replayed()
+    public async Task Expired_rejections_are_deleted_and_the_others_can_be_replayed()
     {
         var clock = new SetClock(_start);
         await using var alone = await StartAsync(clock);
@@ -139,7 +138,7 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
     }
 
     [Fact]
-    public async Task Inbox_rows_beyond_their_age_go_in_batches_and_the_others_stay()
+    public async Task Expired_inbox_rows_are_deleted_in_batches_and_the_others_stay()
     {
         var clock = new SetClock(_start);
         await using var alone = await StartAsync(clock);
@@ -170,7 +169,7 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
     }
 
     [Fact]
-    public async Task A_failed_message_keeps_its_inbox_row_and_goes_long_after_it_was_handled()
+    public async Task A_failed_message_keeps_its_inbox_row_and_is_deleted_long_after_it_was_handled()
     {
         var clock = new SetClock(_start);
         await using var alone = await StartAsync(clock);
@@ -206,22 +205,22 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
     [InlineData("Ingestion:KeepKeysDays", "0")]
     [InlineData("Ingestion:KeepRejectionsDays", "401")]
     [InlineData("Retention:InboxDays", "0")]
-    public async Task A_service_does_not_start_with_days_that_contradict_each_other(string key, string value) =>
+    public async Task Contradictory_retention_periods_prevent_startup(string key, string value) =>
         await Assert.ThrowsAsync<OptionsValidationException>(() => StartAsync(new SetClock(_start), (key, value)));
 
-    private async Task<Alone> StartAsync(SetClock clock, params (string Key, string Value)[] more)
+    private async Task<IsolatedService> StartAsync(SetClock clock, params (string Key, string Value)[] more)
     {
         var (service, database) = await ingestion.StartAtAsync(clock, more);
-        return new Alone(service, database);
+        return new IsolatedService(service, database);
     }
 
     /// <summary>A service with its own database.</summary>
-    private sealed class Alone(ServiceHost service, NpgsqlDataSource database) : IAsyncDisposable
+    private sealed class IsolatedService(ServiceHost service, NpgsqlDataSource database) : IAsyncDisposable
     {
         public ServiceHost Service => service;
 
         public Task PruneAsync() => service.Services.GetRequiredService<RetentionJob>()
-            .PruneAsync([.. LogRetention.MessageKeys, .. LogRetention.OrderKeys], default);
+            .PruneAsync([.. RetentionStore.MessageKeys, .. RetentionStore.OrderKeys], default);
 
         public Task<string> SendAsync(string messageId, string? productId = "p") => StatusAsync($$"""
             {"type":"track","event":"Product Viewed","messageId":"{{messageId}}","userId":"u",
@@ -260,6 +259,6 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
         }
 
         private async Task<string> StatusAsync(string json) =>
-            (await IngestionFixture.SendAsync(service, "/v1/batch", IngestionFixture.Batch(json))).StatusOf(0);
+            (await IngestionFixture.SendAsync(service, "/v1/batch", IngestionFixture.Batch(json))).GetStatus(0);
     }
 }

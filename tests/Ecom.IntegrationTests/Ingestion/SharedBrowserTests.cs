@@ -41,7 +41,7 @@ public sealed class SharedBrowserTests(IngestionFixture ingestion) : IClassFixtu
         Assert.Equal((7, 1), (erasure.GetProperty("events").GetInt32(), erasure.GetProperty("rejections").GetInt32()));
         Assert.Equal(tablet.AnnErased.SharedBrowsers, message.SharedBrowsers);
         Assert.Empty(message.AnonymousIds);
-        Assert.Equal(["erased", null, null], Enumerable.Range(0, 3).Select(late.ReasonOf));
+        Assert.Equal(["erased", null, null], Enumerable.Range(0, 3).Select(late.GetReason));
         Assert.Equal([270, 300, 400, 401], await ExportAsync(tablet.Bob));
         Assert.Equal([510, 520, 900], await ExportAsync(tablet.Cy));
 

@@ -16,13 +16,13 @@ public sealed class ShopTests(IngestionFixture ingestion) : IClassFixture<Ingest
     public void Dispose() => File.Delete(_file);
 
     [Fact]
-    public async Task A_running_service_takes_over_currency_and_rates_and_keeps_the_currency_of_its_amounts()
+    public async Task A_running_service_applies_currency_and_rates_but_keeps_the_currency_of_stored_amounts()
     {
-        var (service, database) = await ingestion.StartAloneAsync(null, ("Shop:Path", _file));
+        var (service, database) = await ingestion.StartIsolatedAsync(null, ("Shop:Path", _file));
         await using var hosted = service;
         await using var opened = database;
 
-        await StateAsync(service, Tea + """
+        await SetShopAsync(service, Tea + """
             ,"rates":[{"currency":"USD","rate":0.5},{"currency":"USD","from":"2026-02-01","rate":0.9}]}
             """);
         await Eventually.BeTrueAsync(async () =>
@@ -42,10 +42,10 @@ public sealed class ShopTests(IngestionFixture ingestion) : IClassFixture<Ingest
 
         Assert.Equal(
             ("EUR", 500L), (total.GetProperty("baseCurrency").GetString(), total.GetProperty("baseAmount").GetInt64()));
-        var refused = await PutAsync(service, Tea.Replace("EUR", "CHF", StringComparison.Ordinal) + "}");
-        Assert.Equal(409, refused.Status);
-        Assert.Contains("amounts in EUR", refused.Body.GetProperty("detail").GetString());
-        await StateAsync(service, Tea.Replace("Berlin", "Vienna", StringComparison.Ordinal) + "}");
+        var rejected = await PutAsync(service, Tea.Replace("EUR", "CHF", StringComparison.Ordinal) + "}");
+        Assert.Equal(409, rejected.Status);
+        Assert.Contains("amounts in EUR", rejected.Body.GetProperty("detail").GetString());
+        await SetShopAsync(service, Tea.Replace("Berlin", "Vienna", StringComparison.Ordinal) + "}");
     }
 
     [Fact]
@@ -67,25 +67,25 @@ public sealed class ShopTests(IngestionFixture ingestion) : IClassFixture<Ingest
                 {"type":"track","event":"Order Completed","userId":"ann",
                  "properties":{"order_id":"{{Guid.NewGuid()}}","products":[{"product_id":"p","price":10}]} }
                 """));
-            Assert.Equal(("accepted", "accepted"), (sent.StatusOf(0), sent.StatusOf(1)));
+            Assert.Equal(("accepted", "accepted"), (sent.GetStatus(0), sent.GetStatus(1)));
             using var client = service.CreateClient("read");
             return HealthNotes.Parse(await client.GetStringAsync("/health/ready?brief=true")).Warning;
         }
     }
 
     [Fact]
-    public async Task What_the_environment_states_is_named_where_it_would_win()
+    public async Task An_environment_setting_that_would_override_a_value_is_reported()
     {
-        var (service, database) = await ingestion.StartAloneAsync(
+        var (service, database) = await ingestion.StartIsolatedAsync(
             null, ("Shop:Path", _file), ("Shop:TimeZone", "Europe/Paris"));
         await using var hosted = service;
         await using var opened = database;
 
-        var refused = await PutAsync(service, Tea + "}");
+        var rejected = await PutAsync(service, Tea + "}");
 
-        Assert.Equal(409, refused.Status);
-        Assert.Contains("Shop__TimeZone", refused.Body.GetProperty("detail").GetString());
-        await StateAsync(service, Tea.Replace("Berlin", "Paris", StringComparison.Ordinal) + "}");
+        Assert.Equal(409, rejected.Status);
+        Assert.Contains("Shop__TimeZone", rejected.Body.GetProperty("detail").GetString());
+        await SetShopAsync(service, Tea.Replace("Berlin", "Paris", StringComparison.Ordinal) + "}");
     }
 
     [Theory]
@@ -95,18 +95,18 @@ public sealed class ShopTests(IngestionFixture ingestion) : IClassFixture<Ingest
     [InlineData("languages", "[\"German\"]", "de-AT")]
     [InlineData("rates", "[{\"currency\":\"USD\",\"rate\":-1}]", "ISO 4217")]
     [InlineData("name", "\"a\\nb\"", "one line")]
-    public async Task What_cannot_be_is_refused_with_what_to_write(string field, string value, string hint)
+    public async Task An_invalid_value_is_rejected_with_a_hint(string field, string value, string hint)
     {
-        var refused = await PutAsync(ingestion.Service, $$"""{"{{field}}":{{value}}}""");
+        var rejected = await PutAsync(ingestion.Service, $$"""{"{{field}}":{{value}}}""");
 
-        Assert.Equal(400, refused.Status);
-        Assert.Contains(hint, refused.Body.GetProperty("errors").GetProperty(field)[0].GetString());
+        Assert.Equal(400, rejected.Status);
+        Assert.Contains(hint, rejected.Body.GetProperty("errors").GetProperty(field)[0].GetString());
     }
 
-    private static async Task StateAsync(ServiceHost service, string shop)
+    private static async Task SetShopAsync(ServiceHost service, string shop)
     {
-        var answer = await PutAsync(service, shop);
-        Assert.True(answer.Status == 200, JsonSerializer.Serialize(answer.Body));
+        var response = await PutAsync(service, shop);
+        Assert.True(response.Status == 200, JsonSerializer.Serialize(response.Body));
     }
 
     private static Task<Reply> PutAsync(ServiceHost service, string shop) =>

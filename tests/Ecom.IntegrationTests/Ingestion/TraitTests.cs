@@ -8,9 +8,9 @@ namespace Ecom.IntegrationTests.Ingestion;
 public sealed class TraitTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Fact]
-    public async Task Traits_and_consents_reach_log_and_export_and_the_answer_names_what_is_dropped()
+    public async Task Traits_and_consents_reach_log_and_export_and_the_response_lists_dropped_ones()
     {
-        var (service, database) = await ingestion.StartAloneAsync(null, ("Ingestion:Traits:0", "loyalty_level"));
+        var (service, database) = await ingestion.StartIsolatedAsync(null, ("Ingestion:Traits:0", "loyalty_level"));
         await using var hosted = service;
         await using var opened = database;
         using var http = service.CreateClient("ingest");

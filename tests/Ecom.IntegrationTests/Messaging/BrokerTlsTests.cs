@@ -3,10 +3,10 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Ecom.Cli.Backup;
 using Ecom.Cli.Infrastructure;
-using Ecom.IntegrationTests.ServiceDefaults;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Hosting;
+using Ecom.IntegrationTests.Hosting;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -51,7 +51,7 @@ public sealed class BrokerTlsTests(Backends backends) : IClassFixture<Backends>,
             await AssertRejectedAsync(servers with { RabbitMq = one });
         }
 
-        await Leftovers.CheckAsync(servers, default);
+        await StaleState.CheckAsync(servers, default);
         await using var service = await TrialService.StartAsync(backends, trusted);
         await service.PublishAsync("secure");
         await Eventually.ReadAsync(service.ReadEffectsAsync, effects => effects is ["secure"]);
@@ -80,7 +80,7 @@ public sealed class BrokerTlsTests(Backends backends) : IClassFixture<Backends>,
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<Exception>(() => starting);
 
-        var error = await Assert.ThrowsAsync<SetupException>(() => Leftovers.CheckAsync(servers, default));
+        var error = await Assert.ThrowsAsync<SetupException>(() => StaleState.CheckAsync(servers, default));
         Assert.Contains("certificate", error.Message, StringComparison.Ordinal);
     }
 

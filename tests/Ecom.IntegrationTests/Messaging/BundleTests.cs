@@ -5,8 +5,9 @@ using System.Text.Json;
 using Dapper;
 using Ecom.Contracts.Orders;
 using Ecom.Forecasting;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Hosting.Keys;
+using Ecom.Messaging;
+using Ecom.Messaging.Bundles;
 using Ecom.ServiceDefaults.Messaging.Bundles;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -52,15 +53,15 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     public async Task DisposeAsync() => await _service.DisposeAsync();
 
     [Fact]
-    public async Task Services_get_bundles_and_other_subscribers_each_message_also_after_connecting_again()
+    public async Task Services_get_bundles_and_other_subscribers_single_messages_even_after_a_reconnect()
     {
         await using var channel = await Broker.OpenChannelAsync(default);
         await channel.QueueDeclareAsync("shop", durable: true, exclusive: false, autoDelete: false);
-        await AwaitSieveAsync();
+        await AwaitFilterAsync();
         var bus = _service.Services.GetRequiredService<IBusControl>();
         await bus.StopAsync();
         await bus.StartAsync();
-        await AwaitSieveAsync();
+        await AwaitFilterAsync();
         await channel.QueueBindAsync("shop", Exchange, string.Empty);
 
         var sent = await PublishAsync("many", 250);
@@ -96,10 +97,10 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task Messages_being_consumed_count_as_waiting_and_any_other_routing_key_gets_through()
+    public async Task In_flight_messages_count_as_waiting_and_other_routing_keys_are_delivered()
     {
         using var client = _service.CreateClient();
-        await AwaitSieveAsync();
+        await AwaitFilterAsync();
         await using (var connection = await Database.OpenConnectionAsync())
         {
             await using var transaction = await connection.BeginTransactionAsync();
@@ -112,15 +113,15 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
 
         await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 0);
         await _service.Services.GetRequiredService<IBus>().Publish(
-            TeaOrder.Of("own"), context => context.SetRoutingKey("orders.europe"));
+            TeaOrder.Create("own"), context => context.SetRoutingKey("orders.europe"));
         await AwaitOrdersAsync(32);
     }
 
     [Fact]
-    public async Task A_single_message_does_not_pass_bundles_that_wait()
+    public async Task A_single_message_does_not_overtake_queued_bundles()
     {
         using var client = _service.CreateClient();
-        await AwaitSieveAsync();
+        await AwaitFilterAsync();
         await using (var connection = await Database.OpenConnectionAsync())
         {
             await using var transaction = await connection.BeginTransactionAsync();
@@ -131,7 +132,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
                 await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 4 * bundle);
             }
 
-            await _service.Services.GetRequiredService<IBus>().Publish(TeaOrder.Of("single"));
+            await _service.Services.GetRequiredService<IBus>().Publish(TeaOrder.Create("single"));
             await PublishAsync("behind", 4);
             await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 33);
             Assert.DoesNotContain(1, _deliveries.Sizes);
@@ -141,13 +142,13 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task A_bundle_that_was_given_up_comes_again_message_by_message_and_only_the_unreadable_is_parked()
+    public async Task An_abandoned_bundle_is_redelivered_singly_and_only_the_unreadable_message_is_parked()
     {
         OutboxRow[] rows = [Row("first"), Row("half", """{"orderId":"half","ofLaterVersion":1}"""), Row("last")];
         await using var channel = await Broker.OpenChannelAsync(default);
 
         await channel.BasicPublishAsync(
-            string.Empty, $"{Queue}_error", Envelopes.Of(Guid.NewGuid(), rows, DateTimeOffset.UnixEpoch));
+            string.Empty, $"{Queue}_error", Envelopes.Wrap(Guid.NewGuid(), rows, DateTimeOffset.UnixEpoch));
 
         Assert.Equal(rows[1].MessageId, (await ReadParkedAsync()).GetProperty("messageId").GetGuid());
         await AwaitOrdersAsync(2);
@@ -155,14 +156,14 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task A_message_that_cannot_be_read_leaves_its_bundle_as_it_was_written()
+    public async Task An_unreadable_message_is_extracted_from_its_bundle_unchanged()
     {
         OutboxRow[] rows = [Row("first"), Row("half", """{"orderId":"half","ofLaterVersion":1}"""), Row("last")];
         await using var channel = await Broker.OpenChannelAsync(default);
         var properties = new BasicProperties { ContentType = "application/vnd.masstransit+json" };
 
         await channel.BasicPublishAsync(
-            string.Empty, Queue, true, properties, Envelopes.Of(Guid.NewGuid(), rows, DateTimeOffset.UnixEpoch));
+            string.Empty, Queue, true, properties, Envelopes.Wrap(Guid.NewGuid(), rows, DateTimeOffset.UnixEpoch));
 
         var parked = await ReadParkedAsync();
         using var ops = _service.CreateClient(Scopes.Ops);
@@ -175,7 +176,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     private static OutboxRow Row(string orderId, string? json = null) => new(
         Guid.NewGuid(),
         typeof(OrderPlaced).AssemblyQualifiedName!,
-        json is null ? Outbox.Serialize(TeaOrder.Of(orderId)) : Encoding.UTF8.GetBytes(json),
+        json is null ? Outbox.Serialize(TeaOrder.Create(orderId)) : Encoding.UTF8.GetBytes(json),
         TraceParent: null);
 
     private static async Task<int> ReadWaitingAsync(HttpClient client) =>
@@ -194,7 +195,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
 
     // Until the queue's binding is switched, it also gets messages marked as bundled. The broker returns unroutable
     // messages.
-    private Task AwaitSieveAsync() => Eventually.BeTrueAsync(async () =>
+    private Task AwaitFilterAsync() => Eventually.BeTrueAsync(async () =>
     {
         await using var channel = await Broker.OpenChannelAsync(default);
         var publishing = channel.BasicPublishAsync(Exchange, BundleRoute.Bundled, mandatory: true, "probe"u8.ToArray());
@@ -205,7 +206,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     {
         OutboxMessage[] messages =
         [
-            .. Enumerable.Range(0, count).Select(number => TeaOrder.Of($"{name}-{number}"))
+            .. Enumerable.Range(0, count).Select(number => TeaOrder.Create($"{name}-{number}"))
                 .Select(order => new OutboxMessage(order.EventId, order)),
         ];
         await using var connection = await Database.OpenConnectionAsync();

@@ -8,7 +8,7 @@ namespace Ecom.IntegrationTests.Messaging;
 public sealed class ConsumerWatchTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task Forgotten_consumers_come_back()
+    public async Task Lost_consumers_are_restarted()
     {
         await using var service = await TrialService.StartAsync(backends, broker: null);
         await service.StopAsync();
@@ -19,7 +19,7 @@ public sealed class ConsumerWatchTests(Backends backends) : IClassFixture<Backen
 
         for (var time = 1; time <= 2; time++)
         {
-            await service.ForgetConsumersAsync();
+            await service.DropConsumersAsync();
             await service.PublishAsync($"meanwhile-{time}");
             await Eventually.BeTrueAsync(async () => (await service.ReadEffectsAsync()).Length == 1 + time);
 
@@ -29,7 +29,7 @@ public sealed class ConsumerWatchTests(Backends backends) : IClassFixture<Backen
     }
 
     [Fact]
-    public async Task A_service_whose_consumers_cannot_come_back_ends_so_that_it_is_started_again()
+    public async Task A_service_stops_when_its_consumers_cannot_be_restarted()
     {
         await using var service = await TrialService.StartAsync(backends, broker: null);
         await service.StopAsync();
@@ -41,7 +41,7 @@ public sealed class ConsumerWatchTests(Backends backends) : IClassFixture<Backen
         {
             await service.PublishAsync("hangs");
             await service.Script.SeenAsync("fragile", "hangs", 1);
-            await service.ForgetConsumersAsync(patience: TimeSpan.FromSeconds(1));
+            await service.DropConsumersAsync(timeout: TimeSpan.FromSeconds(1));
             await Eventually.BeTrueAsync(() => Task.FromResult(service.IsStopping));
 
             Assert.Equal(1, Environment.ExitCode);

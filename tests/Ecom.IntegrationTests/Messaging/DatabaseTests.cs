@@ -2,7 +2,7 @@ using Dapper;
 using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 using Ecom.Forecasting;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -18,7 +18,7 @@ public sealed class DatabaseTests(Backends backends) : IClassFixture<Backends>
     private const int Orders = 40;
 
     [Fact]
-    public async Task Messages_that_come_while_the_database_is_read_only_have_their_effect_afterwards()
+    public async Task Messages_that_arrive_while_the_database_is_read_only_are_applied_later()
     {
         var database = await backends.CreateDatabaseAsync("forecasting");
         await using var service = await StartAsync(database);
@@ -39,7 +39,7 @@ public sealed class DatabaseTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Messages_that_come_while_the_disk_is_full_have_their_effect_afterwards()
+    public async Task Messages_that_arrive_while_the_disk_is_full_are_applied_later()
     {
         var database = await backends.CreateDatabaseAsync("forecasting");
         await using var service = await StartAsync(database);

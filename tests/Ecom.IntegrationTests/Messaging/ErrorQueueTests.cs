@@ -1,4 +1,4 @@
-using Ecom.ServiceDefaults.Messaging.Failures;
+using Ecom.Messaging.Failures;
 using Ecom.Testing.Infrastructure;
 using RabbitMQ.Client;
 using Xunit;
@@ -8,10 +8,10 @@ namespace Ecom.IntegrationTests.Messaging;
 /// <summary>An error queue never drops a message, in any version of RabbitMQ.</summary>
 public sealed class ErrorQueueTests(Backends backends) : IClassFixture<Backends>
 {
-    private static readonly string _errors = FailureQueues.ErrorsOf(TrialService.Queue);
+    private static readonly string _errors = FailureQueues.GetErrorQueue(TrialService.Queue);
 
     [Fact]
-    public async Task A_message_that_is_given_back_again_and_again_is_still_parked()
+    public async Task A_repeatedly_requeued_message_is_still_parked()
     {
         await using var service = await TrialService.StartAsync(backends, null, "00:00:00.100");
         await service.StopAsync();
@@ -19,7 +19,7 @@ public sealed class ErrorQueueTests(Backends backends) : IClassFixture<Backends>
         {
             await using var channel = await connection.CreateChannelAsync();
             await channel.BasicPublishAsync(string.Empty, _errors, "failed"u8.ToArray());
-            await GivenBack.OftenAsync(channel, _errors);
+            await Requeue.RepeatedlyAsync(channel, _errors);
         }
 
         await service.StartAsync();
@@ -28,7 +28,7 @@ public sealed class ErrorQueueTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task The_queue_of_an_earlier_version_serves_on_with_its_messages()
+    public async Task The_queue_of_an_earlier_version_keeps_working_with_its_messages()
     {
         var broker = await backends.CreateVirtualHostAsync();
         await using (var connection = await ConnectAsync(broker))

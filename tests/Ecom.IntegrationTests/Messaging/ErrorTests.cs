@@ -1,6 +1,6 @@
 using System.Net;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Hosting.Keys;
+using Ecom.Messaging;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
@@ -23,7 +23,7 @@ public sealed class ErrorTests(Backends backends) : IClassFixture<Backends>, IAs
     public async Task DisposeAsync() => await Service.DisposeAsync();
 
     [Fact]
-    public async Task A_replay_after_the_repair_has_its_effect_once_however_often_it_is_asked_for()
+    public async Task A_replay_after_a_repair_takes_effect_once_however_often_it_is_requested()
     {
         await Service.PublishAsync("mended");
         var id = Assert.Single(await Service.ReadErrorsAsync(1)).GetProperty("id").GetGuid();
@@ -46,7 +46,7 @@ public sealed class ErrorTests(Backends backends) : IClassFixture<Backends>, IAs
     }
 
     [Fact]
-    public async Task What_was_delivered_twice_is_parked_once()
+    public async Task A_message_delivered_twice_is_parked_once()
     {
         var messageId = Guid.NewGuid();
         await Service.PublishAsync("twice", messageId);
@@ -106,7 +106,7 @@ public sealed class ErrorTests(Backends backends) : IClassFixture<Backends>, IAs
     }
 
     [Fact]
-    public async Task What_is_parked_outlives_the_service_and_shows_in_health()
+    public async Task Parked_messages_survive_a_restart_and_show_in_health()
     {
         await Service.PublishAsync("kept");
         await Service.ReadErrorsAsync(1);
@@ -126,7 +126,7 @@ public sealed class ErrorTests(Backends backends) : IClassFixture<Backends>, IAs
     }
 
     [Fact]
-    public async Task Pages_go_on_where_the_one_before_ended()
+    public async Task Each_page_continues_where_the_previous_one_ended()
     {
         foreach (var order in new[] { "a", "b", "c" })
         {
@@ -146,7 +146,7 @@ public sealed class ErrorTests(Backends backends) : IClassFixture<Backends>, IAs
     }
 
     [Fact]
-    public async Task What_cannot_be_answered_is_a_problem()
+    public async Task Invalid_requests_return_problem_details()
     {
         (string Path, string? Scope, HttpStatusCode Expected)[] cases =
         [
@@ -159,13 +159,13 @@ public sealed class ErrorTests(Backends backends) : IClassFixture<Backends>, IAs
         foreach (var (path, scope, expected) in cases)
         {
             using var client = Service.CreateClient(scope);
-            using var answer = await client.GetAsync(path);
+            using var response = await client.GetAsync(path);
 
-            Assert.Equal((path, expected), (path, answer.StatusCode));
-            Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
+            Assert.Equal((path, expected), (path, response.StatusCode));
+            Assert.Equal("application/problem+json", response.Content.Headers.ContentType?.MediaType);
         }
     }
 
-    private static (int Handled, long Left) Handled(System.Text.Json.JsonElement answer) =>
-        (answer.GetProperty("handled").GetInt32(), answer.GetProperty("left").GetInt64());
+    private static (int Handled, long Left) Handled(System.Text.Json.JsonElement response) =>
+        (response.GetProperty("handled").GetInt32(), response.GetProperty("left").GetInt64());
 }

@@ -17,7 +17,7 @@ public sealed class KillTests(Backends backends) : IClassFixture<Backends>
     private const int Orders = 100;
 
     [Fact]
-    public async Task Killing_the_consumer_while_messages_fail_loses_and_doubles_none()
+    public async Task Killing_the_consumer_while_messages_fail_loses_and_duplicates_none()
     {
         var database = await backends.CreateDatabaseAsync("forecasting");
         var broker = await backends.CreateVirtualHostAsync();

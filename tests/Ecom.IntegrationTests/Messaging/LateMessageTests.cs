@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Telemetry;
+using Ecom.Hosting.Telemetry;
+using Ecom.Messaging;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
@@ -38,11 +38,11 @@ public sealed class LateMessageTests(Backends backends) : IClassFixture<Backends
         async Task<ActivityTraceId> SendAsync(string order)
         {
             var trace = ActivityTraceId.CreateRandom();
-            await service.PublishAsync(order, traceParent: ExportedSpans.ParentIn(trace, sampled: false));
+            await service.PublishAsync(order, traceParent: ExportedSpans.CreateParent(trace, sampled: false));
             return trace;
         }
 
         Task<Activity[]> SpansAsync(ActivityTraceId trace) => Task.FromResult<Activity[]>(
-            [.. exported.Of(trace).Where(span => span.DisplayName == $"{TrialService.Queue} receive")]);
+            [.. exported.Find(trace).Where(span => span.DisplayName == $"{TrialService.Queue} receive")]);
     }
 }

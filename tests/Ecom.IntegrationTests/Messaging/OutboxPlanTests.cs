@@ -1,6 +1,6 @@
 using Dapper;
 using Ecom.IntegrationTests.Ingestion;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
 using Ecom.Testing;
 using Xunit;
 
@@ -9,29 +9,29 @@ namespace Ecom.IntegrationTests.Messaging;
 /// <summary>The cost of claiming the first messages does not depend on the size of the outbox.</summary>
 public sealed class OutboxPlanTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
-    private const int AtOnce = 64;
+    private const int BatchSize = 64;
 
     [Fact]
-    public async Task A_statement_planned_for_an_empty_outbox_reads_no_more_than_it_takes_from_a_full_one()
+    public async Task A_plan_made_for_an_empty_outbox_reads_only_the_claimed_rows_of_a_full_one()
     {
         // Never committed, so the relay does not see the rows.
         await using var connection = await ingestion.Database.OpenConnectionAsync();
         await using var transaction = await connection.BeginTransactionAsync();
         await connection.ExecuteAsync(OutboxRelay.ClaimSettings);
         await connection.ExecuteAsync($"prepare claim (int) as {OutboxRelay.Claim}");
-        await connection.ExecuteAsync($"execute claim ({AtOnce})");
+        await connection.ExecuteAsync($"execute claim ({BatchSize})");
         await connection.ExecuteAsync("""
             insert into outbox (message_id, message_type, body)
             select gen_random_uuid(), 'none', repeat('x', 500) from generate_series(1, 5000)
             """);
 
         var plan = await connection.ExecuteScalarAsync<string>(
-            $"explain (analyze, format json) execute claim ({AtOnce})");
+            $"explain (analyze, format json) execute claim ({BatchSize})");
         var madeAgain = await connection.ExecuteScalarAsync<long>(
             "select custom_plans from pg_prepared_statements where name = 'claim'");
         await connection.ExecuteAsync("deallocate claim");
 
         Assert.Equal(0, madeAgain);
-        Assert.All(QueryPlan.RowsOf(plan!), node => Assert.InRange(node.Rows, 0, AtOnce));
+        Assert.All(QueryPlan.ParseRows(plan!), node => Assert.InRange(node.Rows, 0, BatchSize));
     }
 }

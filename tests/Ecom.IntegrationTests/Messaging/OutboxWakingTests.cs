@@ -1,4 +1,4 @@
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
@@ -9,11 +9,11 @@ namespace Ecom.IntegrationTests.Messaging;
 /// <summary>Tests what wakes the outbox relay.</summary>
 public sealed class OutboxWakingTests(Backends backends) : IClassFixture<Backends>
 {
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(30);
     private static readonly OutboxMessage _message = new(Guid.NewGuid(), "tea", null);
 
     [Fact]
-    public async Task A_writer_wakes_the_relay_once_its_rows_can_be_seen()
+    public async Task A_writer_wakes_the_relay_once_its_rows_are_visible()
     {
         await using var database = await OpenAsync();
         var outbox = new Outbox(database);
@@ -28,21 +28,21 @@ public sealed class OutboxWakingTests(Backends backends) : IClassFixture<Backend
             await transaction.CommitAsync();
         }
 
-        await woken.WaitAsync(_patience);
+        await woken.WaitAsync(_timeout);
     }
 
     [Fact]
-    public async Task The_watch_wakes_it_for_rows_of_another_replica()
+    public async Task The_monitor_wakes_the_relay_for_rows_of_another_replica()
     {
         await using var database = await OpenAsync();
         var outbox = new Outbox(database);
-        using var watch = new OutboxWatch(outbox, NullLogger<OutboxWatch>.Instance);
+        using var watch = new OutboxMonitor(outbox, NullLogger<OutboxMonitor>.Instance);
         await using var connection = await database.OpenConnectionAsync();
         await new Outbox(database).AddAsync(connection, [_message], default);
 
         await watch.StartAsync(default);
 
-        await outbox.WaitForRowsAsync(default).WaitAsync(_patience);
+        await outbox.WaitForRowsAsync(default).WaitAsync(_timeout);
         Assert.Equal(1, watch.Rows);
         await watch.StopAsync(default);
     }

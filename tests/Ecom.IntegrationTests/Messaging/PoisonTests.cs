@@ -2,8 +2,8 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Ecom.Forecasting;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Hosting.Keys;
+using Ecom.Messaging;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -33,7 +33,7 @@ public sealed class PoisonTests(Backends backends) : IClassFixture<Backends>, IA
     public async Task DisposeAsync() => await _service!.DisposeAsync();
 
     [Fact]
-    public async Task Poison_is_parked_and_the_rest_flows()
+    public async Task Poison_messages_are_parked_and_the_others_are_consumed()
     {
         await PublishAsync("before");
         await SendRawAsync("no JSON at all");
@@ -71,7 +71,7 @@ public sealed class PoisonTests(Backends backends) : IClassFixture<Backends>, IA
             Encoding.UTF8.GetBytes(body));
     }
 
-    private Task PublishAsync(string orderId) => Services.GetRequiredService<IBus>().Publish(TeaOrder.Of(orderId));
+    private Task PublishAsync(string orderId) => Services.GetRequiredService<IBus>().Publish(TeaOrder.Create(orderId));
 
     private async Task<long> CountOrdersAsync()
     {

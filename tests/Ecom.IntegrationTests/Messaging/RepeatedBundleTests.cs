@@ -2,9 +2,9 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
 using Ecom.Contracts.Orders;
+using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.FeatureStore;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
 using Ecom.ServiceDefaults.Messaging.Bundles;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -18,7 +18,7 @@ public sealed class RepeatedBundleTests(FeatureStoreFixture fixture) : IClassFix
     private readonly Guid _bundleId = Guid.NewGuid();
 
     [Fact]
-    public async Task A_bundle_that_comes_again_after_half_was_consumed_counts_each_message_once()
+    public async Task A_bundle_redelivered_after_half_was_consumed_counts_each_message_once()
     {
         BundleItem[] items = [.. Enumerable.Range(0, 20).Select(Item)];
 
@@ -32,7 +32,7 @@ public sealed class RepeatedBundleTests(FeatureStoreFixture fixture) : IClassFix
 
     private static BundleItem Item(int number)
     {
-        var order = TeaOrder.Of($"order-{number}") with
+        var order = TeaOrder.Create($"order-{number}") with
         {
             CustomerId = "ann",
             PlacedAt = FeatureStoreFixture.Now.AddHours(-1),
@@ -43,7 +43,7 @@ public sealed class RepeatedBundleTests(FeatureStoreFixture fixture) : IClassFix
     private async Task DeliverAsync(BundleItem[] items)
     {
         await fixture.PublishAsync(
-            _bundleId, new Bundle<OrderPlaced>(Envelopes.ExchangeOf(typeof(OrderPlaced)), items));
+            _bundleId, new Bundle<OrderPlaced>(Envelopes.GetExchange(typeof(OrderPlaced)), items));
         await fixture.QuiesceAsync();
     }
 

@@ -1,4 +1,4 @@
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using RabbitMQ.Client;
@@ -10,7 +10,7 @@ namespace Ecom.IntegrationTests.Messaging;
 public sealed class RetryTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task A_failure_that_outlasts_the_short_retries_heals_by_itself()
+    public async Task A_failure_that_outlasts_the_immediate_retries_succeeds_on_a_delayed_retry()
     {
         await using var service = await TrialService.StartAsync(backends, null, "00:00:00.200", "00:00:00.400");
         service.Script.Before = (order, _) =>
@@ -29,7 +29,7 @@ public sealed class RetryTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_time_out_inside_a_consumer_is_a_failure_like_others()
+    public async Task A_timeout_inside_a_consumer_is_treated_like_any_other_failure()
     {
         await using var service = await TrialService.StartAsync(backends, null, "00:00:00.100");
         service.Script.Before = (_, _) => throw new TaskCanceledException("The other service did not answer.");
@@ -41,7 +41,7 @@ public sealed class RetryTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task What_fails_to_the_end_is_parked_with_its_fault()
+    public async Task A_message_that_exhausts_its_retries_is_parked_with_its_error()
     {
         await using var service = await TrialService.StartAsync(backends, null, "00:00:00.100", "00:00:00.200");
         service.Script.Before = (_, _) => throw new InvalidOperationException("Always.");
@@ -87,7 +87,7 @@ public sealed class RetryTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Unusable_messages_are_parked_at_once_and_their_neighbours_flow()
+    public async Task Unusable_messages_are_parked_immediately_and_the_others_are_consumed()
     {
         await using var service = await TrialService.StartAsync(backends, null, "01:00:00");
         service.Script.Before = (order, _) => order.OrderId == "unusable"
@@ -119,7 +119,7 @@ public sealed class RetryTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task What_exceeds_the_delivery_limit_is_parked()
+    public async Task A_message_over_the_delivery_limit_is_parked()
     {
         await using var service = await TrialService.StartAsync(backends, null, "00:00:00.100");
         await service.StopAsync();

@@ -6,7 +6,7 @@ namespace Ecom.IntegrationTests.Messaging;
 /// <summary>The smallest order: one tea for a pound.</summary>
 internal static class TeaOrder
 {
-    public static OrderPlaced Of(string orderId)
+    public static OrderPlaced Create(string orderId)
     {
         var money = new Money { Amount = 100, Currency = "GBP", BaseAmount = 100, BaseCurrency = "GBP" };
         var at = new DateTimeOffset(2026, 11, 1, 0, 0, 0, TimeSpan.Zero);

@@ -5,10 +5,10 @@ using System.Text.Json;
 using Dapper;
 using Ecom.Contracts;
 using Ecom.Contracts.Orders;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Hosting;
+using Ecom.Hosting.Keys;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -45,7 +45,7 @@ internal sealed class FragileConsumer(TrialScript script, NpgsqlDataSource datab
         await script.Before(context.Message, context.CancellationToken);
         await using var connection = await database.OpenConnectionAsync(context.CancellationToken);
         await using var transaction = await connection.BeginTransactionAsync(context.CancellationToken);
-        if (await InboxEntry.Of(context).TryRecordAsync(connection, context.CancellationToken))
+        if (await InboxEntry.From(context).TryRecordAsync(connection, context.CancellationToken))
         {
             await connection.ExecuteAsync(
                 "insert into effects (order_id) values (@OrderId)", new { context.Message.OrderId });
@@ -89,10 +89,10 @@ internal sealed class TrialService : IAsyncDisposable
     public string? MissingConsumerTimeout { get; set; }
 
     /// <summary>Stops all consumers without notifying the service.</summary>
-    /// <param name="patience">How long in-flight messages may take to finish, or null for no limit.</param>
-    public async Task ForgetConsumersAsync(TimeSpan? patience = null)
+    /// <param name="timeout">How long in-flight messages may take to finish, or null for no limit.</param>
+    public async Task DropConsumersAsync(TimeSpan? timeout = null)
     {
-        using var limit = new CancellationTokenSource(patience ?? Timeout.InfiniteTimeSpan);
+        using var limit = new CancellationTokenSource(timeout ?? Timeout.InfiniteTimeSpan);
         await _host!.Services.GetRequiredService<IBusControl>().StopAsync(limit.Token);
     }
 
@@ -100,8 +100,8 @@ internal sealed class TrialService : IAsyncDisposable
     public Task WatchedAsync()
     {
         var queues = _host!.Services.GetRequiredService<WatchedQueues>();
-        var before = queues.WholeLooks;
-        return Eventually.BeTrueAsync(() => Task.FromResult(queues.WholeLooks > before));
+        var before = queues.CompleteChecks;
+        return Eventually.BeTrueAsync(() => Task.FromResult(queues.CompleteChecks > before));
     }
 
     /// <summary>Gets whether the service is stopping by itself.</summary>
@@ -227,8 +227,8 @@ internal sealed class TrialService : IAsyncDisposable
     public async Task<(int Status, JsonElement Body)> PostAsync(string path, object? body = null)
     {
         using var client = CreateClient();
-        using var answer = await client.PostAsJsonAsync(path, body);
-        return ((int)answer.StatusCode, await answer.Content.ReadFromJsonAsync<JsonElement>());
+        using var response = await client.PostAsJsonAsync(path, body);
+        return ((int)response.StatusCode, await response.Content.ReadFromJsonAsync<JsonElement>());
     }
 
     /// <summary>Waits for the given number of failed messages of the fragile consumer, and returns them.</summary>

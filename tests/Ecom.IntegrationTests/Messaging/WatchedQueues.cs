@@ -7,10 +7,10 @@ namespace Ecom.IntegrationTests.Messaging;
 /// </summary>
 internal sealed class WatchedQueues(IReadOnlyList<string> names) : IReadOnlyList<string>
 {
-    private int _wholeLooks;
+    private int _completeChecks;
 
     /// <summary>Gets how often the monitor has found a consumer on every queue.</summary>
-    public int WholeLooks => Volatile.Read(ref _wholeLooks);
+    public int CompleteChecks => Volatile.Read(ref _completeChecks);
 
     public int Count => names.Count;
 
@@ -23,7 +23,7 @@ internal sealed class WatchedQueues(IReadOnlyList<string> names) : IReadOnlyList
             yield return name;
         }
 
-        Interlocked.Increment(ref _wholeLooks);
+        Interlocked.Increment(ref _completeChecks);
     }
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();

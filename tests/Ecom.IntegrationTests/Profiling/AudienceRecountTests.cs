@@ -32,18 +32,18 @@ public sealed class AudienceRecountTests(Backends backends, ITestOutputHelper ou
         var audiences = new Dictionary<string, RandomCondition>();
         while (audiences.Count < Conditions)
         {
-            var condition = RandomCondition.Of(random);
+            var condition = RandomCondition.Create(random);
             var name = $"a{audiences.Count}";
-            using var answer = await Service.CreateClient("admin").PostAsJsonAsync(
+            using var response = await Service.CreateClient("admin").PostAsJsonAsync(
                 "/v1/audiences", new { name, purpose = "marketing", condition = condition.Text });
-            if (answer.StatusCode == HttpStatusCode.Created)
+            if (response.StatusCode == HttpStatusCode.Created)
             {
                 audiences.Add(name, condition);
             }
             else
             {
                 // The condition was rejected as unsatisfiable, so no customer may match it.
-                Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
+                Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
                 Assert.DoesNotContain(RandomShop.Ids, id => condition.Holds(shop.Facts(id, DateTimeOffset.UtcNow)));
             }
         }

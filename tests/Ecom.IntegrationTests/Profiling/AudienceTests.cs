@@ -17,7 +17,7 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
     protected override TimeProvider Clock => _clock;
 
     [Fact]
-    public async Task Whoever_does_nothing_for_60_days_enters_once_by_the_clock_also_after_the_service_was_down()
+    public async Task A_customer_inactive_for_60_days_enters_once_even_after_the_service_was_down()
     {
         var now = DateTimeOffset.UtcNow;
         await PublishAsync(Consenting("ann", now.AddDays(-70)));
@@ -45,7 +45,7 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
     }
 
     [Fact]
-    public async Task Only_whoever_consents_is_in_and_an_erasure_takes_out_without_a_word()
+    public async Task Only_consenting_customers_are_members_and_an_erasure_removes_them_silently()
     {
         var now = DateTimeOffset.UtcNow;
         await PublishAsync(Consenting("=cmd", now) with { City = "Brest, \"F\"" });
@@ -73,7 +73,7 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
     }
 
     [Fact]
-    public async Task A_preview_counts_before_saving_and_says_what_may_not_be_meant()
+    public async Task A_preview_counts_before_saving_and_warns_about_likely_mistakes()
     {
         var now = DateTimeOffset.UtcNow;
         await PublishAsync(Consenting("ann", now));
@@ -88,9 +88,9 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
         var nobody = await SendAsync("/preview", new { purpose = "post", condition = "orders >= 1" });
         Assert.Contains("marketing", nobody.GetProperty("notes")[0].GetString(), StringComparison.Ordinal);
 
-        await AssertRefusedAsync("condition", "days_since_order", new { purpose = "x", condition = "ordres > 1" });
-        await AssertRefusedAsync("condition", "never hold", new { purpose = "x", condition = "orders < 0" });
-        await AssertRefusedAsync("purpose", "consented", new { condition = "orders > 1" });
+        await AssertRejectedAsync("condition", "days_since_order", new { purpose = "x", condition = "ordres > 1" });
+        await AssertRejectedAsync("condition", "never hold", new { purpose = "x", condition = "orders < 0" });
+        await AssertRejectedAsync("purpose", "consented", new { condition = "orders > 1" });
         await SaveAsync("Buyers", "orders >= 1");
         using var again = await Service.CreateClient("admin").PostAsJsonAsync(
             "/v1/audiences", new { name = "Buyers", purpose = "marketing", condition = "orders >= 2" });
@@ -117,19 +117,19 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
             Consents = [new Consent { Purpose = "marketing", Granted = granted, At = at }],
         };
 
-    private async Task AssertRefusedAsync(string field, string why, object request)
+    private async Task AssertRejectedAsync(string field, string why, object request)
     {
-        using var answer = await Service.CreateClient("admin").PostAsJsonAsync("/v1/audiences/preview", request);
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        var problem = await answer.Content.ReadFromJsonAsync<JsonElement>();
+        using var response = await Service.CreateClient("admin").PostAsJsonAsync("/v1/audiences/preview", request);
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        var problem = await response.Content.ReadFromJsonAsync<JsonElement>();
         Assert.Contains(why, problem.GetProperty("errors").GetProperty(field).GetRawText(), StringComparison.Ordinal);
     }
 
     private async Task<JsonElement> SendAsync(string path, object request)
     {
-        using var answer = await Service.CreateClient("admin").PostAsJsonAsync($"/v1/audiences{path}", request);
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
-        return await answer.Content.ReadFromJsonAsync<JsonElement>();
+        using var response = await Service.CreateClient("admin").PostAsJsonAsync($"/v1/audiences{path}", request);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
+        return await response.Content.ReadFromJsonAsync<JsonElement>();
     }
 
     private async Task<Guid> SaveAsync(string name, string condition)

@@ -4,9 +4,9 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
 using Ecom.Contracts.Customers;
-using Ecom.ServiceDefaults.Webhooks;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Ecom.Webhooks;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Npgsql;
@@ -20,7 +20,7 @@ public sealed class AudienceWebhookTests(Backends backends) : ProfilingFixture(b
     private readonly ConcurrentQueue<Received> _received = [];
 
     [Fact]
-    public async Task A_receiver_gets_a_signed_message_of_who_comes_into_its_audience_and_why()
+    public async Task A_receiver_gets_a_signed_message_of_who_entered_its_audience_and_why()
     {
         await using var receiver = WebApplication.CreateSlimBuilder().Build();
         receiver.Urls.Add("http://127.0.0.1:0");
@@ -56,7 +56,7 @@ public sealed class AudienceWebhookTests(Backends backends) : ProfilingFixture(b
                 data.GetProperty("cause").GetString()));
         var seconds = long.Parse(call.Signature.Split(',')[0][2..], System.Globalization.CultureInfo.InvariantCulture);
         Assert.Equal(
-            call.Signature, WebhookSignature.Of([secret], DateTimeOffset.FromUnixTimeSeconds(seconds), call.Body));
+            call.Signature, WebhookSignature.Compute([secret], DateTimeOffset.FromUnixTimeSeconds(seconds), call.Body));
         await Eventually.BeTrueAsync(() => Task.FromResult(Moves.Count == 2));
 
         // The receiver gets nothing about the other audience. A replay by time uses the original id.
@@ -72,13 +72,13 @@ public sealed class AudienceWebhookTests(Backends backends) : ProfilingFixture(b
 
         async Task<int> ReplayAsync(object range)
         {
-            using var answer = await client.PostAsJsonAsync($"{path}/replay", range);
-            return (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("replayed").GetInt32();
+            using var response = await client.PostAsJsonAsync($"{path}/replay", range);
+            return (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("replayed").GetInt32();
         }
     }
 
     [Fact]
-    public async Task Old_events_go_in_portions_and_a_pruning_that_fails_holds_up_no_delivery()
+    public async Task Old_events_are_deleted_in_batches_and_a_failed_pruning_blocks_no_delivery()
     {
         const string Add = """
             insert into audience_events (event_id, audience_id, customer_id, kind, body, at)
@@ -112,9 +112,9 @@ public sealed class AudienceWebhookTests(Backends backends) : ProfilingFixture(b
 
     private async Task<Guid> SaveAsync(HttpClient client, string name, string condition)
     {
-        using var answer = await client.PostAsJsonAsync(
+        using var response = await client.PostAsJsonAsync(
             "/v1/audiences", new { name, purpose = "marketing", condition });
-        var saved = await answer.Content.ReadFromJsonAsync<JsonElement>();
+        var saved = await response.Content.ReadFromJsonAsync<JsonElement>();
         var id = saved.GetProperty("audience").GetProperty("audienceId").GetGuid();
         await Eventually.BeTrueAsync(async () =>
             await CountAsync($"audiences where audience_id = '{id}' and filled_at is not null") == 1);

@@ -10,7 +10,7 @@ namespace Ecom.IntegrationTests.Profiling;
 public sealed class BrowserTests(Backends backends) : ProfilingFixture(backends)
 {
     [Fact]
-    public async Task What_a_browser_did_is_added_once_whichever_message_comes_first()
+    public async Task Browser_activity_is_added_once_whichever_message_comes_first()
     {
         var visit = Visit(null, Now.AddDays(-1), browser: "laptop");
         var visitId = Guid.NewGuid();
@@ -36,7 +36,7 @@ public sealed class BrowserTests(Backends backends) : ProfilingFixture(backends)
     }
 
     [Fact]
-    public async Task Erasure_takes_the_browsers_past_too_and_nothing_of_it_comes_back()
+    public async Task Erasure_permanently_removes_the_browser_history_too()
     {
         await PublishAsync(Order("o1", null, Now, browser: "shared"));
         await PublishAsync(Refund("r1", "o1", null, Now, browser: "shared"));
@@ -63,8 +63,8 @@ public sealed class BrowserTests(Backends backends) : ProfilingFixture(backends)
         await Eventually.ReadAsync(
             async () =>
             {
-                using var answer = await Service.CreateClient("read").GetAsync("/v1/customers/ann/profile");
-                return answer.StatusCode;
+                using var response = await Service.CreateClient("read").GetAsync("/v1/customers/ann/profile");
+                return response.StatusCode;
             },
             status => status == HttpStatusCode.NotFound);
     }

@@ -15,7 +15,7 @@ public sealed class ControlGroupTests(Backends backends) : ProfilingFixture(back
     private const int Customers = 200;
 
     [Fact]
-    public async Task A_control_group_is_sent_to_nobody_and_compared_also_with_those_who_left()
+    public async Task A_control_group_is_never_exported_and_its_comparison_includes_former_members()
     {
         var now = DateTimeOffset.UtcNow;
         await Task.WhenAll(Enumerable.Range(0, Customers).Select(i => PublishAsync(Identified($"c{i}", "FR", now) with

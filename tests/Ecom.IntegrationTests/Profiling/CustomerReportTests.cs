@@ -78,13 +78,13 @@ public sealed class CustomerReportTests(Backends backends) : ProfilingFixture(ba
         var sheet = await client.GetStringAsync("/v1/reports/groups?by=orders,city&format=csv");
         Assert.Contains("orders,city,customers,buyers,total orders,total spent\r\n", sheet, StringComparison.Ordinal);
         Assert.Contains("\r\n1,Lyon,1,1,1,6000\r\n", sheet, StringComparison.Ordinal);
-        using var refused = await client.GetAsync("/v1/reports/groups?by=shoes");
-        Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
-        Assert.Contains("age, gender", await refused.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        using var rejected = await client.GetAsync("/v1/reports/groups?by=shoes");
+        Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
+        Assert.Contains("age, gender", await rejected.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task What_a_shared_browser_bought_was_sold_once()
+    public async Task A_purchase_on_a_shared_browser_is_counted_once()
     {
         await PublishAsync(Order("guest", null, Now.AddDays(-9), pounds: 700, browser: "tablet"));
         await PublishAsync(Refund("part", "guest", null, Now.AddDays(-8), pounds: 100, browser: "tablet"));

@@ -11,16 +11,16 @@ public sealed class ImportTests(Backends backends) : ProfilingFixture(backends)
     private const int Customers = 40;
 
     [Fact]
-    public async Task An_import_adds_up_in_any_order_and_nobody_reacts_to_it()
+    public async Task An_import_adds_up_in_any_order_and_raises_no_live_events()
     {
         await PromoteAsync(1, ("Loyal", 1_000), ("Champions", 90_000));
-        var history = Enumerable.Range(0, Customers).SelectMany(DoingsOf).ToArray();
+        var history = Enumerable.Range(0, Customers).SelectMany(CreateEvents).ToArray();
         new Random(3).Shuffle(history);
         await Task.WhenAll(history.Concat(history[..50]).Select(sent => PublishAsync(sent.Message, sent.Id)));
 
         for (var customer = 0; customer < Customers; customer++)
         {
-            var (standing, pounds) = (Standing(customer), 5 * (customer + 1));
+            var (standing, pounds) = (ActiveOrders(customer), 5 * (customer + 1));
             await ReadProfileAsync($"c{customer}", p =>
                 (p.Orders, p.Spent, p.Refunded) == (standing, standing * pounds * 100, 300)
                 && (p.Views, p.Carts, p.Country, p.RecencyDays) == (2, 1, "GB", 3 - standing)
@@ -30,7 +30,7 @@ public sealed class ImportTests(Backends backends) : ProfilingFixture(backends)
         await Eventually.BeTrueAsync(async () => await CountAsync("changed_customers") == 0);
         await Eventually.BeTrueAsync(async () => await CountAsync("outbox") == 0);
         await Eventually.BeTrueAsync(() => Task.FromResult(AssignedCustomers >= Customers));
-        Assert.Empty(Heard);
+        Assert.Empty(Published);
 
         // Once each, or twice if the machine stalled for longer than the import pause.
         Assert.InRange(AssignedCustomers, Customers, 2 * Customers);
@@ -39,7 +39,7 @@ public sealed class ImportTests(Backends backends) : ProfilingFixture(backends)
     private int AssignedCustomers => Assigned.Sum(message => message.Customers.Count);
 
     // Up to three orders on consecutive days. The last order of every third customer is cancelled.
-    private static IEnumerable<(object Message, Guid Id)> DoingsOf(int customer)
+    private static IEnumerable<(object Message, Guid Id)> CreateEvents(int customer)
     {
         var id = $"c{customer}";
         for (var order = 0; order < 3; order++)
@@ -48,7 +48,7 @@ public sealed class ImportTests(Backends backends) : ProfilingFixture(backends)
                 $"{id}-{order}", id, Now.AddDays(order), pounds: 5 * (customer + 1), backfill: true));
         }
 
-        for (var order = Standing(customer); order < 3; order++)
+        for (var order = ActiveOrders(customer); order < 3; order++)
         {
             yield return WithNewId(Cancellation($"{id}-{order}", customer: null, Now) with { Backfill = true });
         }
@@ -58,7 +58,7 @@ public sealed class ImportTests(Backends backends) : ProfilingFixture(backends)
         yield return WithNewId(Visit(id, Now, backfill: true));
     }
 
-    private static int Standing(int customer) => customer % 3 == 0 ? 2 : 3;
+    private static int ActiveOrders(int customer) => customer % 3 == 0 ? 2 : 3;
 
     private static (object Message, Guid Id) WithNewId(object message) => (message, Guid.NewGuid());
 }

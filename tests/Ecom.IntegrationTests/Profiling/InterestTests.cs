@@ -20,7 +20,7 @@ public sealed class InterestTests(Backends backends) : ProfilingFixture(backends
     protected override TimeProvider Clock => _clock;
 
     [Fact]
-    public async Task A_look_is_little_an_order_much_one_star_is_dislike_and_all_of_it_fades()
+    public async Task A_view_counts_little_an_order_much_and_one_star_negatively_and_all_decay()
     {
         var now = DateTimeOffset.UtcNow;
         await PublishAsync(Product("mug", "Kitchen / Mugs", "Acme", 1_000));
@@ -29,10 +29,10 @@ public sealed class InterestTests(Backends backends) : ProfilingFixture(backends
         await Eventually.BeTrueAsync(async () => await CountAsync("products") == 3);
         await PublishAsync(Consenting("ann", now));
         await PublishAsync(Order("o1", "ann", now, products: "mug"));
-        await PublishAsync(Did("ann", InteractionKind.ProductViewed, "pan", now));
+        await PublishAsync(Interacted("ann", InteractionKind.ProductViewed, "pan", now));
         await PublishAsync(Consenting("bob", now));
         await PublishAsync(Order("o2", "bob", now, products: "pan"));
-        await PublishAsync(Did("bob", InteractionKind.ProductReviewed, "pan", now, rating: 1));
+        await PublishAsync(Interacted("bob", InteractionKind.ProductReviewed, "pan", now, rating: 1));
 
         var ann = await InterestsAsync("ann", one => Share(one, "Pans") != 0 && Share(one, "Mugs") > 0.4);
         Assert.InRange(Share(ann, "Mugs"), 0.45, 0.5);
@@ -76,7 +76,7 @@ public sealed class InterestTests(Backends backends) : ProfilingFixture(backends
             Consents = [new Consent { Purpose = "marketing", Granted = true, At = at }],
         };
 
-    private static InteractionsRecorded Did(
+    private static InteractionsRecorded Interacted(
         string customer, InteractionKind kind, string product, DateTimeOffset at, double? rating = null) => new()
     {
         Interactions =
@@ -114,19 +114,19 @@ public sealed class InterestTests(Backends backends) : ProfilingFixture(backends
     private Task<JsonElement> PreviewAsync(string condition, int size) => Eventually.ReadAsync(
         async () =>
         {
-            using var answer = await Service.CreateClient("read").PostAsJsonAsync(
+            using var response = await Service.CreateClient("read").PostAsJsonAsync(
                 "/v1/audiences/preview", new { purpose = "marketing", condition });
-            Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
-            return await answer.Content.ReadFromJsonAsync<JsonElement>();
+            Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
+            return await response.Content.ReadFromJsonAsync<JsonElement>();
         },
         preview => preview.GetProperty("size").GetInt32() == size);
 
     private Task<JsonElement> InterestsAsync(string customer, Func<JsonElement, bool> fits) => Eventually.ReadAsync(
         async () =>
         {
-            using var answer = await Service.CreateClient("read").GetAsync($"/v1/customers/{customer}/profile");
-            return answer.IsSuccessStatusCode
-                ? (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("interests")
+            using var response = await Service.CreateClient("read").GetAsync($"/v1/customers/{customer}/profile");
+            return response.IsSuccessStatusCode
+                ? (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("interests")
                 : JsonDocument.Parse("{\"categories\":{}}").RootElement;
         },
         fits);

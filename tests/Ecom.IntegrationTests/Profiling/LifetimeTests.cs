@@ -17,16 +17,16 @@ public sealed class LifetimeTests(Backends backends) : ProfilingFixture(backends
     protected override TimeProvider Clock => _clock;
 
     [Fact]
-    public async Task Ten_customers_are_too_few_and_three_hundred_tell_who_has_left()
+    public async Task Ten_customers_are_too_few_and_three_hundred_predict_who_has_churned()
     {
         using var client = Service.CreateClient("read");
-        await Task.WhenAll(OrdersOf(from: 0, count: 10).Select(PublishAsync));
+        await Task.WhenAll(CreateOrders(from: 0, count: 10).Select(PublishAsync));
         await SettleAsync();
         _clock.Advance(TimeSpan.FromMinutes(2));
         await Eventually.BeTrueAsync(async () => (await ReadAsync("/v1/customers/c1/lifetime")).Text.Contains(
             "Too few customers: 10 ordered", StringComparison.Ordinal));
 
-        await Task.WhenAll(OrdersOf(from: 10, count: 300).Select(PublishAsync));
+        await Task.WhenAll(CreateOrders(from: 10, count: 300).Select(PublishAsync));
         await SettleAsync();
         _clock.Advance(TimeSpan.FromMinutes(2));
         await Eventually.BeTrueAsync(async () =>
@@ -48,15 +48,15 @@ public sealed class LifetimeTests(Backends backends) : ProfilingFixture(backends
 
         async Task<(HttpStatusCode Status, string Text)> ReadAsync(string path)
         {
-            using var answer = await client.GetAsync(path);
-            return (answer.StatusCode, await answer.Content.ReadAsStringAsync());
+            using var response = await client.GetAsync(path);
+            return (response.StatusCode, await response.Content.ReadAsStringAsync());
         }
 
         Task<CustomerLifetime> OutlookAsync(string customer) => new CustomerClient(client).GetLifetimeAsync(customer);
     }
 
     // Customers with an odd number stop after a few orders, and the others continue.
-    internal static IEnumerable<OrderPlaced> OrdersOf(int from, int count)
+    internal static IEnumerable<OrderPlaced> CreateOrders(int from, int count)
     {
         var (random, now) = (new Random(from), DateTimeOffset.UtcNow);
         return Enumerable.Range(from, count).SelectMany(customer =>

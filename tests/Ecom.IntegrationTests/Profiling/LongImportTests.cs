@@ -1,4 +1,4 @@
-using Ecom.Profiling.Jobs;
+using Ecom.Profiling.Profiles;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using StackExchange.Redis;
@@ -13,13 +13,13 @@ public sealed class LongImportTests(Backends backends) : ProfilingFixture(backen
     protected override string ImportPause => "00:05:00";
 
     [Fact]
-    public async Task Imported_profiles_are_made_when_it_is_through_and_live_ones_at_once()
+    public async Task Imported_profiles_are_built_after_the_import_and_live_ones_immediately()
     {
         await using var redis = await ConnectionMultiplexer.ConnectAsync(Redis);
 
         // The first pass after a start, and the first of each day, rebuild every profile.
         await PublishAsync(Order("o0", "first", Now));
-        await Eventually.BeTrueAsync(() => IsMadeAsync(redis, "first"));
+        await Eventually.BeTrueAsync(() => IsBuiltAsync(redis, "first"));
         await Eventually.BeTrueAsync(async () =>
             await CountAsync("audience_clock where redis_epoch is not null and aged_on is not null") == 1);
         await SettleAsync();
@@ -33,15 +33,15 @@ public sealed class LongImportTests(Backends backends) : ProfilingFixture(backen
         await PublishAsync(Order("o4", "live", Now));
         foreach (var customer in new[] { "both", "live" })
         {
-            await Eventually.BeTrueAsync(() => IsMadeAsync(redis, customer));
+            await Eventually.BeTrueAsync(() => IsBuiltAsync(redis, customer));
         }
 
         await ReadProfileAsync("both", p => p.Orders == 2);
         await ReadProfileAsync("old", p => p is { Orders: 1, Views: 2 });
         await JobCycle.WaitAsync<ProfileJob>(Service);
-        Assert.False(await IsMadeAsync(redis, "old"));
+        Assert.False(await IsBuiltAsync(redis, "old"));
     }
 
-    private static Task<bool> IsMadeAsync(ConnectionMultiplexer redis, string customer) =>
+    private static Task<bool> IsBuiltAsync(ConnectionMultiplexer redis, string customer) =>
         redis.GetDatabase().KeyExistsAsync($"profiling:profile:{{{customer}}}");
 }

@@ -42,7 +42,7 @@ public sealed class MissingModelTests(Backends backends) : ProfilingFixture(back
     }
 
     [Fact]
-    public async Task Predictions_go_when_too_few_customers_are_left_to_learn_from()
+    public async Task Predictions_are_removed_when_too_few_customers_are_left_to_train_on()
     {
         await FitLifetimesAsync();
         Assert.NotNull(await PredictionsAsync("c2"));
@@ -62,7 +62,7 @@ public sealed class MissingModelTests(Backends backends) : ProfilingFixture(back
 
     private async Task FitLifetimesAsync()
     {
-        await Task.WhenAll(LifetimeTests.OrdersOf(from: 0, count: 300).Select(PublishAsync));
+        await Task.WhenAll(LifetimeTests.CreateOrders(from: 0, count: 300).Select(PublishAsync));
         await SettleAsync();
         _clock.Advance(TimeSpan.FromHours(2));
         await Eventually.BeTrueAsync(async () => await CountAsync(

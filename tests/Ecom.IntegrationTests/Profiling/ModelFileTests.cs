@@ -11,7 +11,7 @@ namespace Ecom.IntegrationTests.Profiling;
 public sealed class ModelFileTests(Backends backends) : ProfilingFixture(backends)
 {
     [Fact]
-    public async Task A_copy_that_was_cut_off_is_fetched_again()
+    public async Task A_truncated_copy_is_downloaded_again()
     {
         var file = await ServeAsync(1);
         var whole = await File.ReadAllBytesAsync(file);
@@ -23,7 +23,7 @@ public sealed class ModelFileTests(Backends backends) : ProfilingFixture(backend
     }
 
     [Fact]
-    public async Task Old_copies_and_unfinished_downloads_go_but_not_what_serves()
+    public async Task Old_copies_and_unfinished_downloads_are_deleted_but_the_serving_model_is_not()
     {
         var (old, recent, serving) = (await ServeAsync(1), await ServeAsync(2), await ServeAsync(3));
         var folder = Path.GetDirectoryName(old)!;
@@ -72,8 +72,8 @@ public sealed class ModelFileTests(Backends backends) : ProfilingFixture(backend
         async () =>
         {
             using var client = Service.CreateClient("read");
-            using var answer = await client.GetAsync("/v1/segments");
-            return await answer.Content.ReadAsStringAsync();
+            using var response = await client.GetAsync("/v1/segments");
+            return await response.Content.ReadAsStringAsync();
         },
-        answer => answer.Contains(text, StringComparison.Ordinal));
+        response => response.Contains(text, StringComparison.Ordinal));
 }

@@ -23,10 +23,10 @@ public sealed class NextProductTests(Backends backends) : ProfilingFixture(backe
         await recommendation.SendCatalogueAsync(
             RecommendationHost.Product("tea"), RecommendationHost.Product("cup"));
         await recommendation.PublishAsync(RecommendationHost.Order("ann", null, Now, ("tea", 1)));
-        await recommendation.AskAsync(
-            "placement=email&customerId=ann&preview=true", answer => answer.Products is ["cup"]);
-        await PublishAsync(Says("ann", "marketing", granted: true));
-        await PublishAsync(Says("bob", "profiling", granted: false));
+        await recommendation.QueryAsync(
+            "placement=email&customerId=ann&preview=true", response => response.Products is ["cup"]);
+        await PublishAsync(ConsentChange("ann", "marketing", granted: true));
+        await PublishAsync(ConsentChange("bob", "profiling", granted: false));
         await SettleAsync();
         using var client = Service.CreateClient("admin");
 
@@ -42,8 +42,8 @@ public sealed class NextProductTests(Backends backends) : ProfilingFixture(backe
         Assert.Equal("cup", Assert.Single(offered!).ProductId);
         Assert.False((await ReadAsync(client, "ann", "")).TryGetProperty("nextProducts", out _));
         Assert.False(await HasProductsAsync(client, "bob"));
-        using var refused = await client.GetAsync("/v1/customers/ann/profile?nextProducts=11");
-        Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
+        using var rejected = await client.GetAsync("/v1/customers/ann/profile?nextProducts=11");
+        Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
 
         using var saved = await client.PostAsJsonAsync(
             "/v1/audiences", new { name = "All", purpose = "marketing", condition = "orders >= 0" });
@@ -70,7 +70,7 @@ public sealed class NextProductTests(Backends backends) : ProfilingFixture(backe
         return _recommendation.Service.Address.ToString();
     }
 
-    private static CustomerIdentified Says(string customer, string purpose, bool granted) =>
+    private static CustomerIdentified ConsentChange(string customer, string purpose, bool granted) =>
         Identified(customer, null, Now) with
         {
             Consents = [new Consent { Purpose = purpose, Granted = granted, At = Now }],

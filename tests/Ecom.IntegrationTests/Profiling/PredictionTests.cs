@@ -16,7 +16,7 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
     private const long Day = 86_400_000;
 
     [Fact]
-    public async Task A_prediction_follows_each_order_at_once()
+    public async Task A_prediction_is_updated_immediately_after_each_order()
     {
         var now = TimeProvider.System.GetUtcNow();
         using var client = Service.CreateClient("read");
@@ -60,8 +60,8 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
             "customerId,buysWithin30Days,buysWithin90Days,expectedSpend,atRisk\r\nann,",
             await client.GetStringAsync("/v1/predictions?sort=expectedSpend&format=csv"),
             StringComparison.Ordinal);
-        using var refused = await client.GetAsync("/v1/predictions?sort=age");
-        Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
+        using var rejected = await client.GetAsync("/v1/predictions?sort=age");
+        Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
 
         await PublishAsync(Order("back", "bob", now.AddMinutes(-1)));
         await Eventually.BeTrueAsync(async () =>
@@ -78,9 +78,9 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
 
         async Task<string> RefusalAsync(string customer)
         {
-            using var answer = await client.GetAsync($"/v1/customers/{customer}/predictions");
-            Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
-            return await answer.Content.ReadAsStringAsync();
+            using var response = await client.GetAsync($"/v1/customers/{customer}/predictions");
+            Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+            return await response.Content.ReadAsStringAsync();
         }
     }
 
@@ -88,7 +88,7 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
     internal static byte[] Learn(long now)
     {
         var random = new Random(3);
-        CustomerPast[] customers =
+        CustomerActivity[] customers =
         [
             .. Enumerable.Range(0, 600).Select(customer =>
             {
@@ -98,14 +98,14 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
                     .Select(daysAgo => new CustomerOrder(now - (daysAgo * Day), 1_000 + random.Next(500), 1, 1))
                     .OrderBy(order => order.AtMs)
                     .ToArray();
-            }).Where(orders => orders.Length > 0).Select(orders => new CustomerPast(orders, [])),
+            }).Where(orders => orders.Length > 0).Select(orders => new CustomerActivity(orders, [])),
         ];
         using var artefact = new MemoryStream();
         new PurchaseModels(
-            new CustomerRecipe { Days = 30 }.Fit(customers, now),
-            new CustomerRecipe { Days = 90 }.Fit(customers, now)).Write(artefact);
+            new CustomerTrainingConfig { Days = 30 }.Fit(customers, now),
+            new CustomerTrainingConfig { Days = 90 }.Fit(customers, now)).Write(artefact);
         return artefact.ToArray();
     }
 
-    private static double Number(JsonElement answer, string name) => answer.GetProperty(name).GetDouble();
+    private static double Number(JsonElement response, string name) => response.GetProperty(name).GetDouble();
 }

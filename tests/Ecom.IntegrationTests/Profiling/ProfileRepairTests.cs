@@ -1,5 +1,5 @@
 using Dapper;
-using Ecom.Profiling.Storage;
+using Ecom.Profiling.Predictions;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Npgsql;
@@ -33,19 +33,19 @@ public sealed class ProfileRepairTests(Backends backends) : ProfilingFixture(bac
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Only_later_profiles_are_made_again_unless_the_database_was_restored(bool isRestored)
+    public async Task Only_newer_profiles_are_rebuilt_unless_the_database_was_restored(bool isRestored)
     {
         await using var database = new NpgsqlConnection(Database);
         await database.OpenAsync();
         await Task.WhenAll(_customers.Select(customer => PublishAsync(Order(customer, customer, Now))));
         await Eventually.BeTrueAsync(async () => await CountAsync("audience_clock where aged_on is not null") == 1);
         await SettleAsync();
-        await ScoredCustomers.SaveAsync(database, [_prediction], default);
+        await ScoredCustomerStore.SaveAsync(database, [_prediction], default);
         var older = await CopyWithStaleProfilesAsync(
             await database.ExecuteScalarAsync<long>("select last_value + 2 from positions"));
         await PublishAsync(Order("again", "buyer", Now));
         await SettleAsync();
-        await ScoredCustomers.SaveAsync(database, [_prediction], default);
+        await ScoredCustomerStore.SaveAsync(database, [_prediction], default);
         var epoch = await database.ExecuteScalarAsync<string>("select redis_epoch from audience_clock");
 
         await _own.KillAsync();
@@ -59,7 +59,7 @@ public sealed class ProfileRepairTests(Backends backends) : ProfilingFixture(bac
         await using var redis = await ConnectionMultiplexer.ConnectAsync(_own.Configuration);
         Assert.Equal(
             isRestored ? [] : ["quiet"],
-            _customers.Where(customer => redis.GetDatabase().StringGet(KeyOf(customer)) == Stale));
+            _customers.Where(customer => redis.GetDatabase().StringGet(GetKey(customer)) == Stale));
         await ReadProfileAsync("buyer", profile => profile.Orders == 2);
     }
 
@@ -69,12 +69,12 @@ public sealed class ProfileRepairTests(Backends backends) : ProfilingFixture(bac
         return _own.Configuration;
     }
 
-    private static string KeyOf(string customer) => $"profiling:profile:{{{customer}}}";
+    private static string GetKey(string customer) => $"profiling:profile:{{{customer}}}";
 
     private async Task<Dictionary<string, byte[]>> CopyWithStaleProfilesAsync(long position)
     {
         await using var redis = await ConnectionMultiplexer.ConnectAsync(_own.Configuration);
-        await Task.WhenAll(_customers.Select(customer => redis.GetDatabase().StringSetAsync(KeyOf(customer), Stale)));
+        await Task.WhenAll(_customers.Select(customer => redis.GetDatabase().StringSetAsync(GetKey(customer), Stale)));
         await Eventually.ReadAsync(
             () => redis.GetDatabase().StringGetAsync("profiling:position"),
             noted => long.TryParse(noted.ToString().Split(' ')[0], out var number) && number > position);

@@ -53,20 +53,20 @@ public sealed class ProfileTests(Backends backends) : ProfilingFixture(backends)
     }
 
     [Fact]
-    public async Task An_order_of_a_robot_counts_nothing()
+    public async Task A_bot_order_is_not_counted()
     {
         await PublishAsync(Order("o1", "robot", Now, bot: true));
         await PublishAsync(Order("o2", "ann", Now));
         await ReadProfileAsync("ann", p => p.Orders == 1);
         await SettleAsync();
         Assert.Equal(1, await CountAsync("orders"));
-        var answer = await Service.CreateClient("read").GetAsync("/v1/customers/robot/profile");
-        Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
-        Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
+        var response = await Service.CreateClient("read").GetAsync("/v1/customers/robot/profile");
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        Assert.Equal("application/problem+json", response.Content.Headers.ContentType?.MediaType);
     }
 
     [Fact]
-    public async Task Recency_grows_while_a_customer_stays_away()
+    public async Task Recency_grows_while_a_customer_is_inactive()
     {
         await PublishAsync(Order("o1", "ann", Now.AddDays(-30), backfill: true));
         await ReadProfileAsync("ann", p => p.RecencyDays == 0);
@@ -78,7 +78,7 @@ public sealed class ProfileTests(Backends backends) : ProfilingFixture(backends)
     }
 
     [Fact]
-    public async Task What_redis_lost_comes_back_from_the_tables()
+    public async Task Profiles_lost_from_redis_are_restored_from_the_tables()
     {
         await PublishAsync(Order("o1", "ann", Now));
         await ReadProfileAsync("ann", p => p.Orders == 1);
@@ -113,7 +113,7 @@ public sealed class ProfileTests(Backends backends) : ProfilingFixture(backends)
     }
 
     [Fact]
-    public async Task Two_replicas_count_once_and_answer_alike()
+    public async Task Two_replicas_count_once_and_respond_alike()
     {
         await using var second = await StartServiceAsync();
         var visit = Visit("ann", Now);

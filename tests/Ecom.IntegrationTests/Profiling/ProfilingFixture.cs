@@ -7,7 +7,7 @@ using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Profiles;
 using Ecom.Profiling;
-using Ecom.Profiling.Jobs;
+using Ecom.Profiling.Profiles;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -28,9 +28,9 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-profiling-").FullName;
     private Dictionary<string, string?> _configuration = [];
     private WebApplication? _training;
-    private LentVirtualHost? _broker;
+    private PooledVirtualHost? _broker;
     private ServiceHost? _service;
-    private IBusControl? _ear;
+    private IBusControl? _listener;
 
     protected static DateTimeOffset Now { get; } = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
@@ -50,7 +50,7 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
     protected ConcurrentQueue<object> Moves { get; } = [];
 
     /// <summary>Gets the profile and segment messages that profiling published, in order of arrival.</summary>
-    protected ConcurrentQueue<object> Heard { get; } = [];
+    protected ConcurrentQueue<object> Published { get; } = [];
 
     /// <summary>Segments that profiling assigned without a live change.</summary>
     protected ConcurrentQueue<SegmentsAssigned> Assigned { get; } = [];
@@ -80,17 +80,17 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
             ["Profiling:MinimumConfidence"] = "0.5",
         };
         _service = await StartServiceAsync();
-        _ear = Bus.Factory.CreateUsingRabbitMq(bus =>
+        _listener = Bus.Factory.CreateUsingRabbitMq(bus =>
         {
             bus.Host(broker);
             bus.ReceiveEndpoint("ear", queue =>
             {
                 _sentinel.AddTo(queue);
-                queue.Handler<CustomerProfileChanged>(context => Hear(context.Message));
-                queue.Handler<CustomerEnteredSegment>(context => Hear(context.Message));
-                queue.Handler<CustomerLeftSegment>(context => Hear(context.Message));
-                queue.Handler<CustomerEnteredAudience>(context => HearMove(context.Message));
-                queue.Handler<CustomerLeftAudience>(context => HearMove(context.Message));
+                queue.Handler<CustomerProfileChanged>(context => Record(context.Message));
+                queue.Handler<CustomerEnteredSegment>(context => Record(context.Message));
+                queue.Handler<CustomerLeftSegment>(context => Record(context.Message));
+                queue.Handler<CustomerEnteredAudience>(context => RecordMove(context.Message));
+                queue.Handler<CustomerLeftAudience>(context => RecordMove(context.Message));
                 queue.Handler<SegmentsAssigned>(context =>
                 {
                     Assigned.Enqueue(context.Message);
@@ -98,12 +98,12 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
                 });
             });
         });
-        await _ear.StartAsync();
+        await _listener.StartAsync();
     }
 
     public async Task DisposeAsync()
     {
-        await _ear!.StopAsync();
+        await _listener!.StopAsync();
         await _service!.DisposeAsync();
         await _training!.DisposeAsync();
         _broker!.Dispose();
@@ -225,9 +225,9 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
             async () =>
             {
                 var client = (replica ?? Service).CreateClient("read");
-                using var answer = await client.GetAsync($"/v1/customers/{customer}/profile");
-                return answer.IsSuccessStatusCode
-                    ? (await answer.Content.ReadFromJsonAsync<Profile>(JsonSerializerOptions.Web))!
+                using var response = await client.GetAsync($"/v1/customers/{customer}/profile");
+                return response.IsSuccessStatusCode
+                    ? (await response.Content.ReadFromJsonAsync<Profile>(JsonSerializerOptions.Web))!
                     : Profile.None;
             },
             fits);
@@ -251,15 +251,15 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
         PromotedAt = Now.AddMinutes(version),
     };
 
-    private Task HearMove(object message)
+    private Task RecordMove(object message)
     {
         Moves.Enqueue(message);
         return Task.CompletedTask;
     }
 
-    private Task Hear(object message)
+    private Task Record(object message)
     {
-        Heard.Enqueue(message);
+        Published.Enqueue(message);
         return Task.CompletedTask;
     }
 

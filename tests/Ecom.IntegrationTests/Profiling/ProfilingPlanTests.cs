@@ -1,6 +1,11 @@
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Profiling;
-using Ecom.Profiling.Storage;
+using Ecom.Profiling.Audiences;
+using Ecom.Profiling.Behaviour;
+using Ecom.Profiling.Predictions;
+using Ecom.Profiling.Privacy;
+using Ecom.Profiling.Profiles;
+using Ecom.Profiling.Segments;
 using Ecom.Testing.Infrastructure;
 using Xunit;
 
@@ -35,7 +40,7 @@ public sealed class ProfilingPlanTests(Backends backends)
         """;
 
     [Fact]
-    public async Task What_customers_do_is_found_among_what_concerns_all()
+    public async Task Active_customers_are_found_without_scanning_all_pending_profiles()
     {
         // All profiles are pending, all customers visited, and a few had other activity.
         await RunAsync($"""
@@ -50,8 +55,8 @@ public sealed class ProfilingPlanTests(Backends backends)
             await AssertCheapAsync<ProfileStore>(profiles => RefreshAsync(profiles, due));
         }
 
-        await AssertCheapAsync<ChangedCustomers>(
-            changed => changed.IsImportThroughAsync(TimeSpan.Zero, TimeSpan.Zero, default));
+        await AssertCheapAsync<ChangedCustomerStore>(
+            changed => changed.IsImportDoneAsync(TimeSpan.Zero, TimeSpan.Zero, default));
     }
 
     [Fact]
@@ -67,18 +72,18 @@ public sealed class ProfilingPlanTests(Backends backends)
         await using var connection = await Database.OpenConnectionAsync();
 
         // These two tables have twice as many rows as any other.
-        await AssertCheapAsync<InterestStore>(store => store.ReadAsync(connection, batch, default), most: Many);
+        await AssertCheapAsync<InterestStore>(store => store.ReadAsync(connection, batch, default), max: Many);
     }
 
     [Fact]
-    public async Task A_day_of_the_shop_makes_all_profiles_again_once()
+    public async Task A_new_shop_day_rebuilds_all_profiles_once()
     {
-        var changed = Get<ChangedCustomers>();
+        var changed = Get<ChangedCustomerStore>();
         Assert.Equal(Many, await changed.MarkAgedAsync(default));
 
         // Simulates a restart: nothing in memory records that the work was done.
-        Assert.Equal(0, await new ChangedCustomers(Database).MarkAgedAsync(default));
-        await AssertCheapAsync<ChangedCustomers>(again => again.MarkAgedAsync(default));
+        Assert.Equal(0, await new ChangedCustomerStore(Database).MarkAgedAsync(default));
+        await AssertCheapAsync<ChangedCustomerStore>(again => again.MarkAgedAsync(default));
         await RunAsync("insert into orders values ('next', 'c1', now() + interval '1 day', 1, '{}')");
         Assert.Equal(Many, await changed.MarkAgedAsync(default));
     }
@@ -86,24 +91,24 @@ public sealed class ProfilingPlanTests(Backends backends)
     [Fact]
     public async Task A_customer_is_exported_and_erased_without_reading_the_others()
     {
-        await AssertCheapAsync<CustomerHoldings>(
+        await AssertCheapAsync<CustomerExportStore>(
             async held => Assert.Single(await held.ReadProductsAsync("c1", default)));
-        await AssertCheapAsync<CustomerHoldings>(held => held.ReadAudiencesAsync("c1", default));
+        await AssertCheapAsync<CustomerExportStore>(held => held.ReadAudiencesAsync("c1", default));
         var erased = new SharedTablet("b2", DateTimeOffset.UtcNow).AnnErased with
         {
             CustomerId = "c1",
             AnonymousIds = ["b1"],
         };
-        await AssertCheapAsync<Erasure>(erasure => erasure.EraseAsync(erased, default));
+        await AssertCheapAsync<ErasureStore>(erasure => erasure.EraseAsync(erased, default));
     }
 
     [Fact]
-    public async Task Pages_cost_what_they_give()
+    public async Task Page_queries_read_only_the_rows_they_return()
     {
         await AssertCheapAsync<SegmentStore>(store => store.ReadCustomersAsync("Loyal", "c1", Page, default));
         await AssertCheapAsync<SegmentStore>(store => store.HasCustomersAsync("Loyal", default));
         await AssertCheapAsync<AudienceStore>(store => store.ReadMembersAsync(_audience, "c1", Page, default));
-        await AssertCheapAsync<ScoredCustomers>(scored => scored.ReadLastAsync(default));
+        await AssertCheapAsync<ScoredCustomerStore>(scored => scored.ReadLastAsync(default));
         await using var connection = await Database.OpenConnectionAsync();
         await AssertCheapAsync<PredictionStore>(
             _ => PredictionStore.ReadCustomersAsync(connection, "c1", Page, default));
@@ -119,7 +124,7 @@ public sealed class ProfilingPlanTests(Backends backends)
             update customer_segments set segment = 'Few' where substr(customer_id, 2)::int % {Rare} = 0;
             analyze predictions, customer_segments;
             """);
-        await AssertCheapAsync<ScoredCustomers>(async scored =>
+        await AssertCheapAsync<ScoredCustomerStore>(async scored =>
             Assert.Equal(Many / Rare, (await scored.ReadAsync("atRisk", "Few", 0, Page, default)).Count));
     }
 
@@ -136,10 +141,10 @@ public sealed class ProfilingPlanTests(Backends backends)
             insert into audience_members
             select audience_id, customer_id, now() from customers cross join audiences where name = 'New';
             """);
-        var clock = Get<AudienceClock>();
+        var clock = Get<AudienceClockStore>();
         var audience = await clock.ReadNewAsync(default);
 
-        var rows = await Plans.RowsOfAsync(() => clock.FillAsync(audience!, default));
+        var rows = await Plans.MeasureRowsAsync(() => clock.FillAsync(audience!, default));
 
         Assert.Equal("New", audience!.Name);
         Assert.Contains(rows, node => node.Rows == Many);
@@ -152,9 +157,9 @@ public sealed class ProfilingPlanTests(Backends backends)
         await RunAsync("""
             update audiences set condition = 'events_365d("Order Completed") > 0', filled_at = null;
             """);
-        var audience = await Get<AudienceClock>().ReadNewAsync(default);
+        var audience = await Get<AudienceClockStore>().ReadNewAsync(default);
 
-        var rows = await Plans.RowsOfAsync(() => Get<AudienceClock>().FillAsync(audience!, default));
+        var rows = await Plans.MeasureRowsAsync(() => Get<AudienceClockStore>().FillAsync(audience!, default));
 
         Assert.InRange(rows.Max(node => node.Rows), Many, 2 * Many);
     }

@@ -14,14 +14,14 @@ internal sealed record RandomCondition(string Text, Func<IReadOnlyDictionary<str
     private static readonly (string Name, string[] Values)[] _texts =
         [("country", ["FR", "DE", "GB"]), ("gender", ["female", "male"]), ("trait_level", ["gold", "12", "7.5"])];
 
-    public static RandomCondition Of(Random random, int depth = 2)
+    public static RandomCondition Create(Random random, int depth = 2)
     {
         if (depth == 0 || random.Next(4) == 0)
         {
-            return random.Next(3) == 0 ? OfText(random) : OfNumber(random);
+            return random.Next(3) == 0 ? CreateForText(random) : CreateForNumber(random);
         }
 
-        var (one, other) = (Of(random, depth - 1), Of(random, depth - 1));
+        var (one, other) = (Create(random, depth - 1), Create(random, depth - 1));
         return random.Next(5) switch
         {
             0 => new($"not ({one.Text})", facts => !one.Holds(facts)),
@@ -30,7 +30,7 @@ internal sealed record RandomCondition(string Text, Func<IReadOnlyDictionary<str
         };
     }
 
-    private static RandomCondition OfText(Random random)
+    private static RandomCondition CreateForText(Random random)
     {
         var (name, values) = _texts[random.Next(_texts.Length)];
         var value = values[random.Next(values.Length)];
@@ -42,7 +42,7 @@ internal sealed record RandomCondition(string Text, Func<IReadOnlyDictionary<str
         };
     }
 
-    private static RandomCondition OfNumber(Random random)
+    private static RandomCondition CreateForNumber(Random random)
     {
         var (name, highest) = _numbers[random.Next(_numbers.Length)];
         var limit = random.Next(1, highest);

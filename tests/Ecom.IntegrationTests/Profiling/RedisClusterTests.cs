@@ -1,4 +1,5 @@
-using Ecom.Profiling.Storage;
+using Ecom.Profiling.Predictions;
+using Ecom.Profiling.Profiles;
 using Ecom.Testing.Infrastructure;
 using StackExchange.Redis;
 using Xunit;

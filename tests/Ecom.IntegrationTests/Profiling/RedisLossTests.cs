@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
 using Ecom.Cli.Services;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Storage.Redis;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -19,7 +19,7 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
     private OwnRedis _own = null!;
 
     [Fact]
-    public async Task Profiles_are_answered_without_redis_and_all_made_again_when_it_is_back()
+    public async Task Profiles_are_served_without_redis_and_all_rebuilt_when_it_is_back()
     {
         await PublishAsync(Order("o1", "ann", Now.AddDays(-9), pounds: 20));
         await PublishAsync(Visit("bob", Now));
@@ -30,8 +30,8 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
         await client.GetStringAsync("/health/ready?brief=true");
         await _own.StopAsync();
         Assert.Contains("Redis is down", await client.GetStringAsync("/health/ready?brief=true"));
-        using var away = await client.GetAsync("/v1/customers/ann/profile");
-        Assert.True(away.IsSuccessStatusCode, await away.Content.ReadAsStringAsync());
+        using var unavailable = await client.GetAsync("/v1/customers/ann/profile");
+        Assert.True(unavailable.IsSuccessStatusCode, await unavailable.Content.ReadAsStringAsync());
 
         _own.DeleteFiles();
         await _own.StartAsync();
@@ -153,7 +153,7 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
     }
 
     [Fact]
-    public async Task All_profiles_can_be_made_again_on_request()
+    public async Task All_profiles_can_be_rebuilt_on_request()
     {
         await PublishAsync(Order("o1", "ann", Now.AddDays(-9), pounds: 20));
         await ReadProfileAsync("ann", p => p is { Orders: 1 });

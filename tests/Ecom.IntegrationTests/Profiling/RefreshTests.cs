@@ -1,5 +1,6 @@
-using Ecom.Profiling.Storage;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
+using Ecom.Profiling.Behaviour;
+using Ecom.Profiling.Profiles;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -12,10 +13,10 @@ namespace Ecom.IntegrationTests.Profiling;
 /// <summary>Tests changes to customers while their profiles are being computed.</summary>
 public sealed class RefreshTests(Backends backends) : ProfilingFixture(backends)
 {
-    private static readonly TimeSpan _patience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan _timeout = TimeSpan.FromMinutes(1);
 
     [Fact]
-    public async Task Events_wait_for_no_refresh_and_are_in_the_next_one()
+    public async Task Events_are_not_blocked_by_a_refresh_and_appear_in_the_next_one()
     {
         await RecordAsync(Order("o1", "ann", Now));
         await using var refresh = await BeginRefreshAsync("ann");
@@ -51,9 +52,9 @@ public sealed class RefreshTests(Backends backends) : ProfilingFixture(backends)
     }
 
     private Task RecordAsync(object message) =>
-        Service.Services.GetRequiredService<CustomerHistory>()
+        Service.Services.GetRequiredService<CustomerHistoryWriter>()
             .RecordAsync(new InboxEntry("test", Guid.NewGuid()), message, CancellationToken.None)
-            .WaitAsync(_patience);
+            .WaitAsync(_timeout);
 
     /// <summary>
     /// Starts a refresh and holds it after it has computed the customer's profile, before it writes to Redis.
@@ -73,7 +74,7 @@ public sealed class RefreshTests(Backends backends) : ProfilingFixture(backends)
 
             await refresh.EndAsync().ConfigureAwait(
                 ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
-            await Service.Services.GetRequiredService<ChangedCustomers>().MarkAllAsync(CancellationToken.None);
+            await Service.Services.GetRequiredService<ChangedCustomerStore>().MarkAllAsync(CancellationToken.None);
         }
     }
 

@@ -16,7 +16,7 @@ public sealed class ReportTests(Backends backends) : ProfilingFixture(backends)
         new DateTimeOffset(Now.Year, Now.Month, 15, 12, 0, 0, TimeSpan.Zero).AddMonths(-months);
 
     [Fact]
-    public async Task Cohorts_and_the_grid_tell_who_came_back()
+    public async Task Cohorts_and_the_grid_show_which_customers_returned()
     {
         await PublishAsync(Order("a1", "ann", MonthsAgo(3), pounds: 10));
         await PublishAsync(Order("a2", "ann", MonthsAgo(3), pounds: 20));
@@ -51,12 +51,12 @@ public sealed class ReportTests(Backends backends) : ProfilingFixture(backends)
         Assert.StartsWith("cohort,after,customers,orders,spent\r\n", sheet, StringComparison.Ordinal);
         var picture = await client.GetStringAsync("/v1/reports/cohorts?format=svg");
         Assert.Contains("50 %", picture, StringComparison.Ordinal);
-        using var refused = await client.GetAsync("/v1/reports/cohorts?period=year");
-        Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
+        using var rejected = await client.GetAsync("/v1/reports/cohorts?period=year");
+        Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
     }
 
     [Fact]
-    public async Task A_second_order_begins_with_some_products_more_often()
+    public async Task Some_first_products_lead_to_a_second_order_more_often()
     {
         // 24 of the 30 customers who started with a gift set returned within the month, and 6 of the 30 who started
         // with tea.
@@ -72,11 +72,11 @@ public sealed class ReportTests(Backends backends) : ProfilingFixture(backends)
         await PublishAsync(Order("new", "late", Now.AddDays(-2), products: ["gift"]));
         await Eventually.BeTrueAsync(async () => await CountAsync("orders") == 121);
 
-        var answer = await ReadAsync<SecondOrders>("second-order?days=30&fewest=10");
+        var response = await ReadAsync<SecondOrders>("second-order?days=30&fewest=10");
 
-        Assert.Equal((60, 30), (answer.Customers, answer.Again));
+        Assert.Equal((60, 30), (response.Customers, response.Again));
         Assert.Equal(
-            [new Product("gift", 30, 24, 0.8, 0.2, true), new Product("tea", 30, 6, 0.2, 0.8, true)], answer.Products);
+            [new Product("gift", 30, 24, 0.8, 0.2, true), new Product("tea", 30, 6, 0.2, 0.8, true)], response.Products);
         Assert.Empty((await ReadAsync<SecondOrders>("second-order?days=30&fewest=31")).Products);
         Assert.Empty((await ReadAsync<SecondOrders>("second-order?days=30&minCustomers=31&fewest=10")).Products);
     }

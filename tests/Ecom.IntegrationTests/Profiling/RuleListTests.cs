@@ -15,22 +15,22 @@ namespace Ecom.IntegrationTests.Profiling;
 /// <summary>Rules of one segment, between categories, and about one category.</summary>
 public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends)
 {
-    private const long Much = 900;
+    private const long HighSpend = 900;
 
     [Fact]
-    public async Task A_segments_rules_are_counted_in_its_baskets_and_whoever_withdrew_is_in_none()
+    public async Task Segment_rules_use_only_its_baskets_and_exclude_customers_who_objected()
     {
         await PromoteAsync(1, ("Loyal", 1_000), ("Champions", 90_000));
 
         // Three of four Champions baskets have a cup with the tea. A fifth basket comes from a champion's browser.
-        await OrderAsync("rich", Much, ["tea", "cup"], ["tea", "cup"], ["tea", "cup"], ["tea"]);
+        await OrderAsync("rich", HighSpend, ["tea", "cup"], ["tea", "cup"], ["tea", "cup"], ["tea"]);
         await PublishAsync(Identified("rich-3", null, Now, browser: "laptop"));
         await PublishAsync(Order("guest-1", null, Now, 1, browser: "laptop", products: ["cup", "pen"]));
 
         // The other customers and a guest buy jam with tea. Those who objected bought cups.
         await OrderAsync("poor", 10, ["tea", "jam"], ["tea", "jam"], ["ink"]);
         await PublishAsync(Order("guest-2", null, Now, products: ["tea", "jam"]));
-        await OrderAsync("gone", Much, ["tea", "cup"], ["tea", "cup"]);
+        await OrderAsync("gone", HighSpend, ["tea", "cup"], ["tea", "cup"]);
         await PublishAsync(Order("guest-3", null, Now, browser: "phone", products: ["tea", "cup"]));
         await PublishAsync(Withdrawal("gone-0"));
         await PublishAsync(Withdrawal("gone-1", browser: "phone"));
@@ -100,21 +100,21 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
     }
 
     [Fact]
-    public async Task A_question_that_cannot_be_answered_says_what_can()
+    public async Task An_unsupported_query_is_rejected_with_a_hint()
     {
-        await AssertRefusedAsync("segment=Champions", HttpStatusCode.NotFound, "GET /v1/segments");
+        await AssertRejectedAsync("segment=Champions", HttpStatusCode.NotFound, "GET /v1/segments");
         await PromoteAsync(1, ("Loyal", 1_000), ("Champions", 90_000));
         using var client = Service.CreateClient("read");
         await Eventually.BeTrueAsync(async () =>
             (await client.GetAsync("/v1/rules?segment=Champions")).StatusCode == HttpStatusCode.OK);
 
         Assert.Empty(await ReadAsync("/v1/rules?segment=Champions"));
-        await AssertRefusedAsync("segment=Champion", HttpStatusCode.NotFound, "Loyal, Champions");
-        await AssertRefusedAsync("between=brands", HttpStatusCode.BadRequest, "products, categories");
-        await AssertRefusedAsync("segment=Loyal&source=later", HttpStatusCode.BadRequest, "leave out source=later");
-        await AssertRefusedAsync("between=categories&source=pair", HttpStatusCode.BadRequest, "leave out source=pair");
-        await AssertRefusedAsync("between=categories&product=tea", HttpStatusCode.BadRequest, "category");
-        await AssertRefusedAsync("category=%20/", HttpStatusCode.BadRequest, "Home / Lights");
+        await AssertRejectedAsync("segment=Champion", HttpStatusCode.NotFound, "Loyal, Champions");
+        await AssertRejectedAsync("between=brands", HttpStatusCode.BadRequest, "products, categories");
+        await AssertRejectedAsync("segment=Loyal&source=later", HttpStatusCode.BadRequest, "leave out source=later");
+        await AssertRejectedAsync("between=categories&source=pair", HttpStatusCode.BadRequest, "leave out source=pair");
+        await AssertRejectedAsync("between=categories&product=tea", HttpStatusCode.BadRequest, "category");
+        await AssertRejectedAsync("category=%20/", HttpStatusCode.BadRequest, "Home / Lights");
     }
 
     // Places one order for each basket, each by a different customer.
@@ -163,12 +163,12 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
     private async Task<List<Rule>> ReadAsync(string path) =>
         (await Service.CreateClient("read").GetFromJsonAsync<List<Rule>>(path))!;
 
-    private async Task AssertRefusedAsync(string question, HttpStatusCode status, string hint)
+    private async Task AssertRejectedAsync(string query, HttpStatusCode status, string hint)
     {
-        using var answer = await Service.CreateClient("read").GetAsync($"/v1/rules?{question}");
+        using var response = await Service.CreateClient("read").GetAsync($"/v1/rules?{query}");
 
-        Assert.Equal((question, status), (question, answer.StatusCode));
-        Assert.Contains(hint, await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Equal((query, status), (query, response.StatusCode));
+        Assert.Contains(hint, await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
     private sealed record Rule(

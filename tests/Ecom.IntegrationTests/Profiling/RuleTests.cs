@@ -68,7 +68,7 @@ public sealed class RuleTests(Backends backends) : ProfilingFixture(backends)
     }
 
     [Fact]
-    public async Task A_wrong_question_is_explained()
+    public async Task An_invalid_query_is_explained()
     {
         string[] cases =
         [
@@ -82,15 +82,15 @@ public sealed class RuleTests(Backends backends) : ProfilingFixture(backends)
         ];
         foreach (var path in cases)
         {
-            var answer = await Service.CreateClient("read").GetAsync(path);
+            var response = await Service.CreateClient("read").GetAsync(path);
 
-            Assert.Equal((path, HttpStatusCode.BadRequest), (path, answer.StatusCode));
-            Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
+            Assert.Equal((path, HttpStatusCode.BadRequest), (path, response.StatusCode));
+            Assert.Equal("application/problem+json", response.Content.Headers.ContentType?.MediaType);
         }
     }
 
     [Fact]
-    public async Task A_key_without_the_scope_is_refused()
+    public async Task A_key_without_the_scope_is_rejected()
     {
         var withoutKey = await Service.CreateClient().GetAsync("/v1/customers/ann/profile");
         Assert.Equal(HttpStatusCode.Unauthorized, withoutKey.StatusCode);

@@ -21,7 +21,7 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
 
         await ReadProfileAsync("ann", p => p is { Segment: "Loyal", SegmentVersion: 1 });
         await ReadProfileAsync("bob", p => p is { Segment: "Champions", SegmentVersion: 1 });
-        var segments = await ReadSegmentsAsync(answer => answer is { ModelVersion: 1, CustomersWaiting: 0 });
+        var segments = await ReadSegmentsAsync(response => response is { ModelVersion: 1, CustomersWaiting: 0 });
         Assert.Equal([("Loyal", 1L), ("Champions", 1L)], segments.Segments.Select(one => (one.Name, one.Customers)));
         Assert.Equal([1_000, 90_000], segments.Segments.Select(one => Math.Round(one.TypicalSpent)));
         Assert.Equal(["bob"], await Service.CreateClient("read").GetFromJsonAsync<List<string>>(
@@ -41,7 +41,7 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
                 $"{one.CustomerId} {message.ModelVersion} {one.Segment}"))
             .Order());
         await DrainAsync();
-        Assert.Empty(Heard);
+        Assert.Empty(Published);
     }
 
     [Fact]
@@ -58,13 +58,13 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
         await PublishAsync(Order("o4", "ann", Now, pounds: 890));
         await ReadProfileAsync("ann", p => p.Segment == "Champions");
 
-        await Eventually.BeTrueAsync(() => Task.FromResult(Heard.Count >= 3));
+        await Eventually.BeTrueAsync(() => Task.FromResult(Published.Count >= 3));
         await DrainAsync();
-        var entered = Assert.Single(Heard.OfType<CustomerEnteredSegment>());
+        var entered = Assert.Single(Published.OfType<CustomerEnteredSegment>());
         Assert.Equal(("ann", "Champions", 1), (entered.CustomerId, entered.Segment, entered.ModelVersion));
-        var left = Assert.Single(Heard.OfType<CustomerLeftSegment>());
+        var left = Assert.Single(Published.OfType<CustomerLeftSegment>());
         Assert.Equal(("ann", "Loyal", 1), (left.CustomerId, left.Segment, left.ModelVersion));
-        var changed = Assert.Single(Heard.OfType<CustomerProfileChanged>());
+        var changed = Assert.Single(Published.OfType<CustomerProfileChanged>());
         Assert.Equal(("ann", "Champions"), (changed.CustomerId, changed.Segment));
         Assert.Equal((2, 90_000L), (changed.Orders, changed.Spent));
     }
@@ -74,13 +74,13 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
     {
         var order = Order("o1", "ann", Now);
         await PublishAsync(order);
-        await Eventually.BeTrueAsync(() => Task.FromResult(!Heard.IsEmpty));
+        await Eventually.BeTrueAsync(() => Task.FromResult(!Published.IsEmpty));
         await PublishAsync(order);
         await PublishAsync(Visit("ann", Now));
         await ReadProfileAsync("ann", p => p is { Orders: 1, Views: 2 });
         await DrainAsync();
 
-        Assert.Single(Heard.OfType<CustomerProfileChanged>());
+        Assert.Single(Published.OfType<CustomerProfileChanged>());
     }
 
     [Fact]
@@ -100,16 +100,16 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
     }
 
     [Fact]
-    public async Task Before_a_segmentation_it_is_said_how_to_get_one()
+    public async Task Without_a_segmentation_the_response_explains_how_to_get_one()
     {
-        var answer = await Service.CreateClient("read").GetAsync("/v1/segments");
+        var response = await Service.CreateClient("read").GetAsync("/v1/segments");
 
-        Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
-        Assert.Contains("/v1/runs", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        Assert.Contains("/v1/runs", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Whoever_sent_everything_back_is_assigned_by_what_was_kept()
+    public async Task A_customer_who_returned_everything_is_segmented_by_net_spend()
     {
         await PromoteAsync(1, ("Lost", 0), ("Champions", 90_000));
         await PublishAsync(Order("o1", "ann", Now, pounds: 900));
@@ -128,7 +128,7 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
     }
 
     [Fact]
-    public async Task Whoever_has_no_order_left_or_objects_is_in_no_segment()
+    public async Task A_customer_who_has_no_orders_left_or_objects_is_in_no_segment()
     {
         string[] customers = ["ann", "bob", "eve"];
         foreach (var customer in customers)
@@ -150,7 +150,7 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
 
         await ReadProfileAsync("ann", p => p is { Orders: 0, Segment: null });
         await ReadProfileAsync("bob", p => p is { Orders: 1, Segment: null });
-        await ReadSegmentsAsync(answer => answer is { CustomersWaiting: 0 });
+        await ReadSegmentsAsync(response => response is { CustomersWaiting: 0 });
         Assert.Equal(["eve"], await Service.CreateClient("read").GetFromJsonAsync<List<string>>(
             "/v1/segments/Loyal/customers") ?? []);
     }
@@ -171,27 +171,27 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
     }
 
     [Fact]
-    public async Task An_unknown_segment_is_not_found_and_an_empty_one_is()
+    public async Task An_unknown_segment_is_not_found_but_an_empty_one_is()
     {
         await PromoteAsync(1, ("Loyal", 1_000), ("Champions", 90_000));
-        await ReadSegmentsAsync(answer => answer.ModelVersion == 1);
+        await ReadSegmentsAsync(response => response.ModelVersion == 1);
         using var client = Service.CreateClient("read");
 
         Assert.Equal(HttpStatusCode.NotFound, (await client.GetAsync("/v1/segments/Champion/customers")).StatusCode);
         Assert.Empty(await client.GetFromJsonAsync<List<string>>("/v1/segments/Champions/customers") ?? ["none"]);
     }
 
-    private Task<SegmentsAnswer> ReadSegmentsAsync(Func<SegmentsAnswer, bool> fits) => Eventually.ReadAsync(
+    private Task<SegmentsResponse> ReadSegmentsAsync(Func<SegmentsResponse, bool> fits) => Eventually.ReadAsync(
         async () =>
         {
-            using var answer = await Service.CreateClient("read").GetAsync("/v1/segments");
-            return answer.IsSuccessStatusCode
-                ? (await answer.Content.ReadFromJsonAsync<SegmentsAnswer>())!
-                : new SegmentsAnswer(0, 0, []);
+            using var response = await Service.CreateClient("read").GetAsync("/v1/segments");
+            return response.IsSuccessStatusCode
+                ? (await response.Content.ReadFromJsonAsync<SegmentsResponse>())!
+                : new SegmentsResponse(0, 0, []);
         },
         fits);
 
-    private sealed record SegmentsAnswer(int ModelVersion, long CustomersWaiting, List<SegmentAnswer> Segments);
+    private sealed record SegmentsResponse(int ModelVersion, long CustomersWaiting, List<SegmentResponse> Segments);
 
-    private sealed record SegmentAnswer(string Name, long Customers, double TypicalSpent);
+    private sealed record SegmentResponse(string Name, long Customers, double TypicalSpent);
 }

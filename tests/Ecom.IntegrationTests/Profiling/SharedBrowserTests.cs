@@ -1,7 +1,7 @@
 using Dapper;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Profiling;
-using Ecom.Profiling.Storage;
+using Ecom.Profiling.Privacy;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -96,6 +96,6 @@ public sealed class SharedBrowserTests(Backends backends) : ProfilingFixture(bac
     }
 
     private async Task<IEnumerable<string>> ReadProductsAsync(string customer) =>
-        (await Service.Services.GetRequiredService<CustomerHoldings>().ReadProductsAsync(customer, default))
+        (await Service.Services.GetRequiredService<CustomerExportStore>().ReadProductsAsync(customer, default))
             .Select(product => product.ProductId);
 }

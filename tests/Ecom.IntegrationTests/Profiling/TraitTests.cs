@@ -11,7 +11,7 @@ namespace Ecom.IntegrationTests.Profiling;
 public sealed class TraitTests(Backends backends) : ProfilingFixture(backends)
 {
     [Fact]
-    public async Task A_profile_has_the_traits_and_the_newest_consent_and_an_erasure_takes_them()
+    public async Task A_profile_has_the_traits_and_the_newest_consent_until_it_is_erased()
     {
         var identified = Identified("ann", "FR", Now);
         await PublishAsync(identified with
@@ -20,14 +20,14 @@ public sealed class TraitTests(Backends backends) : ProfilingFixture(backends)
             Gender = "female",
             Region = "Bretagne",
             City = "Brest",
-            Consents = [Say(granted: false, Now)],
+            Consents = [CreateConsent(granted: false, Now)],
             Traits = new Dictionary<string, string> { ["level"] = "gold" },
         });
         await ReadAsync("ann", profile => profile.GetProperty("consents").GetArrayLength() == 1);
         await PublishAsync(identified with
         {
             City = "Rennes",
-            Consents = [Say(granted: true, Now.AddSeconds(-1)), Say(granted: true, Now)],
+            Consents = [CreateConsent(granted: true, Now.AddSeconds(-1)), CreateConsent(granted: true, Now)],
             Traits = new Dictionary<string, string> { ["size"] = "38" },
         });
 
@@ -48,7 +48,7 @@ public sealed class TraitTests(Backends backends) : ProfilingFixture(backends)
     }
 
     [Fact]
-    public async Task What_was_said_last_counts_however_late_the_rest_arrives()
+    public async Task The_newest_values_win_whatever_the_order_of_arrival()
     {
         var traits = new Dictionary<string, string> { ["level"] = "gold" };
         await PublishAsync(Identified("ann", "DE", Now) with { City = "Bonn", BirthYear = 1985, Traits = traits });
@@ -69,14 +69,14 @@ public sealed class TraitTests(Backends backends) : ProfilingFixture(backends)
         Assert.Equal("""{"size":"38","level":"gold"}""", profile.GetProperty("traits").GetRawText());
     }
 
-    private static Consent Say(bool granted, DateTimeOffset at) =>
+    private static Consent CreateConsent(bool granted, DateTimeOffset at) =>
         new() { Purpose = "marketing", Granted = granted, At = at, Source = "checkout" };
 
     private Task<JsonElement> ReadAsync(string customer, Func<JsonElement, bool> fits) => Eventually.ReadAsync(
         async () =>
         {
-            using var answer = await Service.CreateClient("read").GetAsync($"/v1/customers/{customer}/profile");
-            return answer.IsSuccessStatusCode ? await answer.Content.ReadFromJsonAsync<JsonElement>() : default;
+            using var response = await Service.CreateClient("read").GetAsync($"/v1/customers/{customer}/profile");
+            return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<JsonElement>() : default;
         },
         profile => profile.ValueKind == JsonValueKind.Object && fits(profile));
 }

@@ -18,7 +18,7 @@ public sealed class UpgradeTests(Backends backends) : ProfilingFixture(backends)
         await ReadProfileAsync("ann", p => p is { Country: "GB", Segment: "Loyal", SegmentVersion: 4 });
         await ReadProfileAsync("bob", p => p is { Orders: 0, Views: 1 });
         await Eventually.BeTrueAsync(async () => await CountAsync("changed_customers") == 0);
-        Assert.Empty(Heard);
+        Assert.Empty(Published);
     }
 
     protected override async Task<string> CreateDatabaseAsync(Backends backends)

@@ -12,7 +12,7 @@ namespace Ecom.IntegrationTests.Recommendation;
 public sealed class AvailabilityTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task A_product_comes_and_goes_with_its_days()
+    public async Task A_product_is_shown_only_while_it_is_available()
     {
         var day = new DateTimeOffset(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
         var clock = new SetClock(day);
@@ -43,12 +43,12 @@ public sealed class AvailabilityTests(Backends backends) : IClassFixture<Backend
             },
             why => why.Contains("\"exclusion\":\"not_sold\"", StringComparison.Ordinal));
 
-        Task ShowsAsync(params string[] products) => host.AskAsync(
-            "placement=trending", answer => answer.Products.Order().SequenceEqual(products));
+        Task ShowsAsync(params string[] products) => host.QueryAsync(
+            "placement=trending", response => response.Products.Order().SequenceEqual(products));
     }
 
     [Fact]
-    public async Task A_product_goes_with_its_last_unit_until_the_order_is_cancelled()
+    public async Task A_sold_out_product_is_hidden_until_the_order_is_cancelled()
     {
         var day = new DateTimeOffset(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
         await using var host = await RecommendationHost.StartAsync(backends, new SetClock(day));
@@ -72,7 +72,7 @@ public sealed class AvailabilityTests(Backends backends) : IClassFixture<Backend
         await ShowsAsync("few", "many");
 
         OrderPlaced Sale(int minutes) => Order("ann", null, day.AddMinutes(minutes), ("few", 3));
-        Task ShowsAsync(params string[] products) => host.AskAsync(
-            "placement=trending", answer => answer.Products.Order().SequenceEqual(products));
+        Task ShowsAsync(params string[] products) => host.QueryAsync(
+            "placement=trending", response => response.Products.Order().SequenceEqual(products));
     }
 }

@@ -15,11 +15,11 @@ public sealed class BoughtTogetherTests(Backends backends) : IClassFixture<Backe
     [InlineData("also-bought", "a", "")]
     [InlineData("product", "a", "")]
     [InlineData("cart", "", "a")]
-    public async Task What_is_bought_together_says_in_how_many_baskets(string placement, string shown, string carried)
+    public async Task The_reason_states_the_number_of_shared_baskets(string placement, string shown, string carried)
     {
         await using var host = await StartAsync();
         var client = new RecommendationClient(host.Read);
-        var question = new RecommendationQuestion
+        var request = new RecommendationQuestion
         {
             Placement = placement,
             ProductId = shown,
@@ -28,22 +28,22 @@ public sealed class BoughtTogetherTests(Backends backends) : IClassFixture<Backe
         };
 
         // Counts from a time when only some baskets were stored may still be served.
-        var answer = await Eventually.ReadAsync(
-            () => client.GetAsync(question),
+        var response = await Eventually.ReadAsync(
+            () => client.GetAsync(request),
             found => found is { Source: "bought-together", Items: [{ Reason.Of: 4 }, ..] });
 
-        var item = Assert.Single(answer.Items);
+        var item = Assert.Single(response.Items);
         Assert.Equal("b", item.ProductId);
         Assert.Equal(("bought_together", "Bought together in 3 of 4 baskets with Product \"a\""),
             (item.Reason.Code, item.Reason.Text));
         Assert.Equal(("a", 3, 4), (item.Reason.ProductId, item.Reason.Together, item.Reason.Of));
-        var why = await new RecommendationClient(host.Ops).ExplainAsync(question with { Cart = ["a"] }, "b");
+        var why = await new RecommendationClient(host.Ops).ExplainAsync(request with { Cart = ["a"] }, "b");
         var list = why.Lists.Single(held => held.List == "bought-together");
         Assert.Equal(item.Reason, list.Reason);
     }
 
     [Fact]
-    public async Task Baskets_tell_nothing_of_whose_they_were_and_a_redelivered_order_counts_once()
+    public async Task Baskets_are_anonymous_and_a_redelivered_order_counts_once()
     {
         await using var host = await StartAsync();
         await using var connection = await host.ConnectAsync();
@@ -58,7 +58,7 @@ public sealed class BoughtTogetherTests(Backends backends) : IClassFixture<Backe
     }
 
     [Fact]
-    public async Task Where_all_buy_by_the_hundred_nothing_goes_together_and_the_next_list_fills()
+    public async Task Huge_baskets_yield_no_pairs_and_the_next_list_fills_in()
     {
         await using var host = await RecommendationHost.StartAsync(
             backends, null, ("Recommendation:TogetherInterval", "00:00:01"));
@@ -68,9 +68,9 @@ public sealed class BoughtTogetherTests(Backends backends) : IClassFixture<Backe
         await OrderAsync(host, connection, baskets: 1, [.. many, ("b", 1)]);
         await OrderAsync(host, connection, baskets: 2, [.. many, ("b", 1)]);
 
-        var answer = await host.AskAsync("placement=also-bought&productId=a");
-        Assert.NotEmpty(answer.Items);
-        Assert.DoesNotContain("bought-together", answer.Items.Select(item => item.Source));
+        var response = await host.QueryAsync("placement=also-bought&productId=a");
+        Assert.NotEmpty(response.Items);
+        Assert.DoesNotContain("bought-together", response.Items.Select(item => item.Source));
 
         // A basket of 200 still counts, unlike larger ones.
         await OrderAsync(host, connection, baskets: 3, many);

@@ -1,7 +1,7 @@
 using Dapper;
 using Ecom.Contracts;
 using Ecom.Contracts.Customers;
-using Ecom.Recommendation.Storage;
+using Ecom.Recommendation.Visitors;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -24,7 +24,7 @@ public sealed class BrowserLinkTests(Backends backends) : IClassFixture<Backends
         await connection.ExecuteAsync("analyze visitor_products");
 
         var plan = await connection.QueryAsync<string>(
-            $"explain {BrowserLinks.HandOver}", new { Browsers = new[] { "a:7" } });
+            $"explain {BrowserLinkStore.MoveHistory}", new { Browsers = new[] { "a:7" } });
 
         Assert.DoesNotContain(plan, line => line.Contains("Seq Scan on visitor_products", StringComparison.Ordinal));
     }

@@ -28,8 +28,8 @@ public sealed class CatalogueFilterTests(Backends backends) : IClassFixture<Back
         }
 
         await host.PromoteAsync(["gid-1", "gid-2", "a"], ["gid-1", "gid-2", "a"], ["b", "c"]);
-        await host.AskAsync(Home, response => response.Products.Contains("gid-2"));
-        await host.AskAsync(
+        await host.QueryAsync(Home, response => response.Products.Contains("gid-2"));
+        await host.QueryAsync(
             "placement=cart&cart=a", response => response.Items.Any(item => item.Source == "bought-together"));
 
         await host.SendCatalogueAsync(Product("a"), Product("b"), Product("c"), Product("d"));
@@ -50,7 +50,7 @@ public sealed class CatalogueFilterTests(Backends backends) : IClassFixture<Back
         Assert.Equal("not_sold", (string?)(await GetAsync($"/explain?{Home}&productId=gid-2"))["notShownBecause"]);
 
         await host.SendCatalogueAsync(Product("gid-2"));
-        Assert.Contains("gid-2", (await host.AskAsync(Home)).Products);
+        Assert.Contains("gid-2", (await host.QueryAsync(Home)).Products);
 
         async Task<JsonNode> GetAsync(string rest) =>
             (await host.Read.GetFromJsonAsync<JsonNode>($"/v1/recommendations{rest}"))!;

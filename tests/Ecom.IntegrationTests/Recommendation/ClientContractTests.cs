@@ -33,7 +33,7 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
     };
 
     [Fact]
-    public async Task Every_parameter_arrives_and_does_what_it_says()
+    public async Task Every_parameter_reaches_the_service_and_takes_effect()
     {
         await using var host = await StartWithProductsAsync();
         await using var provider = Register(host.Service);
@@ -62,8 +62,8 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
             new RecommendationFeedback { CustomerId = "ann ö&=", ProductId = "p5", Undo = true });
         Assert.Equal(["p5"], await AskAsync(_everything));
 
-        async Task<string[]> AskAsync(RecommendationQuestion question) =>
-            [.. (await client.GetAsync(question)).Items.Select(item => item.ProductId).Order(StringComparer.Ordinal)];
+        async Task<string[]> AskAsync(RecommendationQuestion request) =>
+            [.. (await client.GetAsync(request)).Items.Select(item => item.ProductId).Order(StringComparer.Ordinal)];
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
     }
 
     [Fact]
-    public async Task Each_error_tells_status_and_parameter()
+    public async Task Each_error_reports_its_status_and_parameter()
     {
         await using var host = await StartWithProductsAsync();
         await using var provider = Register(host.Service);
@@ -104,9 +104,9 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
             (new() { PriceMin = 2, PriceMax = 1 }, "priceMin"),
             (new() { Cursor = "*" }, "cursor"),
         ];
-        foreach (var (question, parameter) in wrong)
+        foreach (var (request, parameter) in wrong)
         {
-            var error = await FailAsync(client.GetAsync(question));
+            var error = await FailAsync(client.GetAsync(request));
             Assert.Equal(400, error.Status);
             Assert.Equal([parameter], error.Errors.Keys);
             Assert.Contains($"{parameter}: ", error.Message, StringComparison.Ordinal);
@@ -119,15 +119,15 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
         await using var stranger = Register(host.Service, settings => settings.ApiKey = "none-such");
         Assert.Equal(401, (await FailAsync(
             stranger.GetRequiredService<RecommendationClient>().GetAsync(new()))).Status);
-        await using var sender = Register(host.Service, settings => settings.ApiKey = ServiceHost.KeyOf("ingest"));
+        await using var sender = Register(host.Service, settings => settings.ApiKey = ServiceHost.GetKey("ingest"));
         Assert.Equal(403, (await FailAsync(
             sender.GetRequiredService<RecommendationClient>().GetAsync(new()))).Status);
     }
 
     [Fact]
-    public async Task A_service_that_hangs_is_busy_or_down_is_replaced_by_memory_and_found_again()
+    public async Task The_client_uses_its_cache_while_the_service_hangs_is_busy_or_is_down_and_then_recovers()
     {
-        using var fault = new Fault();
+        using var fault = new FailureHandler();
         var host = await StartWithProductsAsync();
         await using var provider = Register(
             host.Service,
@@ -139,12 +139,12 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
             },
             fault);
         var client = provider.GetRequiredService<RecommendationClient>();
-        var question = new RecommendationQuestion { CustomerId = "ann" };
+        var request = new RecommendationQuestion { CustomerId = "ann" };
         var before = await Eventually.ReadAsync(
-            () => client.GetAsync(question), answer => answer.Origin == AnswerOrigin.Platform);
+            () => client.GetAsync(request), response => response.Origin == AnswerOrigin.Platform);
 
         fault.Hangs = true;
-        var hung = await client.GetAsync(question);
+        var hung = await client.GetAsync(request);
         Assert.Equal(AnswerOrigin.LastKnown, hung.Origin);
         Assert.Equal(before.Items, hung.Items);
         var stranger = await client.GetAsync(new RecommendationQuestion { AnonymousId = "new", Count = 3 });
@@ -156,14 +156,14 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
         await Eventually.BeTrueAsync(async () =>
         {
             fault.IsBusy = true;
-            Assert.Equal(AnswerOrigin.LastKnown, (await client.GetAsync(question)).Origin);
+            Assert.Equal(AnswerOrigin.LastKnown, (await client.GetAsync(request)).Origin);
             fault.IsBusy = false;
-            return (await client.GetAsync(question)).Origin == AnswerOrigin.LastKnown;
+            return (await client.GetAsync(request)).Origin == AnswerOrigin.LastKnown;
         });
-        await Eventually.BeTrueAsync(async () => (await client.GetAsync(question)).Origin == AnswerOrigin.Platform);
+        await Eventually.BeTrueAsync(async () => (await client.GetAsync(request)).Origin == AnswerOrigin.Platform);
 
         await host.DisposeAsync();
-        Assert.Equal(AnswerOrigin.LastKnown, (await client.GetAsync(question)).Origin);
+        Assert.Equal(AnswerOrigin.LastKnown, (await client.GetAsync(request)).Origin);
     }
 
     [Fact]
@@ -211,13 +211,13 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
         };
 
     private static ServiceProvider Register(
-        ServiceHost service, Action<EcomClientOptions>? configure = null, Fault? fault = null)
+        ServiceHost service, Action<EcomClientOptions>? configure = null, FailureHandler? fault = null)
     {
         var services = new ServiceCollection();
         services.AddEcomClient(settings =>
         {
             settings.RecommendationAddress = service.Address;
-            settings.ApiKey = ServiceHost.KeyOf("admin");
+            settings.ApiKey = ServiceHost.GetKey("admin");
 
             // A long timeout keeps a busy machine from failing these tests.
             settings.AttemptTimeout = TimeSpan.FromSeconds(10);
@@ -236,7 +236,7 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
         Assert.ThrowsAsync<EcomRequestException>(() => request);
 
     // Simulates a hanging network and an overloaded service.
-    private sealed class Fault : DelegatingHandler
+    private sealed class FailureHandler : DelegatingHandler
     {
         public bool Hangs { get; set; }
 

@@ -4,7 +4,6 @@ using System.Text.Json;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Recommendations;
 using Ecom.Recommendation.Outcomes;
-using Ecom.Recommendation.Storage;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -17,7 +16,7 @@ public sealed class EstimateTests(Backends backends) : IClassFixture<Backends>
     private static readonly DateTimeOffset _now = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task Other_settings_and_rules_are_judged_on_an_explored_log()
+    public async Task Other_settings_and_rules_are_evaluated_on_a_log_with_exploration()
     {
         await using var shop = await StartAsync();
 
@@ -47,19 +46,19 @@ public sealed class EstimateTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_log_that_says_too_little_is_refused_with_the_reason()
+    public async Task An_insufficient_log_is_rejected_with_the_reason()
     {
         await using var shop = await StartAsync();
         var target = new { settings = new { sources = new[] { "trending" }, count = 1 } };
 
         await ServeAsync(shop, count: 50, explores: false);
-        Assert.Contains("exploration to 0.05", await RefusalAsync(shop, target), StringComparison.Ordinal);
+        Assert.Contains("exploration to 0.05", await RejectionAsync(shop, target), StringComparison.Ordinal);
 
         await ServeAsync(shop, count: 80, explores: true);
-        Assert.Contains("worth only 20 positions", await RefusalAsync(shop, target), StringComparison.Ordinal);
+        Assert.Contains("worth only 20 positions", await RejectionAsync(shop, target), StringComparison.Ordinal);
         Assert.Contains(
             "no data for similar",
-            await RefusalAsync(shop, new { settings = new { sources = new[] { "similar" }, count = 1 } }),
+            await RejectionAsync(shop, new { settings = new { sources = new[] { "similar" }, count = 1 } }),
             StringComparison.Ordinal);
         var wrong = await EstimateAsync(shop, new { settings = new { sources = new[] { "x" } }, rules = new[] { 7 } });
         Assert.Equal(HttpStatusCode.BadRequest, wrong.Status);
@@ -77,22 +76,22 @@ public sealed class EstimateTests(Backends backends) : IClassFixture<Backends>
     }
 
     private static async Task<(HttpStatusCode Status, JsonElement Body)> EstimateAsync(
-        RecommendationHost shop, object question)
+        RecommendationHost shop, object request)
     {
-        var answer = await shop.Ops.PostAsJsonAsync("/v1/placements/home/estimate", question);
-        return (answer.StatusCode, await answer.Content.ReadFromJsonAsync<JsonElement>());
+        var response = await shop.Ops.PostAsJsonAsync("/v1/placements/home/estimate", request);
+        return (response.StatusCode, await response.Content.ReadFromJsonAsync<JsonElement>());
     }
 
-    private static async Task<string> RefusalAsync(RecommendationHost shop, object question)
+    private static async Task<string> RejectionAsync(RecommendationHost shop, object request)
     {
-        var (status, body) = await EstimateAsync(shop, question);
+        var (status, body) = await EstimateAsync(shop, request);
         Assert.Equal(HttpStatusCode.UnprocessableEntity, status);
         return body.GetProperty("detail").GetString()!;
     }
 
     private static async Task ServeAsync(RecommendationHost shop, int count, bool explores)
     {
-        var id = new AnswerId
+        var id = new ResponseId
         {
             Placement = "home",
             ModelVersion = 0,
@@ -101,7 +100,7 @@ public sealed class EstimateTests(Backends backends) : IClassFixture<Backends>
             Unit = 0,
             ServedAt = _now.AddHours(-1),
         };
-        var answers = Enumerable.Range(0, count).Select(index => new ServedAnswer
+        var responses = Enumerable.Range(0, count).Select(index => new ServedResponse
         {
             Id = id,
             AnonymousId = null,
@@ -119,9 +118,9 @@ public sealed class EstimateTests(Backends backends) : IClassFixture<Backends>
                 ServedAt = id.ServedAt,
             },
         }).ToArray();
-        await shop.Service.Services.GetRequiredService<AnswerStore>().AnnounceAsync(Guid.NewGuid(), answers, default);
-        var clicks = answers.Where((_, index) => explores && index % 8 == 7).Select(answer => RecommendationHost.Act(
-            InteractionKind.RecommendationClicked, "v", "t", answer.Message.RecommendationId, _now)).ToArray();
+        await shop.Service.Services.GetRequiredService<ResponseStore>().PublishAsync(Guid.NewGuid(), responses, default);
+        var clicks = responses.Where((_, index) => explores && index % 8 == 7).Select(response => RecommendationHost.Act(
+            InteractionKind.RecommendationClicked, "v", "t", response.Message.RecommendationId, _now)).ToArray();
         if (clicks.Length == 0)
         {
             return;

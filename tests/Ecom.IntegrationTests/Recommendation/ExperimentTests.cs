@@ -21,25 +21,25 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
         await using var shop = await StartAsync(clock);
         await DraftAsync(shop, "short", new { placement = "home", owner = "mia", arms = Arms(1, 2), windowHours = 1 });
         await shop.Ops.PostAsync("/v1/experiments/short/start", null);
-        await shop.AskAsync("placement=home&anonymousId=v0", answer => answer.Arm is not null);
+        await shop.QueryAsync("placement=home&anonymousId=v0", response => response.Arm is not null);
 
         // Only the visitors of the arm with one product click.
         var arms = new Dictionary<string, int> { ["arm0"] = 0, ["arm1"] = 0 };
         var clicks = new List<Interaction>();
         for (var visitor = 0; visitor < 400; visitor++)
         {
-            var answer = await shop.AskAsync($"placement=home&anonymousId=v{visitor}");
-            Assert.Equal("short", answer.Experiment);
-            Assert.Equal(answer.Arm == "arm0" ? 1 : 2, answer.Items.Count);
-            Assert.Equal(answer.Arm, (await shop.AskAsync($"placement=home&customerId=c&anonymousId=v{visitor}")).Arm);
-            arms[answer.Arm!]++;
-            if (answer.Arm == "arm1")
+            var response = await shop.QueryAsync($"placement=home&anonymousId=v{visitor}");
+            Assert.Equal("short", response.Experiment);
+            Assert.Equal(response.Arm == "arm0" ? 1 : 2, response.Items.Count);
+            Assert.Equal(response.Arm, (await shop.QueryAsync($"placement=home&customerId=c&anonymousId=v{visitor}")).Arm);
+            arms[response.Arm!]++;
+            if (response.Arm == "arm1")
             {
                 clicks.Add(RecommendationHost.Act(
                     InteractionKind.RecommendationClicked,
                     $"v{visitor}",
-                    answer.Products[0],
-                    answer.RecommendationId,
+                    response.Products[0],
+                    response.RecommendationId,
                     _now.AddMinutes(visitor % 2 == 0 ? 5 : 65)));
             }
         }
@@ -62,20 +62,20 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
 
         var stopped = await shop.Ops.PostAsync("/v1/experiments/short/stop?winner=arm1", null);
         Assert.Equal(HttpStatusCode.OK, stopped.StatusCode);
-        await shop.AskAsync("placement=home&anonymousId=v1", answer => answer.Arm is null);
+        await shop.QueryAsync("placement=home&anonymousId=v1", response => response.Arm is null);
         var versions = await shop.Ops.GetFromJsonAsync<JsonElement[]>("/v1/experiments/short/versions");
         Assert.Equal(
             ["stopped", "started", "drafted"], versions!.Select(one => one.GetProperty("action").GetString()));
     }
 
     [Fact]
-    public async Task A_click_that_overtakes_its_answer_counts_once_the_answer_is_stored()
+    public async Task A_click_that_arrives_before_its_response_counts_once_the_response_is_stored()
     {
         var clock = new SetClock(_now);
         await using var shop = await StartAsync(clock);
         await DraftAsync(shop, "quick", new { placement = "home", owner = "mia", arms = Arms(1, 2), windowHours = 1 });
         await shop.Ops.PostAsync("/v1/experiments/quick/start", null);
-        var answer = await shop.AskAsync("placement=home&anonymousId=v1", found => found.Arm is not null);
+        var response = await shop.QueryAsync("placement=home&anonymousId=v1", found => found.Arm is not null);
         await Eventually.BeTrueAsync(async () => await CountAsync(shop) == 1);
         await using var connection = await shop.ConnectAsync();
         await connection.ExecuteAsync("delete from exposures");
@@ -84,21 +84,21 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
                 .GetProperty("arms").EnumerateArray().Where(arm => arm.GetProperty("visitors").GetInt64() > 0)];
 
         var click = RecommendationHost.Act(
-            InteractionKind.RecommendationClicked, "v1", answer.Products[0], answer.RecommendationId, _now);
+            InteractionKind.RecommendationClicked, "v1", response.Products[0], response.RecommendationId, _now);
         await shop.PublishAsync(new InteractionsRecorded { Interactions = [click] });
         await Eventually.BeTrueAsync(
             () => connection.ExecuteScalarAsync<bool>("select exists (select from outcome_events where counted)"));
         Assert.Empty(await ArmsAsync());
 
-        await shop.AskAsync("placement=home&anonymousId=v1");
+        await shop.QueryAsync("placement=home&anonymousId=v1");
         clock.Now = _now.AddHours(2);
         var counted = Assert.Single(await Eventually.ReadAsync(ArmsAsync, arms => arms.Length > 0));
-        Assert.Equal(answer.Arm, counted.GetProperty("arm").GetString());
+        Assert.Equal(response.Arm, counted.GetProperty("arm").GetString());
         Assert.Equal(1, counted.GetProperty("means").GetProperty("click").GetProperty("mean").GetDouble());
     }
 
     [Fact]
-    public async Task A_guard_rail_stops_an_arm_and_with_the_last_one_the_experiment()
+    public async Task A_guard_rail_stops_an_arm_and_stopping_the_last_arm_ends_the_experiment()
     {
         var clock = new SetClock(_now);
         await using var shop = await StartAsync(clock);
@@ -110,7 +110,7 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
             guardRails = new[] { new { metric = "slowShare", tolerance = 0.05 } },
         });
         await shop.Ops.PostAsync("/v1/experiments/slow/start", null);
-        await shop.AskAsync("placement=home&anonymousId=probe", answer => answer.Arm is not null);
+        await shop.QueryAsync("placement=home&anonymousId=probe", response => response.Arm is not null);
 
         await using (var connection = await shop.ConnectAsync())
         {
@@ -128,11 +128,11 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal("arm1", all![0].GetProperty("stoppedArms")[0].GetString());
         Assert.Equal("arm0", all[0].GetProperty("winner").GetString());
         Assert.Equal("guard-rail", all[0].GetProperty("changedBy").GetString());
-        await shop.AskAsync("placement=home&anonymousId=probe", answer => answer.Arm is null);
+        await shop.QueryAsync("placement=home&anonymousId=probe", response => response.Arm is null);
     }
 
     [Fact]
-    public async Task An_arm_tries_a_draft_of_a_rule_and_nobody_else_sees_it()
+    public async Task A_draft_rule_applies_only_to_the_arm_that_tests_it()
     {
         await using var shop = await StartAsync(new SetClock(_now));
         var made = await shop.Ops.PostAsJsonAsync("/v1/rules", new
@@ -156,20 +156,20 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
         Assert.Contains("arms[1].rules[1]", await wrong.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         await DraftAsync(shop, "ruled", PlanWith(rule));
         await shop.Ops.PostAsync("/v1/experiments/ruled/start", null);
-        await shop.AskAsync("placement=home&anonymousId=v0", answer => answer.Arm is not null);
+        await shop.QueryAsync("placement=home&anonymousId=v0", response => response.Arm is not null);
 
         for (var visitor = 0; visitor < 20; visitor++)
         {
-            var answer = await shop.AskAsync($"placement=home&anonymousId=v{visitor}");
-            Assert.Equal(answer.Arm == "without" ? ["b"] : ["a", "b"], answer.Products.Order());
+            var response = await shop.QueryAsync($"placement=home&anonymousId=v{visitor}");
+            Assert.Equal(response.Arm == "without" ? ["b"] : ["a", "b"], response.Products.Order());
         }
 
         await shop.Ops.PostAsync("/v1/experiments/ruled/stop", null);
-        await shop.AskAsync("placement=home&anonymousId=v0", answer => answer.Arm is null && answer.Items.Count == 2);
+        await shop.QueryAsync("placement=home&anonymousId=v0", response => response.Arm is null && response.Items.Count == 2);
     }
 
     [Fact]
-    public async Task A_draft_that_a_running_experiment_tries_cannot_be_changed()
+    public async Task A_draft_used_by_a_running_experiment_cannot_be_changed()
     {
         await using var shop = await StartAsync(new SetClock(_now));
         object Plan(string title) => new
@@ -194,9 +194,9 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(HttpStatusCode.OK, (await ChangeAsync(tried)).StatusCode);
 
         await shop.Ops.PostAsync("/v1/experiments/ruled/start", null);
-        var refused = await ChangeAsync(tried);
-        Assert.Equal(HttpStatusCode.Conflict, refused.StatusCode);
-        Assert.Contains("experiment ruled", await refused.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        var rejected = await ChangeAsync(tried);
+        Assert.Equal(HttpStatusCode.Conflict, rejected.StatusCode);
+        Assert.Contains("experiment ruled", await rejected.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.OK, (await ChangeAsync(free)).StatusCode);
 
         await shop.Ops.PostAsync("/v1/experiments/ruled/stop", null);
@@ -204,7 +204,7 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task An_erased_visitor_leaves_the_experiment_and_wrong_steps_are_refused()
+    public async Task An_erased_visitor_leaves_the_experiment_and_invalid_transitions_are_rejected()
     {
         await using var shop = await StartAsync(new SetClock(_now));
         var plan = new { placement = "home", owner = "mia", arms = Arms(1, 1) };
@@ -221,7 +221,7 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
             HttpStatusCode.BadRequest,
             (await shop.Ops.PutAsJsonAsync("/v1/experiments/x", new { placement = "nowhere" })).StatusCode);
 
-        await shop.AskAsync("placement=home&customerId=ann&anonymousId=v", answer => answer.Arm is not null);
+        await shop.QueryAsync("placement=home&customerId=ann&anonymousId=v", response => response.Arm is not null);
         await Eventually.BeTrueAsync(async () => await CountAsync(shop) == 1);
         await shop.PublishAsync(new CustomerErased
         {
@@ -232,10 +232,10 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
             PartitionKey = "ann",
         });
         await Eventually.BeTrueAsync(async () => await CountAsync(shop) == 0);
-        await shop.AskAsync("placement=home&customerId=ann&anonymousId=v");
+        await shop.QueryAsync("placement=home&customerId=ann&anonymousId=v");
 
         // Responses are recorded in order.
-        await shop.AskAsync("placement=trending");
+        await shop.QueryAsync("placement=trending");
         await using var connection = await shop.ConnectAsync();
         await Eventually.BeTrueAsync(() => connection.ExecuteScalarAsync<bool>(
             "select exists (select from answer_hours where placement = 'trending')"));
@@ -251,8 +251,8 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
 
     private static async Task DraftAsync(RecommendationHost shop, string name, object plan)
     {
-        var answer = await shop.Ops.PutAsJsonAsync($"/v1/experiments/{name}", plan);
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
+        var response = await shop.Ops.PutAsJsonAsync($"/v1/experiments/{name}", plan);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
     }
 
     private static object[] Arms(params int[] counts) =>

@@ -14,15 +14,15 @@ public sealed class ExplanationTests(Backends backends) : IClassFixture<Backends
     private static readonly DateTimeOffset _now = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task Each_stage_tells_its_verdict_on_a_product()
+    public async Task Each_stage_reports_its_result_for_a_product()
     {
         await using var shop = await StartAsync();
-        var answer = await shop.AskAsync("placement=home&customerId=ann&count=2");
+        var response = await shop.QueryAsync("placement=home&customerId=ann&count=2");
 
         var shown = await ExplainAsync(shop, "placement=home&customerId=ann&count=2&productId=b");
-        Assert.Equal(["a", "b"], answer.Products);
+        Assert.Equal(["a", "b"], response.Products);
         Assert.Equal(2, shown.GetProperty("position").GetInt32());
-        Assert.False(IsStated(shown, "notShownBecause"));
+        Assert.False(IsPresent(shown, "notShownBecause"));
         var list = shown.GetProperty("lists").EnumerateArray().Last();
         Assert.Equal("catalogue", list.GetProperty("list").GetString());
         Assert.Equal((2, 4), (list.GetProperty("rank").GetInt32(), list.GetProperty("length").GetInt32()));
@@ -49,21 +49,21 @@ public sealed class ExplanationTests(Backends backends) : IClassFixture<Backends
 
         var bought = await Eventually.ReadAsync(
             () => ExplainAsync(shop, "placement=home&customerId=ann&productId=a"),
-            found => IsStated(found, "exclusion"));
+            found => IsPresent(found, "exclusion"));
 
         Assert.Equal("bought", bought.GetProperty("exclusion").GetString());
         Assert.Equal("bought", bought.GetProperty("notShownBecause").GetString());
-        Assert.False(IsStated(bought, "position"));
-        Assert.False(IsStated(await ExplainAsync(shop, "placement=home&customerId=bea&productId=a"), "exclusion"));
+        Assert.False(IsPresent(bought, "position"));
+        Assert.False(IsPresent(await ExplainAsync(shop, "placement=home&customerId=bea&productId=a"), "exclusion"));
     }
 
     [Fact]
-    public async Task A_rule_that_takes_a_product_out_or_moves_it_is_named()
+    public async Task A_rule_that_excludes_or_moves_a_product_is_named()
     {
         await using var shop = await StartAsync();
         var excluding = await ActivateAsync(shop, new { products = new[] { "a" } }, exclude: true, pin: null);
         var pinning = await ActivateAsync(shop, new { products = new[] { "d" } }, exclude: null, pin: 1);
-        await shop.AskAsync("placement=home&count=2", answer => answer.Products.SequenceEqual(["d", "b"]));
+        await shop.QueryAsync("placement=home&count=2", response => response.Products.SequenceEqual(["d", "b"]));
 
         var excluded = await ExplainAsync(shop, "placement=home&count=2&productId=a");
         Assert.Equal("rule", excluded.GetProperty("notShownBecause").GetString());
@@ -77,7 +77,7 @@ public sealed class ExplanationTests(Backends backends) : IClassFixture<Backends
     }
 
     [Fact]
-    public async Task A_wrong_question_is_refused()
+    public async Task An_invalid_request_is_rejected()
     {
         (string Query, HttpStatusCode Expected)[] cases =
         [
@@ -88,8 +88,8 @@ public sealed class ExplanationTests(Backends backends) : IClassFixture<Backends
         await using var shop = await StartAsync();
         foreach (var (query, expected) in cases)
         {
-            using var answer = await shop.Ops.GetAsync($"/v1/recommendations/explain?{query}");
-            Assert.Equal((query, expected), (query, answer.StatusCode));
+            using var response = await shop.Ops.GetAsync($"/v1/recommendations/explain?{query}");
+            Assert.Equal((query, expected), (query, response.StatusCode));
         }
     }
 
@@ -98,23 +98,23 @@ public sealed class ExplanationTests(Backends backends) : IClassFixture<Backends
         var shop = await RecommendationHost.StartAsync(backends, new SetClock(_now));
         await shop.SendCatalogueAsync(
             Product("a", "Acme"), Product("b", "Acme"), Product("c", "Bold"), Product("d", "Bold"));
-        await shop.AskAsync("placement=home&count=4", answer => answer.Products.SequenceEqual(["a", "b", "c", "d"]));
+        await shop.QueryAsync("placement=home&count=4", response => response.Products.SequenceEqual(["a", "b", "c", "d"]));
         return shop;
     }
 
     private static Task<JsonElement> ExplainAsync(RecommendationHost shop, string query) =>
         shop.Ops.GetFromJsonAsync<JsonElement>($"/v1/recommendations/explain?{query}");
 
-    private static bool IsStated(JsonElement found, string name) =>
+    private static bool IsPresent(JsonElement found, string name) =>
         found.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null;
 
     private static async Task<long> ActivateAsync(RecommendationHost shop, object when, bool? exclude, int? pin)
     {
-        using var answer = await shop.Ops.PostAsJsonAsync(
+        using var response = await shop.Ops.PostAsJsonAsync(
             "/v1/rules",
             new { title = "Rule", owner = "mia", expiresAt = _now.AddDays(1), when, exclude, pin });
-        Assert.True(answer.StatusCode == HttpStatusCode.Created, await answer.Content.ReadAsStringAsync());
-        var number = (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("number").GetInt64();
+        Assert.True(response.StatusCode == HttpStatusCode.Created, await response.Content.ReadAsStringAsync());
+        var number = (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("number").GetInt64();
         using var activated = await shop.Ops.PostAsync($"/v1/rules/{number}/activate", null);
         Assert.True(activated.IsSuccessStatusCode, await activated.Content.ReadAsStringAsync());
         return number;

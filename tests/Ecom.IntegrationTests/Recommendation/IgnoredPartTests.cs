@@ -11,7 +11,7 @@ namespace Ecom.IntegrationTests.Recommendation;
 public sealed class IgnoredPartTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task What_changes_nothing_is_named_and_a_strict_question_is_refused_for_unknown_parameters()
+    public async Task Ignored_parameters_are_reported_and_a_strict_request_rejects_unknown_ones()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         await host.SendCatalogueAsync(
@@ -33,7 +33,7 @@ public sealed class IgnoredPartTests(Backends backends) : IClassFixture<Backends
     }
 
     [Fact]
-    public async Task A_strict_question_is_refused_with_the_names_that_there_are()
+    public async Task A_strict_request_is_rejected_with_the_valid_names()
     {
         (string Path, string Known)[] cases =
         [
@@ -47,10 +47,10 @@ public sealed class IgnoredPartTests(Backends backends) : IClassFixture<Backends
 
         foreach (var (path, known) in cases)
         {
-            using var refused = await host.Read.GetAsync($"{path}colour=red&{longName}1=a&{longName}2=b");
+            using var rejected = await host.Read.GetAsync($"{path}colour=red&{longName}1=a&{longName}2=b");
 
-            Assert.Equal((path, HttpStatusCode.BadRequest), (path, refused.StatusCode));
-            var problem = await refused.Content.ReadFromJsonAsync<JsonElement>();
+            Assert.Equal((path, HttpStatusCode.BadRequest), (path, rejected.StatusCode));
+            var problem = await rejected.Content.ReadFromJsonAsync<JsonElement>();
             Assert.StartsWith("Unknown query parameter: colour, x", problem.GetProperty("title").GetString());
             var error = problem.GetProperty("errors").GetProperty("colour")[0].GetString();
             Assert.Contains(known, error, StringComparison.Ordinal);
@@ -60,7 +60,7 @@ public sealed class IgnoredPartTests(Backends backends) : IClassFixture<Backends
     private static async Task<string[]> IgnoredAsync(
         RecommendationHost host, string query, string path = "/v1/recommendations")
     {
-        var answer = await host.Read.GetFromJsonAsync<JsonElement>($"{path}?{query}");
-        return answer.TryGetProperty("ignored", out var ignored) ? ignored.Deserialize<string[]>()! : [];
+        var response = await host.Read.GetFromJsonAsync<JsonElement>($"{path}?{query}");
+        return response.TryGetProperty("ignored", out var ignored) ? ignored.Deserialize<string[]>()! : [];
     }
 }

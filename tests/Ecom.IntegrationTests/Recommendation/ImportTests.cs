@@ -3,7 +3,8 @@ using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Recommendation.Lists;
-using Ecom.Recommendation.Storage;
+using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Visitors;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -19,34 +20,34 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
     private static readonly string[][] _baskets = [["a", "b", "c"], ["a", "b"], ["c", "d"], ["d", "e"], ["e", "f"]];
 
     [Fact]
-    public async Task Visitors_of_an_import_get_the_answers_that_the_same_live_history_gives()
+    public async Task Imported_visitors_get_the_same_responses_as_with_the_same_live_history()
     {
         await using var host = await StartAsync("00:00:01");
         await host.PromoteAsync(_baskets);
-        await TellAsync(host, "live", isImported: false);
-        await TellAsync(host, "imported", isImported: true);
+        await SendHistoryAsync(host, "live", isImported: false);
+        await SendHistoryAsync(host, "imported", isImported: true);
         await host.ConsumedAsync();
 
-        await Eventually.ReadAsync(() => KnownAsync(host, "c:imported"), known => IsMadeWith("d", known));
-        await Eventually.ReadAsync(() => KnownAsync(host, "a:imported-guest"), known => IsMadeWith("c", known));
+        await Eventually.ReadAsync(() => KnownAsync(host, "c:imported"), known => IsBuiltWith("d", known));
+        await Eventually.ReadAsync(() => KnownAsync(host, "a:imported-guest"), known => IsBuiltWith("c", known));
 
-        foreach (var question in new[] { "customerId={0}", "anonymousId={0}-guest", "anonymousId={0}-browser" })
+        foreach (var query in new[] { "customerId={0}", "anonymousId={0}-guest", "anonymousId={0}-browser" })
         {
             await Eventually.ReadAsync(
                 async () => (
-                    Live: await AskAsync(host, question, "live"),
-                    Imported: await AskAsync(host, question, "imported")),
-                answers => answers.Live == answers.Imported);
+                    Live: await AskAsync(host, query, "live"),
+                    Imported: await AskAsync(host, query, "imported")),
+                responses => responses.Live == responses.Imported);
         }
 
-        var answer = await host.AskAsync("customerId=imported");
-        Assert.Equal("personal", answer.Items[0].Source);
-        Assert.DoesNotContain("a", answer.Products);
-        Assert.DoesNotContain("d", answer.Products);
+        var response = await host.QueryAsync("customerId=imported");
+        Assert.Equal("personal", response.Items[0].Source);
+        Assert.DoesNotContain("a", response.Products);
+        Assert.DoesNotContain("d", response.Products);
     }
 
     [Fact]
-    public async Task Nothing_is_made_for_imported_visitors_while_an_import_goes_on_and_live_ones_are_served_at_once()
+    public async Task During_an_import_only_lists_of_live_visitors_are_built()
     {
         await using var host = await StartAsync("00:05:00");
         var now = DateTimeOffset.UtcNow;
@@ -72,7 +73,7 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Imported_views_that_their_sign_ins_overtook_belong_to_the_customer()
+    public async Task Imported_views_that_arrive_after_their_sign_in_belong_to_the_customer()
     {
         await using var host = await StartAsync("00:00:01");
         await host.PromoteAsync(_baskets);
@@ -86,7 +87,7 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
             new InteractionsRecorded { Interactions = [View("phone", "c"), View("laptop", "c"), View("laptop", "d")] });
 
         await Eventually.ReadAsync(
-            () => KnownAsync(host, "c:late"), known => IsMadeWith("c", known) && IsMadeWith("d", known));
+            () => KnownAsync(host, "c:late"), known => IsBuiltWith("c", known) && IsBuiltWith("d", known));
         Assert.False(await HasHistoryAsync(host, "a:phone"));
         Assert.False(await HasHistoryAsync(host, "a:laptop"));
 
@@ -94,8 +95,8 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
             Act(InteractionKind.ProductViewed, browser, product, null, at.AddMinutes(-1)) with { Backfill = true };
     }
 
-    private static async Task<string> AskAsync(RecommendationHost host, string question, string name) =>
-        string.Join('\n', (await host.AskAsync(string.Format(null, question, name))).Items);
+    private static async Task<string> AskAsync(RecommendationHost host, string query, string name) =>
+        string.Join('\n', (await host.QueryAsync(string.Format(null, query, name))).Items);
 
     private async Task<RecommendationHost> StartAsync(string pause)
     {
@@ -106,7 +107,7 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
     }
 
     // Sends a customer with an order, a cart and earlier anonymous activity, and a guest who only viewed products.
-    private static async Task TellAsync(RecommendationHost host, string name, bool isImported)
+    private static async Task SendHistoryAsync(RecommendationHost host, string name, bool isImported)
     {
         var now = DateTimeOffset.UtcNow.AddMinutes(-1);
         await host.PublishAsync(Order(name, null, now, ("a", 1)) with { Backfill = isImported });
@@ -140,11 +141,11 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
         PartitionKey = customer,
     };
 
-    private static bool IsMadeWith(string product, VisitorValues known)
+    private static bool IsBuiltWith(string product, VisitorValues known)
     {
         var state = new VisitorState(known.State);
-        return state.InterestIn(new Product(product, 0)) is not null
-            && new CompactList(known.List).Ticket == state.Ticket;
+        return state.GetInterest(new Product(product, 0)) is not null
+            && new CompactList(known.List).Sequence == state.Sequence;
     }
 
     // Reads Redis directly, because a request would trigger a build of the visitor's list.

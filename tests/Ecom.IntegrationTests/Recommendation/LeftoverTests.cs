@@ -1,7 +1,6 @@
-using Ecom.Recommendation.Jobs;
-using Ecom.Recommendation.Storage;
-using Ecom.ServiceDefaults.Privacy;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Recommendation.Lists;
+using Ecom.Storage.Erasure;
+using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -20,7 +19,7 @@ public sealed class LeftoverTests(Backends backends) : IClassFixture<Backends>
     [InlineData("all lists")]
     [InlineData("a reaction")]
     [InlineData("states")]
-    public async Task A_customer_who_is_erased_while_values_are_made_is_not_written_back(string making)
+    public async Task A_customer_who_is_erased_while_values_are_computed_is_not_written_back(string making)
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         var services = host.Service.Services;
@@ -34,12 +33,12 @@ public sealed class LeftoverTests(Backends backends) : IClassFixture<Backends>
             """,
             new { Visitors = _both },
             default);
-        await services.GetRequiredService<ErasedIds>().RememberAsync(connection, ["c:ann"], default);
+        await services.GetRequiredService<ErasedIds>().RecordAsync(connection, ["c:ann"], default);
         await (making switch
         {
             "all lists" => host.PromoteAsync(["a", "b"], ["a", "b"]),
-            "a reaction" => services.GetRequiredService<Reactions>().MakeAsync(_both, default),
-            _ => services.GetRequiredService<Reactions>().WriteStatesAsync(_both, default),
+            "a reaction" => services.GetRequiredService<ListUpdater>().BuildAsync(_both, default),
+            _ => services.GetRequiredService<ListUpdater>().WriteStatesAsync(_both, default),
         });
 
         Assert.NotEmpty(await KeysAsync(host, "*{c:bea}"));
@@ -49,7 +48,7 @@ public sealed class LeftoverTests(Backends backends) : IClassFixture<Backends>
     [Theory]
     [InlineData("recommendation:visitor:")]
     [InlineData("recommendation:list:1:")]
-    public async Task What_a_writer_left_of_an_erased_customer_when_it_died_is_found(string prefix)
+    public async Task Data_of_an_erased_customer_left_by_a_crashed_writer_is_found(string prefix)
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         await host.PromoteAsync(["a", "b"], ["a", "b"]);
@@ -60,20 +59,20 @@ public sealed class LeftoverTests(Backends backends) : IClassFixture<Backends>
 
         foreach (var visitor in new[] { "c:ann", "c:{cy}" })
         {
-            await services.GetRequiredService<ErasedIds>().RememberAsync(connection, [visitor], default);
+            await services.GetRequiredService<ErasedIds>().RecordAsync(connection, [visitor], default);
 
             // A sweep during the write must be followed by another one.
-            await services.GetRequiredService<RedisErasure>().SweepAsync(default);
+            await services.GetRequiredService<RedisErasureStore>().SweepAsync(default);
             await redis.StringSetAsync($"{prefix}{{{visitor}}}", "left");
             await connection.ExecuteAsync("update erased_ids set erased_at = now() - interval '6 min'", null, default);
-            await services.GetRequiredService<RedisErasure>().SweepAsync(default);
+            await services.GetRequiredService<RedisErasureStore>().SweepAsync(default);
 
             Assert.Equal([prefix + "{c:bea}"], await KeysAsync(host, prefix + "*"));
         }
     }
 
     [Fact]
-    public async Task Lists_whose_deletion_was_interrupted_go_with_the_next_generation_that_is_dropped()
+    public async Task An_interrupted_list_deletion_completes_when_the_next_generation_is_dropped()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("a", 1)));

@@ -2,9 +2,7 @@ using System.Collections.Concurrent;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Models;
 using Ecom.Contracts.Recommendations;
-using Ecom.Recommendation.Jobs;
 using Ecom.Recommendation.Outcomes;
-using Ecom.Recommendation.Storage;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -18,7 +16,7 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
     private static readonly DateTimeOffset _hour = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task A_fall_of_clicks_is_announced_hour_by_hour_once_on_whatever_replica()
+    public async Task A_drop_in_clicks_is_announced_once_per_hour_across_replicas()
     {
         var clock = new SetClock(_hour.AddMinutes(10));
         await using var shop = await RecommendationHost.StartAsync(
@@ -38,15 +36,15 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
         });
         await endpoint.Ready;
 
-        await ServeAsync(shop, clock.Now, answers: 200, clicked: 60);
+        await ServeAsync(shop, clock.Now, responses: 200, clicked: 60);
         clock.Now = _hour.AddHours(1).AddMinutes(35);
         await Eventually.BeTrueAsync(() => Task.FromResult(heard.Count == 1));
-        await ServeAsync(shop, clock.Now, answers: 200, clicked: 6);
+        await ServeAsync(shop, clock.Now, responses: 200, clicked: 6);
         clock.Now = _hour.AddHours(2).AddMinutes(35);
         await Eventually.BeTrueAsync(() => Task.FromResult(heard.Count == 2));
 
         // With too few responses, the measurement waits for more, for at most a day.
-        await ServeAsync(shop, clock.Now, answers: 10, clicked: 1);
+        await ServeAsync(shop, clock.Now, responses: 10, clicked: 1);
         clock.Now = _hour.AddHours(4).AddMinutes(35);
         await JobCycle.WaitAsync<OutcomeJob>(shop.Service, second);
         await sentinel.WaitAsync(shop.Service);
@@ -64,10 +62,10 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
     }
 
     // Records responses with two products of model 3, and one click on each of the first ones.
-    private static async Task ServeAsync(RecommendationHost shop, DateTimeOffset at, int answers, int clicked)
+    private static async Task ServeAsync(RecommendationHost shop, DateTimeOffset at, int responses, int clicked)
     {
-        var store = shop.Service.Services.GetRequiredService<AnswerStore>();
-        var id = new AnswerId
+        var store = shop.Service.Services.GetRequiredService<ResponseStore>();
+        var id = new ResponseId
         {
             Placement = "home",
             ModelVersion = 3,
@@ -76,7 +74,7 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
             Unit = 0,
             ServedAt = at,
         };
-        var served = Enumerable.Range(0, answers).Select(_ => new ServedAnswer
+        var served = Enumerable.Range(0, responses).Select(_ => new ServedResponse
         {
             Id = id,
             AnonymousId = null,
@@ -95,12 +93,12 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
 
         // Twice, as after a commit whose confirmation was lost.
         var batch = Guid.NewGuid();
-        await store.AnnounceAsync(batch, served, CancellationToken.None);
-        await store.AnnounceAsync(batch, served, CancellationToken.None);
+        await store.PublishAsync(batch, served, CancellationToken.None);
+        await store.PublishAsync(batch, served, CancellationToken.None);
         await shop.PublishAsync(new InteractionsRecorded
         {
-            Interactions = [.. served.Take(clicked).Select(answer => RecommendationHost.Act(
-                InteractionKind.RecommendationClicked, "v", "a", answer.Message.RecommendationId, at))],
+            Interactions = [.. served.Take(clicked).Select(response => RecommendationHost.Act(
+                InteractionKind.RecommendationClicked, "v", "a", response.Message.RecommendationId, at))],
         });
         await Eventually.BeTrueAsync(async () =>
         {
@@ -108,7 +106,7 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
             return await Dapper.SqlMapper.ExecuteScalarAsync<bool>(
                 connection,
                 "select clicks = @clicked from answer_hours where hour = @hour",
-                new { clicked = (long)clicked, hour = Hours.Of(at) });
+                new { clicked = (long)clicked, hour = Hours.Floor(at) });
         });
     }
 }

@@ -15,19 +15,19 @@ public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
     private static readonly DateTimeOffset _now = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task Clicks_carts_and_orders_count_once_for_the_answer_that_led_to_them()
+    public async Task Clicks_carts_and_orders_count_once_for_the_response_that_led_to_them()
     {
         await using var shop = await StartAsync();
         await shop.SendCatalogueAsync(
             RecommendationHost.Product("a"), RecommendationHost.Product("b"), RecommendationHost.Product("c"));
-        var answer = await shop.AskAsync("placement=home&anonymousId=v&count=2");
-        var product = answer.Products[0];
+        var response = await shop.QueryAsync("placement=home&anonymousId=v&count=2");
+        var product = response.Products[0];
 
         // The order arrives before the click. The click arrives both as a click and as a page view. Each message is
         // delivered twice.
         var order = RecommendationHost.Order("ann", "v", _now.AddMinutes(5), (product, 7), ("other", 100));
-        var click = Click(InteractionKind.RecommendationClicked, "v", product, answer, _now.AddMinutes(1));
-        var view = Click(InteractionKind.ProductViewed, "v", product, answer, _now.AddMinutes(1));
+        var click = Click(InteractionKind.RecommendationClicked, "v", product, response, _now.AddMinutes(1));
+        var view = Click(InteractionKind.ProductViewed, "v", product, response, _now.AddMinutes(1));
         var cart = new InteractionsRecorded
         {
             Interactions =
@@ -59,8 +59,8 @@ public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
     {
         await using var shop = await StartAsync();
         await shop.SendCatalogueAsync(RecommendationHost.Product("a"));
-        var answer = await shop.AskAsync("placement=home&anonymousId=v&count=1");
-        await shop.PublishAsync(Click(InteractionKind.RecommendationClicked, "v", "a", answer, _now));
+        var response = await shop.QueryAsync("placement=home&anonymousId=v&count=1");
+        await shop.PublishAsync(Click(InteractionKind.RecommendationClicked, "v", "a", response, _now));
         var (kept, undone, late) = (Buy(7), Buy(20), Buy(300));
         await shop.PublishAsync(kept);
         await shop.PublishAsync(undone);
@@ -88,12 +88,12 @@ public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task An_order_outside_the_window_of_another_visitor_or_without_reaction_counts_for_no_answer()
+    public async Task An_order_is_not_attributed_if_late_or_of_another_visitor_or_without_an_interaction()
     {
         await using var shop = await StartAsync();
         await shop.SendCatalogueAsync(RecommendationHost.Product("a"), RecommendationHost.Product("b"));
-        var answer = await shop.AskAsync("placement=home&anonymousId=v&count=2");
-        await shop.PublishAsync(Click(InteractionKind.RecommendationClicked, "v", "a", answer, _now));
+        var response = await shop.QueryAsync("placement=home&anonymousId=v&count=2");
+        await shop.PublishAsync(Click(InteractionKind.RecommendationClicked, "v", "a", response, _now));
         await shop.PublishAsync(RecommendationHost.Order(null, "v", _now.AddDays(8), ("a", 1)));
         await shop.PublishAsync(RecommendationHost.Order(null, "v", _now.AddMinutes(-1), ("a", 1)));
         await shop.PublishAsync(RecommendationHost.Order(null, "w", _now.AddMinutes(1), ("a", 1)));
@@ -112,8 +112,8 @@ public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
     {
         await using var shop = await StartAsync();
         await shop.SendCatalogueAsync(RecommendationHost.Product("a"));
-        var answer = await shop.AskAsync("placement=home&anonymousId=v&count=1");
-        await shop.PublishAsync(Click(InteractionKind.RecommendationClicked, "v", "a", answer, _now));
+        var response = await shop.QueryAsync("placement=home&anonymousId=v&count=1");
+        await shop.PublishAsync(Click(InteractionKind.RecommendationClicked, "v", "a", response, _now));
         await shop.PublishAsync(RecommendationHost.Order("ann", "v", _now.AddMinutes(1), ("a", 1)));
         await CountedAsync(shop, events: 2);
         await ReadAsync(shop, "home", day => day.GetProperty("orders").GetInt64() == 1);
@@ -127,7 +127,7 @@ public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
             PartitionKey = "ann",
         });
         await Eventually.BeTrueAsync(async () => await CountAsync(shop) == 0);
-        await shop.PublishAsync(Click(InteractionKind.RecommendationClicked, "v", "a", answer, _now));
+        await shop.PublishAsync(Click(InteractionKind.RecommendationClicked, "v", "a", response, _now));
         await shop.PublishAsync(RecommendationHost.Order("ann", null, _now.AddMinutes(1), ("a", 1)));
         await shop.ConsumedAsync();
         Assert.Equal(0, await CountAsync(shop));
@@ -163,8 +163,8 @@ public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
             day => day.ValueKind == JsonValueKind.Object && fits(day));
 
     private static InteractionsRecorded Click(
-        InteractionKind kind, string visitor, string product, Answered answer, DateTimeOffset at) => new()
+        InteractionKind kind, string visitor, string product, Recommended response, DateTimeOffset at) => new()
         {
-            Interactions = [RecommendationHost.Act(kind, visitor, product, answer.RecommendationId, at)],
+            Interactions = [RecommendationHost.Act(kind, visitor, product, response.RecommendationId, at)],
         };
 }

@@ -13,29 +13,29 @@ namespace Ecom.IntegrationTests.Recommendation;
 public sealed class PageTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task A_page_of_the_shop_asks_for_its_visitor_and_for_no_customer()
+    public async Task A_shop_page_can_request_for_its_visitor_but_not_for_a_customer()
     {
         using var keys = Keys();
         await using var host = await RecommendationHost.StartAsync(backends, null, ("Keys:Path", keys.Path));
         await host.SendCatalogueAsync(Product("a"), Product("b"));
 
-        using var own = await AskAsync(host, "https://shop.example", "customerId=ann&anonymousId=x");
-        using var similar = await AskAsync(host, "https://shop.example", "", "/v1/products/a/similar");
-        using var foreign = await AskAsync(host, "https://evil.example", "anonymousId=x");
-        using var explained = await AskAsync(
+        using var own = await RecommendAsync(host, "https://shop.example", "customerId=ann&anonymousId=x");
+        using var similar = await RecommendAsync(host, "https://shop.example", "", "/v1/products/a/similar");
+        using var foreign = await RecommendAsync(host, "https://evil.example", "anonymousId=x");
+        using var explained = await RecommendAsync(
             host, "https://shop.example", "productId=a&customerId=ann", "/v1/recommendations/explain");
 
         Assert.Equal("https://shop.example", own.Headers.GetValues("Access-Control-Allow-Origin").Single());
-        var answer = await own.Content.ReadFromJsonAsync<JsonElement>();
-        Assert.Equal(["customerId"], answer.GetProperty("ignored").Deserialize<string[]>()!);
-        Assert.NotEqual(0, answer.GetProperty("items").GetArrayLength());
+        var response = await own.Content.ReadFromJsonAsync<JsonElement>();
+        Assert.Equal(["customerId"], response.GetProperty("ignored").Deserialize<string[]>()!);
+        Assert.NotEqual(0, response.GetProperty("items").GetArrayLength());
         Assert.Equal(HttpStatusCode.OK, similar.StatusCode);
         Assert.Equal(HttpStatusCode.Forbidden, foreign.StatusCode);
         Assert.Equal(HttpStatusCode.Unauthorized, explained.StatusCode);
     }
 
     [Fact]
-    public async Task Whoever_knows_the_id_of_a_customer_does_not_see_what_that_customer_looked_at()
+    public async Task Knowing_a_customer_id_does_not_reveal_what_that_customer_viewed()
     {
         using var keys = Keys();
         await using var host = await RecommendationHost.StartAsync(backends, null, ("Keys:Path", keys.Path));
@@ -49,21 +49,21 @@ public sealed class PageTests(Backends backends) : IClassFixture<Backends>
             ],
         });
         const string Question = "customerId=ann&count=4";
-        await host.AskAsync(Question, answer => answer.Items.Exists(IsPersonal));
+        await host.QueryAsync(Question, response => response.Items.Exists(IsPersonal));
 
-        using var answer = await AskAsync(host, "https://shop.example", Question);
+        using var response = await RecommendAsync(host, "https://shop.example", Question);
 
-        Assert.DoesNotContain((await answer.Content.ReadFromJsonAsync<Answered>())!.Items, IsPersonal);
+        Assert.DoesNotContain((await response.Content.ReadFromJsonAsync<Recommended>())!.Items, IsPersonal);
     }
 
-    private static bool IsPersonal(AnsweredItem item) => item.Source is "personal" or "session";
+    private static bool IsPersonal(ResponseItem item) => item.Source is "personal" or "session";
 
     private static KeyFile Keys() => new KeyFile()
         .With("browser", ["collect"], ["https://shop.example"])
         .With("test-read", ["read"])
         .With("test-ops", ["ops"]);
 
-    private static async Task<HttpResponseMessage> AskAsync(
+    private static async Task<HttpResponseMessage> RecommendAsync(
         RecommendationHost host, string origin, string query, string path = "/v1/recommendations")
     {
         using var client = host.Service.CreateClient();

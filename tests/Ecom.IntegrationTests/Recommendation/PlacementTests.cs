@@ -26,10 +26,10 @@ public sealed class PlacementTests(Backends backends) : IClassFixture<Backends>
                 async () => (await replica.GetAsync("/v1/recommendations?placement=landing")).IsSuccessStatusCode);
         }
 
-        Assert.Single((await shop.AskAsync("placement=landing", _ => true)).Items);
+        Assert.Single((await shop.QueryAsync("placement=landing", _ => true)).Items);
 
         await shop.Ops.PutAsJsonAsync("/v1/placements/landing", new { sources = new[] { "popular" }, count = 2 });
-        await shop.AskAsync("placement=landing", answer => answer.Items.Count == 2);
+        await shop.QueryAsync("placement=landing", response => response.Items.Count == 2);
         var conflict = await shop.Ops.PutAsJsonAsync(
             "/v1/placements/landing?expectedVersion=1", new { sources = new[] { "popular" } });
         Assert.Equal(HttpStatusCode.Conflict, conflict.StatusCode);
@@ -48,7 +48,7 @@ public sealed class PlacementTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_wrong_placement_is_refused_and_the_place_of_the_error_is_reported()
+    public async Task An_invalid_placement_is_rejected_with_the_error_location()
     {
         (string Name, string Body, string Path)[] cases =
         [
@@ -63,11 +63,11 @@ public sealed class PlacementTests(Backends backends) : IClassFixture<Backends>
         await using var shop = await RecommendationHost.StartAsync(backends);
         foreach (var (name, body, path) in cases)
         {
-            var answer = await shop.Ops.PutAsync(
+            var response = await shop.Ops.PutAsync(
                 $"/v1/placements/{name}", new StringContent(body, System.Text.Encoding.UTF8, "application/json"));
 
-            Assert.Equal((body, HttpStatusCode.BadRequest), (body, answer.StatusCode));
-            Assert.Contains(path, await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+            Assert.Equal((body, HttpStatusCode.BadRequest), (body, response.StatusCode));
+            Assert.Contains(path, await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         }
     }
 
@@ -76,8 +76,8 @@ public sealed class PlacementTests(Backends backends) : IClassFixture<Backends>
     {
         await using var shop = await RecommendationHost.StartAsync(backends);
 
-        var answer = await shop.Read.PutAsJsonAsync("/v1/placements/home", new { sources = new[] { "popular" } });
+        var response = await shop.Read.PutAsJsonAsync("/v1/placements/home", new { sources = new[] { "popular" } });
 
-        Assert.Equal(HttpStatusCode.Forbidden, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
     }
 }

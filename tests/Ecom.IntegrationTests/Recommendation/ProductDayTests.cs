@@ -1,6 +1,6 @@
 using Dapper;
 using Ecom.Recommendation;
-using Ecom.Recommendation.Storage;
+using Ecom.Recommendation.Lists.Popular;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -16,7 +16,7 @@ namespace Ecom.IntegrationTests.Recommendation;
 public sealed class ProductDayTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task Days_go_a_year_before_the_newest()
+    public async Task Days_more_than_a_year_before_the_newest_are_deleted()
     {
         var database = await backends.CreateDatabaseAsync("recommendation");
         await using var service = await ServiceHost.StartAsync(

@@ -12,7 +12,7 @@ namespace Ecom.IntegrationTests.Recommendation;
 public sealed class RatingTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task A_promoted_model_predicts_the_rating_of_whoever_rated_something()
+    public async Task A_promoted_model_predicts_ratings_for_visitors_who_have_rated_something()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         var none = await host.Read.GetAsync("/v1/ratings?customerId=ann&productId=a");
@@ -32,15 +32,15 @@ public sealed class RatingTests(Backends backends) : IClassFixture<Backends>
             ],
         });
 
-        var liked = await Eventually.ReadAsync(() => AskAsync(host, "b"), answer => Number(answer, "ownRatings") == 2);
-        var disliked = await AskAsync(host, "d");
+        var liked = await Eventually.ReadAsync(() => QueryAsync(host, "b"), response => Number(response, "ownRatings") == 2);
+        var disliked = await QueryAsync(host, "d");
         Assert.True(Number(liked, "rating") > 1 + Number(disliked, "rating"), $"{liked} {disliked}");
         Assert.InRange(Number(liked, "rating"), 3, 5);
-        Assert.False((await AskAsync(host, "new")).GetProperty("isProductRated").GetBoolean());
+        Assert.False((await QueryAsync(host, "new")).GetProperty("isProductRated").GetBoolean());
     }
 
-    private static double Number(JsonElement answer, string name) => answer.GetProperty(name).GetDouble();
+    private static double Number(JsonElement response, string name) => response.GetProperty(name).GetDouble();
 
-    private static Task<JsonElement> AskAsync(RecommendationHost host, string product) =>
+    private static Task<JsonElement> QueryAsync(RecommendationHost host, string product) =>
         host.Read.GetFromJsonAsync<JsonElement>($"/v1/ratings?anonymousId=v&productId={product}");
 }

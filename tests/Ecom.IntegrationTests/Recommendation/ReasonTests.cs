@@ -16,25 +16,25 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
     private const int Products = 50;
 
     // The visitor action that each reason implies, for reasons about another product and about the product itself.
-    private static readonly Dictionary<string, Deed> _becauseOf = new()
+    private static readonly Dictionary<string, ShopAction> _becauseOf = new()
     {
-        ["because_you_bought"] = Deed.Bought,
-        ["because_you_rated"] = Deed.Liked,
-        ["because_you_carted"] = Deed.Carted,
-        ["because_you_wished"] = Deed.Wished,
-        ["because_you_viewed"] = Deed.Viewed,
+        ["because_you_bought"] = ShopAction.Bought,
+        ["because_you_rated"] = ShopAction.Liked,
+        ["because_you_carted"] = ShopAction.Carted,
+        ["because_you_wished"] = ShopAction.Wished,
+        ["because_you_viewed"] = ShopAction.Viewed,
     };
 
-    private static readonly Dictionary<string, Deed> _ofItself = new()
+    private static readonly Dictionary<string, ShopAction> _ofItself = new()
     {
-        ["You bought this"] = Deed.Bought,
-        ["You rated this"] = Deed.Liked,
-        ["You had this in your cart"] = Deed.Carted,
-        ["You wished for this"] = Deed.Wished,
-        ["You looked at this"] = Deed.Viewed,
+        ["You bought this"] = ShopAction.Bought,
+        ["You rated this"] = ShopAction.Liked,
+        ["You had this in your cart"] = ShopAction.Carted,
+        ["You wished for this"] = ShopAction.Wished,
+        ["You looked at this"] = ShopAction.Viewed,
     };
 
-    private enum Deed
+    private enum ShopAction
     {
         Viewed,
         Wished,
@@ -45,47 +45,47 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Every_reason_is_true_by_the_events_of_the_visitor_and_none_is_the_product_itself()
+    public async Task Every_reason_matches_the_visitor_events_and_none_cites_the_product_itself()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         await host.SendCatalogueAsync([.. Enumerable.Range(0, Products).Select(number => Product($"p{number}"))]);
         await host.PlaceAsync(
             "again", new { sources = new[] { "personal" }, excludeSeen = false, excludeBought = false });
         var random = new Random(7);
-        var events = Enumerable.Range(0, Customers).SelectMany(customer => EventsOf(customer, random)).ToArray();
-        await TellAsync(host, events);
-        await host.PromoteAsync([.. Enumerable.Range(0, 400).Select(_ => BasketOf(random))]);
+        var events = Enumerable.Range(0, Customers).SelectMany(customer => CreateEvents(customer, random)).ToArray();
+        await SendAsync(host, events);
+        await host.PromoteAsync([.. Enumerable.Range(0, 400).Select(_ => CreateBasket(random))]);
 
-        var deeds = events.ToLookup(one => (one.Customer, one.Product), one => one.Deed);
+        var shopEvents = events.ToLookup(one => (one.Customer, one.Product), one => one.Deed);
         var codes = new HashSet<string>();
         for (var customer = 0; customer < Customers; customer++)
         {
             foreach (var placement in new[] { "home", "email", "again" })
             {
                 // An event affects responses shortly after it is stored.
-                var answer = await host.AskAsync(
+                var response = await host.QueryAsync(
                     $"placement={placement}&customerId=c{customer}&count=10",
                     given => !given.Products.Any(product =>
-                        deeds[(customer, product)].Any(deed => deed == Deed.Disliked || placement != "again")));
-                Assert.Equal(10, answer.Items.Count);
-                Assert.All(answer.Items, item => Check(item, of => deeds[(customer, of)].ToArray(), placement));
-                codes.UnionWith(answer.Items.Select(item => item.Reason.Code));
+                        shopEvents[(customer, product)].Any(action => action == ShopAction.Disliked || placement != "again")));
+                Assert.Equal(10, response.Items.Count);
+                Assert.All(response.Items, item => Check(item, of => shopEvents[(customer, of)].ToArray(), placement));
+                codes.UnionWith(response.Items.Select(item => item.Reason.Code));
             }
         }
 
         Assert.Superset(new HashSet<string>([.. _becauseOf.Keys, "seen"]), codes);
     }
 
-    private static void Check(AnsweredItem item, Func<string, Deed[]> deedsOn, string placement)
+    private static void Check(ResponseItem item, Func<string, ShopAction[]> actionsOn, string placement)
     {
-        var (reason, own) = (item.Reason, deedsOn(item.ProductId));
+        var (reason, own) = (item.Reason, actionsOn(item.ProductId));
         Assert.NotEqual(item.ProductId, reason.ProductId);
-        Assert.DoesNotContain(Deed.Disliked, own);
+        Assert.DoesNotContain(ShopAction.Disliked, own);
         Assert.True(placement == "again" || own.Length == 0, $"{item.ProductId} was touched: {reason.Text}");
         if (_becauseOf.TryGetValue(reason.Code, out var said))
         {
-            Assert.Contains(said, deedsOn(reason.ProductId!));
-            Assert.DoesNotContain(Deed.Disliked, deedsOn(reason.ProductId!));
+            Assert.Contains(said, actionsOn(reason.ProductId!));
+            Assert.DoesNotContain(ShopAction.Disliked, actionsOn(reason.ProductId!));
             Assert.EndsWith($" Product {reason.ProductId}", reason.Text, StringComparison.Ordinal);
         }
         else if (reason.Code is "seen" or "bought")
@@ -99,45 +99,45 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
     }
 
     // Each customer has a few events, one per product, except that an order follows a view.
-    private static IEnumerable<(int Customer, string Product, Deed Deed)> EventsOf(int customer, Random random)
+    private static IEnumerable<(int Customer, string Product, ShopAction Deed)> CreateEvents(int customer, Random random)
     {
         var products = Enumerable.Range(0, Products).ToArray();
         random.Shuffle(products);
         foreach (var product in products[..random.Next(1, 8)])
         {
-            var deed = (Deed)random.Next(6);
-            yield return (customer, $"p{product}", deed);
-            if (deed == Deed.Bought)
+            var action = (ShopAction)random.Next(6);
+            yield return (customer, $"p{product}", action);
+            if (action == ShopAction.Bought)
             {
-                yield return (customer, $"p{product}", Deed.Viewed);
+                yield return (customer, $"p{product}", ShopAction.Viewed);
             }
         }
     }
 
     // Products with adjacent numbers are bought together.
-    private static string[] BasketOf(Random random)
+    private static string[] CreateBasket(Random random)
     {
         var first = random.Next(Products);
         return [.. Enumerable.Range(first, 4).Select(number => $"p{number % Products}")];
     }
 
     // Every second customer did everything except the orders anonymously, before signing in.
-    private static async Task TellAsync(RecommendationHost host, (int Customer, string Product, Deed Deed)[] events)
+    private static async Task SendAsync(RecommendationHost host, (int Customer, string Product, ShopAction Deed)[] events)
     {
         var now = DateTimeOffset.UtcNow.AddMinutes(-10);
-        var orders = events.Where(one => one.Deed == Deed.Bought)
+        var orders = events.Where(one => one.Deed == ShopAction.Bought)
             .Select(one => Order($"c{one.Customer}", null, now, (one.Product, 5)));
-        var others = events.Where(one => one.Deed != Deed.Bought)
-            .Select(one => Act(KindOf(one.Deed), $"b{one.Customer}", one.Product, null, now) with
+        var others = events.Where(one => one.Deed != ShopAction.Bought)
+            .Select(one => Act(ToKind(one.Deed), $"b{one.Customer}", one.Product, null, now) with
             {
                 CustomerId = one.Customer % 2 == 0 ? $"c{one.Customer}" : null,
-                Rating = one.Deed switch { Deed.Liked => 4, Deed.Disliked => 2, _ => null },
+                Rating = one.Deed switch { ShopAction.Liked => 4, ShopAction.Disliked => 2, _ => null },
             });
         await Task.WhenAll(others.Chunk(100)
             .Select(some => host.PublishAsync(new InteractionsRecorded { Interactions = some }))
             .Concat(orders.Select(host.PublishAsync)));
         var expected = events
-            .Select(one => (one.Customer, one.Product, ByCustomer: one.Customer % 2 == 0 || one.Deed == Deed.Bought))
+            .Select(one => (one.Customer, one.Product, ByCustomer: one.Customer % 2 == 0 || one.Deed == ShopAction.Bought))
             .Distinct()
             .Count();
         await Eventually.ReadAsync(() => CountAsync(host, "c:%", "a:%"), rows => rows == expected);
@@ -156,11 +156,11 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
         await Eventually.ReadAsync(() => CountAsync(host, "a:%"), rows => rows == 0);
     }
 
-    private static InteractionKind KindOf(Deed deed) => deed switch
+    private static InteractionKind ToKind(ShopAction action) => action switch
     {
-        Deed.Wished => InteractionKind.ProductWished,
-        Deed.Carted => InteractionKind.ProductAdded,
-        Deed.Liked or Deed.Disliked => InteractionKind.ProductReviewed,
+        ShopAction.Wished => InteractionKind.ProductWished,
+        ShopAction.Carted => InteractionKind.ProductAdded,
+        ShopAction.Liked or ShopAction.Disliked => InteractionKind.ProductReviewed,
         _ => InteractionKind.ProductViewed,
     };
 

@@ -4,7 +4,8 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Recommendation;
-using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Lists.Popular;
+using Ecom.Recommendation.Products;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -19,7 +20,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-rules-").FullName;
     private readonly ConsumedMessages _messages = new();
     private Dictionary<string, string?> _configuration = [];
-    private LentVirtualHost? _broker;
+    private PooledVirtualHost? _broker;
     private ModelServer? _models;
     private ServiceHost? _service;
 
@@ -90,11 +91,11 @@ internal sealed class RecommendationHost : IAsyncDisposable
     public Task<NpgsqlConnection> ConnectAsync() =>
         Service.Services.GetRequiredService<NpgsqlDataSource>().OpenConnectionAsync().AsTask();
 
-    public async Task<Answered> AskAsync(string query) =>
-        (await Read.GetFromJsonAsync<Answered>($"/v1/recommendations?{query}"))!;
+    public async Task<Recommended> QueryAsync(string query) =>
+        (await Read.GetFromJsonAsync<Recommended>($"/v1/recommendations?{query}"))!;
 
-    public Task<Answered> AskAsync(string query, Func<Answered, bool> fits) =>
-        Eventually.ReadAsync(() => AskAsync(query), fits);
+    public Task<Recommended> QueryAsync(string query, Func<Recommended, bool> fits) =>
+        Eventually.ReadAsync(() => QueryAsync(query), fits);
 
     public Task PublishAsync(object message)
     {
@@ -116,7 +117,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
     public async Task PromoteAsync(params string[][] baskets)
     {
         await PublishAsync(_models!.Offer(version: 1, baskets));
-        await AskAsync("placement=home", answer => answer.Model is not null);
+        await QueryAsync("placement=home", response => response.Model is not null);
     }
 
     /// <summary>Promotes a model fitted to these ratings, and waits until it is served.</summary>
@@ -146,7 +147,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
         await Eventually.BeTrueAsync(() => Task.FromResult(products.All(sent =>
             catalogue.Shelf.Any(one => one.Id == sent.ProductId)
             && lists.Popular.Any(one => one.Product.Id == sent.ProductId))));
-        await AskAsync("placement=trending&count=50", answer => answer.Items.Count >= products.Length);
+        await QueryAsync("placement=trending&count=50", response => response.Items.Count >= products.Length);
     }
 
     public static ProductChanged Product(
@@ -166,13 +167,13 @@ internal sealed class RecommendationHost : IAsyncDisposable
         };
 
     public static Interaction Act(
-        InteractionKind kind, string visitor, string product, string? answer, DateTimeOffset at) => new()
+        InteractionKind kind, string visitor, string product, string? response, DateTimeOffset at) => new()
         {
             EventId = Guid.NewGuid(),
             Kind = kind,
             AnonymousId = visitor,
             ProductId = product,
-            RecommendationId = answer,
+            RecommendationId = response,
             Source = new Source(),
             OccurredAt = at,
             ReceivedAt = at,
@@ -218,33 +219,33 @@ internal sealed class RecommendationHost : IAsyncDisposable
 }
 
 /// <summary>A response as a storefront reads it.</summary>
-internal sealed record Answered
+internal sealed record Recommended
 {
     public required string RecommendationId { get; init; }
 
-    public required List<AnsweredItem> Items { get; init; }
+    public required List<ResponseItem> Items { get; init; }
 
     public string? Experiment { get; init; }
 
     public string? Arm { get; init; }
 
-    public AnsweredModel? Model { get; init; }
+    public ResponseModel? Model { get; init; }
 
     public string[] Products => [.. Items.Select(item => item.ProductId)];
 }
 
 /// <summary>One product in a response.</summary>
-internal sealed record AnsweredItem
+internal sealed record ResponseItem
 {
     public required string ProductId { get; init; }
 
     public required string Source { get; init; }
 
-    public required AnsweredReason Reason { get; init; }
+    public required ResponseReason Reason { get; init; }
 }
 
 /// <summary>The reason why a product is recommended.</summary>
-internal sealed record AnsweredReason
+internal sealed record ResponseReason
 {
     public required string Code { get; init; }
 
@@ -254,7 +255,7 @@ internal sealed record AnsweredReason
 }
 
 /// <summary>The model that produced a response.</summary>
-internal sealed record AnsweredModel
+internal sealed record ResponseModel
 {
     public required int Version { get; init; }
 }

@@ -1,9 +1,17 @@
 using Ecom.Contracts.Recommendations;
 using Ecom.IntegrationTests.Infrastructure;
+using Ecom.Messaging;
 using Ecom.Recommendation;
+using Ecom.Recommendation.Experiments;
+using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Outcomes;
-using Ecom.Recommendation.Storage;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Privacy;
+using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Ratings;
+using Ecom.Recommendation.Rules;
+using Ecom.Recommendation.Visitors;
 using Ecom.Testing.Infrastructure;
 using Xunit;
 
@@ -18,7 +26,7 @@ public sealed class RecommendationPlanTests(Backends backends)
 {
     private const int Waiting = 10;
 
-    private static readonly AnswerId _answer = new()
+    private static readonly ResponseId _responseId = new()
     {
         Placement = "home", ModelVersion = 1, Experiment = 1, Arm = 1, Unit = 7, ServedAt = DateTimeOffset.UtcNow,
     };
@@ -80,25 +88,25 @@ public sealed class RecommendationPlanTests(Backends backends)
         """;
 
     [Fact]
-    public async Task Lists_cost_what_they_give()
+    public async Task List_queries_read_only_the_rows_they_return()
     {
         await AssertCheapAsync<ChangeStore>(store => store.ListAsync("placement", "p1", Page, default));
         await AssertCheapAsync<RuleStore>(store => store.ReadAllAsync(Page, default));
         await AssertCheapAsync<GenerationStore>(store => store.ReadAllAsync(Page, default));
-        var week = DateTimeOffset.UtcNow - SampleStore.Kept;
+        var week = DateTimeOffset.UtcNow - SampleStore.Retention;
         await AssertCheapAsync<SampleStore>(store => store.ReadAsync([], week, Page, default));
         await AssertCheapAsync<SampleStore>(store => store.ReadAsync(["home"], week, Page, default));
     }
 
     [Fact]
-    public async Task Looking_for_work_costs_the_same_after_many_answers()
+    public async Task Polling_for_work_does_not_scan_the_responses()
     {
         var now = DateTimeOffset.UtcNow;
         await AssertCheapAsync<ChangeStore>(store => store.ReadNewestAsync(default));
         await AssertCheapAsync<RuleStore>(store => store.ReadActiveAsync(default));
         await AssertCheapAsync<CatalogueStore>(store => store.ReadChangedAsync(now.AddMinutes(-1), default));
         await AssertCheapAsync<GenerationStore>(store => store.DropOldAsync(default));
-        await AssertCheapAsync<GenerationStore>(store => store.ReadWantedAsync(default));
+        await AssertCheapAsync<GenerationStore>(store => store.ReadRequestedAsync(default));
         await AssertCheapAsync<GenerationStore>(store => store.ReadCurrentAsync(default));
         await AssertCheapAsync<GenerationStore>(store => store.RequestRefreshAsync(default));
         await AssertCheapAsync<BasketStore>(store => store.ReadNewestAsync(default));
@@ -109,7 +117,7 @@ public sealed class RecommendationPlanTests(Backends backends)
     }
 
     [Fact]
-    public async Task Outcomes_are_counted_without_a_look_at_those_of_others()
+    public async Task Outcomes_are_counted_without_scanning_those_of_other_visitors()
     {
         var counted = 0;
         await AssertCheapAsync<OutcomeStore>(async store => counted = (await store.CountAsync(default)).Events);
@@ -117,17 +125,17 @@ public sealed class RecommendationPlanTests(Backends backends)
     }
 
     [Fact]
-    public async Task What_is_old_is_found_without_a_look_at_what_is_not()
+    public async Task Old_rows_are_found_without_scanning_newer_ones()
     {
         await AssertCheapAsync<BasketStore>(store => store.PruneAsync(default));
         await AssertCheapAsync<OrderStore>(store => store.PruneAsync(default));
         await AssertCheapAsync<PopularityStore>(store => store.PruneAsync(default));
-        await AssertCheapAsync<OutcomeRetention>(store => store.PruneAsync(default));
+        await AssertCheapAsync<OutcomeRetentionStore>(store => store.PruneAsync(default));
         await AssertCheapAsync<SampleStore>(store => store.PruneAsync(DateTimeOffset.UtcNow.AddDays(-7), default));
     }
 
     [Fact]
-    public async Task Visitors_cost_the_same_among_many()
+    public async Task Visitor_queries_do_not_scan_other_visitors()
     {
         var since = DateTimeOffset.UtcNow.AddDays(-7);
         var now = DateTimeOffset.UtcNow;
@@ -136,19 +144,19 @@ public sealed class RecommendationPlanTests(Backends backends)
         await AssertCheapAsync<RatingStore>(store => store.ReadRatingsAsync("c:c1", default));
         await AssertCheapAsync<VisitorStore>(store => store.HideAsync("c:c1", "p1", true, now, default));
         await AssertCheapAsync<VisitorStore>(store => store.RecordAsync(
-            new VisitorNews(Entry())
+            new VisitorUpdate(Entry())
             {
-                Touches = [new ProductTouch("c:c1", "p1", TouchKind.Bought, now)],
+                Interactions = [new ProductInteraction("c:c1", "p1", ProductAction.Bought, now)],
                 Days = [new ProductDay("p1", DateOnly.FromDateTime(now.UtcDateTime)) { Orders = 1 }],
-                Carts = [new ShownCart("c:c1", ["p2"], now)],
+                Carts = [new ViewedCart("c:c1", ["p2"], now)],
                 Basket = new Basket("new", "c:c1", DateOnly.FromDateTime(now.UtcDateTime), ["p1", "p2"]),
             },
             default));
         await AssertCheapAsync<OrderStore>(store => store.CancelAsync(Entry(), "new", default));
-        await AssertCheapAsync<BrowserLinks>(
+        await AssertCheapAsync<BrowserLinkStore>(
             store => store.AddAsync(Entry(), "c1", "b2", DateTimeOffset.UtcNow, default));
-        await AssertCheapAsync<BrowserLinks>(
-            store => store.HandOverAsync([("a:b2", DateTimeOffset.MinValue), ("c:c1", default)], default));
+        await AssertCheapAsync<BrowserLinkStore>(
+            store => store.MergeAsync([("a:b2", DateTimeOffset.MinValue), ("c:c1", default)], default));
         await AssertCheapAsync<SegmentStore>(store => store.AssignAsync(
             Entry(), new Dictionary<string, string?> { ["c1"] = "New" }, now, default));
         await AssertCheapAsync<OutcomeStore>(store => store.RecordAsync(
@@ -159,21 +167,21 @@ public sealed class RecommendationPlanTests(Backends backends)
                 },
             ],
             default));
-        await AssertCheapAsync<AnswerStore>(store => store.AnnounceAsync(
+        await AssertCheapAsync<ResponseStore>(store => store.PublishAsync(
             Guid.NewGuid(),
             [
-                new ServedAnswer
+                new ServedResponse
                 {
                     Message = new ServedRecommendation
                     {
-                        RecommendationId = _answer.Write(),
+                        RecommendationId = _responseId.Write(),
                         Placement = "home",
                         CustomerId = "c1",
                         ProductIds = ["p1"],
                         Source = "personal",
                         ServedAt = now,
                     },
-                    Id = _answer,
+                    Id = _responseId,
                     AnonymousId = "b1",
                     Degraded = false,
                     Elapsed = TimeSpan.Zero,
@@ -181,7 +189,7 @@ public sealed class RecommendationPlanTests(Backends backends)
                 },
             ],
             default));
-        await AssertCheapAsync<SharedBrowserErasure>(
+        await AssertCheapAsync<SharedBrowserErasureStore>(
             erasure => erasure.EraseAsync(new SharedTablet("b2", DateTimeOffset.UtcNow).AnnErased, default));
         await AssertCheapAsync<VisitorStore>(store => store.EraseAsync(Entry(), "c1", ["b1"], default));
         await AssertCheapAsync<OutcomeStore>(store => store.EraseAsync(["c:c1", "a:b1"], default));

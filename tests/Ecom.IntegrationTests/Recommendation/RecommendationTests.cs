@@ -9,7 +9,6 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
 using Ecom.Recommendation;
-using Ecom.Recommendation.Jobs;
 using Ecom.Recommendation.Lists;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -61,20 +60,20 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         await PublishAsync(Order("o1", "ann", "a"));
         await PromoteAsync(version: 1, [["a", "b", "c"], ["a", "b"], ["c", "d"]]);
 
-        var answer = await AskAsync("customerId=ann&count=3", a => a.Items is [{ Source: "personal" }, ..]);
+        var response = await QueryAsync("customerId=ann&count=3", a => a.Items is [{ Source: "personal" }, ..]);
 
-        Assert.Equal("b", answer.Items[0].ProductId);
-        Assert.Equal("because_you_bought", answer.Items[0].Reason.Code);
-        Assert.Equal("Because you bought Product a", answer.Items[0].Reason.Text);
-        Assert.DoesNotContain(answer.Items, item => item.ProductId == "a");
-        Assert.False(answer.Degraded);
+        Assert.Equal("b", response.Items[0].ProductId);
+        Assert.Equal("because_you_bought", response.Items[0].Reason.Code);
+        Assert.Equal("Because you bought Product a", response.Items[0].Reason.Text);
+        Assert.DoesNotContain(response.Items, item => item.ProductId == "a");
+        Assert.False(response.Degraded);
         var why = await Service.CreateClient("ops").GetStringAsync(
             "/v1/recommendations/explain?customerId=ann&productId=b");
         Assert.Contains("\"list\":\"personal\",\"rank\":1,", why, StringComparison.Ordinal);
         Assert.Contains("\"text\":\"Because you bought Product a\"", why, StringComparison.Ordinal);
 
         await PublishAsync(Product("b", version: 2, stock: 0));
-        await AskAsync("customerId=ann&count=3", a => a.Items.All(item => item.ProductId != "b"));
+        await QueryAsync("customerId=ann&count=3", a => a.Items.All(item => item.ProductId != "b"));
     }
 
     [Fact]
@@ -82,22 +81,22 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
     {
         await SendCatalogueAsync("a", "b");
 
-        var answer = await AskAsync("customerId=nobody&count=5", a => a.Items.Count == 2);
+        var response = await QueryAsync("customerId=nobody&count=5", a => a.Items.Count == 2);
 
-        Assert.True(answer.Degraded);
-        Assert.Null(answer.Model);
+        Assert.True(response.Degraded);
+        Assert.Null(response.Model);
     }
 
     [Fact]
-    public async Task An_anonymous_visitor_gets_a_list_from_the_session_and_hands_it_over_when_identified()
+    public async Task An_anonymous_visitor_gets_a_session_list_that_transfers_on_sign_in()
     {
         await SendCatalogueAsync("a", "b", "c", "d");
         await PromoteAsync(version: 1, [["a", "b"], ["a", "b"], ["c", "d"]]);
         await PublishAsync(View("visitor", "a"));
 
-        var answer = await AskAsync("anonymousId=visitor&count=1", a => a.Items is [{ Source: "session" }]);
-        Assert.Equal("b", answer.Items[0].ProductId);
-        Assert.Equal("because_you_viewed", answer.Items[0].Reason.Code);
+        var response = await QueryAsync("anonymousId=visitor&count=1", a => a.Items is [{ Source: "session" }]);
+        Assert.Equal("b", response.Items[0].ProductId);
+        Assert.Equal("because_you_viewed", response.Items[0].Reason.Code);
 
         await PublishAsync(new CustomerIdentified
         {
@@ -109,7 +108,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
             ReceivedAt = _now,
             PartitionKey = "bob",
         });
-        await AskAsync("customerId=bob&count=1", a => a.Items is [{ Source: "personal", ProductId: "b" }]);
+        await QueryAsync("customerId=bob&count=1", a => a.Items is [{ Source: "personal", ProductId: "b" }]);
     }
 
     [Fact]
@@ -118,42 +117,42 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         await SendCatalogueAsync("a", "b", "c", "d");
         await PromoteAsync(version: 1, [["a", "b"], ["a", "b"], ["c", "d"], ["c", "d"], ["b", "c"]]);
 
-        var page = await AskAsync("placement=product&productId=a&count=2", a => a.Model is not null);
+        var page = await QueryAsync("placement=product&productId=a&count=2", a => a.Model is not null);
         Assert.Equal(("b", "similar"), (page.Items[0].ProductId, page.Items[0].Source));
         Assert.Equal("goes_with", page.Items[0].Reason.Code);
 
-        var cart = await AskAsync("placement=cart&cart=a,c&count=2", a => a.Items.Count == 2);
+        var cart = await QueryAsync("placement=cart&cart=a,c&count=2", a => a.Items.Count == 2);
         Assert.Equal(["b", "d"], cart.Items.Select(item => item.ProductId).Order());
     }
 
     [Fact]
-    public async Task A_roll_back_serves_the_kept_lists_again_and_a_damaged_artefact_changes_nothing()
+    public async Task A_rollback_serves_the_retained_lists_again_and_a_damaged_artefact_changes_nothing()
     {
         await SendCatalogueAsync("a", "b", "c");
         await PublishAsync(View("v", "a"));
         var first = await PromoteAsync(version: 1, [["a", "b"], ["a", "b"]]);
-        await AskAsync("anonymousId=v", a => a.Model?.Version == 1);
+        await QueryAsync("anonymousId=v", a => a.Model?.Version == 1);
         await PromoteAsync(version: 2, [["a", "c"], ["a", "c"]]);
-        await AskAsync("anonymousId=v", a => a.Model?.Version == 2 && a.Items[0].ProductId == "c");
+        await QueryAsync("anonymousId=v", a => a.Model?.Version == 2 && a.Items[0].ProductId == "c");
 
         await PublishAsync(first with { PreviousVersion = 2 });
-        var back = await AskAsync("anonymousId=v", a => a.Model?.Version == 1 && a.Items[0].ProductId == "b");
+        var back = await QueryAsync("anonymousId=v", a => a.Model?.Version == 1 && a.Items[0].ProductId == "b");
         Assert.Equal(1, back.Model!.Generation);
 
         var sha = Convert.ToHexStringLower(SHA256.HashData("expected"u8));
         _models!.Artefacts[sha] = [1, 2, 3];
         await PublishAsync(ModelServer.Promotion(3, sha));
         await WaitForGenerationsAsync(text => text.Contains("failed", StringComparison.Ordinal));
-        await AskAsync("anonymousId=v", a => a.Model?.Version == 1);
+        await QueryAsync("anonymousId=v", a => a.Model?.Version == 1);
     }
 
     [Fact]
-    public async Task A_roll_back_wins_over_lists_that_are_still_wanted_and_over_an_older_promotion_that_comes_late()
+    public async Task A_rollback_wins_over_a_pending_list_build_and_over_a_late_older_promotion()
     {
         await SendCatalogueAsync("a", "b", "c");
         await PublishAsync(View("v", "a"));
         var first = await PromoteAsync(version: 1, [["a", "b"], ["a", "b"]]);
-        await AskAsync("anonymousId=v", a => a.Model?.Version == 1);
+        await QueryAsync("anonymousId=v", a => a.Model?.Version == 1);
 
         // The second model's artefact is not available yet, so its lists are still pending when the first is promoted
         // again.
@@ -168,11 +167,11 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         await JobCycle.WaitAsync<RefreshJob>(Service);
         await JobCycle.WaitAsync<CurrentModel>(Service);
 
-        await AskAsync("anonymousId=v", a => a.Model is { Version: 1, Generation: 1 });
+        await QueryAsync("anonymousId=v", a => a.Model is { Version: 1, Generation: 1 });
     }
 
     [Fact]
-    public async Task Two_replicas_share_the_work_count_once_and_answer_alike()
+    public async Task Two_replicas_share_the_work_count_once_and_respond_alike()
     {
         await using var second = await StartServiceAsync();
         await SendCatalogueAsync("a", "b");
@@ -186,18 +185,18 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         await PublishAsync(order);
 
         // A view weighs 1 and an order 20.
-        var first = await AskAsync("placement=email&count=2", a => a.Items is [{ Score: 21 }, { Score: 20 }]);
-        var other = await AskAsync("placement=email&count=2", a => a.Items is [{ Score: 21 }, { Score: 20 }], second);
+        var first = await QueryAsync("placement=email&count=2", a => a.Items is [{ Score: 21 }, { Score: 20 }]);
+        var other = await QueryAsync("placement=email&count=2", a => a.Items is [{ Score: 21 }, { Score: 20 }], second);
         Assert.Equal(first.Items, other.Items);
     }
 
     [Fact]
-    public async Task Lists_and_purchases_that_redis_lost_are_made_again_and_answers_are_degraded_until_then()
+    public async Task Data_lost_from_redis_is_rebuilt_and_responses_are_degraded_until_then()
     {
         await SendCatalogueAsync("a", "b", "c", "d");
         await PublishAsync(Order("o1", "ann", "a"));
         await PromoteAsync(version: 1, [["a", "b", "c"], ["a", "b"], ["c", "d"]]);
-        var before = await AskAsync("customerId=ann&count=2", a => a.Items is [{ Source: "personal" }, ..]);
+        var before = await QueryAsync("customerId=ann&count=2", a => a.Items is [{ Source: "personal" }, ..]);
         Assert.False(before.Degraded);
 
         // Pause the rebuild until the test has seen a degraded response.
@@ -208,29 +207,29 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
             await redis.GetServers()[0].FlushDatabaseAsync(redis.GetDatabase().Database);
         }
 
-        await AskAsync("customerId=ann&count=2", a => a.Degraded);
+        await QueryAsync("customerId=ann&count=2", a => a.Degraded);
         await paused.EndAsync();
-        var after = await AskAsync("customerId=ann&count=2", a => !a.Degraded && a.Model is { Generation: 2 });
+        var after = await QueryAsync("customerId=ann&count=2", a => !a.Degraded && a.Model is { Generation: 2 });
         Assert.Equal(before.Items, after.Items);
     }
 
     [Fact]
-    public async Task The_typed_client_asks_for_a_cart_and_reads_reasons()
+    public async Task The_typed_client_requests_cart_recommendations_and_reads_reasons()
     {
         await SendCatalogueAsync("a", "b & c", "d");
         var client = new RecommendationClient(Service.CreateClient("read"));
 
-        var answer = await Eventually.ReadAsync(
+        var response = await Eventually.ReadAsync(
             () => client.GetAsync(new RecommendationQuestion { Placement = "cart", Cart = ["b & c"], Count = 2 }),
             found => found.Items.Count == 2);
 
-        Assert.Equal(["a", "d"], answer.Items.Select(item => item.ProductId).Order());
-        Assert.All(answer.Items, item => Assert.NotEmpty(item.Reason.Text));
-        Assert.True(answer.Degraded);
+        Assert.Equal(["a", "d"], response.Items.Select(item => item.ProductId).Order());
+        Assert.All(response.Items, item => Assert.NotEmpty(item.Reason.Text));
+        Assert.True(response.Degraded);
     }
 
     [Fact]
-    public async Task A_wrong_question_is_explained()
+    public async Task An_invalid_request_is_explained()
     {
         (string Query, HttpStatusCode Expected)[] cases =
         [
@@ -240,15 +239,15 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         ];
         foreach (var (query, expected) in cases)
         {
-            var answer = await Service.CreateClient("read").GetAsync($"/v1/recommendations?{query}");
+            var response = await Service.CreateClient("read").GetAsync($"/v1/recommendations?{query}");
 
-            Assert.Equal((query, expected), (query, answer.StatusCode));
-            Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
+            Assert.Equal((query, expected), (query, response.StatusCode));
+            Assert.Equal("application/problem+json", response.Content.Headers.ContentType?.MediaType);
         }
     }
 
     [Fact]
-    public async Task A_key_without_the_scope_is_refused()
+    public async Task A_key_without_the_scope_is_rejected()
     {
         var withoutKey = await Service.CreateClient().GetAsync("/v1/recommendations");
         Assert.Equal(HttpStatusCode.Unauthorized, withoutKey.StatusCode);
@@ -264,18 +263,18 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         return service;
     }
 
-    private Task<Answer> AskAsync(string query, Func<Answer, bool> fits, ServiceHost? replica = null)
+    private Task<Response> QueryAsync(string query, Func<Response, bool> fits, ServiceHost? replica = null)
     {
         var client = (replica ?? Service).CreateClient("read");
         return Eventually.ReadAsync(Read, answer => answer is not null && fits(answer))!;
 
         // A product in the request may not have reached the catalogue yet.
-        async Task<Answer?> Read()
+        async Task<Response?> Read()
         {
             using var response = await client.GetAsync($"/v1/recommendations?{query}");
             return response.StatusCode == HttpStatusCode.NotFound
                 ? null
-                : await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<Answer>();
+                : await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<Response>();
         }
     }
 
@@ -286,7 +285,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
             await PublishAsync(Product(product, version: 1, stock: 10));
         }
 
-        await AskAsync("placement=trending&count=50", answer => answer.Items.Count >= products.Length);
+        await QueryAsync("placement=trending&count=50", response => response.Items.Count >= products.Length);
     }
 
     private async Task<ModelPromoted> PromoteAsync(int version, string[][] baskets)
@@ -373,11 +372,11 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         BaseCurrency = "GBP",
     };
 
-    private sealed record Answer(List<Item> Items, AnswerModel? Model, bool Degraded);
+    private sealed record Response(List<Item> Items, ModelVersion? Model, bool Degraded);
 
     private sealed record Item(string ProductId, double Score, string Source, ItemReason Reason);
 
     private sealed record ItemReason(string Code, string Text);
 
-    private sealed record AnswerModel(int Version, long Generation);
+    private sealed record ModelVersion(int Version, long Generation);
 }

@@ -1,7 +1,7 @@
+using Ecom.Hosting;
 using Ecom.Recommendation;
-using Ecom.Recommendation.Storage;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Recommendation.Lists;
+using Ecom.Storage.Redis;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -2,8 +2,8 @@ using Dapper;
 using Ecom.Cli.Services;
 using Ecom.Contracts.Customers;
 using Ecom.Recommendation.Lists;
-using Ecom.Recommendation.Storage;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Recommendation.Visitors;
+using Ecom.Storage.Redis;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -43,21 +43,21 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     public async Task DisposeAsync() => await _host.DisposeAsync();
 
     [Fact]
-    public async Task What_was_written_since_its_position_is_made_again_in_the_same_generation()
+    public async Task Writes_since_the_checkpoint_are_repeated_in_the_same_generation()
     {
         await _host.PublishAsync(Order("ann", null, _now, ("b", 1)));
         await _host.PublishAsync(Order("cy", null, _now, ("d", 1)) with { Backfill = true });
         await _host.ConsumedAsync();
-        await _host.AskAsync("customerId=ann", answer => answer.Items is [{ ProductId: "c", Source: "personal" }, ..]);
+        await _host.QueryAsync("customerId=ann", response => response.Items is [{ ProductId: "c", Source: "personal" }, ..]);
 
         Assert.Equal(1, await LoseAndRecoverAsync());
 
-        Assert.Equal(["c", "d"], (await _host.AskAsync("customerId=ann")).Products);
+        Assert.Equal(["c", "d"], (await _host.QueryAsync("customerId=ann")).Products);
         Assert.NotNull(await Redis.SortedSetScoreAsync("recommendation:{imported}:waiting", "c:cy"));
     }
 
     [Fact]
-    public async Task All_lists_are_made_again_when_the_database_lost_what_was_written()
+    public async Task All_lists_are_rebuilt_when_the_database_lost_its_record_of_recent_writes()
     {
         await _host.PublishAsync(Order("ann", null, _now, ("b", 1)));
         await _host.ConsumedAsync();
@@ -66,11 +66,11 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         await ExecuteAsync("delete from recent_writes");
 
         Assert.Equal(2, await LoseAndRecoverAsync());
-        Assert.Equal(["c", "d"], (await _host.AskAsync("customerId=ann")).Products);
+        Assert.Equal(["c", "d"], (await _host.QueryAsync("customerId=ann")).Products);
     }
 
     [Fact]
-    public async Task Health_shows_a_refill_until_the_lists_are_back_whichever_replica_makes_them()
+    public async Task Health_shows_a_refill_until_any_replica_has_rebuilt_the_lists()
     {
         await _host.PublishAsync(Order(null, "browser", _now, ("a", 1)));
         await _host.ConsumedAsync();
@@ -123,9 +123,9 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     [Fact]
     public async Task An_erased_customer_is_not_among_the_recent_visitors()
     {
-        var recent = Get<RecentWrites>();
+        var recent = Get<RecentWriteStore>();
         var position = await recent.AddPositionAsync(default);
-        await recent.NoteImportedAsync(["c:ann", "c:bob"], default);
+        await recent.RecordImportedAsync(["c:ann", "c:bob"], default);
 
         await EraseAsync("bob");
 
@@ -136,16 +136,16 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     }
 
     [Fact]
-    public async Task A_position_tells_of_later_visitors_only_and_for_some_minutes()
+    public async Task A_checkpoint_covers_only_later_visitors_and_expires_after_some_minutes()
     {
         var paused = await PausedJob.BeginAsync(_host.Service, "refresh");
-        var recent = Get<RecentWrites>();
+        var recent = Get<RecentWriteStore>();
         await ExecuteAsync("""
             insert into recent_writes (at, visitors)
             values (now() - interval '1 minute', '{c:earlier}'), (now() - interval '5 seconds', '{c:under-way}')
             """);
         var position = await recent.AddPositionAsync(default);
-        await recent.NoteImportedAsync(["c:later"], default);
+        await recent.RecordImportedAsync(["c:later"], default);
 
         var written = await recent.ReadSinceAsync(position, default);
 
@@ -169,7 +169,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         var epoch = await Eventually.ReadAsync(Get<RedisEpoch>().TryReadAsync, now => now is not null && now != before);
         var whole = await Eventually.ReadAsync(
             () => Get<GenerationStore>().ReadCurrentAsync(default),
-            current => current?.Epoch == CompactList.InEpoch(epoch!));
+            current => current?.Epoch == CompactList.VersionedEpoch(epoch!));
         await Eventually.BeTrueAsync(() => Task.FromResult(
             Get<CurrentModel>() is { IsLost: false } model && model.Served?.Generation.Number == whole!.Number));
         return whole!.Number;

@@ -1,7 +1,8 @@
 using System.Net.Http.Json;
 using Dapper;
-using Ecom.Recommendation.Placements;
-using Ecom.ServiceDefaults.Jobs;
+using Ecom.Hosting.Jobs;
+using Ecom.Recommendation.Serving;
+using Ecom.Storage.Jobs;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -15,7 +16,7 @@ namespace Ecom.IntegrationTests.Recommendation;
 public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task The_first_answer_knows_the_catalogue_and_the_model_even_if_they_are_slow_to_read()
+    public async Task The_first_response_uses_the_catalogue_and_the_model_even_if_they_load_slowly()
     {
         await using var host = await StartAsync(backends);
         await host.SendCatalogueAsync(Product("tea"), Product("cup"), Product("pot"));
@@ -23,20 +24,20 @@ public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
 
         // Only the new replica should wait for the locks.
         await Task.WhenAll(host.Service.Services.GetServices<IHostedService>()
-            .Where(job => job is Follower or LeasedJob).Select(job => job.StopAsync(default)));
+            .Where(job => job is PollingCache or LeasedJob).Select(job => job.StopAsync(default)));
         await using var connection = await host.ConnectAsync();
         await connection.ExecuteAsync("begin; lock products; lock generations");
 
-        var first = AskNewReplicaAsync(host, "placement=product&productId=tea");
+        var first = QueryNewReplicaAsync(host, "placement=product&productId=tea");
         await BlockedSessions.WaitAsync(connection, duration: TimeSpan.FromSeconds(3));
         await connection.ExecuteAsync("commit");
 
-        var answer = await first;
-        Assert.Equal((1, "cup"), (answer.Model?.Version, answer.Products[0]));
+        var response = await first;
+        Assert.Equal((1, "cup"), (response.Model?.Version, response.Products[0]));
     }
 
     [Fact]
-    public async Task Answers_are_counted_once_the_database_is_back()
+    public async Task Responses_are_counted_once_the_database_is_back()
     {
         // Of the sessions that wait for the table, only the publisher's has written to the outbox.
         const string Disconnect = """
@@ -49,11 +50,11 @@ public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
         await using var host = await StartAsync(backends);
         await using var connection = await host.ConnectAsync();
         await connection.ExecuteAsync("begin; lock answer_hours in share mode");
-        await host.AskAsync("placement=home");
+        await host.QueryAsync("placement=home");
 
         await Eventually.BeTrueAsync(() => connection.ExecuteScalarAsync<bool>(Disconnect));
         await connection.ExecuteAsync("commit");
-        await host.AskAsync("placement=trending");
+        await host.QueryAsync("placement=trending");
 
         var counted = await Eventually.ReadAsync(
             () => connection.QueryAsync<string>("select placement || ' ' || answers from answer_hours order by 1"),
@@ -62,20 +63,20 @@ public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Answers_that_can_never_be_stored_do_not_hold_up_later_ones()
+    public async Task Responses_that_can_never_be_stored_do_not_block_later_ones()
     {
         // A sequence is not rolled back, so it shows that the insert was attempted.
-        const string Refuse = """
+        const string Reject = """
             create sequence tried;
             alter table answer_hours add check (nextval('tried') > 0 and placement <> 'home')
             """;
         await using var host = await StartAsync(backends);
         await using var connection = await host.ConnectAsync();
-        await connection.ExecuteAsync(Refuse);
-        await host.AskAsync("placement=home");
+        await connection.ExecuteAsync(Reject);
+        await host.QueryAsync("placement=home");
         await Eventually.BeTrueAsync(() => connection.ExecuteScalarAsync<bool>("select is_called from tried"));
 
-        await host.AskAsync("placement=trending");
+        await host.QueryAsync("placement=trending");
 
         var counted = await Eventually.ReadAsync(
             () => connection.QueryAsync<string>("select placement from answer_hours"), rows => rows.Any());
@@ -83,7 +84,7 @@ public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Nothing_stays_of_the_rehearsal()
+    public async Task The_warm_up_leaves_no_data()
     {
         const string Kept = """
             select (select count(*) from answer_hours) + (select count(*) from shown_products)
@@ -98,16 +99,16 @@ public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
         // A stopping replica publishes its buffered responses.
         await using (var replica = await host.StartReplicaAsync())
         {
-            await Rehearsal.RunAsync(replica.Services, default);
+            await RecommendationWarmUp.RunAsync(replica.Services, default);
         }
 
         Assert.Equal(0, await connection.ExecuteScalarAsync<long>(Kept));
     }
 
-    private static async Task<Answered> AskNewReplicaAsync(RecommendationHost host, string query)
+    private static async Task<Recommended> QueryNewReplicaAsync(RecommendationHost host, string query)
     {
         await using var replica = await host.StartReplicaAsync();
         using var client = replica.CreateClient("read");
-        return (await client.GetFromJsonAsync<Answered>($"/v1/recommendations?{query}"))!;
+        return (await client.GetFromJsonAsync<Recommended>($"/v1/recommendations?{query}"))!;
     }
 }

@@ -14,14 +14,14 @@ public sealed class RuleTests(Backends backends) : IClassFixture<Backends>
     private static readonly DateTimeOffset _now = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task A_rule_is_tried_on_past_answers_then_holds_everywhere_then_expires_by_itself()
+    public async Task A_rule_is_simulated_on_past_responses_then_applies_everywhere_then_expires()
     {
         var clock = new SetClock(_now);
         await using var shop = await StartAsync(clock);
         await using var second = await shop.StartReplicaAsync();
-        var before = await shop.AskAsync("placement=home&customerId=ann&count=3");
+        var before = await shop.QueryAsync("placement=home&customerId=ann&count=3");
         Assert.Equal(["a", "b", "c"], before.Products);
-        await shop.AskAsync("placement=cart&customerId=ann&count=3");
+        await shop.QueryAsync("placement=cart&customerId=ann&count=3");
 
         var rule = await DraftAsync(shop, new
         {
@@ -39,29 +39,29 @@ public sealed class RuleTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal("a", tried.GetProperty("lost")[0].GetProperty("productId").GetString());
         Assert.Equal("d", tried.GetProperty("gained")[0].GetProperty("productId").GetString());
         Assert.Equal(3, tried.GetProperty("examples")[0].GetProperty("after").GetArrayLength());
-        Assert.Contains("a", (await shop.AskAsync("placement=home&count=3")).Products);
+        Assert.Contains("a", (await shop.QueryAsync("placement=home&count=3")).Products);
 
         await shop.Ops.PostAsync($"/v1/rules/{rule}/activate", null);
         var other = second.CreateClient("read");
         await Eventually.BeTrueAsync(
-            async () => !(await other.GetFromJsonAsync<Answered>("/v1/recommendations?placement=home&count=3"))!
+            async () => !(await other.GetFromJsonAsync<Recommended>("/v1/recommendations?placement=home&count=3"))!
                 .Products.Contains("a"));
-        var after = await shop.AskAsync("placement=home&count=3", a => a.Products[0] != "a");
+        var after = await shop.QueryAsync("placement=home&count=3", a => a.Products[0] != "a");
         Assert.Equal(["b", "c", "d"], after.Products);
-        Assert.Contains("a", (await shop.AskAsync("placement=cart&count=3")).Products);
+        Assert.Contains("a", (await shop.QueryAsync("placement=cart&count=3")).Products);
 
         clock.Now = _now.AddDays(2);
-        Assert.Contains("a", (await shop.AskAsync("placement=home&count=3")).Products);
+        Assert.Contains("a", (await shop.QueryAsync("placement=home&count=3")).Products);
     }
 
     [Fact]
-    public async Task A_pin_brings_a_product_that_no_list_holds_and_a_conflict_is_reported()
+    public async Task A_pin_adds_a_product_that_is_in_no_list_and_a_conflict_is_reported()
     {
         await using var shop = await StartAsync(new SetClock(_now));
-        await shop.AskAsync("placement=home&count=2");
+        await shop.QueryAsync("placement=home&count=2");
         var first = await DraftAsync(shop, Pin("d", priority: 1));
         await shop.Ops.PostAsync($"/v1/rules/{first}/activate", null);
-        Assert.Equal(["d", "a"], (await shop.AskAsync("placement=home&count=2", a => a.Products[0] == "d")).Products);
+        Assert.Equal(["d", "a"], (await shop.QueryAsync("placement=home&count=2", a => a.Products[0] == "d")).Products);
 
         var second = await DraftAsync(shop, Pin("c", priority: 0));
         var tried = await Eventually.ReadAsync(
@@ -72,7 +72,7 @@ public sealed class RuleTests(Backends backends) : IClassFixture<Backends>
             StringComparison.Ordinal);
 
         await shop.Ops.PostAsync($"/v1/rules/{first}/retire", null);
-        await shop.AskAsync("placement=home&count=2", a => a.Products[0] == "a");
+        await shop.QueryAsync("placement=home&count=2", a => a.Products[0] == "a");
         var versions = await shop.Ops.GetFromJsonAsync<JsonElement[]>($"/v1/rules/{first}/versions");
         Assert.Equal(
             ["retired", "activated", "drafted"], versions!.Select(one => one.GetProperty("action").GetString()));
@@ -82,7 +82,7 @@ public sealed class RuleTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_pin_by_category_brings_the_best_product_of_it_though_no_list_holds_one()
+    public async Task A_category_pin_adds_its_best_product_even_if_it_is_in_no_list()
     {
         await using var shop = await StartAsync(new SetClock(_now));
         await shop.SendCatalogueAsync(
@@ -93,7 +93,7 @@ public sealed class RuleTests(Backends backends) : IClassFixture<Backends>
             RecommendationHost.Product("vase", category: "Home / Vases"));
 
         // Each value of a multi-valued attribute matches.
-        await shop.AskAsync("placement=home&strict=true&attribute=colour:red", a => a.Products is ["lamp"]);
+        await shop.QueryAsync("placement=home&strict=true&attribute=colour:red", a => a.Products is ["lamp"]);
         var rule = await DraftAsync(shop, new
         {
             title = "Lights",
@@ -106,29 +106,29 @@ public sealed class RuleTests(Backends backends) : IClassFixture<Backends>
         await shop.Ops.PostAsync($"/v1/rules/{rule}/activate", null);
 
         Assert.Equal(
-            ["lamp", "a"], (await shop.AskAsync("placement=home&count=2", a => a.Products[0] == "lamp")).Products);
+            ["lamp", "a"], (await shop.QueryAsync("placement=home&count=2", a => a.Products[0] == "lamp")).Products);
     }
 
     [Fact]
-    public async Task A_wrong_rule_is_refused_with_the_place_of_each_error()
+    public async Task An_invalid_rule_is_rejected_with_the_location_of_each_error()
     {
         await using var shop = await StartAsync(new SetClock(_now));
 
-        var answer = await shop.Ops.PostAsJsonAsync(
+        var response = await shop.Ops.PostAsJsonAsync(
             "/v1/rules", new { title = "x", placements = new[] { "nowhere" }, when = new { brands = new[] { "" } } });
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        var errors = (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        var errors = (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");
         Assert.Equal(
             ["$", "expiresAt", "owner", "placements[0]", "when.brands[0]"],
             errors.EnumerateObject().Select(error => error.Name).Order(StringComparer.Ordinal));
     }
 
     [Fact]
-    public async Task Samples_of_an_erased_customer_go()
+    public async Task Samples_of_an_erased_customer_are_deleted()
     {
         await using var shop = await StartAsync(new SetClock(_now));
-        await shop.AskAsync("placement=home&customerId=ann&count=1");
+        await shop.QueryAsync("placement=home&customerId=ann&count=1");
         await Eventually.BeTrueAsync(async () => await CountAsync(shop) == 1);
         await shop.PublishAsync(new CustomerErased
         {
@@ -164,9 +164,9 @@ public sealed class RuleTests(Backends backends) : IClassFixture<Backends>
 
     private static async Task<long> DraftAsync(RecommendationHost shop, object plan)
     {
-        var answer = await shop.Ops.PostAsJsonAsync("/v1/rules", plan);
-        Assert.True(answer.StatusCode == HttpStatusCode.Created, await answer.Content.ReadAsStringAsync());
-        return (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("number").GetInt64();
+        var response = await shop.Ops.PostAsJsonAsync("/v1/rules", plan);
+        Assert.True(response.StatusCode == HttpStatusCode.Created, await response.Content.ReadAsStringAsync());
+        return (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("number").GetInt64();
     }
 
     private static async Task<JsonElement> SimulateAsync(RecommendationHost shop, long rule) =>

@@ -14,23 +14,23 @@ public sealed class SeedTests(Backends backends) : IClassFixture<Backends>
     private static readonly string[][] _baskets = [["a", "b"], ["a", "b"], ["a", "b", "c"], ["c", "d"], ["d", "e"]];
 
     [Fact]
-    public async Task A_cart_that_events_filled_is_what_the_answer_builds_on()
+    public async Task A_cart_filled_by_events_seeds_the_response()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         await host.SendCatalogueAsync([.. "abcde".Select(id => Product(id.ToString()))]);
         await host.PromoteAsync(_baskets);
-        Assert.Null((await host.AskAsync("placement=cart&anonymousId=v")).Items[0].Reason.ProductId);
+        Assert.Null((await host.QueryAsync("placement=cart&anonymousId=v")).Items[0].Reason.ProductId);
 
         await host.PublishAsync(new InteractionsRecorded
         {
             Interactions = [Act(InteractionKind.ProductAdded, "v", "a", null, DateTimeOffset.UtcNow)],
         });
 
-        var answer = await host.AskAsync(
+        var response = await host.QueryAsync(
             "placement=cart&anonymousId=v", found => found.Items[0].Reason is { Code: "goes_with", ProductId: "a" });
-        Assert.Equal("b", answer.Products[0]);
-        Assert.DoesNotContain("a", answer.Products);
-        var named = await host.AskAsync("placement=cart&anonymousId=v&cart=d");
+        Assert.Equal("b", response.Products[0]);
+        Assert.DoesNotContain("a", response.Products);
+        var named = await host.QueryAsync("placement=cart&anonymousId=v&cart=d");
         Assert.All(
             named.Items.Where(item => item.Source != "session"),
             item => Assert.NotEqual("a", item.Reason.ProductId));
@@ -40,7 +40,7 @@ public sealed class SeedTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_product_that_no_model_knows_goes_with_what_it_is_like()
+    public async Task A_product_unknown_to_the_model_gets_similar_products()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         await host.SendCatalogueAsync(
@@ -53,16 +53,16 @@ public sealed class SeedTests(Backends backends) : IClassFixture<Backends>
         await host.PromoteAsync(_baskets);
         await host.PublishAsync(Product("tree", "Nordic", "Pets", price: 20));
 
-        var answer = await host.AskAsync(
+        var response = await host.QueryAsync(
             "placement=product&productId=a", found => found.Items[0].Reason is { Code: "goes_with", ProductId: "a" });
-        Assert.Equal("b", answer.Products[0]);
+        Assert.Equal("b", response.Products[0]);
         await Eventually.BeTrueAsync(async () =>
             (await host.Read.GetAsync("/v1/recommendations?placement=product&productId=tree")).IsSuccessStatusCode);
-        answer = await host.AskAsync(
+        response = await host.QueryAsync(
             "placement=product&productId=tree&count=4", found => found.Items[0].Reason.Code == "goes_with");
 
-        Assert.Equal(["post", "ball", "lamp"], answer.Products[..3]);
-        Assert.Equal(["tree", "tree", "tree", null], answer.Items.Select(item => item.Reason.ProductId));
+        Assert.Equal(["post", "ball", "lamp"], response.Products[..3]);
+        Assert.Equal(["tree", "tree", "tree", null], response.Items.Select(item => item.Reason.ProductId));
         var why = await host.Ops.GetStringAsync(
             "/v1/recommendations/explain?placement=product&cart=tree&productId=ball");
         Assert.Contains("\"text\":\"Goes with Product tree\"", why, StringComparison.Ordinal);

@@ -19,17 +19,17 @@ public sealed class SeenTests(Backends backends) : IClassFixture<Backends>
         [["a", "b", "c"], ["a", "b", "d"], ["a", "b", "e"], ["c", "d"], ["d", "e"], ["e", "f"]];
 
     [Fact]
-    public async Task What_was_looked_at_is_left_out_or_named_as_such_the_same_before_and_after_log_in()
+    public async Task Viewed_products_are_excluded_or_labelled_the_same_before_and_after_sign_in()
     {
         await using var host = await StartAsync();
         await host.PlaceAsync("again", new { sources = new[] { "personal", "session" }, excludeSeen = false });
         await ActAsync(host, ("a", InteractionKind.ProductViewed), ("b", InteractionKind.ProductViewed));
 
-        var before = await host.AskAsync("placement=home&anonymousId=v&count=4", IsPersonal);
-        var again = await host.AskAsync("placement=again&anonymousId=v&count=6", IsPersonal);
+        var before = await host.QueryAsync("placement=home&anonymousId=v&count=4", IsPersonal);
+        var again = await host.QueryAsync("placement=again&anonymousId=v&count=6", IsPersonal);
         await LogInAsync(host);
-        var after = await host.AskAsync("placement=home&customerId=ann&count=4", IsPersonal);
-        var againAfter = await host.AskAsync("placement=again&customerId=ann&count=6", IsPersonal);
+        var after = await host.QueryAsync("placement=home&customerId=ann&count=4", IsPersonal);
+        var againAfter = await host.QueryAsync("placement=again&customerId=ann&count=6", IsPersonal);
 
         Assert.Equal(before.Products, after.Products);
         Assert.DoesNotContain("a", after.Products);
@@ -49,14 +49,14 @@ public sealed class SeenTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Whoever_has_seen_everything_is_still_shown_products_and_the_seen_ones_come_last()
+    public async Task A_visitor_who_has_seen_everything_still_gets_products_with_the_seen_ones_last()
     {
         await using var host = await StartAsync();
         await ActAsync(host, [.. "bcdef".Select(id => (id.ToString(), InteractionKind.ProductViewed))]);
 
-        var answer = await host.AskAsync("placement=home&anonymousId=v", found => found.Products is ["a", ..]);
+        var response = await host.QueryAsync("placement=home&anonymousId=v", found => found.Products is ["a", ..]);
 
-        Assert.Equal(["a", "b", "c", "d", "e", "f"], answer.Products.Order());
+        Assert.Equal(["a", "b", "c", "d", "e", "f"], response.Products.Order());
     }
 
     [Theory]
@@ -78,10 +78,10 @@ public sealed class SeenTests(Backends backends) : IClassFixture<Backends>
             ],
         });
 
-        var answer = await host.AskAsync("anonymousId=v&count=6", IsPersonal);
+        var response = await host.QueryAsync("anonymousId=v&count=6", IsPersonal);
 
-        Assert.Equal(isLiked, answer.Items.Any(item => item.Reason.ProductId == "a"));
-        Assert.Equal(isLiked, answer.Products.Contains("a"));
+        Assert.Equal(isLiked, response.Items.Any(item => item.Reason.ProductId == "a"));
+        Assert.Equal(isLiked, response.Products.Contains("a"));
     }
 
     [Theory]
@@ -94,14 +94,14 @@ public sealed class SeenTests(Backends backends) : IClassFixture<Backends>
         await using var host = await StartAsync();
         await ActAsync(host, ("a", kind));
 
-        var answer = await host.AskAsync("anonymousId=v&count=1", IsPersonal);
+        var response = await host.QueryAsync("anonymousId=v&count=1", IsPersonal);
 
         Assert.Equal((code, text, "a"), (
-            answer.Items[0].Reason.Code, answer.Items[0].Reason.Text, answer.Items[0].Reason.ProductId));
+            response.Items[0].Reason.Code, response.Items[0].Reason.Text, response.Items[0].Reason.ProductId));
     }
 
     [Fact]
-    public async Task A_wish_that_was_undone_is_no_reason_whatever_comes_first()
+    public async Task A_removed_wishlist_item_is_not_a_reason_in_any_order_of_arrival()
     {
         await using var host = await StartAsync();
         var now = DateTimeOffset.UtcNow;
@@ -114,17 +114,17 @@ public sealed class SeenTests(Backends backends) : IClassFixture<Backends>
                 Act(InteractionKind.ProductWished, "v", "b", null, now.AddMinutes(-4)),
             ],
         });
-        await host.AskAsync("anonymousId=v&count=1", IsPersonal);
+        await host.QueryAsync("anonymousId=v&count=1", IsPersonal);
         await host.PublishAsync(Undone("b", now));
 
-        await host.AskAsync("anonymousId=v&count=6", answer =>
-            IsPersonal(answer) && answer.Items.All(item => item.Reason.Code != "because_you_wished"));
+        await host.QueryAsync("anonymousId=v&count=6", response =>
+            IsPersonal(response) && response.Items.All(item => item.Reason.Code != "because_you_wished"));
     }
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task What_was_bought_with_a_cancelled_order_was_not_bought(bool isCancelledFirst)
+    public async Task Products_of_a_cancelled_order_do_not_count_as_bought(bool isCancelledFirst)
     {
         await using var host = await StartAsync();
         var order = Order(null, "v", DateTimeOffset.UtcNow, ("a", 5), ("b", 5));
@@ -147,15 +147,15 @@ public sealed class SeenTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Feedback_on_no_product_is_refused()
+    public async Task Feedback_without_a_product_is_rejected()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         using var client = host.Service.CreateClient("ingest");
 
-        using var answer = await client.PostAsJsonAsync(
+        using var response = await client.PostAsJsonAsync(
             "/v1/feedback", new { customerId = "v", productId = (string?)null });
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
     }
 
     private static CustomEventsRecorded Undone(string product, DateTimeOffset at) => new()
@@ -176,7 +176,7 @@ public sealed class SeenTests(Backends backends) : IClassFixture<Backends>
         ],
     };
 
-    private static bool IsPersonal(Answered answer) => answer.Items is [{ Source: "personal" or "session" }, ..];
+    private static bool IsPersonal(Recommended response) => response.Items is [{ Source: "personal" or "session" }, ..];
 
     private async Task<RecommendationHost> StartAsync()
     {

@@ -26,8 +26,8 @@ public sealed class SegmentTests(Backends backends) : IClassFixture<Backends>
         });
 
         // Lists from a time when only some orders were counted may still be served.
-        await AskAsync(client, "new-1", found => ItemSources(found) is ["sock:segment", "cap:segment", ..]);
-        var dear = await AskAsync(client, "new-2", found => ItemSources(found) is ["watch:segment", ..]);
+        await QueryAsync(client, "new-1", found => ItemSources(found) is ["sock:segment", "cap:segment", ..]);
+        var dear = await QueryAsync(client, "new-2", found => ItemSources(found) is ["watch:segment", ..]);
 
         // Of the other products only two customers of the segment bought one.
         Assert.DoesNotContain("segment", string.Join(' ', ItemSources(dear)[1..]), StringComparison.Ordinal);
@@ -36,7 +36,7 @@ public sealed class SegmentTests(Backends backends) : IClassFixture<Backends>
             (dear.Items[0].Reason.Code, dear.Items[0].Reason.Text, dear.Items[0].Reason.Segment));
         Assert.False(dear.Personalised);
 
-        var stranger = await AskAsync(client, "new-3", found => found.Source == "popular");
+        var stranger = await QueryAsync(client, "new-3", found => found.Source == "popular");
         Assert.All(stranger.Items, item => Assert.Null(item.Reason.Segment));
         var why = await new RecommendationClient(shop.Ops).ExplainAsync(
             new RecommendationQuestion { Placement = "email", CustomerId = "new-2" }, "watch");
@@ -51,18 +51,18 @@ public sealed class SegmentTests(Backends backends) : IClassFixture<Backends>
         var client = new RecommendationClient(shop.Read);
         var now = DateTimeOffset.UtcNow;
         await shop.PublishAsync(InSegment("ann", "Big spenders") with { ChangedAt = now });
-        await AskAsync(client, "ann", found => ItemSources(found)[0] == "watch:segment");
+        await QueryAsync(client, "ann", found => ItemSources(found)[0] == "watch:segment");
 
         // This message arrives after a newer one.
         await shop.PublishAsync(InSegment("ann", "Bargain hunters") with { ChangedAt = now.AddSeconds(-1) });
         await ReceiveAsync(shop, 10);
-        Assert.Equal("watch:segment", ItemSources(await AskAsync(client, "ann", _ => true))[0]);
+        Assert.Equal("watch:segment", ItemSources(await QueryAsync(client, "ann", _ => true))[0]);
         await shop.PublishAsync(Order("ann", null, now, ("watch", 900)));
-        await AskAsync(client, "ann", found => !found.Items.Any(item => item.ProductId == "watch"));
+        await QueryAsync(client, "ann", found => !found.Items.Any(item => item.ProductId == "watch"));
         await shop.PublishAsync(InSegment("ann", "Bargain hunters") with { ChangedAt = now.AddSeconds(1) });
-        await AskAsync(client, "ann", found => ItemSources(found)[0] == "sock:segment");
+        await QueryAsync(client, "ann", found => ItemSources(found)[0] == "sock:segment");
         await shop.PublishAsync(InSegment("ann", null) with { ChangedAt = now.AddSeconds(2) });
-        await AskAsync(client, "ann", found => found.Source == "popular");
+        await QueryAsync(client, "ann", found => found.Source == "popular");
     }
 
     [Fact]
@@ -137,12 +137,12 @@ public sealed class SegmentTests(Backends backends) : IClassFixture<Backends>
         });
     }
 
-    private static Task<Recommendations> AskAsync(
+    private static Task<Recommendations> QueryAsync(
         RecommendationClient client, string customer, Func<Recommendations, bool> fits) => Eventually.ReadAsync(
             () => client.GetAsync(new RecommendationQuestion { Placement = "email", CustomerId = customer }), fits);
 
-    private static string[] ItemSources(Recommendations answer) =>
-        [.. answer.Items.Select(item => $"{item.ProductId}:{item.Source}")];
+    private static string[] ItemSources(Recommendations response) =>
+        [.. response.Items.Select(item => $"{item.ProductId}:{item.Source}")];
 
     private static CustomerProfileChanged InSegment(string customer, string? segment) => new()
     {

@@ -3,7 +3,7 @@ using System.Net.Http.Json;
 using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
-using Ecom.Recommendation.Storage;
+using Ecom.Recommendation.Lists;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -17,7 +17,7 @@ namespace Ecom.IntegrationTests.Recommendation;
 public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task What_a_visitor_buys_hides_or_carries_is_gone_from_every_placement_and_comes_back_when_undone()
+    public async Task Bought_hidden_and_cart_products_are_excluded_everywhere_until_that_is_undone()
     {
         await using var host = await StartWithProductsAsync(5);
         var now = DateTimeOffset.UtcNow;
@@ -25,32 +25,32 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
 
 
         await host.PublishAsync(Order("ann", null, now, ("p1", 1)));
-        await host.AskAsync("placement=home&customerId=ann", answer => !answer.Products.Contains("p1"));
+        await host.QueryAsync("placement=home&customerId=ann", response => !response.Products.Contains("p1"));
 
 
-        await SayAsync(ingest, new { customerId = "ann", productId = "p2" }, HttpStatusCode.NoContent);
+        await PostAsync(ingest, new { customerId = "ann", productId = "p2" }, HttpStatusCode.NoContent);
         await host.PublishAsync(Recorded("ann", InteractionKind.ProductAdded, "p3", now));
         foreach (var placement in new[] { "home", "email", "also-bought", "search-empty" })
         {
-            await host.AskAsync(
+            await host.QueryAsync(
                 $"placement={placement}&customerId=ann",
-                answer => answer.Products.Order().SequenceEqual(["p4", "p5"]));
+                response => response.Products.Order().SequenceEqual(["p4", "p5"]));
         }
 
-        await SayAsync(ingest, new { customerId = "ann", productId = "p2", undo = true }, HttpStatusCode.NoContent);
+        await PostAsync(ingest, new { customerId = "ann", productId = "p2", undo = true }, HttpStatusCode.NoContent);
         await host.PublishAsync(Recorded("ann", InteractionKind.ProductRemoved, "p3", now.AddSeconds(1)));
-        await host.AskAsync(
-            "placement=home&customerId=ann", answer => answer.Products.Order().SequenceEqual(["p2", "p3", "p4", "p5"]));
-        await SayAsync(ingest, new { productId = "p2" }, HttpStatusCode.BadRequest);
+        await host.QueryAsync(
+            "placement=home&customerId=ann", response => response.Products.Order().SequenceEqual(["p2", "p3", "p4", "p5"]));
+        await PostAsync(ingest, new { productId = "p2" }, HttpStatusCode.BadRequest);
     }
 
     [Fact]
-    public async Task What_a_browser_bought_hid_or_carries_belongs_to_the_customer_once_they_sign_in()
+    public async Task Anonymous_purchases_hidden_products_and_cart_transfer_to_the_customer_on_sign_in()
     {
         await using var host = await StartWithProductsAsync(5);
         var now = DateTimeOffset.UtcNow;
         await host.PublishAsync(Order(null, "browser", now, ("p1", 1)));
-        await SayAsync(
+        await PostAsync(
             host.Service.CreateClient("ingest"),
             new { anonymousId = "browser", productId = "p2" },
             HttpStatusCode.NoContent);
@@ -58,9 +58,9 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
         {
             Interactions = [Act(InteractionKind.ProductAdded, "browser", "p3", null, now)],
         });
-        await host.AskAsync("anonymousId=browser", answer => answer.Products.Order().SequenceEqual(["p4", "p5"]));
+        await host.QueryAsync("anonymousId=browser", response => response.Products.Order().SequenceEqual(["p4", "p5"]));
         await host.PublishAsync(Order("ann", null, now, ("p4", 1)));
-        await host.AskAsync("customerId=ann", answer => answer.Items.Count == 4);
+        await host.QueryAsync("customerId=ann", response => response.Items.Count == 4);
 
         await host.PublishAsync(new CustomerIdentified
         {
@@ -73,12 +73,12 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
             PartitionKey = "ann",
         });
 
-        await host.AskAsync("customerId=ann", answer => answer.Products.SequenceEqual(["p5"]));
-        await host.AskAsync("anonymousId=browser", answer => answer.Items.Count == 5);
+        await host.QueryAsync("customerId=ann", response => response.Products.SequenceEqual(["p5"]));
+        await host.QueryAsync("anonymousId=browser", response => response.Items.Count == 5);
     }
 
     [Fact]
-    public async Task What_stands_in_a_cart_that_was_looked_at_is_carried()
+    public async Task Products_in_a_viewed_cart_count_as_in_the_cart()
     {
         await using var host = await StartWithProductsAsync(3);
         var cart = Act(InteractionKind.CartViewed, "browser", "p1", null, DateTimeOffset.UtcNow);
@@ -88,11 +88,11 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
             Interactions = [cart with { ProductId = null, ProductIds = ["p1", "p2"] }],
         });
 
-        await host.AskAsync("placement=home&anonymousId=browser", answer => answer.Products.SequenceEqual(["p3"]));
+        await host.QueryAsync("placement=home&anonymousId=browser", response => response.Products.SequenceEqual(["p3"]));
     }
 
     [Fact]
-    public async Task What_a_cart_no_longer_shows_was_taken_out()
+    public async Task A_product_missing_from_a_later_cart_view_counts_as_removed()
     {
         await using var host = await StartWithProductsAsync(3);
         var now = DateTimeOffset.UtcNow;
@@ -120,8 +120,8 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
                 Interactions = [Act(kind, "browser", "p1", null, at) with { ProductId = null, ProductIds = products }],
             });
 
-        Task OfferedAsync(params string[] products) => host.AskAsync(
-            "placement=home&anonymousId=browser", answer => answer.Products.Order().SequenceEqual(products));
+        Task OfferedAsync(params string[] products) => host.QueryAsync(
+            "placement=home&anonymousId=browser", response => response.Products.Order().SequenceEqual(products));
     }
 
     [Fact]
@@ -139,7 +139,7 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_filter_that_too_few_products_fit_is_relaxed_or_leaves_the_answer_short_and_says_so()
+    public async Task A_filter_with_too_few_matches_is_relaxed_or_shortens_the_response_and_says_so()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         await host.SendCatalogueAsync(
@@ -173,11 +173,11 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
         var cursor = "";
         for (var page = 0; page < 3; page++)
         {
-            var answer = await FilteredAsync(host, $"placement=trending&count=10&cursor={cursor}");
-            seen.AddRange(answer.Products);
-            cursor = answer.Next;
+            var response = await FilteredAsync(host, $"placement=trending&count=10&cursor={cursor}");
+            seen.AddRange(response.Products);
+            cursor = response.Next;
             await host.PublishAsync(Order(null, $"visitor-{page}", DateTimeOffset.UtcNow, ($"p{20 + page}", 1)));
-            await host.AskAsync(
+            await host.QueryAsync(
                 $"placement=trending&count={page + 1}", now => now.Products.Contains($"p{20 + page}"));
         }
 
@@ -203,7 +203,7 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Without_Redis_answers_come_from_memory_at_once_and_say_so_until_it_is_back()
+    public async Task Without_Redis_responses_come_from_memory_immediately_and_say_so_until_it_is_back()
     {
         var redis = await backends.StartOwnRedisAsync();
         await using var host = await RecommendationHost.StartAsync(
@@ -213,26 +213,26 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
             ("Recommendation:RedisTimeout", "00:00:00.250"));
         await host.SendCatalogueAsync([.. Enumerable.Range(1, 5).Select(number => Product($"p{number}"))]);
         await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("p1", 1)));
-        await host.AskAsync("customerId=ann", answer => !answer.Products.Contains("p1"));
+        await host.QueryAsync("customerId=ann", response => !response.Products.Contains("p1"));
 
         using var balancer = host.Service.CreateClient(null);
         await balancer.GetStringAsync("/health/ready?brief=true");
         await redis.KillAsync();
         Assert.Contains("Redis is down", await balancer.GetStringAsync("/health/ready?brief=true"));
         await Eventually.BeTrueAsync(async () =>
-            (await FilteredAsync(host, "customerId=ann")) is { DegradedBecause: "redis_away" } answer
-            && !answer.Products.Contains("p1"));
-        await AssertFromMemoryAtOnceAsync(host);
+            (await FilteredAsync(host, "customerId=ann")) is { DegradedBecause: "redis_away" } response
+            && !response.Products.Contains("p1"));
+        await AssertServedFromMemoryAsync(host);
 
         await redis.StartAsync();
         await Eventually.BeTrueAsync(async () =>
             (await FilteredAsync(host, "customerId=ann")).DegradedBecause == "no_model");
         await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("p2", 1)));
-        await host.AskAsync("customerId=ann", answer => !answer.Products.Contains("p2"));
+        await host.QueryAsync("customerId=ann", response => !response.Products.Contains("p2"));
     }
 
     [Fact]
-    public async Task While_Redis_hangs_no_answer_after_the_first_waits_for_it()
+    public async Task While_Redis_hangs_only_the_first_response_waits_for_it()
     {
         var redis = await backends.StartOwnRedisAsync();
         await using var host = await RecommendationHost.StartAsync(
@@ -242,13 +242,13 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
             ("Recommendation:RedisTimeout", "00:00:00.250"));
         await host.SendCatalogueAsync([.. Enumerable.Range(1, 5).Select(number => Product($"p{number}"))]);
         await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("p1", 1)));
-        await host.AskAsync("customerId=ann", answer => !answer.Products.Contains("p1"));
+        await host.QueryAsync("customerId=ann", response => !response.Products.Contains("p1"));
 
         await using (var client = await ConnectionMultiplexer.ConnectAsync(redis.Configuration + ",allowAdmin=true"))
         {
             await client.GetServers()[0].ExecuteAsync("CLIENT", "PAUSE", "600000", "ALL");
             await FilteredAsync(host, "customerId=ann");
-            await AssertFromMemoryAtOnceAsync(host);
+            await AssertServedFromMemoryAsync(host);
         }
 
         await redis.KillAsync();
@@ -257,7 +257,7 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
             (await FilteredAsync(host, "customerId=ann")).DegradedBecause == "no_model");
     }
 
-    private static async Task AssertFromMemoryAtOnceAsync(RecommendationHost host)
+    private static async Task AssertServedFromMemoryAsync(RecommendationHost host)
     {
         var response = await FilteredAsync(host, "customerId=ann");
         Assert.Equal(("redis_away", 4), (response.DegradedBecause, response.Items.Count));
@@ -281,10 +281,10 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
             Interactions = [Act(kind, "browser", product, null, at) with { CustomerId = customer }],
         };
 
-    private static async Task SayAsync(HttpClient client, object feedback, HttpStatusCode expected)
+    private static async Task PostAsync(HttpClient client, object feedback, HttpStatusCode expected)
     {
-        using var answer = await client.PostAsJsonAsync("/v1/feedback", feedback);
-        Assert.Equal(expected, answer.StatusCode);
+        using var response = await client.PostAsJsonAsync("/v1/feedback", feedback);
+        Assert.Equal(expected, response.StatusCode);
     }
 
     private static async Task<Page> FilteredAsync(RecommendationHost host, string query) =>
@@ -292,12 +292,12 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
 
     private static async Task<HttpStatusCode> StatusAsync(RecommendationHost host, string query)
     {
-        using var answer = await host.Read.GetAsync($"/v1/recommendations?{query}");
-        return answer.StatusCode;
+        using var response = await host.Read.GetAsync($"/v1/recommendations?{query}");
+        return response.StatusCode;
     }
 
     private sealed record Page(
-        List<AnsweredItem> Items,
+        List<ResponseItem> Items,
         bool Personalised,
         string? DegradedBecause,
         string? Filtered,

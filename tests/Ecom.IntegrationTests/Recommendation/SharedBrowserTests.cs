@@ -9,7 +9,7 @@ namespace Ecom.IntegrationTests.Recommendation;
 public sealed class SharedBrowserTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task An_anonymous_event_is_handed_to_one_customer_and_is_erased_with_them()
+    public async Task An_anonymous_event_is_assigned_to_one_customer_and_is_erased_with_them()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         await using var connection = await host.ConnectAsync();

@@ -1,6 +1,6 @@
 using Dapper;
 using Ecom.Contracts.Orders;
-using Ecom.Recommendation.Storage;
+using Ecom.Recommendation.Lists.Popular;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -33,7 +33,7 @@ public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task In_its_first_week_a_shop_has_nothing_that_is_usual()
+    public async Task A_shop_has_no_trend_baseline_in_its_first_week()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         await AddDaysAsync(host, "new", from: 0, to: 6, products: 5, viewsOfFirst: 500);
@@ -42,7 +42,7 @@ public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task What_was_cancelled_makes_nothing_popular()
+    public async Task Cancelled_orders_do_not_make_a_product_popular()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         var at = new DateTimeOffset(2026, 11, 20, 9, 0, 0, TimeSpan.Zero);

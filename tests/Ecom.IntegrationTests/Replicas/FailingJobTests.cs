@@ -1,6 +1,6 @@
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Health;
-using Ecom.ServiceDefaults.Jobs;
+using Ecom.Hosting;
+using Ecom.Hosting.Health;
+using Ecom.Storage.Jobs;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -15,7 +15,7 @@ public sealed class FailingJobTests(Backends backends) : IClassFixture<Backends>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_daily_job_that_fails_is_shown_and_tried_again_until_it_works(bool hangs)
+    public async Task A_failing_daily_job_is_reported_and_retried_until_it_succeeds(bool hangs)
     {
         await using var database = NpgsqlDataSource.Create(
             (await backends.CreateDatabaseAsync("training")).ConnectionString);

@@ -13,7 +13,7 @@ public sealed class IngestionReplicaTests(IngestionFixture ingestion) : IClassFi
     private const int BatchSize = 20;
 
     [Fact]
-    public async Task The_same_events_at_two_replicas_at_once_are_accepted_once()
+    public async Task The_same_events_sent_concurrently_to_two_replicas_are_accepted_once()
     {
         await using var second = await ingestion.StartReplicaAsync();
 
@@ -24,7 +24,7 @@ public sealed class IngestionReplicaTests(IngestionFixture ingestion) : IClassFi
                 IngestionFixture.SendAsync(second, "/v1/batch", Batch(round, reversed: true)));
 
             Assert.All(replies, reply => Assert.Equal(202, reply.Status));
-            var verdicts = replies.SelectMany(Verdicts).ToLookup(verdict => verdict.MessageId);
+            var verdicts = replies.SelectMany(GetResults).ToLookup(verdict => verdict.MessageId);
             Assert.Equal(BatchSize, verdicts.Count);
             Assert.All(verdicts, of =>
             {
@@ -36,7 +36,7 @@ public sealed class IngestionReplicaTests(IngestionFixture ingestion) : IClassFi
         Assert.Equal(Rounds * BatchSize, await ingestion.ScalarAsync<int>("select count(*)::int from events"));
     }
 
-    private static IEnumerable<(string MessageId, string Status, string EventId)> Verdicts(Reply reply) =>
+    private static IEnumerable<(string MessageId, string Status, string EventId)> GetResults(Reply reply) =>
         reply.Body.GetProperty("results").EnumerateArray().Select(result => (
             result.GetProperty("messageId").GetString()!,
             result.GetProperty("status").GetString()!,

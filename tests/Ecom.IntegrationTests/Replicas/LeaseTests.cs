@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Jobs;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Hosting;
+using Ecom.Storage.Jobs;
+using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -27,7 +27,7 @@ public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAs
     public async Task DisposeAsync() => await _database.DisposeAsync();
 
     [Fact]
-    public async Task A_job_that_looks_often_keeps_its_lease_until_it_stops()
+    public async Task A_frequent_job_keeps_its_lease_until_it_stops()
     {
         var versions = new HashSet<string?>();
         using var job = new Counting(_leases, _often, async () => versions.Add(await ReadAsync<string>("xmin::text")));
@@ -45,7 +45,7 @@ public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAs
     [Theory]
     [InlineData(3_600, false)]
     [InlineData(14, true)]
-    public async Task A_job_that_looks_seldom_or_fails_gives_its_lease_back(int seconds, bool fails)
+    public async Task An_infrequent_or_failing_job_releases_its_lease(int seconds, bool fails)
     {
         using var job = new Counting(
             _leases,
@@ -60,7 +60,7 @@ public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAs
     }
 
     [Fact]
-    public async Task A_job_whose_lease_is_lost_rests_until_it_has_it_again()
+    public async Task A_job_whose_lease_is_lost_pauses_until_it_has_it_again()
     {
         using var job = new Counting(_leases, _often, () => Task.CompletedTask);
         await job.StartAsync(default);
@@ -90,7 +90,7 @@ public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAs
         second!.Extend(earlier);
         await _leases.RenewAsync(duration);
 
-        Assert.All([first, second], lease => Assert.True(lease.Left > TimeSpan.FromHours(4)));
+        Assert.All([first, second], lease => Assert.True(lease.Remaining > TimeSpan.FromHours(4)));
         Assert.Equal(1, await ReadAsync<long>("count(distinct expires_at)"));
     }
 
@@ -122,7 +122,7 @@ public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAs
         var rowLeft = await connection.ExecuteScalarAsync<TimeSpan>(
             "select expires_at - clock_timestamp() from leases for update", null, default);
 
-        Assert.True(lease!.Left < rowLeft - (_short / 12));
+        Assert.True(lease!.Remaining < rowLeft - (_short / 12));
         await Eventually.BeTrueAsync(() => Task.FromResult(lease.Lost.IsCancellationRequested));
         Assert.False(lease.IsHeld);
     }

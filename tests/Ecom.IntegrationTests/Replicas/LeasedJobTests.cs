@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
+using Ecom.Hosting;
 using Ecom.Profiling;
-using Ecom.Profiling.Jobs;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Jobs;
+using Ecom.Profiling.Profiles;
+using Ecom.Storage.Jobs;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -29,7 +29,7 @@ public sealed class LeasedJobTests(Backends backends) : IClassFixture<Backends>
         await holder.DisposeAsync();
 
         await Eventually.BeTrueAsync(() => Task.FromResult(log.Owners.Distinct().Count() == 2));
-        Assert.Equal(1, log.MostAtOnce);
+        Assert.Equal(1, log.MaxConcurrent);
         await hosts.Single(host => host != holder).DisposeAsync();
 
         Task<ServiceHost> StartAsync() => ServiceHost.StartAsync(
@@ -44,7 +44,7 @@ public sealed class LeasedJobTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_job_that_is_woken_looks_once_without_waiting_for_its_interval()
+    public async Task A_triggered_job_runs_once_without_waiting_for_its_interval()
     {
         await using var host = await ServiceHost.StartAsync(
             builder =>
@@ -93,17 +93,17 @@ public sealed class LeasedJobTests(Backends backends) : IClassFixture<Backends>
     private sealed class JobLog
     {
         private int _running;
-        private int _most;
+        private int _max;
 
         public ConcurrentQueue<string> Owners { get; } = [];
 
-        public int MostAtOnce => Volatile.Read(ref _most);
+        public int MaxConcurrent => Volatile.Read(ref _max);
 
         public void Begin(string owner)
         {
             Owners.Enqueue(owner);
             var running = Interlocked.Increment(ref _running);
-            Interlocked.Exchange(ref _most, Math.Max(running, _most));
+            Interlocked.Exchange(ref _max, Math.Max(running, _max));
         }
 
         public void End() => Interlocked.Decrement(ref _running);

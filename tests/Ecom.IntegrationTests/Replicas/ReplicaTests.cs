@@ -17,9 +17,9 @@ public sealed class ReplicaTests(Backends backends) : IClassFixture<Backends>
     ];
 
     [Fact]
-    public async Task Two_replicas_of_each_service_leave_what_one_leaves()
+    public async Task Two_replicas_of_each_service_produce_the_same_data_as_one()
     {
-        var messages = ShopDay.Of(TimeProvider.System.GetUtcNow());
+        var messages = ShopDay.Create(TimeProvider.System.GetUtcNow());
         var later = TimeProvider.System.GetUtcNow().AddMinutes(30);
         IReadOnlyList<string> expected;
         await using (var single = await RunningShop.StartAsync(backends, replicas: 1))

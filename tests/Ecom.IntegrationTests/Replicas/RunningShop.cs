@@ -1,13 +1,13 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using Dapper;
-using Ecom.FeatureStore;
-using Ecom.FeatureStore.Definitions;
 using Ecom.Features;
 using Ecom.Features.Online;
+using Ecom.Features.Payments;
+using Ecom.FeatureStore;
+using Ecom.FeatureStore.Features;
 using Ecom.Forecasting;
 using Ecom.Fraud;
-using Ecom.Features.Payments;
 using Ecom.IntegrationTests.FeatureStore;
 using Ecom.Profiling;
 using Ecom.Recommendation;

@@ -15,7 +15,7 @@ internal static class ShopDay
     private const int Seed = 7;
 
     /// <returns>Message ids, messages and the number of consuming services.</returns>
-    public static IReadOnlyList<(Guid Id, object Message, int Consumers)> Of(DateTimeOffset now)
+    public static IReadOnlyList<(Guid Id, object Message, int Consumers)> Create(DateTimeOffset now)
     {
         var random = new Random(Seed);
         var messages = new List<(Guid Id, object Message, int Consumers)>();

@@ -2,7 +2,7 @@ using Ecom.Algorithms.Recommendation;
 using Ecom.Contracts.Catalogue;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
-using Ecom.Training.Storage;
+using Ecom.Training.Products;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
@@ -13,7 +13,7 @@ public sealed class CatalogueTests(Backends backends) : IClassFixture<Backends>
     private static readonly DateTimeOffset _now = new(2026, 4, 1, 0, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task The_newest_version_of_a_product_reaches_the_model_though_nobody_touched_it()
+    public async Task The_newest_version_of_a_product_reaches_the_model_even_without_interactions()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         await training.PublishAsync(Product("cold", 2, "Acme"));

@@ -27,7 +27,7 @@ public sealed class DeepRunTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Where_libtorch_does_not_load_a_deep_run_says_so_and_all_others_go_on()
+    public async Task Without_libtorch_a_deep_run_reports_the_cause_and_other_runs_continue()
     {
         var broken = Directory.CreateTempSubdirectory("ecom-torch-").FullName;
         await File.WriteAllTextAsync(Path.Combine(broken, "libLibTorchSharp.so"), "not a library");

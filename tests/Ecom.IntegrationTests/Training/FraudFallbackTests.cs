@@ -2,13 +2,15 @@ using System.Text.Json;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Training;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Labels;
 using Ecom.Fraud.Payments;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Fraud;
-using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
-using Ecom.Training.Storage;
+using Ecom.Training.Monitoring;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
@@ -23,7 +25,7 @@ public sealed class FraudFallbackTests(FraudFixture fraud, Backends backends)
     private const string Trees = "fraud-trees";
     private const string Logistic = "fraud-logistic";
     private const int Days = 70;
-    private const int ADay = 3;
+    private const int PerDay = 3;
     private const int TooMany = 1_000;
 
     private static readonly object _options = new { labelMaturityDays = 5, minimumFrauds = 5 };
@@ -33,18 +35,18 @@ public sealed class FraudFallbackTests(FraudFixture fraud, Backends backends)
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Fact]
-    public async Task The_fallback_becomes_champion_and_the_trees_are_tried_again_until_a_person_chooses()
+    public async Task The_fallback_becomes_champion_and_the_trees_are_retried_until_an_operator_chooses()
     {
         await DecideAsync();
         await using var training = await TrainingFixture.StartAsync(
             backends,
             ("Services:Fraud", fraud.First.Address.ToString()),
-            ("Keys:Own", ServiceHost.KeyOf(Scopes.Ops)),
+            ("Keys:Own", ServiceHost.GetKey(Scopes.Ops)),
             ("Training:RetrainPause", "00:00:00"));
         using var client = Connect(training);
-        var recipe = new Recipe(Trees, new { minimumFrauds = TooMany }) { FallbackOptions = _options };
+        var config = new TrainingConfig(Trees, new { minimumFrauds = TooMany }) { FallbackOptions = _options };
 
-        var errors = await new TrainingRuns(client, "import").RunAsync([recipe], _ => { }, default);
+        var errors = await new TrainingRuns(client, "import").RunAsync([config], _ => { }, default);
 
         Assert.Null(errors[Trees]);
         Assert.Equal(Logistic, $"{(await training.GetAsync("/v1/models/fraud/champion")).GetProperty("trainer")}");
@@ -64,15 +66,15 @@ public sealed class FraudFallbackTests(FraudFixture fraud, Backends backends)
     private static async Task<JsonElement[]> RetrainAsync(TrainingFixture training)
     {
         var before = (await training.GetAsync("/v1/runs")).GetProperty("runs").GetArrayLength();
-        await training.Service.Services.GetRequiredService<Retraining>()
-            .QueueIfQuietAsync("fraud", "schedule", "schedule", default);
+        await training.Service.Services.GetRequiredService<RetrainingStore>()
+            .QueueUnlessRecentAsync("fraud", "schedule", "schedule", default);
         return [.. (await training.GetAsync("/v1/runs")).GetProperty("runs").EnumerateArray().Reverse().Skip(before)];
     }
 
     private SystemClient Connect(TrainingFixture training)
     {
         var instance = new InstanceDirectory(_folder.FullName);
-        instance.Save("secrets/keys.json", new { admin = ServiceHost.KeyOf(Scopes.Ops) });
+        instance.Save("secrets/keys.json", new { admin = ServiceHost.GetKey(Scopes.Ops) });
         instance.Save("state.json", new { training = training.Service.Address.Port });
         return new SystemClient(new InstanceDirectory(_folder.FullName));
     }
@@ -82,11 +84,11 @@ public sealed class FraudFallbackTests(FraudFixture fraud, Backends backends)
     {
         var services = fraud.First.Services;
         var start = FraudRunTests.StartOfWeek(TimeProvider.System.GetUtcNow().AddDays(-Days - 1));
-        for (var at = 0; at < Days * ADay; at++)
+        for (var at = 0; at < Days * PerDay; at++)
         {
             var (isFraud, who) = (at % 4 == 0, at % 31);
             var amount = (isFraud ? 25_000 : 2_000) + (at * 37 % 900);
-            var payment = FraudFixture.Payment($"p{at}", $"c{who}", $"d{who}", start.AddDays(at / (double)ADay)) with
+            var payment = FraudFixture.Payment($"p{at}", $"c{who}", $"d{who}", start.AddDays(at / (double)PerDay)) with
             {
                 Amount = new() { Amount = amount, Currency = "GBP", BaseAmount = amount, BaseCurrency = "GBP" },
             };

@@ -1,12 +1,15 @@
 using Ecom.Algorithms.Fraud;
 using Ecom.Contracts.Payments;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Labels;
 using Ecom.Fraud.Payments;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Fraud;
-using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
-using Ecom.Training.Jobs;
+using Ecom.Training.Monitoring;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
@@ -17,7 +20,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
     : IClassFixture<FraudFixture>, IClassFixture<Backends>
 {
     private const int Days = 75;
-    private const int ADay = 10;
+    private const int PerDay = 10;
     private const int MaturityDays = 10;
 
     private static readonly object _options = new
@@ -35,9 +38,9 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
     private FraudEngine Engine => fraud.First.Services.GetRequiredService<FraudEngine>();
 
     [Fact]
-    public async Task Payments_become_a_champion_that_tells_frauds_and_is_trained_again_as_more_come()
+    public async Task Payments_train_a_champion_that_detects_fraud_and_is_retrained_as_more_arrive()
     {
-        await DecideAsync(Enumerable.Range(0, Days * ADay));
+        await DecideAsync(Enumerable.Range(0, Days * PerDay));
         await using var training = await StartAsync(
             ("Training:RetrainAtNewRows:fraud", "1"),
             ("Training:RetrainCheckInterval", "00:00:00.3"),
@@ -47,7 +50,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
 
         Assert.True(version.GetProperty("passedGate").GetBoolean(), version.GetProperty("verdict").GetString());
         Assert.Equal(1, await training.ChampionAsync("fraud"));
-        Assert.Equal(Days * ADay, version.GetProperty("dataSet").GetProperty("rows").GetInt64());
+        Assert.Equal(Days * PerDay, version.GetProperty("dataSet").GetProperty("rows").GetInt64());
         Assert.True(version.GetProperty("metrics").GetProperty("ap").GetDouble() > 0.95);
 
         // Hours and weekdays carry no signal either, but a linear model may fit them by chance.
@@ -65,7 +68,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
 
         await JobCycle.WaitAsync<RetrainJob>(training.Service);
         Assert.Equal(1, (await training.GetAsync("/v1/runs")).GetProperty("runs").GetArrayLength());
-        await DecideAsync([Days * ADay]);
+        await DecideAsync([Days * PerDay]);
         var again = await Eventually.ReadAsync(
             async () => (await training.GetAsync("/v1/runs")).GetProperty("runs").EnumerateArray().First(),
             run => run.GetProperty("reason").GetString() == "volume");
@@ -73,22 +76,22 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
     }
 
     [Fact]
-    public async Task A_shop_with_too_few_frauds_and_a_fraud_service_that_is_away_are_said()
+    public async Task Too_few_frauds_and_an_unavailable_fraud_service_are_reported()
     {
-        await DecideAsync(Enumerable.Range(0, 2 * ADay));
+        await DecideAsync(Enumerable.Range(0, 2 * PerDay));
         await using var training = await StartAsync();
         var few = await training.WaitForAsync(await training.StartRunAsync("fraud-trees"), "failed");
         Assert.Contains("frauds are known among the", few.GetProperty("error").GetString());
         Assert.Contains("at least 20 are needed", few.GetProperty("error").GetString());
 
         await using var alone = await StartAsync(("Services:Fraud", AbsentService.Address));
-        var away = await alone.WaitForAsync(await alone.StartRunAsync("fraud-trees"), "failed");
-        Assert.Contains("The fraud service cannot be reached", away.GetProperty("error").GetString());
+        var unavailable = await alone.WaitForAsync(await alone.StartRunAsync("fraud-trees"), "failed");
+        Assert.Contains("The fraud service cannot be reached", unavailable.GetProperty("error").GetString());
 
         // The storefront's scope, which training uses to read all other data.
-        await using var reader = await StartAsync(("Keys:Own", ServiceHost.KeyOf(Scopes.Read)));
-        var refused = await reader.WaitForAsync(await reader.StartRunAsync("fraud-trees"), "failed");
-        Assert.Contains("refused this service's key", refused.GetProperty("error").GetString());
+        await using var reader = await StartAsync(("Keys:Own", ServiceHost.GetKey(Scopes.Read)));
+        var rejected = await reader.WaitForAsync(await reader.StartRunAsync("fraud-trees"), "failed");
+        Assert.Contains("refused this service's key", rejected.GetProperty("error").GetString());
     }
 
     private Task<TrainingFixture> StartAsync(params (string Key, string? Value)[] options) =>
@@ -96,7 +99,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
             backends,
             [
                 ("Services:Fraud", fraud.First.Address.ToString()),
-                ("Keys:Own", ServiceHost.KeyOf(Scopes.Ops)),
+                ("Keys:Own", ServiceHost.GetKey(Scopes.Ops)),
                 .. options,
             ]);
 
@@ -128,8 +131,8 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
 
     private static PaymentAttempted Payment(int at)
     {
-        var (amount, who) = (AmountOf(at), at * 31 % 67);
-        return FraudFixture.Payment($"run-{at}", $"run-c{who}", $"run-d{who}", _start.AddDays(at / (double)ADay)) with
+        var (amount, who) = (GetAmount(at), at * 31 % 67);
+        return FraudFixture.Payment($"run-{at}", $"run-c{who}", $"run-d{who}", _start.AddDays(at / (double)PerDay)) with
         {
             Amount = new() { Amount = amount, Currency = "GBP", BaseAmount = amount, BaseCurrency = "GBP" },
         };
@@ -138,10 +141,10 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
     internal static DateTimeOffset StartOfWeek(DateTimeOffset at) =>
         new(at.UtcTicks - (at.UtcTicks % (7 * TimeSpan.TicksPerDay)), TimeSpan.Zero);
 
-    private static long AmountOf(int at) => 1_000 + (at * 7_919L % 29_000);
+    private static long GetAmount(int at) => 1_000 + (at * 7_919L % 29_000);
 
-    private static bool IsFraud(int at) => AmountOf(at) is >= 10_000 and < 13_000;
+    private static bool IsFraud(int at) => GetAmount(at) is >= 10_000 and < 13_000;
 
     private static int IndexOf(bool isFraud) =>
-        Enumerable.Range(Days * ADay / 2, ADay * 10).First(at => IsFraud(at) == isFraud);
+        Enumerable.Range(Days * PerDay / 2, PerDay * 10).First(at => IsFraud(at) == isFraud);
 }

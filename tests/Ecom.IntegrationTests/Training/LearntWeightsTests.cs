@@ -15,7 +15,7 @@ public sealed class LearntWeightsTests(Backends backends) : IClassFixture<Backen
     private const int Products = 12;
 
     [Fact]
-    public async Task What_training_learnt_that_events_count_rules_the_lists_that_are_served()
+    public async Task Learnt_event_weights_determine_the_lists_that_are_served()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         training.Interactions = PlantedTastes.ToBody(Shop());
@@ -28,7 +28,7 @@ public sealed class LearntWeightsTests(Backends backends) : IClassFixture<Backen
             [.. Enumerable.Range(0, Tastes * Products).Select(at => RecommendationHost.Product($"p{at}"))]);
 
         await training.TrainAsync("als", new { factors = 8, iterations = 5 });
-        var promoted = await training.HearAsync<ModelPromoted>(one => one.Model == "recommendation");
+        var promoted = await training.ReceiveAsync<ModelPromoted>(one => one.Model == "recommendation");
 
         var weights = promoted.EventWeights!;
         Assert.Equal(1, weights["purchase"]);
@@ -42,20 +42,20 @@ public sealed class LearntWeightsTests(Backends backends) : IClassFixture<Backen
         }
 
         await PublishAsync(shop, InteractionKind.ProductAdded, $"p{Products}", now.AddSeconds(-11));
-        await shop.AskAsync(
+        await shop.QueryAsync(
             "anonymousId=visitor&count=3",
-            answer => answer.Items.Count == 3 && answer.Items.All(item =>
-                item.Source == "session" && TasteOf(item.ProductId) == 1));
+            response => response.Items.Count == 3 && response.Items.All(item =>
+                item.Source == "session" && GetTaste(item.ProductId) == 1));
     }
 
-    private static int TasteOf(string product) =>
+    private static int GetTaste(string product) =>
         int.Parse(product[1..], CultureInfo.InvariantCulture) / Products;
 
     private static Task PublishAsync(
         RecommendationHost shop, InteractionKind kind, string product, DateTimeOffset at) =>
         shop.PublishAsync(new InteractionsRecorded
         {
-            Interactions = [RecommendationHost.Act(kind, "visitor", product, answer: null, at)],
+            Interactions = [RecommendationHost.Act(kind, "visitor", product, response: null, at)],
         });
 
     // Cart additions and purchases follow a customer's taste, while views are random.

@@ -27,20 +27,20 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
         var popularity = version.GetProperty("baselines").GetProperty("popularity");
         Assert.True(metrics > popularity.GetProperty("ndcg@10").GetDouble());
 
-        var trained = await training.HearAsync<ModelTrained>(_ => true);
+        var trained = await training.ReceiveAsync<ModelTrained>(_ => true);
         Assert.Equal((1, true, metrics), (trained.Version, trained.PassedGate, trained.Metrics["ndcg@10"]));
-        var promoted = await training.HearAsync<ModelPromoted>(_ => true);
+        var promoted = await training.ReceiveAsync<ModelPromoted>(_ => true);
         Assert.Equal(("recommendation", 1, null, "gate"),
             (promoted.Model, promoted.Version, promoted.PreviousVersion, promoted.PromotedBy));
 
         using var client = training.Service.CreateClient("read");
-        using var answer = await client.GetAsync(promoted.ArtefactPath);
-        var bytes = await answer.Content.ReadAsByteArrayAsync();
+        using var response = await client.GetAsync(promoted.ArtefactPath);
+        var bytes = await response.Content.ReadAsByteArrayAsync();
         Assert.Equal(promoted.ArtefactSha256, Convert.ToHexStringLower(SHA256.HashData(bytes)));
-        Assert.Equal($"\"{promoted.ArtefactSha256}\"", answer.Headers.ETag?.Tag);
+        Assert.Equal($"\"{promoted.ArtefactSha256}\"", response.Headers.ETag?.Tag);
         Assert.Equal(60, RecommenderFormat.Read(new MemoryStream(bytes)).ItemIds.Count);
         using var cached = new HttpRequestMessage(HttpMethod.Get, promoted.ArtefactPath);
-        cached.Headers.IfNoneMatch.Add(answer.Headers.ETag!);
+        cached.Headers.IfNoneMatch.Add(response.Headers.ETag!);
         using var unchanged = await client.SendAsync(cached);
         Assert.Equal(HttpStatusCode.NotModified, unchanged.StatusCode);
         await Eventually.BeTrueAsync(() => Task.FromResult(!training.HasWorkLeft()));
@@ -68,12 +68,12 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
 
         var same = await training.TrainAsync("item-knn");
         Assert.Contains("nothing to promote", same.GetProperty("verdict").GetString());
-        await training.HearAsync<ModelPromoted>(promoted => promoted.Version == 2);
-        Assert.Equal(2, training.Heard<ModelPromoted>().Length);
+        await training.ReceiveAsync<ModelPromoted>(promoted => promoted.Version == 2);
+        Assert.Equal(2, training.Received<ModelPromoted>().Length);
     }
 
     [Fact]
-    public async Task Roll_back_goes_to_the_champion_before_and_tells_it()
+    public async Task A_rollback_restores_the_previous_champion_and_announces_it()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         await training.TrainAsync("popularity");
@@ -83,9 +83,9 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
 
         Assert.Equal(HttpStatusCode.OK, back.StatusCode);
         Assert.Equal(1, await training.ChampionAsync());
-        var heard = await training.HearAsync<ModelRolledBack>(_ => true);
+        var heard = await training.ReceiveAsync<ModelRolledBack>(_ => true);
         Assert.Equal((2, 1, "complaints"), (heard.FromVersion, heard.ToVersion, heard.Reason));
-        await training.HearAsync<ModelPromoted>(
+        await training.ReceiveAsync<ModelPromoted>(
             one => one is { Version: 1, PreviousVersion: 2, PromotedBy: "client-ops" });
 
         using var further = await training.PostAsync("/v1/models/recommendation/rollback", new { reason = "more" });
@@ -102,7 +102,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_roll_back_holds_until_a_person_promotes()
+    public async Task A_rollback_holds_until_an_operator_promotes()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         await training.TrainAsync("popularity");
@@ -124,7 +124,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task What_cannot_be_promoted_or_rolled_back_to_is_refused()
+    public async Task An_invalid_promotion_or_rollback_is_rejected()
     {
         await using var training = await TrainingFixture.StartAsync(backends, ("Training:AutoPromote", "false"));
         await training.TrainAsync("popularity");
@@ -143,8 +143,8 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
 
         async Task AssertRefusedAsync(string path, object body, HttpStatusCode status)
         {
-            using var answer = await training.PostAsync($"/v1/models/recommendation/{path}", body);
-            Assert.Equal(status, answer.StatusCode);
+            using var response = await training.PostAsync($"/v1/models/recommendation/{path}", body);
+            Assert.Equal(status, response.StatusCode);
         }
     }
 
@@ -196,7 +196,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
         Assert.True(segments.GetProperty("metrics").GetProperty("silhouette").GetDouble() > 0.5);
         Assert.Equal(1, await training.ChampionAsync("segments"));
         Assert.Equal(1, await training.ChampionAsync());
-        await training.HearAsync<ModelPromoted>(promoted => promoted is { Model: "segments", Version: 1 });
+        await training.ReceiveAsync<ModelPromoted>(promoted => promoted is { Model: "segments", Version: 1 });
     }
 
     [Fact]
@@ -229,7 +229,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task What_a_blend_settled_on_is_kept_and_measures_it_again_next_to_another_trainer()
+    public async Task The_tuned_options_of_a_blend_are_stored_and_reused_to_compare_it_with_another_trainer()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         var blend = await training.TrainAsync("blend", new { searchSeconds = 2 });
@@ -260,7 +260,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
         await training.PublishAsync(Measured(_now + day, 0.05), bad);
         await training.PublishAsync(Measured(_now + day, 0.05), bad);
 
-        var heard = await training.HearAsync<ModelQualityDegraded>(_ => true);
+        var heard = await training.ReceiveAsync<ModelQualityDegraded>(_ => true);
         Assert.Equal(("clickThroughRate", 0.05), (heard.Metric, heard.Value));
         Assert.Equal(0.08, heard.Expected, 12);
         await WaitForOutcomesAsync(2);
@@ -268,7 +268,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
             async () => (await training.GetAsync("/v1/runs")).GetProperty("runs").EnumerateArray()
                 .Count(run => run.GetProperty("reason").GetString() == "degradation"),
             count => count == 1);
-        Assert.Single(training.Heard<ModelQualityDegraded>());
+        Assert.Single(training.Received<ModelQualityDegraded>());
 
         Task WaitForOutcomesAsync(int count) => Eventually.BeTrueAsync(async () =>
             (await training.GetAsync("/v1/models/recommendation")).GetProperty("outcomes").GetArrayLength() == count);

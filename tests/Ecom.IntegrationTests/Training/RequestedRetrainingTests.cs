@@ -10,7 +10,7 @@ namespace Ecom.IntegrationTests.Training;
 public sealed class RequestedRetrainingTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task It_keeps_the_options_of_the_champion_and_a_plain_request_gets_the_defaults()
+    public async Task Retraining_keeps_the_options_of_the_champion_and_a_plain_request_gets_the_defaults()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         await training.TrainAsync("item-knn", new { neighbours = 17 });
@@ -23,7 +23,7 @@ public sealed class RequestedRetrainingTests(Backends backends) : IClassFixture<
     }
 
     [Fact]
-    public async Task Further_requests_become_one_run_that_waits_for_the_pause_and_lets_others_pass()
+    public async Task Further_requests_merge_into_one_run_that_waits_for_the_pause_without_blocking_others()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         var (first, second) = (Request(), Request());

@@ -6,8 +6,7 @@ using Ecom.Contracts.Features;
 using Ecom.Contracts.Models;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
-using Ecom.Training.Jobs;
-using Ecom.Training.Storage;
+using Ecom.Training.Monitoring;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
@@ -38,8 +37,8 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
         var runs = (await training.GetAsync("/v1/runs")).GetProperty("runs").EnumerateArray().ToArray();
         Assert.Equal(2, runs.Length);
         Assert.Equal("schedule", runs[1].GetProperty("reason").GetString());
-        await training.HearAsync<ModelTrained>(trained => trained.RunId == run);
-        Assert.Single(training.Heard<ModelTrained>(), trained => trained.RunId == run);
+        await training.ReceiveAsync<ModelTrained>(trained => trained.RunId == run);
+        Assert.Single(training.Received<ModelTrained>(), trained => trained.RunId == run);
     }
 
     [Fact]
@@ -49,21 +48,21 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
         training.Interactions = null;
         var run = await training.StartRunAsync("als");
         await Eventually.BeTrueAsync(
-            () => Task.FromResult(ChildOf(run) is not null && training.KeySeen is not null));
-        Assert.Equal(ServiceHost.KeyOf("admin"), training.KeySeen);
+            () => Task.FromResult(FindChild(run) is not null && training.KeySeen is not null));
+        Assert.Equal(ServiceHost.GetKey("admin"), training.KeySeen);
 
         using var cancelled = await training.PostAsync($"/v1/runs/{run}/cancel", new { });
 
         Assert.Equal(HttpStatusCode.OK, cancelled.StatusCode);
         await training.WaitForAsync(run, "cancelled");
-        Assert.Null(ChildOf(run));
+        Assert.Null(FindChild(run));
         await Eventually.BeTrueAsync(() => Task.FromResult(!training.HasWorkLeft()));
         using var again = await training.PostAsync($"/v1/runs/{run}/cancel", new { });
         Assert.Equal(HttpStatusCode.OK, again.StatusCode);
     }
 
     [Fact]
-    public async Task A_run_gives_way_with_all_its_threads_and_the_service_does_not()
+    public async Task All_threads_of_a_run_have_low_priority_and_the_service_does_not()
     {
         const string OwnGroup = "/proc/self/autogroup";
         var before = File.Exists(OwnGroup) ? await File.ReadAllTextAsync(OwnGroup) : null;
@@ -73,7 +72,7 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
         var run = await training.StartRunAsync("als");
 
         await Eventually.BeTrueAsync(() => Task.FromResult(training.KeySeen is not null));
-        using var child = Process.GetProcessById(ChildOf(run)!.Value);
+        using var child = Process.GetProcessById(FindChild(run)!.Value);
         Assert.All(child.Threads.Cast<ProcessThread>(), thread => Assert.InRange(thread.CurrentPriority, 10, 19));
         if (before is not null)
         {
@@ -83,15 +82,15 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_queued_run_is_cancelled_at_once_and_an_ended_one_not_at_all()
+    public async Task A_queued_run_is_cancelled_immediately_and_an_ended_one_cannot_be()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         training.Interactions = null;
         var first = await training.StartRunAsync("popularity");
         var second = await training.StartRunAsync("item-knn");
         using var cancelled = await training.PostAsync($"/v1/runs/{second}/cancel", new { });
-        var answer = await cancelled.Content.ReadFromJsonAsync<JsonElement>();
-        Assert.Equal("cancelled", answer.GetProperty("state").GetString());
+        var response = await cancelled.Content.ReadFromJsonAsync<JsonElement>();
+        Assert.Equal("cancelled", response.GetProperty("state").GetString());
         (await training.PostAsync($"/v1/runs/{first}/cancel", new { })).Dispose();
         await training.WaitForAsync(first, "cancelled");
 
@@ -105,7 +104,7 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
     [Theory]
     [InlineData(256, "running")]
     [InlineData(1_048_576, "queued")]
-    public async Task A_long_run_holds_up_its_own_model_and_others_only_if_memory_is_short(int megabytes, string state)
+    public async Task A_long_run_blocks_its_own_model_and_others_only_if_memory_is_short(int megabytes, string state)
     {
         await using var training = await TrainingFixture.StartAsync(
             backends, ("Training:MemoryLimitMegabytes", $"{megabytes}"), ("Training:PollInterval", "00:00:00.05"));
@@ -114,7 +113,7 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
         var sameModel = await training.StartRunAsync("item-knn");
         var otherModel = await training.StartRunAsync("ratings");
 
-        await Eventually.BeTrueAsync(() => Task.FromResult(ChildOf(first) is not null && training.KeySeen is not null));
+        await Eventually.BeTrueAsync(() => Task.FromResult(FindChild(first) is not null && training.KeySeen is not null));
 
         await training.WaitForAsync(otherModel, state);
         Assert.Equal("queued", (await training.GetAsync($"/v1/runs/{sameModel}")).GetProperty("state").GetString());
@@ -164,23 +163,23 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_replica_that_stops_gives_its_run_to_another_and_takes_its_child_along()
+    public async Task A_stopping_replica_hands_over_its_run_and_ends_its_child_process()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         training.Interactions = null;
         var run = await training.StartRunAsync("popularity");
-        await Eventually.BeTrueAsync(() => Task.FromResult(ChildOf(run) is not null));
-        var child = ChildOf(run);
+        await Eventually.BeTrueAsync(() => Task.FromResult(FindChild(run) is not null));
+        var child = FindChild(run);
 
         var second = await training.AddReplicaAsync();
         training.Interactions = PlantedTastes.ToBody(PlantedTastes.Lines());
         await training.Service.DisposeAsync();
 
-        Assert.NotEqual(child, ChildOf(run));
+        Assert.NotEqual(child, FindChild(run));
         using var client = second.CreateClient("read");
         var ended = await Eventually.ReadAsync(
             () => client.GetFromJsonAsync<JsonElement>($"/v1/runs/{run}"),
-            answer => answer.GetProperty("state").GetString() == "succeeded");
+            response => response.GetProperty("state").GetString() == "succeeded");
         Assert.Equal(1, ended.GetProperty("attempt").GetInt32());
     }
 
@@ -192,11 +191,11 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
         var run = await training.StartRunAsync("popularity");
         var ended = await training.WaitForAsync(run, "failed");
         Assert.Contains("took longer than", ended.GetProperty("error").GetString());
-        Assert.Null(ChildOf(run));
+        Assert.Null(FindChild(run));
     }
 
     [Fact]
-    public async Task Data_that_do_not_allow_training_end_as_failed_runs_with_the_reason()
+    public async Task Insufficient_data_fails_the_run_with_the_reason()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         training.Interactions = PlantedTastes.ToBody(PlantedTastes.Lines().Take(10));
@@ -205,8 +204,8 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
 
         await using var alone = await TrainingFixture.StartAsync(
             backends, ("Services:FeatureStore", AbsentService.Address));
-        var away = await alone.WaitForAsync(await alone.StartRunAsync("als"), "failed");
-        Assert.Contains("feature store cannot be reached", away.GetProperty("error").GetString());
+        var unavailable = await alone.WaitForAsync(await alone.StartRunAsync("als"), "failed");
+        Assert.Contains("feature store cannot be reached", unavailable.GetProperty("error").GetString());
         Assert.Equal(JsonValueKind.Array, (await alone.GetAsync("/v1/models")).ValueKind);
     }
 
@@ -228,10 +227,10 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
         {
             using var client = training.Service.CreateClient(scope);
             using var content = new StringContent(body, System.Text.Encoding.UTF8, "application/json");
-            using var answer = await client.PostAsync("/v1/runs", content);
-            Assert.Equal((body, status), (body, answer.StatusCode));
-            Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
-            Assert.Contains(says, await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+            using var response = await client.PostAsync("/v1/runs", content);
+            Assert.Equal((body, status), (body, response.StatusCode));
+            Assert.Equal("application/problem+json", response.Content.Headers.ContentType?.MediaType);
+            Assert.Contains(says, await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
             Assert.Empty((await training.GetAsync("/v1/runs")).GetProperty("runs").EnumerateArray());
         }
     }
@@ -276,7 +275,7 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Without_new_rows_enough_nothing_is_trained_again()
+    public async Task Without_enough_new_rows_nothing_is_retrained()
     {
         await using var training = await TrainingFixture.StartAsync(
             backends,
@@ -291,7 +290,7 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task An_experiment_makes_no_champion_newer()
+    public async Task An_experiment_does_not_reset_the_age_of_the_champion()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         await training.TrainAsync("popularity");
@@ -301,7 +300,7 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
             "update versions set trained_at = '2090-01-01', "
             + "data_set = jsonb_set(data_set, '{to}', '\"2090-01-01T00:00:00Z\"') where version = 2");
 
-        var served = await training.Service.Services.GetRequiredService<Retraining>().ListServedAsync(default);
+        var served = await training.Service.Services.GetRequiredService<RetrainingStore>().ListServedAsync(default);
 
         var champion = served.Single(model => model.Model == "recommendation");
         Assert.DoesNotContain("2090", champion.NewestDataSet);
@@ -309,7 +308,7 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Drift_trains_the_champions_recipe_again_unless_it_was_just_trained()
+    public async Task Drift_retrains_with_the_configuration_of_the_champion_unless_it_was_just_trained()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         await training.TrainAsync("item-knn", new { neighbours = 7 });
@@ -330,14 +329,14 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
         await training.ExecuteAsync("update runs set queued_at = queued_at - interval '2 hours'");
         await training.PublishAsync(drift);
         var runs = await Eventually.ReadAsync(
-            () => training.GetAsync("/v1/runs"), answer => answer.GetProperty("runs").GetArrayLength() == 2);
+            () => training.GetAsync("/v1/runs"), response => response.GetProperty("runs").GetArrayLength() == 2);
         var newest = runs.GetProperty("runs")[0];
         Assert.Equal("drift", newest.GetProperty("reason").GetString());
         Assert.Equal(7, newest.GetProperty("options").GetProperty("neighbours").GetInt32());
     }
 
     // The command line names the run; there is no need to trust a recorded process id.
-    private static int? ChildOf(Guid run)
+    private static int? FindChild(Guid run)
     {
         foreach (var folder in Directory.EnumerateDirectories("/proc"))
         {

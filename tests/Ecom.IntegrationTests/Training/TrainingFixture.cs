@@ -19,12 +19,12 @@ internal sealed class TrainingFixture : IAsyncDisposable
     // A run has low priority, so among busy tests it gets a tenth of its usual share of the processor.
     private const int RunSeconds = 400;
 
-    private readonly ConcurrentQueue<object> _heard = [];
+    private readonly ConcurrentQueue<object> _received = [];
     private readonly ConsumedMessages _messages = new();
     private readonly TaskCompletionSource _released = new();
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-training-").FullName;
     private readonly List<ServiceHost> _replicas = [];
-    private LentVirtualHost? _broker;
+    private PooledVirtualHost? _broker;
     private WebApplication? _featureStore;
     private Dictionary<string, string?> _configuration = [];
 
@@ -86,12 +86,12 @@ internal sealed class TrainingFixture : IAsyncDisposable
     public bool HasWorkLeft() => Directory.EnumerateFileSystemEntries(Path.Combine(_storage, "work")).Any();
 
     /// <summary>Messages of a type that were published so far.</summary>
-    public T[] Heard<T>() => [.. _heard.OfType<T>()];
+    public T[] Received<T>() => [.. _received.OfType<T>()];
 
-    public async Task<T> HearAsync<T>(Func<T, bool> fits)
+    public async Task<T> ReceiveAsync<T>(Func<T, bool> fits)
         where T : class
     {
-        var all = await Eventually.ReadAsync(() => Task.FromResult(Heard<T>()), heard => heard.Any(fits));
+        var all = await Eventually.ReadAsync(() => Task.FromResult(Received<T>()), heard => heard.Any(fits));
         return all.First(fits);
     }
 
@@ -120,9 +120,9 @@ internal sealed class TrainingFixture : IAsyncDisposable
 
     public async Task<Guid> StartRunAsync(string trainer, object? options = null)
     {
-        using var answer = await PostAsync("/v1/runs", new { trainer, options });
-        Assert.Equal(System.Net.HttpStatusCode.Accepted, answer.StatusCode);
-        return (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("runId").GetGuid();
+        using var response = await PostAsync("/v1/runs", new { trainer, options });
+        Assert.Equal(System.Net.HttpStatusCode.Accepted, response.StatusCode);
+        return (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("runId").GetGuid();
     }
 
     /// <summary>Waits for a state of a run; fails as soon as the run has ended in another.</summary>
@@ -130,12 +130,12 @@ internal sealed class TrainingFixture : IAsyncDisposable
     {
         var seen = await Eventually.ReadAsync(
             () => GetAsync($"/v1/runs/{run}"),
-            answer => StateOf(answer) == state || StateOf(answer) is "succeeded" or "failed" or "cancelled",
+            response => StateOf(response) == state || StateOf(response) is "succeeded" or "failed" or "cancelled",
             RunSeconds);
         Assert.True(StateOf(seen) == state, seen.ToString());
         return seen;
 
-        static string? StateOf(JsonElement answer) => answer.GetProperty("state").GetString();
+        static string? StateOf(JsonElement response) => response.GetProperty("state").GetString();
     }
 
     /// <summary>Trains and waits for the version.</summary>
@@ -174,15 +174,15 @@ internal sealed class TrainingFixture : IAsyncDisposable
     {
         _featureStore = WebApplication.CreateSlimBuilder().Build();
         _featureStore.Urls.Add("http://127.0.0.1:0");
-        _featureStore.MapGet("/v1/history/interactions", AnswerAsync);
-        _featureStore.MapGet("/v1/history/ratings", AnswerRatingsAsync);
+        _featureStore.MapGet("/v1/history/interactions", RespondAsync);
+        _featureStore.MapGet("/v1/history/ratings", RespondRatingsAsync);
         _featureStore.MapGet("/v1/history/orders", () => Results.Bytes(Orders, "application/x-ndjson"));
         _featureStore.MapGet(
             "/v1/history/visits", () => Results.Bytes(Array.Empty<byte>(), "application/x-ndjson"));
         await _featureStore.StartAsync();
     }
 
-    private async Task AnswerAsync(HttpContext context)
+    private async Task RespondAsync(HttpContext context)
     {
         KeySeen = context.Request.Headers["X-Api-Key"];
         context.Response.ContentType = "application/x-ndjson";
@@ -197,8 +197,8 @@ internal sealed class TrainingFixture : IAsyncDisposable
     }
 
     // A hanging response sends no row, because an interaction row is not a rating and would fail the run.
-    private Task AnswerRatingsAsync(HttpContext context) =>
-        Interactions is null ? HoldAsync(context) : AnswerAsync(context);
+    private Task RespondRatingsAsync(HttpContext context) =>
+        Interactions is null ? HoldAsync(context) : RespondAsync(context);
 
     private async Task HoldAsync(HttpContext context)
     {
@@ -210,19 +210,19 @@ internal sealed class TrainingFixture : IAsyncDisposable
     {
         var ear = Service.Services.GetRequiredService<IBus>().ConnectReceiveEndpoint("test-ear", endpoint =>
         {
-            Hear<Ecom.Contracts.Models.ModelTrained>(endpoint);
-            Hear<Ecom.Contracts.Models.ModelPromoted>(endpoint);
-            Hear<Ecom.Contracts.Models.ModelRolledBack>(endpoint);
-            Hear<Ecom.Contracts.Models.ModelQualityDegraded>(endpoint);
+            Subscribe<Ecom.Contracts.Models.ModelTrained>(endpoint);
+            Subscribe<Ecom.Contracts.Models.ModelPromoted>(endpoint);
+            Subscribe<Ecom.Contracts.Models.ModelRolledBack>(endpoint);
+            Subscribe<Ecom.Contracts.Models.ModelQualityDegraded>(endpoint);
         });
         await ear.Ready;
     }
 
-    private void Hear<T>(IReceiveEndpointConfigurator endpoint)
+    private void Subscribe<T>(IReceiveEndpointConfigurator endpoint)
         where T : class =>
         endpoint.Handler<T>(context =>
         {
-            _heard.Enqueue(context.Message);
+            _received.Enqueue(context.Message);
             return Task.CompletedTask;
         });
 }

@@ -1,10 +1,12 @@
 using Ecom.Contracts.Features;
 using Ecom.Contracts.Models;
 using Ecom.IntegrationTests.Infrastructure;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
 using Ecom.Testing.Infrastructure;
 using Ecom.Training;
-using Ecom.Training.Storage;
+using Ecom.Training.Models;
+using Ecom.Training.Monitoring;
+using Ecom.Training.Runs;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Training;
@@ -44,7 +46,7 @@ public sealed class TrainingPlanTests(Backends backends)
         """;
 
     [Fact]
-    public async Task Lists_cost_what_they_give()
+    public async Task List_queries_read_only_the_rows_they_return()
     {
         await AssertCheapAsync<RunStore>(runs => runs.ListAsync(null, null, null, Page, default));
         await AssertCheapAsync<RunStore>(runs => runs.ListAsync(null, null, Many / 2, Page, default));
@@ -54,21 +56,21 @@ public sealed class TrainingPlanTests(Backends backends)
         await AssertCheapAsync<RunStore>(runs => runs.ListAsync(null, "popular", null, Page, default));
         await AssertCheapAsync<RunStore>(runs => runs.ListAsync("failed", "als", null, Page, default));
         await AssertCheapAsync<QualityStore>(quality => quality.ListOutcomesAsync(Model, Page, default));
-        await AssertCheapAsync<ModelRegistry>(registry => registry.ListPromotionsAsync(Model, default));
+        await AssertCheapAsync<ModelStore>(registry => registry.ListPromotionsAsync(Model, default));
     }
 
     [Fact]
-    public async Task Looking_for_work_costs_the_same_after_many_runs()
+    public async Task Polling_for_work_does_not_scan_the_runs()
     {
-        await AssertCheapAsync<Retraining>(retraining => retraining.ListServedAsync(default));
+        await AssertCheapAsync<RetrainingStore>(retraining => retraining.ListServedAsync(default));
         await AssertCheapAsync<RunStore>(runs => runs.ListModelsWithWorkAsync(default));
         await AssertCheapAsync<RunStore>(runs => runs.ClaimAsync(Model, "test", default));
-        await AssertCheapAsync<ModelRegistry>(registry => registry.FindChampionAsync(Model, default));
-        await AssertCheapAsync<ModelRegistry>(registry => registry.FindChallengerAsync(Model, default));
+        await AssertCheapAsync<ModelStore>(registry => registry.FindChampionAsync(Model, default));
+        await AssertCheapAsync<ModelStore>(registry => registry.FindChallengerAsync(Model, default));
     }
 
     [Fact]
-    public async Task Measurements_and_drifts_cost_the_same_after_many_others()
+    public async Task Measurement_and_drift_queries_do_not_scan_older_rows()
     {
         var measured = new ModelOutcomesMeasured
         {

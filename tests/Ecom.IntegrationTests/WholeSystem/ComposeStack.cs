@@ -16,14 +16,14 @@ public sealed class ComposeStack : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        Assert.True(await DockerInfrastructure.AnswersAsync(default), "This test needs a running Docker engine.");
+        Assert.True(await DockerInfrastructure.IsAvailableAsync(default), "This test needs a running Docker engine.");
         await CopyCheckoutAsync();
         await ExternalCommand.RunAsync(Path.Combine(_folder, "deploy/compose/secrets.sh"), [], default);
         File.Copy(Path.Combine(Instance.Root, "compose/clear-keys.json"), ApiKeyFile.ClearPath(Instance));
         List<string> images = ["services:"];
         foreach (var service in ServiceDefinition.All)
         {
-            var port = await Instance.Ports.ForAsync(service.Name, default);
+            var port = await Instance.Ports.AssignAsync(service.Name, default);
             await File.AppendAllLinesAsync(
                 Path.Combine(_folder, ".env"), [$"{service.Schema.ToUpperInvariant()}_PORT={port}"]);
             images.Add($"  {service.Name}: {{ image: ecom-test-{service.Name} }}");

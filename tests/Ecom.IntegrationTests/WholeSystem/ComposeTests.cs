@@ -28,7 +28,7 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
         var live = await simulation.RunOnTopAsync(new OnTopOptions(), rate: 0, (_, _, _) => { }, default);
         await new Backlog(client).DrainAsync(_ => { }, default);
         await new FirstDecisions(client).PrepareAsync(_ => { }, default);
-        var responses = await new DemoAnswers(client).CollectAsync(
+        var responses = await new DemoResults(client).CollectAsync(
             history, live, SavedShop.Load(stack.Instance.Root)!, () => 0, default);
 
         var runs = (await client.GetAsync("training", "/v1/runs", default)).Rows()

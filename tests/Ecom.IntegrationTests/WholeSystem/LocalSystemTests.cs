@@ -77,7 +77,7 @@ public sealed class LocalSystemTests : IAsyncLifetime
             new ShopOptions { Products = 80, Customers = 600, StolenShare = 0.06 }, 0, (_, _, _) => { }, default);
         await new Backlog(client).DrainAsync(_ => { }, default);
         var errors = await new TrainingRuns(client, "test").RunAsync(
-            [new Recipe("purchases", MustSucceed: false), DemoRun.Fraud], _ => { }, default);
+            [new TrainingConfig("purchases", MustSucceed: false), DemoRun.Fraud], _ => { }, default);
 
         Assert.StartsWith("LightGBM cannot be loaded", errors["purchases"], StringComparison.Ordinal);
         Assert.Null(errors[DemoRun.Fraud.Trainer]);

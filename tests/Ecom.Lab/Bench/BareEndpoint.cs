@@ -5,7 +5,7 @@ namespace Ecom.Lab.Bench;
 /// <summary>Measures the reference: the no-op endpoint <c>/health/live</c> under the same load generator.</summary>
 internal static class BareEndpoint
 {
-    private const int MostWarmUps = 15;
+    private const int MaxWarmUps = 15;
     private const int FlatWarmUps = 3;
     private static readonly TimeSpan _warmUp = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan _duration = TimeSpan.FromSeconds(3);
@@ -22,20 +22,20 @@ internal static class BareEndpoint
 
         // Until the JIT has optimised both sides, the rate is far too low and would inflate every ratio.
         var best = 0.0;
-        for (var (turns, flat) = (0, 0); turns < MostWarmUps && flat < FlatWarmUps; turns++)
+        for (var (turns, flat) = (0, 0); turns < MaxWarmUps && flat < FlatWarmUps; turns++)
         {
-            var rate = (await new OpenLoop(lanes).RunAsync(0, _warmUp, AskAsync, cancellation)).PerSecond;
+            var rate = (await new OpenLoop(lanes).RunAsync(0, _warmUp, SendAsync, cancellation)).PerSecond;
             (flat, best) = (rate > best * 1.05 ? 0 : flat + 1, Math.Max(best, rate));
         }
 
-        return await new OpenLoop(lanes).RunAsync(perSecond, _duration, AskAsync, cancellation);
+        return await new OpenLoop(lanes).RunAsync(perSecond, _duration, SendAsync, cancellation);
 
-        async Task AskAsync(int lane, long number, CancellationToken stopped)
+        async Task SendAsync(int lane, long number, CancellationToken stopped)
         {
-            using var answer = await http.GetAsync(live, stopped);
-            if (answer.StatusCode != HttpStatusCode.OK)
+            using var response = await http.GetAsync(live, stopped);
+            if (response.StatusCode != HttpStatusCode.OK)
             {
-                throw new SetupException($"{live} returned {(int)answer.StatusCode}.");
+                throw new SetupException($"{live} returned {(int)response.StatusCode}.");
             }
         }
     }

@@ -61,8 +61,8 @@ internal sealed class BareRedisEndpoint : IDisposable
     }
 
     /// <summary>The entry point of the reference process. It serves until its standard input closes.</summary>
-    /// <param name="say">Called with the address.</param>
-    public static async Task ServeAsync(Action<string> say)
+    /// <param name="print">Called with the address.</param>
+    public static async Task ServeAsync(Action<string> print)
     {
         var configured = Environment.GetEnvironmentVariable(RedisVariable)
             ?? throw new SetupException($"{RedisVariable} is not set: ./ecom bench serve starts this by itself.");
@@ -74,7 +74,7 @@ internal sealed class BareRedisEndpoint : IDisposable
         await using var app = builder.Build();
         app.MapGet(Path, async () => Results.Bytes((byte[])(await database.StringGetAsync(Key))!, "application/json"));
         await app.StartAsync();
-        say(app.Urls.First());
+        print(app.Urls.First());
         await Console.In.ReadToEndAsync();
         await app.StopAsync();
     }

@@ -22,7 +22,7 @@ internal sealed class BenchHistory(string run)
     /// The IP address and card are stored under keyed hashes that the benchmark does not know, so their reads are
     /// empty.
     /// </remarks>
-    public IReadOnlyList<EntityReference> PaymentOf(int number) =>
+    public IReadOnlyList<EntityReference> GetPaymentEntities(int number) =>
     [
         Customer(number),
         new("session", $"session-{run}-{number}"),
@@ -36,9 +36,9 @@ internal sealed class BenchHistory(string run)
     /// Returns the events of the given number of customers as JSON. They are backfill and trigger no alerts.
     /// </summary>
     public IEnumerable<ReadOnlyMemory<byte>> Events(int customers, DateTimeOffset now) =>
-        Enumerable.Range(0, customers).SelectMany(customer => EventsOf(customer, now));
+        Enumerable.Range(0, customers).SelectMany(customer => CreateEvents(customer, now));
 
-    private IEnumerable<ReadOnlyMemory<byte>> EventsOf(int customer, DateTimeOffset now)
+    private IEnumerable<ReadOnlyMemory<byte>> CreateEvents(int customer, DateTimeOffset now)
     {
         for (var index = 0; index < Views; index++)
         {

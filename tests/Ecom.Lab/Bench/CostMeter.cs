@@ -12,35 +12,35 @@ namespace Ecom.Lab.Bench;
 /// <param name="lanes">The maximum number of requests in flight.</param>
 internal sealed class CostMeter(InstanceDirectory instance, int lanes)
 {
-    private static readonly TimeSpan _moment = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan _interval = TimeSpan.FromSeconds(2);
 
     // Number the requests across calls, so that calls do not repeat the same few entities.
-    private long _asked;
+    private long _requests;
 
     /// <summary>Returns the CPU microseconds per request, minus the idle usage.</summary>
-    public async Task<double> CostOfAsync(
-        double perSecond, Func<long, CancellationToken, Task<HttpResponseMessage>> ask, CancellationToken cancellation)
+    public async Task<double> MeasureAsync(
+        double perSecond, Func<long, CancellationToken, Task<HttpResponseMessage>> send, CancellationToken cancellation)
     {
         var meter = new CpuMeter(instance);
         meter.Start();
-        var rested = Stopwatch.StartNew();
-        await Task.Delay(_moment, cancellation);
-        var cores = SecondsOfSystem(meter) / rested.Elapsed.TotalSeconds;
+        var idle = Stopwatch.StartNew();
+        await Task.Delay(_interval, cancellation);
+        var cores = SystemSeconds(meter) / idle.Elapsed.TotalSeconds;
         meter.Start();
         var loaded = Stopwatch.StartNew();
-        var load = await new OpenLoop(lanes).RunAsync(perSecond, _moment, AskAsync, cancellation);
-        return (SecondsOfSystem(meter) - (cores * loaded.Elapsed.TotalSeconds)) * 1e6 / load.Sent;
+        var load = await new OpenLoop(lanes).RunAsync(perSecond, _interval, SendAsync, cancellation);
+        return (SystemSeconds(meter) - (cores * loaded.Elapsed.TotalSeconds)) * 1e6 / load.Sent;
 
-        async Task AskAsync(int lane, long number, CancellationToken stopped)
+        async Task SendAsync(int lane, long number, CancellationToken stopped)
         {
-            using var answer = await ask(Interlocked.Increment(ref _asked), stopped);
-            if (!answer.IsSuccessStatusCode)
+            using var response = await send(Interlocked.Increment(ref _requests), stopped);
+            if (!response.IsSuccessStatusCode)
             {
-                throw new SetupException($"{answer.RequestMessage?.RequestUri} returned {(int)answer.StatusCode}.");
+                throw new SetupException($"{response.RequestMessage?.RequestUri} returned {(int)response.StatusCode}.");
             }
         }
     }
 
-    private static double SecondsOfSystem(CpuMeter meter) =>
+    private static double SystemSeconds(CpuMeter meter) =>
         meter.Stop(out _).Where(process => process.Key != CpuMeter.Generator).Sum(process => process.Value);
 }

@@ -12,25 +12,25 @@ internal sealed class CpuMeter(InstanceDirectory instance)
 
     // After many events, lists, profiles and forecasts keep being computed for a while.
     private const double QuietCores = 0.4;
-    private const int MostLooks = 6;
+    private const int MaxPolls = 6;
 
     // A service that becomes idle releases its memory within two of these intervals.
-    private static readonly TimeSpan _look = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan _pollInterval = TimeSpan.FromSeconds(10);
 
     private Dictionary<string, double> _before = [];
 
     /// <summary>Waits for background work to finish, then returns the cores that each process uses when idle.</summary>
     public async Task<IReadOnlyDictionary<string, double>> IdleAsync(CancellationToken cancellation)
     {
-        for (var look = 0; look < MostLooks; look++)
+        for (var poll = 0; poll < MaxPolls; poll++)
         {
-            if ((await CoresAsync(_look, cancellation)).Values.Sum() <= QuietCores)
+            if ((await CoresAsync(_pollInterval, cancellation)).Values.Sum() <= QuietCores)
             {
                 break;
             }
         }
 
-        return await CoresAsync(_look, cancellation);
+        return await CoresAsync(_pollInterval, cancellation);
     }
 
     /// <summary>Starts the measurement.</summary>
@@ -58,13 +58,13 @@ internal sealed class CpuMeter(InstanceDirectory instance)
     private Dictionary<string, double> Read()
     {
         // The time of exited children is included in their parent's.
-        var seconds = ProcessTree.Of(instance).ToDictionary(group => group.Key, group => group.Sum(SecondsOf));
+        var seconds = ProcessTree.Read(instance).ToDictionary(group => group.Key, group => group.Sum(ReadSeconds));
         seconds[Generator] = Environment.CpuUsage.TotalTime.TotalSeconds;
         seconds[Machine] = MachineSeconds(File.ReadLines("/proc/stat").First());
         return seconds;
     }
 
-    private static double SecondsOf(int process)
+    private static double ReadSeconds(int process)
     {
         try
         {

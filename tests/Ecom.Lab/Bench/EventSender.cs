@@ -8,11 +8,11 @@ namespace Ecom.Lab.Bench;
 /// <remarks>Responses are not parsed. Only their status strings are counted.</remarks>
 internal sealed class EventSender : IDisposable
 {
-    private const int MostAttempts = 60;
-    private static readonly TimeSpan _longestWait = TimeSpan.FromSeconds(5);
+    private const int MaxAttempts = 60;
+    private static readonly TimeSpan _maxDelay = TimeSpan.FromSeconds(5);
     private static readonly MediaTypeHeaderValue _json = new("application/json");
     private readonly HttpClient _http;
-    private long _taken;
+    private long _accepted;
     private long _retries;
 
     public EventSender(IngestionTarget target)
@@ -26,7 +26,7 @@ internal sealed class EventSender : IDisposable
     }
 
     /// <summary>The number of events that ingestion confirmed: accepted, or duplicates caused by a retry.</summary>
-    public long Taken => Interlocked.Read(ref _taken);
+    public long Accepted => Interlocked.Read(ref _accepted);
 
     /// <summary>Requests that were sent again, after a 429, a 503 or a lost connection.</summary>
     public long Retries => Interlocked.Read(ref _retries);
@@ -43,25 +43,25 @@ internal sealed class EventSender : IDisposable
     {
         for (var attempt = 1; ; attempt++)
         {
-            var (taken, problem, asked) = await TryAsync(path, body, isFirst: attempt == 1, cancellation);
+            var (accepted, problem, retryAfter) = await TryAsync(path, body, isFirst: attempt == 1, cancellation);
             if (problem is null)
             {
-                Interlocked.Add(ref _taken, taken);
-                if (taken != events)
+                Interlocked.Add(ref _accepted, accepted);
+                if (accepted != events)
                 {
-                    throw new SetupException($"Ingestion took {taken} of {events} events of a request as new.");
+                    throw new SetupException($"Ingestion took {accepted} of {events} events of a request as new.");
                 }
 
                 return;
             }
 
-            if (attempt == MostAttempts)
+            if (attempt == MaxAttempts)
             {
                 throw new SetupException($"Ingestion accepted nothing after {attempt} attempts: {problem}");
             }
 
             Interlocked.Increment(ref _retries);
-            await Task.Delay(asked < _longestWait ? asked : _longestWait, cancellation);
+            await Task.Delay(retryAfter < _maxDelay ? retryAfter : _maxDelay, cancellation);
         }
     }
 
@@ -74,26 +74,26 @@ internal sealed class EventSender : IDisposable
             {
                 Content = new ReadOnlyMemoryContent(body) { Headers = { ContentType = _json } },
             };
-            using var answer = await _http.SendAsync(request, cancellation);
-            var text = await answer.Content.ReadAsByteArrayAsync(cancellation);
-            if (answer.IsSuccessStatusCode)
+            using var response = await _http.SendAsync(request, cancellation);
+            var text = await response.Content.ReadAsByteArrayAsync(cancellation);
+            if (response.IsSuccessStatusCode)
             {
                 return (Count(text, isFirst), null, default);
             }
 
-            var problem = $"{(int)answer.StatusCode} {System.Text.Encoding.UTF8.GetString(text)}";
-            return answer.StatusCode is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
-                ? (0, problem, answer.Headers.RetryAfter?.Delta ?? TimeSpan.FromMilliseconds(250))
+            var problem = $"{(int)response.StatusCode} {System.Text.Encoding.UTF8.GetString(text)}";
+            return response.StatusCode is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
+                ? (0, problem, response.Headers.RetryAfter?.Delta ?? TimeSpan.FromMilliseconds(250))
                 : throw new SetupException($"Ingestion rejected the request: {problem}");
         }
-        catch (Exception lost) when (lost is HttpRequestException or IOException
-            || (lost is TaskCanceledException && !cancellation.IsCancellationRequested))
+        catch (Exception error) when (error is HttpRequestException or IOException
+            || (error is TaskCanceledException && !cancellation.IsCancellationRequested))
         {
-            return (0, lost.Message, TimeSpan.FromMilliseconds(250));
+            return (0, error.Message, TimeSpan.FromMilliseconds(250));
         }
     }
 
     // A duplicate on the first attempt is a benchmark bug, because it would cause no work in the services.
-    private static int Count(ReadOnlySpan<byte> answer, bool isFirst) =>
-        answer.Count("\"status\":\"accepted\""u8) + (isFirst ? 0 : answer.Count("\"status\":\"duplicate\""u8));
+    private static int Count(ReadOnlySpan<byte> response, bool isFirst) =>
+        response.Count("\"status\":\"accepted\""u8) + (isFirst ? 0 : response.Count("\"status\":\"duplicate\""u8));
 }

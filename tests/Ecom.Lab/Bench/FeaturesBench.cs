@@ -37,10 +37,10 @@ internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
         var gateway = IngestionGateway.Connect(target.Address, target.Key, TimeProvider.System);
         foreach (var batch in _history.Events(Customers, TimeProvider.System.GetUtcNow()).Chunk(BatchSize))
         {
-            var verdicts = await gateway.SendEventsAsync(batch, cancellation);
-            if (verdicts.FirstOrDefault(verdict => verdict.Status != Verdict.Accepted) is { } refused)
+            var results = await gateway.SendEventsAsync(batch, cancellation);
+            if (results.FirstOrDefault(result => result.Status != ItemResult.Accepted) is { } rejected)
             {
-                throw new SetupException($"Ingestion rejected an event of the benchmark: {refused.Reason}");
+                throw new SetupException($"Ingestion rejected an event of the benchmark: {rejected.Reason}");
             }
         }
 
@@ -53,11 +53,11 @@ internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
         var one = await MeasureAsync(http, OneRoute, perSecond, duration, One, cancellation);
         report("customer, session, device, IP, card and product of a payment in one read");
         var payment = await MeasureAsync(
-            http, ManyRoute, perSecond, duration, number => Many(_history.PaymentOf(Pick(number))), cancellation);
+            http, ManyRoute, perSecond, duration, number => Many(_history.GetPaymentEntities(Pick(number))), cancellation);
         report($"{Customers} customers in one read");
         var all = Enumerable.Range(0, Customers).Select(_history.Customer).ToArray();
         var many = await MeasureAsync(http, ManyRoute, perSecond / 50, duration, _ => Many(all), cancellation);
-        return FeaturesOutcome.ResultOf(perSecond, bare, one, payment, many, Interlocked.Read(ref _errors));
+        return FeaturesOutcome.ToResult(perSecond, bare, one, payment, many, Interlocked.Read(ref _errors));
     }
 
     private static int Pick(long number) => (int)(number * 7 % Customers);
@@ -84,19 +84,19 @@ internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
         CancellationToken cancellation)
     {
         // Warm up the code and the caches first.
-        await new OpenLoop(Lanes).RunAsync(perSecond, _warmUp, AskAsync, cancellation);
-        var features = await AskAsync(0, 0, cancellation);
+        await new OpenLoop(Lanes).RunAsync(perSecond, _warmUp, SendAsync, cancellation);
+        var features = await SendAsync(0, 0, cancellation);
         var before = await ReadHistogramAsync(http, route, cancellation);
-        var load = await new OpenLoop(Lanes).RunAsync(perSecond, duration, AskAsync, cancellation);
+        var load = await new OpenLoop(Lanes).RunAsync(perSecond, duration, SendAsync, cancellation);
         var after = await ReadHistogramAsync(http, route, cancellation);
         return new FeaturesOutcome.Measured(load, after.Since(before), features);
 
-        async Task<int> AskAsync(int lane, long number, CancellationToken stopped)
+        async Task<int> SendAsync(int lane, long number, CancellationToken stopped)
         {
-            using var asked = request(number);
-            using var answer = await http.SendAsync(asked, stopped);
-            var text = await answer.Content.ReadAsByteArrayAsync(stopped);
-            if (!answer.IsSuccessStatusCode)
+            using var message = request(number);
+            using var response = await http.SendAsync(message, stopped);
+            var text = await response.Content.ReadAsByteArrayAsync(stopped);
+            if (!response.IsSuccessStatusCode)
             {
                 // An overloaded service rejects requests, which is also a result.
                 Interlocked.Increment(ref _errors);

@@ -3,7 +3,7 @@ namespace Ecom.Lab.Bench;
 /// <summary>Figures and targets of a run of <see cref="FeaturesBench"/>.</summary>
 internal static class FeaturesOutcome
 {
-    public static BenchResult ResultOf(
+    public static BenchResult ToResult(
         double perSecond, LoadRun bare, Measured one, Measured payment, Measured many, long errors) => new()
         {
             Bench = "features",

@@ -21,18 +21,18 @@ internal sealed class FootprintBench(InstanceDirectory instance)
     {
         var ready = cold ? await RestartAsync(report, cancellation) : (double?)null;
         var services = ServiceDefinition.All.Select(service => service.Name).ToHashSet();
-        if (services.Except(ProcessTree.Of(instance).Select(group => group.Key)).ToArray() is { Length: > 0 } down)
+        if (services.Except(ProcessTree.Read(instance).Select(group => group.Key)).ToArray() is { Length: > 0 } down)
         {
             throw new SetupException($"{string.Join(", ", down)} does not run. Run ./ecom up.");
         }
 
         report("waiting until the system is idle, then measuring");
-        return ResultOf(services, await new CpuMeter(instance).IdleAsync(cancellation), ready);
+        return ToResult(services, await new CpuMeter(instance).IdleAsync(cancellation), ready);
     }
 
-    private BenchResult ResultOf(HashSet<string> services, IReadOnlyDictionary<string, double> cores, double? ready)
+    private BenchResult ToResult(HashSet<string> services, IReadOnlyDictionary<string, double> cores, double? ready)
     {
-        var memory = ProcessTree.Of(instance).ToDictionary(group => group.Key, group => group.Select(Read).ToArray());
+        var memory = ProcessTree.Read(instance).ToDictionary(group => group.Key, group => group.Select(Read).ToArray());
         double Percent(bool ofServices) => Math.Round(
             100 * cores.Where(pair => services.Contains(pair.Key) == ofServices).Sum(pair => pair.Value), 1);
         double Sum(Func<Memory, double> of, bool ofServices) => Math.Round(memory

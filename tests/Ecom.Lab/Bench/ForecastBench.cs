@@ -13,11 +13,11 @@ namespace Ecom.Lab.Bench;
 internal static class ForecastBench
 {
     private const string Service = "forecasting";
-    private const int QuestionsPerSecond = 50;
+    private const int RequestsPerSecond = 50;
     private const int Lanes = 16;
-    private static readonly TimeSpan _warming = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan _asking = TimeSpan.FromSeconds(20);
-    private static readonly TimeSpan _patience = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan _warmUp = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan _duration = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan _timeout = TimeSpan.FromMinutes(30);
 
     /// <param name="products">Products of the shop.</param>
     /// <param name="report">Called with each stage.</param>
@@ -25,7 +25,7 @@ internal static class ForecastBench
     public static async Task<BenchResult> RunAsync(int products, Action<string> report, CancellationToken cancellation)
     {
         var options = new FaultOptions { Folder = Repository.FaultInstance };
-        var gigaflops = Yardstick.MeasureGigaflops(Environment.ProcessorCount);
+        var gigaflops = MatrixBenchmark.MeasureGigaflops(Environment.ProcessorCount);
         try
         {
             report("starting a system for this run alone");
@@ -39,10 +39,10 @@ internal static class ForecastBench
             var run = await ForecastAsync(trial, report, cancellation);
 
             report("sending what-if requests");
-            var asked = await AskAsync(trial, await LongTailShop.ReadSampleAsync(database, cancellation), cancellation);
+            var load = await RunWhatIfAsync(trial, await LongTailShop.ReadSampleAsync(database, cancellation), cancellation);
             var bare = await BareEndpoint.MeasureAsync(
-                trial.Client.Address(Service), QuestionsPerSecond, Lanes, cancellation);
-            return ResultOf(lines, run, asked, bare, gigaflops);
+                trial.Client.Address(Service), RequestsPerSecond, Lanes, cancellation);
+            return ToResult(lines, run, load, bare, gigaflops);
         }
         finally
         {
@@ -57,8 +57,8 @@ internal static class ForecastBench
         var meter = new CpuMeter(trial.Instance);
         meter.Start();
         var watch = Stopwatch.StartNew();
-        await trial.StartAgainAsync(Service, cancellation);
-        while (watch.Elapsed < _patience)
+        await trial.RestartAsync(Service, cancellation);
+        while (watch.Elapsed < _timeout)
         {
             var run = (await trial.GetAsync(Service, "/v1/forecast-runs", cancellation)).AsArray().LastOrDefault();
             var done = run?["products"]?.GetValue<int>() ?? 0;
@@ -74,10 +74,10 @@ internal static class ForecastBench
         }
 
         throw new SetupException(
-            $"The run has not ended after {_patience.TotalMinutes} minutes.\n{trial.Instance.LogTail(Service)}");
+            $"The run has not ended after {_timeout.TotalMinutes} minutes.\n{trial.Instance.LogTail(Service)}");
     }
 
-    private static async Task<LoadRun> AskAsync(TrialSystem trial, string[] products, CancellationToken cancellation)
+    private static async Task<LoadRun> RunWhatIfAsync(TrialSystem trial, string[] products, CancellationToken cancellation)
     {
         if (products.Length == 0)
         {
@@ -85,14 +85,14 @@ internal static class ForecastBench
         }
 
         var address = trial.Client.Address(Service);
-        var questions = Array.ConvertAll(products, product => HttpLane.Post(
+        var requests = Array.ConvertAll(products, product => HttpLane.Post(
             address, $"/v1/products/{product}/what-if", trial.SenderKey, """{"discount":0.2,"leadTimeDays":10}"""u8));
-        using var lanes = await HttpLanes.OpenAsync(address, Lanes, questions, cancellation);
-        await lanes.RunAsync(QuestionsPerSecond, _warming, cancellation);
-        return await lanes.RunAsync(QuestionsPerSecond, _asking, cancellation);
+        using var lanes = await HttpLanes.OpenAsync(address, Lanes, requests, cancellation);
+        await lanes.RunAsync(RequestsPerSecond, _warmUp, cancellation);
+        return await lanes.RunAsync(RequestsPerSecond, _duration, cancellation);
     }
 
-    private static BenchResult ResultOf(int lines, FirstRun run, LoadRun asked, LoadRun bare, double gigaflops) => new()
+    private static BenchResult ToResult(int lines, FirstRun run, LoadRun load, LoadRun bare, double gigaflops) => new()
     {
         Bench = "forecast",
         Metrics = new Dictionary<string, double>
@@ -101,9 +101,9 @@ internal static class ForecastBench
             ["orderLines"] = lines,
             ["seconds"] = Math.Round(run.Seconds, 1),
             ["coresOfOthers"] = Math.Round(run.CoresOfOthers, 2),
-            ["requestsPerSecond"] = Math.Round(asked.PerSecond),
-            ["p50Ms"] = asked.LatenciesMs.At(0.5),
-            ["p99Ms"] = asked.LatenciesMs.At(0.99),
+            ["requestsPerSecond"] = Math.Round(load.PerSecond),
+            ["p50Ms"] = load.LatenciesMs.At(0.5),
+            ["p99Ms"] = load.LatenciesMs.At(0.99),
         },
         Yardstick = new Dictionary<string, double>
         {
@@ -123,7 +123,7 @@ internal static class ForecastBench
             ["seconds"] = new(120, 120, AtLeast: false),
             ["p99Ms"] = new(300, 300, AtLeast: false),
         },
-        Notes = asked.FellBehind is { } behind ? [behind] : [],
+        Notes = load.FellBehind is { } behind ? [behind] : [],
     };
 
     private sealed record FirstRun(

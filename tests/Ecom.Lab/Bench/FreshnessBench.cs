@@ -19,10 +19,10 @@ internal sealed class FreshnessBench(SystemClient client, IngestionTarget target
 
     // Polling all waiting probes would add load that grows with the delay. Limiting concurrency can only overestimate a
     // time.
-    private const int ReadAtOnce = 2;
+    private const int ReadConcurrency = 2;
     private const string Counter = "customer_views_30d";
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan _warmUp = TimeSpan.FromSeconds(3);
 
     private readonly string _run = RandomNumberGenerator.GetHexString(8, lowercase: true);
@@ -42,7 +42,7 @@ internal sealed class FreshnessBench(SystemClient client, IngestionTarget target
         using var background = new EventSender(target);
         using var probes = new EventSender(target);
         using var reader = client.Connect();
-        using var turns = new SemaphoreSlim(ReadAtOnce);
+        using var turns = new SemaphoreSlim(ReadConcurrency);
         var noise = load.Rate == 0
             ? null
             : IngestBench.SendAsync(
@@ -55,10 +55,10 @@ internal sealed class FreshnessBench(SystemClient client, IngestionTarget target
             cancellation);
         var sent = noise is null ? null : await noise;
         await new Backlog(client).DrainAsync(report, cancellation);
-        return ResultOf(bare, probed, sent, background, probes);
+        return ToResult(bare, probed, sent, background, probes);
     }
 
-    private BenchResult ResultOf(
+    private BenchResult ToResult(
         LoadRun bare, LoadRun probed, LoadRun? sent, EventSender background, EventSender probes) => new()
         {
             Bench = "freshness",
@@ -69,7 +69,7 @@ internal sealed class FreshnessBench(SystemClient client, IngestionTarget target
                 ["maxMs"] = probed.LatenciesMs.Max,
                 ["probes"] = probed.Sent,
                 ["unaccounted"] = Interlocked.Read(ref _missing),
-                ["eventsPerSecond"] = sent is null ? 0 : Math.Round(background.Taken / sent.Seconds),
+                ["eventsPerSecond"] = sent is null ? 0 : Math.Round(background.Accepted / sent.Seconds),
                 ["retries"] = background.Retries + probes.Retries,
             },
             Yardstick = new Dictionary<string, double> { ["p99Ms"] = bare.LatenciesMs.At(0.99) },
@@ -93,7 +93,7 @@ internal sealed class FreshnessBench(SystemClient client, IngestionTarget target
         {
             while (!await IsCountedAsync(reader, customer, cancellation))
             {
-                if (watch.Elapsed > _patience)
+                if (watch.Elapsed > _timeout)
                 {
                     Interlocked.Increment(ref _missing);
                     return;

@@ -120,8 +120,8 @@ internal static class GrowthBench
 
         var bare = new Turn(await few.MeasureBareAsync(cancellation), await many.MeasureBareAsync(cancellation));
         report("measuring: jobs");
-        await few.HurryJobsAsync(_variables, cancellation);
-        await many.HurryJobsAsync(_variables, cancellation);
+        await few.SpeedUpJobsAsync(_variables, cancellation);
+        await many.SpeedUpJobsAsync(_variables, cancellation);
         var jobs = await JobsInTurnsAsync(() => few.JobsAsync(cancellation), () => many.JobsAsync(cancellation));
         facts["eventsAfterwards"] = new(few.Events, many.Events);
         return new GrowthCosts

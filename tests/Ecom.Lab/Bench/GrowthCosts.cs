@@ -9,7 +9,7 @@ internal readonly record struct Turn(double Short, double Long);
 internal sealed record GrowthCosts
 {
     // A job without work still takes a few milliseconds, so differences below this are noise.
-    private const double NoticedMilliseconds = 20;
+    private const double MinMilliseconds = 20;
 
     private static readonly BenchTarget _growth = new(1.2, 1.05, AtLeast: false);
 
@@ -31,34 +31,34 @@ internal sealed record GrowthCosts
     private BenchResult ToResult(Func<Turn, double> cost)
     {
         var jobs = JobMilliseconds.Where(job => job.Value.Count > 0).OrderBy(job => job.Key, StringComparer.Ordinal);
-        var asked = Microseconds.ToDictionary(row => $"{row.Key}Growth", row => GrowthOf(row.Value, least: 1));
-        var rows = asked
-            .Concat(jobs.ToDictionary(job => $"{job.Key} growth", job => GrowthOf(job.Value, NoticedMilliseconds)))
+        var requests = Microseconds.ToDictionary(row => $"{row.Key}Growth", row => MedianGrowth(row.Value, min: 1));
+        var rows = requests
+            .Concat(jobs.ToDictionary(job => $"{job.Key} growth", job => MedianGrowth(job.Value, MinMilliseconds)))
             .ToDictionary();
         return new BenchResult
         {
             Bench = "growth",
             Metrics = Facts.ToDictionary(fact => fact.Key, fact => Math.Round(cost(fact.Value)))
-                .Concat(Microseconds.ToDictionary(row => $"{row.Key}CpuMicroseconds", row => CostOf(row.Value)))
-                .Concat(jobs.ToDictionary(job => $"{job.Key} ms", job => CostOf(job.Value)))
+                .Concat(Microseconds.ToDictionary(row => $"{row.Key}CpuMicroseconds", row => MedianCost(row.Value)))
+                .Concat(jobs.ToDictionary(job => $"{job.Key} ms", job => MedianCost(job.Value)))
                 .Concat(rows)
                 .ToDictionary(),
             Yardstick = new Dictionary<string, double> { ["requestsPerSecond"] = Math.Round(cost(BarePerSecond)) },
-            Ratio = asked.Values.Max(),
+            Ratio = requests.Values.Max(),
             Targets = rows.ToDictionary(row => row.Key, _ => _growth),
             Notes =
             [
                 "ratio: the largest growth of a request's cost since the short history.",
-                $"A job that takes less than {NoticedMilliseconds} ms counts as taking that.",
+                $"A job that takes less than {MinMilliseconds} ms counts as taking that.",
                 .. JobMilliseconds.Where(job => job.Value.Count == 0)
                     .Select(job => $"Not compared: {job.Key} did not end within a turn in both systems."),
             ],
         };
 
-        double CostOf(IReadOnlyList<Turn> turns) => Math.Round(Median.Of(turns.Select(cost)));
+        double MedianCost(IReadOnlyList<Turn> turns) => Math.Round(Median.Of(turns.Select(cost)));
 
         // Compare within each round, because the machine's speed changes between rounds.
-        double GrowthOf(IReadOnlyList<Turn> turns, double least) => Math.Round(
-            Median.Of(turns.Select(turn => Math.Max(least, cost(turn)) / Math.Max(least, turn.Short))), 2);
+        double MedianGrowth(IReadOnlyList<Turn> turns, double min) => Math.Round(
+            Median.Of(turns.Select(turn => Math.Max(min, cost(turn)) / Math.Max(min, turn.Short))), 2);
     }
 }

@@ -26,7 +26,7 @@ internal sealed class GrowthProbe(TrialSystem trial)
     private static readonly TimeSpan _jobInterval = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan _jobTurn = _jobInterval * 3;
 
-    private static readonly Recipe[] _models = [new("als"), new("segments"), new("purchases", MustSucceed: false)];
+    private static readonly TrainingConfig[] _models = [new("als"), new("segments"), new("purchases", MustSucceed: false)];
 
     private readonly ShopBench _shop = new(trial.Client, trial.Target, trial.Instance);
     private readonly CostMeter _meter = new(trial.Instance, Lanes);
@@ -74,7 +74,7 @@ internal sealed class GrowthProbe(TrialSystem trial)
         await new FirstDecisions(trial.Client).PrepareAsync(report, cancellation);
         FirstDecisions = watch.Elapsed;
         await new TrialModel(trial.Instance, trial.Broker, trial.Client, TimeProvider.System).ServeAsync(
-            TrialModel.Make(seed: 1, TimeProvider.System.GetUtcNow(), cancellation), cancellation);
+            TrialModel.Create(seed: 1, TimeProvider.System.GetUtcNow(), cancellation), cancellation);
     }
 
     /// <summary>Chooses the entities to request and waits until the system is idle.</summary>
@@ -89,19 +89,19 @@ internal sealed class GrowthProbe(TrialSystem trial)
     public async Task<double> CostAsync(string row, CancellationToken cancellation)
     {
         using var http = trial.Client.Connect();
-        Task<double> Read(string service, Func<long, string> path, double perSecond) => _meter.CostOfAsync(
+        Task<double> Read(string service, Func<long, string> path, double perSecond) => _meter.MeasureAsync(
             perSecond,
             (number, stopped) => http.GetAsync(trial.Client.Address(service, path(number)), stopped),
             cancellation);
 
         return row switch
         {
-            "event" => await CostOfEventAsync(cancellation),
+            "event" => await MeasureEventAsync(cancellation),
             "features" => await Read("feature-store", n => $"/v1/features/customer/{Customer(n)}", 500),
             "profile" => await Read("profiling", n => $"/v1/customers/{Customer(n)}/profile", 500),
             "recommendations" => await Read(
                 "recommendation", n => $"/v1/recommendations?customerId={Customer(n)}", 500),
-            "decision" => await _meter.CostOfAsync(
+            "decision" => await _meter.MeasureAsync(
                 perSecond: 100,
                 (n, stopped) => http.PostAsJsonAsync(trial.Client.Address("fraud", "/v1/assess"), Payment(n), stopped),
                 cancellation),
@@ -119,7 +119,7 @@ internal sealed class GrowthProbe(TrialSystem trial)
     }
 
     /// <summary>Restarts the services so that every job polls for work every few seconds.</summary>
-    public Task HurryJobsAsync(IReadOnlyDictionary<string, string> variables, CancellationToken cancellation) =>
+    public Task SpeedUpJobsAsync(IReadOnlyDictionary<string, string> variables, CancellationToken cancellation) =>
         trial.RestartWithAsync(
             new Dictionary<string, string>(variables) { ["ECOM_TEST_JOB_SECONDS"] = $"{_jobInterval.Seconds}" },
             cancellation);
@@ -136,9 +136,9 @@ internal sealed class GrowthProbe(TrialSystem trial)
         return (await JobTimes.ReadAsync(trial.Client, cancellation)).MeansSince(before);
     }
 
-    private async Task<double> CostOfEventAsync(CancellationToken cancellation)
+    private async Task<double> MeasureEventAsync(CancellationToken cancellation)
     {
-        var found = (await _shop.RunAsync(ShopBench.FewCustomers, _ => { }, cancellation)).Metrics;
+        var found = (await _shop.RunAsync(ShopBench.MinCustomers, _ => { }, cancellation)).Metrics;
         Events += found["events"];
         return found["cpuMicrosecondsPerEvent"];
     }

@@ -43,7 +43,7 @@ internal sealed class HttpLane : IDisposable
     /// <summary>Sends a request and waits for the complete response.</summary>
     /// <returns>Bytes of the body.</returns>
     /// <exception cref="SetupException">The status is not 200, or the connection is lost.</exception>
-    public async ValueTask<int> AskAsync(ReadOnlyMemory<byte> request, CancellationToken cancellation)
+    public async ValueTask<int> SendAsync(ReadOnlyMemory<byte> request, CancellationToken cancellation)
     {
         await _socket.SendAsync(request, cancellation);
         _filled = 0;
@@ -61,7 +61,7 @@ internal sealed class HttpLane : IDisposable
                 + Encoding.UTF8.GetString(_buffer, 0, Math.Min(_filled, 600)));
         }
 
-        if (LengthIn(_buffer.AsSpan(0, end)) is { } length)
+        if (ParseLength(_buffer.AsSpan(0, end)) is { } length)
         {
             while (_filled < end + length)
             {
@@ -80,9 +80,9 @@ internal sealed class HttpLane : IDisposable
     }
 
     /// <summary>The raw text of the last response, including headers and chunk markers.</summary>
-    public string LastAnswer => Encoding.UTF8.GetString(_buffer, 0, _filled);
+    public string LastResponse => Encoding.UTF8.GetString(_buffer, 0, _filled);
 
-    private static int? LengthIn(ReadOnlySpan<byte> head)
+    private static int? ParseLength(ReadOnlySpan<byte> head)
     {
         var at = head.IndexOf("\r\nContent-Length: "u8);
         return at >= 0 && Utf8Parser.TryParse(head[(at + 18)..], out int length, out _) ? length : null;

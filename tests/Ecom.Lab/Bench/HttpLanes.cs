@@ -4,9 +4,9 @@ namespace Ecom.Lab.Bench;
 internal sealed class HttpLanes(HttpLane[] connections, byte[][] requests) : IDisposable
 {
     private long _bytes;
-    private long _answers;
+    private long _responses;
 
-    public int MeanBytes => (int)(Interlocked.Read(ref _bytes) / Math.Max(1, Interlocked.Read(ref _answers)));
+    public int MeanBytes => (int)(Interlocked.Read(ref _bytes) / Math.Max(1, Interlocked.Read(ref _responses)));
 
     public static async Task<HttpLanes> OpenAsync(
         Uri address, int lanes, byte[][] requests, CancellationToken cancellation)
@@ -21,14 +21,14 @@ internal sealed class HttpLanes(HttpLane[] connections, byte[][] requests) : IDi
     }
 
     public Task<LoadRun> RunAsync(double perSecond, TimeSpan duration, CancellationToken cancellation) =>
-        new OpenLoop(connections.Length).RunAsync(perSecond, duration, AskAsync, cancellation);
+        new OpenLoop(connections.Length).RunAsync(perSecond, duration, SendAsync, cancellation);
 
     public void Dispose() => Array.ForEach(connections, connection => connection.Dispose());
 
-    private async Task AskAsync(int lane, long number, CancellationToken cancellation)
+    private async Task SendAsync(int lane, long number, CancellationToken cancellation)
     {
-        var read = await connections[lane].AskAsync(requests[number % requests.Length], cancellation);
+        var read = await connections[lane].SendAsync(requests[number % requests.Length], cancellation);
         Interlocked.Add(ref _bytes, read);
-        Interlocked.Increment(ref _answers);
+        Interlocked.Increment(ref _responses);
     }
 }

@@ -15,7 +15,7 @@ internal sealed class IngestBench(SystemClient client, IngestionTarget target, I
 {
     public const int Customers = 500;
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(400);
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan _stallTimeout = TimeSpan.FromSeconds(15);
     private static readonly string[] _counter = ["customer_views_30d"];
 
     public async Task<BenchResult> RunAsync(
@@ -28,13 +28,13 @@ internal sealed class IngestBench(SystemClient client, IngestionTarget target, I
         var run = RandomNumberGenerator.GetHexString(8, lowercase: true);
         var meter = new CpuMeter(instance);
         using var sender = new EventSender(target);
-        var pace = options.Rate > 0 ? $"{options.Rate:N0} events/s" : $"{options.Senders} in flight, closed loop";
-        report($"sending for {options.Duration.TotalSeconds:0} s: batches of {options.BatchSize}, {pace}");
+        var mode = options.Rate > 0 ? $"{options.Rate:N0} events/s" : $"{options.Senders} in flight, closed loop";
+        report($"sending for {options.Duration.TotalSeconds:0} s: batches of {options.BatchSize}, {mode}");
         meter.Start();
         var watch = Stopwatch.StartNew();
         var load = await SendAsync(run, options, sender, cancellation);
-        var features = WatchFeaturesAsync(run, sender.Taken, watch, cancellation);
-        report($"{sender.Taken:N0} accepted in {load.Seconds:N1} s, waiting until they are features");
+        var features = WatchFeaturesAsync(run, sender.Accepted, watch, cancellation);
+        report($"{sender.Accepted:N0} accepted in {load.Seconds:N1} s, waiting until they are features");
         await new Backlog(client).DrainAsync(report, cancellation);
         var featuresAt = await features;
         var processed = watch.Elapsed.TotalSeconds;
@@ -62,7 +62,7 @@ internal sealed class IngestBench(SystemClient client, IngestionTarget target, I
     private static BenchResult Result(
         IngestOptions options, EventSender sender, LoadRun load, LoadRun bare, Outcome outcome)
     {
-        double accepted = sender.Taken;
+        double accepted = sender.Accepted;
         var rate = accepted / outcome.ProcessedSeconds;
         var bareRate = bare.Sent / bare.Seconds;
         return new BenchResult
@@ -106,7 +106,7 @@ internal sealed class IngestBench(SystemClient client, IngestionTarget target, I
         string run, long accepted, Stopwatch watch, CancellationToken cancellation)
     {
         var (counted, changedAt) = (0.0, watch.Elapsed);
-        while (counted < accepted && watch.Elapsed - changedAt < _patience)
+        while (counted < accepted && watch.Elapsed - changedAt < _stallTimeout)
         {
             await Task.Delay(_poll, cancellation);
             var now = await CountViewsAsync(run, cancellation);
@@ -119,7 +119,7 @@ internal sealed class IngestBench(SystemClient client, IngestionTarget target, I
 
     private async Task<double> CountViewsAsync(string run, CancellationToken cancellation)
     {
-        var answer = await client.PostAsync(
+        var response = await client.PostAsync(
             "feature-store",
             "/v1/features/read",
             new
@@ -129,7 +129,7 @@ internal sealed class IngestBench(SystemClient client, IngestionTarget target, I
                 names = _counter,
             },
             cancellation);
-        return (answer as JsonArray ?? []).Sum(entity => entity?["features"]?[0]?["value"]?.GetValue<double>() ?? 0);
+        return (response as JsonArray ?? []).Sum(entity => entity?["features"]?[0]?["value"]?.GetValue<double>() ?? 0);
     }
 
     private sealed record Outcome(

@@ -17,7 +17,7 @@ internal sealed class LiveLoad(
     private const int BatchSize = 100;
     private const int CustomersRead = 500;
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan _patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan _timeout = TimeSpan.FromMinutes(2);
 
     private readonly string _run = RandomNumberGenerator.GetHexString(8, lowercase: true);
     private readonly long[] _batchesSent = new long[Lanes];
@@ -50,19 +50,19 @@ internal sealed class LiveLoad(
 
         using var sender = new EventSender(target);
         ViewBatch[] batches =
-            [.. Enumerable.Range(0, Lanes).Select(lane => new ViewBatch(RunOf(lane), BatchSize, BatchSize))];
+            [.. Enumerable.Range(0, Lanes).Select(lane => new ViewBatch(GetRunId(lane), BatchSize, BatchSize))];
         return BatchSize * (await new OpenLoop(Lanes).RunAsync(0, duration, SendAsync, cancellation)).PerSecond;
 
         async Task SendAsync(int lane, long number, CancellationToken stopped)
         {
             var views = batches[lane].Fill(_batchesSent[lane]++, TimeProvider.System.GetUtcNow());
             await sender.SendAsync("v1/batch", views, BatchSize, stopped);
-            await AwaitViewsAsync(ViewBatch.CustomerId(RunOf(lane), BatchSize - 1), _batchesSent[lane], stopped);
+            await AwaitViewsAsync(ViewBatch.CustomerId(GetRunId(lane), BatchSize - 1), _batchesSent[lane], stopped);
         }
     }
 
     // Each lane has its own customers, and each batch has one view per customer.
-    private string RunOf(int lane) => $"{_run}{lane:D2}";
+    private string GetRunId(int lane) => $"{_run}{lane:D2}";
 
     private PaymentStream Payments() => new(_run, seed: 1);
 
@@ -72,17 +72,17 @@ internal sealed class LiveLoad(
         return Enumerable.Range(0, CustomersRead)
             .Select(number => IsFraud
                 ? payments.Next('a', number, now).CustomerId
-                : ViewBatch.CustomerId(RunOf(number % Lanes), number / Lanes))
+                : ViewBatch.CustomerId(GetRunId(number % Lanes), number / Lanes))
             .OfType<string>();
     }
 
     private async Task AwaitViewsAsync(string customer, long views, CancellationToken cancellation)
     {
-        for (var watch = Stopwatch.StartNew(); watch.Elapsed < _patience;)
+        for (var watch = Stopwatch.StartNew(); watch.Elapsed < _timeout;)
         {
             await Task.Delay(_poll, cancellation);
-            var answer = await Wholeness.ReadFeaturesAsync(client, customer, cancellation);
-            if (answer?["features"]?[0]?["value"]?.GetValue<double>() >= views)
+            var response = await RecoveryProbe.ReadFeaturesAsync(client, customer, cancellation);
+            if (response?["features"]?[0]?["value"]?.GetValue<double>() >= views)
             {
                 return;
             }

@@ -11,7 +11,7 @@ namespace Ecom.Lab.Bench;
 /// <param name="lanes">The maximum number of requests in flight.</param>
 internal sealed class OpenLoop(int lanes)
 {
-    private static readonly TimeSpan _shortestSleep = TimeSpan.FromMilliseconds(1);
+    private static readonly TimeSpan _minDelay = TimeSpan.FromMilliseconds(1);
 
     /// <summary>How long after the end late requests may still start.</summary>
     public TimeSpan Lateness { get; init; } = TimeSpan.FromSeconds(2);
@@ -45,7 +45,7 @@ internal sealed class OpenLoop(int lanes)
                         break;
                     }
 
-                    if (intended - watch.Elapsed is var early && early > _shortestSleep)
+                    if (intended - watch.Elapsed is var early && early > _minDelay)
                     {
                         await Task.Delay(early, cancellation);
                     }

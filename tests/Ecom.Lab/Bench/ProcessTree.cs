@@ -7,19 +7,19 @@ namespace Ecom.Lab.Bench;
 /// <remarks>A server's workers may overwrite their environment, so they are found as children.</remarks>
 internal static class ProcessTree
 {
-    public static ILookup<string, int> Of(InstanceDirectory instance)
+    public static ILookup<string, int> Read(InstanceDirectory instance)
     {
         var named = instance.Processes.All().ToDictionary(process => process.Id, process => process.Name);
         var parents = Directory.EnumerateDirectories("/proc")
             .Select(path => int.TryParse(Path.GetFileName(path), CultureInfo.InvariantCulture, out var id) ? id : 0)
             .Where(id => id > 0)
-            .ToDictionary(id => id, ParentOf);
+            .ToDictionary(id => id, GetParent);
         return parents.Keys
-            .Select(id => (Id: id, Name: NameOf(id)))
+            .Select(id => (Id: id, Name: FindName(id)))
             .Where(process => process.Name is not null)
             .ToLookup(process => process.Name!, process => process.Id);
 
-        string? NameOf(int id)
+        string? FindName(int id)
         {
             for (var at = id; at > 1; at = parents.GetValueOrDefault(at))
             {
@@ -33,11 +33,11 @@ internal static class ProcessTree
         }
     }
 
-    private static int ParentOf(int id)
+    private static int GetParent(int id)
     {
         try
         {
-            return OwnProcesses.ParseStat(File.ReadAllText($"/proc/{id}/stat")).ParentId;
+            return InstanceProcesses.ParseStat(File.ReadAllText($"/proc/{id}/stat")).ParentId;
         }
         catch (IOException)
         {

@@ -26,23 +26,23 @@ internal sealed class ProfilesBench(SystemClient client)
         using var http = client.Connect();
 
         // Warm up the code first.
-        await new OpenLoop(Lanes).RunAsync(perSecond, _warmUp, AskAsync, cancellation);
+        await new OpenLoop(Lanes).RunAsync(perSecond, _warmUp, SendAsync, cancellation);
         _errors = 0;
-        var load = await new OpenLoop(Lanes).RunAsync(perSecond, duration, AskAsync, cancellation);
-        return ResultOf(perSecond, customers.Count, bare, load);
+        var load = await new OpenLoop(Lanes).RunAsync(perSecond, duration, SendAsync, cancellation);
+        return ToResult(perSecond, customers.Count, bare, load);
 
-        async Task AskAsync(int lane, long number, CancellationToken stopped)
+        async Task SendAsync(int lane, long number, CancellationToken stopped)
         {
-            using var answer = await http.GetAsync(customers[(int)(number % customers.Count)], stopped);
-            await answer.Content.ReadAsByteArrayAsync(stopped);
-            if (!answer.IsSuccessStatusCode)
+            using var response = await http.GetAsync(customers[(int)(number % customers.Count)], stopped);
+            await response.Content.ReadAsByteArrayAsync(stopped);
+            if (!response.IsSuccessStatusCode)
             {
                 Interlocked.Increment(ref _errors);
             }
         }
     }
 
-    private BenchResult ResultOf(double perSecond, int customers, LoadRun bare, LoadRun load) => new()
+    private BenchResult ToResult(double perSecond, int customers, LoadRun bare, LoadRun load) => new()
     {
         Bench = "profiles",
         Metrics = new Dictionary<string, double>

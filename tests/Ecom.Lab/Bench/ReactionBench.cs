@@ -16,11 +16,11 @@ namespace Ecom.Lab.Bench;
 /// <remarks>Customers are processed one at a time, each for one kind of event, so that effects do not mix.</remarks>
 internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
 {
-    private const int Longest = 50;
+    private const int MaxItems = 50;
     private const int ViewsOfVisit = 3;
     private const string Home = "home";
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(5);
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(20);
 
     private readonly string _run = RandomNumberGenerator.GetHexString(8, lowercase: true);
     private readonly List<string> _missing = [];
@@ -124,8 +124,8 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
         }
 
         var watch = Stopwatch.StartNew();
-        await sender.SendAsync("v1/track", OrderOf(customer, product), 1, cancellation);
-        while (watch.Elapsed < _patience)
+        await sender.SendAsync("v1/track", CreateOrder(customer, product), 1, cancellation);
+        while (watch.Elapsed < _timeout)
         {
             while (showing.Count > 0 && !await ShowsAsync(showing[^1]))
             {
@@ -144,7 +144,7 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
         return null;
 
         async Task<bool> ShowsAsync(string placement) =>
-            (await AskAsync(reader, customer, placement, anchor, cancellation)).Any(item => item.ProductId == product);
+            (await RecommendAsync(reader, customer, placement, anchor, cancellation)).Any(item => item.ProductId == product);
     }
 
     private async Task<double?> ViewAsync(
@@ -167,9 +167,9 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
         var visit = JsonSerializer.SerializeToUtf8Bytes(new { batch = views });
         var watch = Stopwatch.StartNew();
         await sender.SendAsync("v1/batch", visit, products.Length, cancellation);
-        while (watch.Elapsed < _patience)
+        while (watch.Elapsed < _timeout)
         {
-            if (await FrontPageAsync(reader, customer, cancellation) is { } now && IsOther(list, now))
+            if (await FrontPageAsync(reader, customer, cancellation) is { } now && HasChanged(list, now))
             {
                 return watch.Elapsed.TotalMilliseconds;
             }
@@ -205,14 +205,14 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
 
             report($"{took.Count} predictions of {customers}");
             var watch = Stopwatch.StartNew();
-            await sender.SendAsync("v1/track", OrderOf(customer, $"predicted-{_run}"), 1, cancellation);
-            while (watch.Elapsed < _patience
-                && !(await PredictedAsync(reader, customer, cancellation) is { } now && now.Follows(before)))
+            await sender.SendAsync("v1/track", CreateOrder(customer, $"predicted-{_run}"), 1, cancellation);
+            while (watch.Elapsed < _timeout
+                && !(await PredictedAsync(reader, customer, cancellation) is { } now && now.IsUpdateOf(before)))
             {
                 await Task.Delay(_poll, cancellation);
             }
 
-            if (watch.Elapsed >= _patience)
+            if (watch.Elapsed >= _timeout)
             {
                 _missing.Add($"The prediction of {customer} is the same after an order.");
                 break;
@@ -227,10 +227,10 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
     private async Task<Predicted?> PredictedAsync(
         HttpClient reader, string customer, CancellationToken cancellation)
     {
-        using var answer = await reader.GetAsync(
+        using var response = await reader.GetAsync(
             client.Address("profiling", $"/v1/customers/{Uri.EscapeDataString(customer)}/profile"), cancellation);
-        return answer.StatusCode == HttpStatusCode.OK
-            && await answer.Content.ReadFromJsonAsync<JsonNode>(cancellation) is { } profile
+        return response.StatusCode == HttpStatusCode.OK
+            && await response.Content.ReadFromJsonAsync<JsonNode>(cancellation) is { } profile
                 ? new Predicted(
                     profile["orders"]!.GetValue<long>(),
                     profile["predictions"]?["buysWithin90Days"]?.GetValue<double>())
@@ -239,7 +239,7 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
 
     // Rotation and exploration change a response without any event, so compare only the model's output for each
     // product.
-    private static bool IsOther(IReadOnlyList<Shown> before, IReadOnlyList<Shown> now)
+    private static bool HasChanged(IReadOnlyList<Shown> before, IReadOnlyList<Shown> now)
     {
         var known = before.ToDictionary(item => item.ProductId);
         return now.Any(item => known.TryGetValue(item.ProductId, out var old) && item != old)
@@ -249,19 +249,19 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
     // Returns only the personal recommendations.
     private async Task<IReadOnlyList<Shown>> FrontPageAsync(
         HttpClient reader, string customer, CancellationToken cancellation) =>
-        [.. (await AskAsync(reader, customer, Home, anchor: null, cancellation)).Where(item => item.IsOwn)];
+        [.. (await RecommendAsync(reader, customer, Home, anchor: null, cancellation)).Where(item => item.IsPersonal)];
 
-    private async Task<List<Shown>> AskAsync(
+    private async Task<List<Shown>> RecommendAsync(
         HttpClient reader, string customer, string placement, string? anchor, CancellationToken cancellation)
     {
         var shown = anchor is null ? string.Empty : $"&productId={Uri.EscapeDataString(anchor)}";
-        var answer = await reader.GetFromJsonAsync<JsonNode>(
+        var response = await reader.GetFromJsonAsync<JsonNode>(
             client.Address(
                 "recommendation",
-                $"/v1/recommendations?placement={placement}&count={Longest}"
+                $"/v1/recommendations?placement={placement}&count={MaxItems}"
                     + $"&customerId={Uri.EscapeDataString(customer)}{shown}"),
             cancellation);
-        return [.. (answer?["items"] as JsonArray ?? []).Select(item => new Shown(
+        return [.. (response?["items"] as JsonArray ?? []).Select(item => new Shown(
             item!["productId"]!.GetValue<string>(),
             item["score"]!.GetValue<double>(),
             item["reason"]?["productId"]?.GetValue<string>(),
@@ -274,7 +274,7 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
             .Where(row => row?["settings"]?["excludeBought"]?.GetValue<bool>() is true)
             .Select(row => row!["name"]!.GetValue<string>())];
 
-    private byte[] OrderOf(string customer, string product) => JsonSerializer.SerializeToUtf8Bytes(Event(
+    private byte[] CreateOrder(string customer, string product) => JsonSerializer.SerializeToUtf8Bytes(Event(
         customer,
         "Order Completed",
         new
@@ -298,8 +298,8 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
     private sealed record Predicted(long Orders, double? Buys)
     {
         // Predictions are also refreshed periodically, so a change counts only together with the new order.
-        public bool Follows(Predicted before) => Orders > before.Orders && Buys is not null && Buys != before.Buys;
+        public bool IsUpdateOf(Predicted before) => Orders > before.Orders && Buys is not null && Buys != before.Buys;
     }
 
-    private sealed record Shown(string ProductId, double Score, string? Because, bool IsOwn);
+    private sealed record Shown(string ProductId, double Score, string? Because, bool IsPersonal);
 }

@@ -34,7 +34,7 @@ internal sealed class RebuildBench(SystemClient client, IngestionTarget target, 
         await new Backlog(client).DrainAsync(report, cancellation);
         foreach (var service in Rebuild.Comparable)
         {
-            await new ServiceGenerations(client, service).AwaitRestAsync(report, cancellation);
+            await new ServiceGenerations(client, service).WaitUntilIdleAsync(report, cancellation);
         }
 
         // Measure all idle rebuilds first, because the system stays busy for a while after a load.
@@ -68,7 +68,7 @@ internal sealed class RebuildBench(SystemClient client, IngestionTarget target, 
         var took = (DateTimeOffset)built["changedAt"]! - (DateTimeOffset)built["createdAt"]! - _forReplicas;
         _metrics[$"{service} records"] = records;
         Add($"{service} recordsPerSecond", Math.Round(records / took.TotalSeconds), _speed);
-        await generations.AwaitRestAsync(report, cancellation);
+        await generations.WaitUntilIdleAsync(report, cancellation);
     }
 
     private async Task MeasureLiveAsync(
@@ -103,7 +103,7 @@ internal sealed class RebuildBench(SystemClient client, IngestionTarget target, 
         }
 
         await new Backlog(client).DrainAsync(report, cancellation);
-        await generations.AwaitRestAsync(report, cancellation);
+        await generations.WaitUntilIdleAsync(report, cancellation);
     }
 
     private void Add(string metric, double value, BenchTarget bar) =>

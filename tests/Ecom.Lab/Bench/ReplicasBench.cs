@@ -42,8 +42,8 @@ internal sealed class ReplicasBench(SystemClient client, IngestionTarget target,
     {
         var running = instance.Processes.Find(_store.Name)
             ?? throw new SetupException("The feature store is not running. Start it with ./ecom up");
-        var port = await instance.Ports.ForAsync(_replica.Name, cancellation);
-        return new(OwnProcesses.EnvironmentOf(running)) { ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{port}" };
+        var port = await instance.Ports.AssignAsync(_replica.Name, cancellation);
+        return new(InstanceProcesses.GetEnvironment(running)) { ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{port}" };
     }
 
     private static BenchResult Compare(BenchResult one, BenchResult two)

@@ -46,26 +46,26 @@ internal sealed class RestartBench(
             client.Address("ingestion"), perSecond: 0, _load.Senders, cancellation);
         await SendAsync(_run, _load with { Duration = TimeSpan.FromSeconds(2) }, cancellation);
         await new Backlog(client).DrainAsync(report, cancellation);
-        var whole = new Wholeness(client, ViewBatch.CustomerId(_run, 0), clock);
+        var recovery = new RecoveryProbe(client, ViewBatch.CustomerId(_run, 0), clock);
         var all = new List<Round>();
         while (all.Count < rounds)
         {
-            all.Add(await RestartAsync(whole, cancellation));
+            all.Add(await RestartAsync(recovery, cancellation));
             await new Backlog(client).DrainAsync(report, cancellation);
             report($"round {all.Count} of {rounds}: {all[^1]}");
         }
 
         report("comparing the services with the event log");
         var verified = await new Verification(instance, clock).RunAsync(Sample, _ => { }, cancellation);
-        return ResultOf(bare, all, verified, await RebuildAsync(report, cancellation));
+        return ToResult(bare, all, verified, await RebuildAsync(report, cancellation));
     }
 
-    private async Task<Bits> RebuildAsync(Action<string> report, CancellationToken cancellation)
+    private async Task<RebuildComparison> RebuildAsync(Action<string> report, CancellationToken cancellation)
     {
-        var bits = new Bits(0, 0);
+        var bits = new RebuildComparison(0, 0);
         foreach (var service in Rebuild.Comparable)
         {
-            await new ServiceGenerations(client, service).AwaitRestAsync(report, cancellation);
+            await new ServiceGenerations(client, service).WaitUntilIdleAsync(report, cancellation);
             report($"comparing {service} with a full rebuild");
             var rebuilt = await new Rebuild(client, report).RunAsync(
                 service, Rebuild.DefaultVerified, fromLog: false, cancellation);
@@ -75,22 +75,22 @@ internal sealed class RestartBench(
             }
 
             report($"{service}: {differing:N0} of {compared:N0} entities differ");
-            bits = new Bits(bits.Compared + compared, bits.Differing + differing);
+            bits = new RebuildComparison(bits.Compared + compared, bits.Differing + differing);
         }
 
         return bits;
     }
 
-    private static BenchResult ResultOf(LoadRun bare, List<Round> all, VerificationResult verified, Bits bits) => new()
+    private static BenchResult ToResult(LoadRun bare, List<Round> all, VerificationResult verified, RebuildComparison bits) => new()
     {
         Bench = "restart",
         Metrics = new Dictionary<string, double>
         {
             ["events"] = verified.Events,
-            ["readySeconds"] = MedianOf(all, round => round.Ready),
-            ["wholeSeconds"] = MedianOf(all, round => round.Whole),
-            ["redisWholeSeconds"] = MedianOf(all, round => round.RedisWhole),
-            ["redisWholeAgainSeconds"] = MedianOf(all, round => round.RedisWholeAgain),
+            ["readySeconds"] = GetMedian(all, round => round.Ready),
+            ["wholeSeconds"] = GetMedian(all, round => round.Recovered),
+            ["redisWholeSeconds"] = GetMedian(all, round => round.RedisRecovered),
+            ["redisWholeAgainSeconds"] = GetMedian(all, round => round.RedisRecoveredAgain),
             ["compared"] = verified.Compared,
             ["off"] = verified.Differences.Count,
             ["comparedWithRebuild"] = bits.Compared,
@@ -118,31 +118,31 @@ internal sealed class RestartBench(
         ],
     };
 
-    private async Task<Round> RestartAsync(Wholeness whole, CancellationToken cancellation)
+    private async Task<Round> RestartAsync(RecoveryProbe recovery, CancellationToken cancellation)
     {
         var system = new EcomSystem(instance);
         await system.DownAsync(purge: false, _ => { }, cancellation);
         var watch = Stopwatch.StartNew();
         await system.UpAsync(new UpOptions { Built = true }, _ => { }, cancellation);
         var ready = watch.Elapsed;
-        await whole.WaitAsync(cancellation);
-        var wholeAfter = watch.Elapsed - ready - Wholeness.Stable;
-        var first = await KillRedisAsync(system, whole, cancellation);
+        await recovery.WaitAsync(cancellation);
+        var recovered = watch.Elapsed - ready - RecoveryProbe.Stable;
+        var first = await KillRedisAsync(system, recovery, cancellation);
         await new Backlog(client).DrainAsync(_ => { }, cancellation);
-        var second = await KillRedisAsync(system, whole, cancellation);
-        return new Round(ready.TotalSeconds, wholeAfter.TotalSeconds, first.TotalSeconds, second.TotalSeconds);
+        var second = await KillRedisAsync(system, recovery, cancellation);
+        return new Round(ready.TotalSeconds, recovered.TotalSeconds, first.TotalSeconds, second.TotalSeconds);
     }
 
-    private async Task<TimeSpan> KillRedisAsync(EcomSystem system, Wholeness whole, CancellationToken cancellation)
+    private async Task<TimeSpan> KillRedisAsync(EcomSystem system, RecoveryProbe recovery, CancellationToken cancellation)
     {
         // Use new ids, or ingestion would drop the events as duplicates of the previous round.
         var load = SendAsync(RandomNumberGenerator.GetHexString(8, lowercase: true), _load, cancellation);
         await Task.Delay(TimeSpan.FromSeconds(2), cancellation);
         var watch = Stopwatch.StartNew();
-        await instance.Processes.StopAsync(RedisServer.Name, OwnProcesses.Kill, TimeSpan.Zero, cancellation);
-        await system.StartAgainAsync(RedisServer.Name, cancellation);
-        await whole.WaitAsync(cancellation);
-        var redis = watch.Elapsed - Wholeness.Stable;
+        await instance.Processes.StopAsync(RedisServer.Name, InstanceProcesses.Kill, TimeSpan.Zero, cancellation);
+        await system.RestartAsync(RedisServer.Name, cancellation);
+        await recovery.WaitAsync(cancellation);
+        var redis = watch.Elapsed - RecoveryProbe.Stable;
         await load;
         return redis;
     }
@@ -153,16 +153,16 @@ internal sealed class RestartBench(
         await IngestBench.SendAsync(run, options, sender, cancellation);
     }
 
-    private static double MedianOf(List<Round> rounds, Func<Round, double> of) =>
+    private static double GetMedian(List<Round> rounds, Func<Round, double> of) =>
         Math.Round(Median.Of(rounds.Select(of)), 1);
 
-    private sealed record Bits(int Compared, int Differing);
+    private sealed record RebuildComparison(int Compared, int Differing);
 
-    private sealed record Round(double Ready, double Whole, double RedisWhole, double RedisWholeAgain)
+    private sealed record Round(double Ready, double Recovered, double RedisRecovered, double RedisRecoveredAgain)
     {
         public override string ToString() => string.Create(
             CultureInfo.InvariantCulture,
-            $"ready after {Ready:N1} s, recovered {Whole:N1} s later; "
-                + $"recovered {RedisWhole:N1} s and {RedisWholeAgain:N1} s after two kills of Redis");
+            $"ready after {Ready:N1} s, recovered {Recovered:N1} s later; "
+                + $"recovered {RedisRecovered:N1} s and {RedisRecoveredAgain:N1} s after two kills of Redis");
     }
 }

@@ -12,8 +12,8 @@ namespace Ecom.Lab.Bench;
 internal sealed class ServeBench(SystemClient client, IngestionTarget target, InstanceDirectory instance)
 {
     private const int Lanes = 32;
-    private const int Questions = 5_000;
-    private const int FirstAnswers = 1_000;
+    private const int DistinctRequests = 5_000;
+    private const int ColdRequests = 1_000;
     private static readonly TimeSpan _warmUp = TimeSpan.FromSeconds(6);
 
     /// <param name="perSecond">Rate of the open loop.</param>
@@ -31,23 +31,23 @@ internal sealed class ServeBench(SystemClient client, IngestionTarget target, In
         var address = client.Address("recommendation");
         var requests = Requests(address, shop, target.Key);
         using var service = await HttpLanes.OpenAsync(address, Lanes, requests, cancellation);
-        var first = await FirstAnswersAsync(service, cancellation);
+        var first = await MeasureColdAsync(service, cancellation);
         report($"warming up: {requests.Length:N0} different requests");
         await service.RunAsync(0, _warmUp, cancellation);
         var bytes = service.MeanBytes;
 
-        using var yardstick = await BareRedisEndpoint.StartAsync(ConfigurationOfRedis(), bytes, cancellation);
+        using var reference = await BareRedisEndpoint.StartAsync(GetRedisConfiguration(), bytes, cancellation);
         using var bare = await HttpLanes.OpenAsync(
-            yardstick.Address,
+            reference.Address,
             Lanes,
-            [HttpLane.Request(yardstick.Address, BareRedisEndpoint.Path, key: null)],
+            [HttpLane.Request(reference.Address, BareRedisEndpoint.Path, key: null)],
             cancellation);
         await bare.RunAsync(0, _warmUp, cancellation);
         report($"closed loop, {Lanes} in flight, {turns} turns with the bare endpoint, responses of {bytes:N0} bytes");
-        var (asked, plain) = (new List<LoadRun>(), new List<LoadRun>());
+        var (served, plain) = (new List<LoadRun>(), new List<LoadRun>());
         for (var turn = 0; turn < turns; turn++)
         {
-            asked.Add(await service.RunAsync(0, duration / turns, cancellation));
+            served.Add(await service.RunAsync(0, duration / turns, cancellation));
             plain.Add(await bare.RunAsync(0, duration / turns, cancellation));
         }
 
@@ -55,34 +55,34 @@ internal sealed class ServeBench(SystemClient client, IngestionTarget target, In
         var open = await service.RunAsync(perSecond, duration, cancellation);
         report("the bare endpoint at the same rate");
         var openBare = await bare.RunAsync(perSecond, duration / 2, cancellation);
-        return Result(bytes, asked, plain, first, open, openBare);
+        return Result(bytes, served, plain, first, open, openBare);
     }
 
     // Sends a thousand requests in one second. The generator is warmed up on another service first, so that it is not
     // the bottleneck.
-    private async Task<LoadRun> FirstAnswersAsync(HttpLanes service, CancellationToken cancellation)
+    private async Task<LoadRun> MeasureColdAsync(HttpLanes service, CancellationToken cancellation)
     {
         var (other, second) = (client.Address("ingestion"), TimeSpan.FromSeconds(1));
         using var bare = await HttpLanes.OpenAsync(
             other, Lanes, [HttpLane.Request(other, "/health/live", key: null)], cancellation);
-        await bare.RunAsync(FirstAnswers, second, cancellation);
-        return await service.RunAsync(FirstAnswers, second, cancellation);
+        await bare.RunAsync(ColdRequests, second, cancellation);
+        return await service.RunAsync(ColdRequests, second, cancellation);
     }
 
     private static BenchResult Result(
-        int bytes, List<LoadRun> asked, List<LoadRun> plain, LoadRun first, LoadRun open, LoadRun openBare)
+        int bytes, List<LoadRun> served, List<LoadRun> plain, LoadRun first, LoadRun open, LoadRun openBare)
     {
         // Compare within each turn, because the machine's speed drifts, and take the median, because some turn is
         // always disturbed.
-        var ratios = asked.Zip(plain, (ours, its) => ours.PerSecond / its.PerSecond).Order().ToArray();
+        var ratios = served.Zip(plain, (ours, its) => ours.PerSecond / its.PerSecond).Order().ToArray();
         return new BenchResult
         {
             Bench = "serve",
             Metrics = new Dictionary<string, double>
             {
-                ["requestsPerSecond"] = Math.Round(asked.Average(run => run.PerSecond)),
+                ["requestsPerSecond"] = Math.Round(served.Average(run => run.PerSecond)),
                 ["ofBare"] = Math.Round(ratios[ratios.Length / 2], 3),
-                ["closedP99Ms"] = asked.Max(run => run.LatenciesMs.At(0.99)),
+                ["closedP99Ms"] = served.Max(run => run.LatenciesMs.At(0.99)),
                 ["p50Ms"] = open.LatenciesMs.At(0.50),
                 ["p99Ms"] = open.LatenciesMs.At(0.99),
                 ["firstThousandP99Ms"] = first.LatenciesMs.At(0.99),
@@ -108,22 +108,22 @@ internal sealed class ServeBench(SystemClient client, IngestionTarget target, In
 
     // A typical mix for known customers: mostly home pages, then product pages and carts.
     private static byte[][] Requests(Uri address, ImportedShop shop, string key) =>
-        [.. Enumerable.Range(0, Questions).Select(number =>
+        [.. Enumerable.Range(0, DistinctRequests).Select(number =>
         {
             var customer = Uri.EscapeDataString(shop.CustomerIds[number % shop.CustomerIds.Count]);
             var product = Uri.EscapeDataString(shop.Products[number * 7 % shop.Products.Count].ProductId);
             var other = Uri.EscapeDataString(shop.Products[number * 11 % shop.Products.Count].ProductId);
-            var question = (number % 20) switch
+            var query = (number % 20) switch
             {
                 < 12 => "placement=home",
                 < 17 => $"placement=product&productId={product}",
                 _ => $"placement=cart&cart={product}&cart={other}",
             };
             return HttpLane.Request(
-                address, $"/v1/recommendations?{question}&customerId={customer}&count=10", key);
+                address, $"/v1/recommendations?{query}&customerId={customer}&count=10", key);
         })];
 
-    private string ConfigurationOfRedis() =>
+    private string GetRedisConfiguration() =>
         GivenAddresses.FromEnvironment(Environment.GetEnvironmentVariable).Redis
             ?? new RedisServer(instance, durable: true).Configuration;
 }

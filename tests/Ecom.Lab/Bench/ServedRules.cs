@@ -16,7 +16,7 @@ internal sealed class ServedRules(SystemClient client) : IAsyncDisposable
     private static readonly TimeSpan _lifetime = TimeSpan.FromHours(1);
 
     // Replicas poll for changed settings twice a second.
-    private static readonly TimeSpan _untilFollowed = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan _refreshDelay = TimeSpan.FromSeconds(2);
 
     private readonly List<string> _rules = [];
     private string? _experiment;
@@ -30,7 +30,7 @@ internal sealed class ServedRules(SystemClient client) : IAsyncDisposable
         }
 
         await StartExperimentAsync(cancellation);
-        await Task.Delay(_untilFollowed, cancellation);
+        await Task.Delay(_refreshDelay, cancellation);
     }
 
     public async ValueTask DisposeAsync()
@@ -52,13 +52,13 @@ internal sealed class ServedRules(SystemClient client) : IAsyncDisposable
         var byDemand = shop.Products.OrderByDescending(product => product.Popularity).ToArray();
         var prices = shop.Products.Select(product => product.Price).Order().ToArray();
         var middle = (long)(prices[prices.Length / 2] * 100);
-        object kin = byDemand[0].Category is { } category
+        object related = byDemand[0].Category is { } category
             ? new { categories = new[] { category } }
             : new { priceFrom = middle };
         yield return ("pin", 2, new { products = new[] { byDemand[^1].ProductId } });
         yield return ("boost", 2.0, new { priceTo = middle, stockFrom = 1 });
         yield return ("boost", 0.5, new { priceFrom = middle * 4, visitor = "known" });
-        yield return ("promote", 0.3, kin);
+        yield return ("promote", 0.3, related);
         yield return ("exclude", true, new { products = byDemand.Take(20).Select(product => product.ProductId) });
     }
 

@@ -11,7 +11,7 @@ namespace Ecom.Lab.Bench;
 /// <summary>Prepares a running system with a shop, a promoted recommender and its lists.</summary>
 internal sealed class ServedShop(SystemClient client, IngestionTarget target)
 {
-    private static readonly Recipe[] _models = [new("popularity"), new("item-knn"), new("blend")];
+    private static readonly TrainingConfig[] _models = [new("popularity"), new("item-knn"), new("blend")];
     private static readonly TimeSpan _poll = TimeSpan.FromSeconds(1);
 
     /// <summary>Uses the existing shop, or loads and trains the simulated one if there is none.</summary>

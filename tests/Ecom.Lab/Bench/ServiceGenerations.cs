@@ -7,7 +7,7 @@ namespace Ecom.Lab.Bench;
 internal sealed class ServiceGenerations(SystemClient client, string service)
 {
     private const string Path = "/v1/generations";
-    private const int PollsForEachReport = 10;
+    private const int PollsPerReport = 10;
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Begins a full rebuild.</summary>
@@ -18,11 +18,11 @@ internal sealed class ServiceGenerations(SystemClient client, string service)
         (await client.GetAsync(service, Path, cancellation)).Rows()[0];
 
     /// <summary>Waits until nothing is lost, being built or being deleted.</summary>
-    public async Task AwaitRestAsync(Action<string> report, CancellationToken cancellation)
+    public async Task WaitUntilIdleAsync(Action<string> report, CancellationToken cancellation)
     {
         for (var poll = 1; (await client.GetAsync(service, Path, cancellation)).Rows().Any(IsBusy); poll++)
         {
-            if (poll % PollsForEachReport == 0)
+            if (poll % PollsPerReport == 0)
             {
                 report($"{service} is rebuilding its state");
             }

@@ -16,10 +16,10 @@ namespace Ecom.Lab.Bench;
 internal sealed class ShopBench(SystemClient client, IngestionTarget target, InstanceDirectory instance)
 {
     /// <summary>The number of customers in the smallest shop that still has a typical mix.</summary>
-    public const int FewCustomers = 50;
+    public const int MinCustomers = 50;
 
-    private const int MostCustomers = 2_000;
-    private const double EventsOfCustomer = 105;
+    private const int MaxCustomers = 2_000;
+    private const double EventsPerCustomer = 105;
 
     /// <summary>
     /// Sends shops until the given number of events has been added, and waits until every service has processed them.
@@ -31,7 +31,7 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
         while (sent < wanted)
         {
             report($"{sent:N0} of {wanted:N0} events of history");
-            var customers = (int)Math.Clamp((wanted - sent) / EventsOfCustomer, FewCustomers, MostCustomers);
+            var customers = (int)Math.Clamp((wanted - sent) / EventsPerCustomer, MinCustomers, MaxCustomers);
             sent += await LoadAsync(customers, cancellation);
         }
 

@@ -17,7 +17,7 @@ namespace Ecom.Lab.Commands;
 /// </remarks>
 internal static class BenchCommand
 {
-    private static readonly string[] _faults = ["unaccounted", "errors", "lost", "doubled", "off", "differing"];
+    private static readonly string[] _errorMetrics = ["unaccounted", "errors", "lost", "doubled", "off", "differing"];
 
     public static Command Create() => new("bench", "Measures the running system.")
     {
@@ -41,7 +41,7 @@ internal static class BenchCommand
 
     private static Command Shop()
     {
-        var customers = Whole("--customers", "Customers of the simulated shop.", 800, least: 10, most: 100_000);
+        var customers = Integer("--customers", "Customers of the simulated shop.", 800, min: 10, max: 100_000);
         var json = Json();
         var command = new Command("shop", "A shop's mix of events, until every service has processed them.")
         {
@@ -59,8 +59,8 @@ internal static class BenchCommand
 
     private static Command Ingest()
     {
-        var seconds = Whole("--seconds", "How long events are sent.", 60, least: 1, most: 3_600);
-        var batch = Whole("--batch", "Events in a request.", 100, least: 1, most: 500);
+        var seconds = Integer("--seconds", "How long events are sent.", 60, min: 1, max: 3_600);
+        var batch = Integer("--batch", "Events in a request.", 100, min: 1, max: 500);
         var batches = new Option<int[]>("--batches")
         {
             Description = "Several sizes of a request, one run each: 1,20,100.",
@@ -74,8 +74,8 @@ internal static class BenchCommand
                 return size;
             })],
         };
-        var senders = Whole("--senders", "Maximum requests in flight.", 16, least: 1, most: 256);
-        var rate = Whole("--rate", "Events a second; 0 for unlimited.", 0, least: 0, most: 1_000_000);
+        var senders = Integer("--senders", "Maximum requests in flight.", 16, min: 1, max: 256);
+        var rate = Integer("--rate", "Events a second; 0 for unlimited.", 0, min: 0, max: 1_000_000);
         var json = Json();
         var command = new Command("ingest", "Events accepted and processed to features, every one accounted for.")
         {
@@ -101,7 +101,7 @@ internal static class BenchCommand
 
     private static Command Replicas()
     {
-        var seconds = Whole("--seconds", "How long events are sent in each of four runs.", 20, least: 1, most: 3_600);
+        var seconds = Integer("--seconds", "How long events are sent in each of four runs.", 20, min: 1, max: 3_600);
         var json = Json();
         var command = new Command("replicas", "Throughput of two feature stores, compared with one.") { seconds, json };
         command.SetAction((parsed, cancellation) => RunAsync(
@@ -116,9 +116,9 @@ internal static class BenchCommand
 
     private static Command Freshness()
     {
-        var seconds = Whole("--seconds", "How long probes are sent.", 60, least: 1, most: 3_600);
-        var rate = Whole("--rate", "Events a second besides the probes.", 2_500, least: 0, most: 1_000_000);
-        var batch = Whole("--batch", "Events in a request besides the probes.", 100, least: 1, most: 500);
+        var seconds = Integer("--seconds", "How long probes are sent.", 60, min: 1, max: 3_600);
+        var rate = Integer("--rate", "Events a second besides the probes.", 2_500, min: 0, max: 1_000_000);
+        var batch = Integer("--batch", "Events in a request besides the probes.", 100, min: 1, max: 500);
         var json = Json();
         var command = new Command("freshness", "From an event's request to its online feature, under load.")
         {
@@ -144,8 +144,8 @@ internal static class BenchCommand
 
     private static Command Features()
     {
-        var seconds = Whole("--seconds", "How long each kind of read lasts.", 20, least: 1, most: 3_600);
-        var rate = Whole("--rate", "Reads a second.", 200, least: 1, most: 100_000);
+        var seconds = Integer("--seconds", "How long each kind of read lasts.", 20, min: 1, max: 3_600);
+        var rate = Integer("--rate", "Reads a second.", 200, min: 1, max: 100_000);
         var json = Json();
         var command = new Command("features", "Online reads of about 50 features, and of 100 customers at once.")
         {
@@ -166,9 +166,9 @@ internal static class BenchCommand
 
     private static Command Serve()
     {
-        var seconds = Whole("--seconds", "How long each measurement lasts.", 20, least: 1, most: 3_600);
-        var rate = Whole("--rate", "Requests a second of the open loop.", 1_000, least: 1, most: 100_000);
-        var turns = Whole("--turns", "Turns of service and bare endpoint.", 5, least: 1, most: 100);
+        var seconds = Integer("--seconds", "How long each measurement lasts.", 20, min: 1, max: 3_600);
+        var rate = Integer("--rate", "Requests a second of the open loop.", 1_000, min: 1, max: 100_000);
+        var turns = Integer("--turns", "Turns of service and bare endpoint.", 5, min: 1, max: 100);
         var json = Json();
         var command = new Command("serve", "Recommendations with everything on, compared with one bare Redis GET.")
         {
@@ -190,8 +190,8 @@ internal static class BenchCommand
 
     private static Command Profiles()
     {
-        var seconds = Whole("--seconds", "How long profiles are read.", 20, least: 1, most: 3_600);
-        var rate = Whole("--rate", "Profiles a second.", 1_000, least: 1, most: 100_000);
+        var seconds = Integer("--seconds", "How long profiles are read.", 20, min: 1, max: 3_600);
+        var rate = Integer("--rate", "Profiles a second.", 1_000, min: 1, max: 100_000);
         var json = Json();
         var command = new Command("profiles", "Profiles of customers with their predictions.")
         {
@@ -212,7 +212,7 @@ internal static class BenchCommand
 
     private static Command Reaction()
     {
-        var customers = Whole("--customers", "Customers of each kind of event.", 100, least: 1, most: 10_000);
+        var customers = Integer("--customers", "Customers of each kind of event.", 100, min: 1, max: 10_000);
         var json = Json();
         var command = new Command("reaction", "From an event to the recommendations and predictions that follow.")
         {
@@ -230,10 +230,10 @@ internal static class BenchCommand
 
     private static Command Fraud()
     {
-        var seconds = Whole("--seconds", "How long each part lasts.", 30, least: 1, most: 3_600);
-        var rate = Whole("--rate", "Payments a second of the open loops.", 300, least: 1, most: 100_000);
-        var inFlight = Whole("--in-flight", "Payments in flight.", 256, least: 1, most: 10_000);
-        var history = Whole("--history", "Payments of 60 days to begin with.", 20_000, least: 0, most: 10_000_000);
+        var seconds = Integer("--seconds", "How long each part lasts.", 30, min: 1, max: 3_600);
+        var rate = Integer("--rate", "Payments a second of the open loops.", 300, min: 1, max: 100_000);
+        var inFlight = Integer("--in-flight", "Payments in flight.", 256, min: 1, max: 10_000);
+        var history = Integer("--history", "Payments of 60 days to begin with.", 20_000, min: 0, max: 10_000_000);
         var model = new Option<bool>("--model")
         {
             Description = "Activates a model that decides at random: only for a system with no other use.",
@@ -246,7 +246,7 @@ internal static class BenchCommand
         {
             Description = "A rule over stored decisions instead, in a system made for it and deleted afterwards.",
         };
-        var payments = Whole("--payments", "Stored decisions of --backtest.", 1_750_000, least: 5_000, most: 2_000_000);
+        var payments = Integer("--payments", "Stored decisions of --backtest.", 1_750_000, min: 5_000, max: 2_000_000);
         var json = Json();
         var command = new Command("fraud", "Decisions on payments: in process, by request, from bus to bus.")
         {
@@ -309,7 +309,7 @@ internal static class BenchCommand
 
     private static Command Restart()
     {
-        var rounds = Whole("--rounds", "How often the system is stopped, started and broken.", 5, least: 1, most: 100);
+        var rounds = Integer("--rounds", "How often the system is stopped, started and broken.", 5, min: 1, max: 100);
         var json = Json();
         var command = new Command(
             "restart", "Stops and starts the system, and kills its Redis under load: seconds until full recovery.")
@@ -330,7 +330,7 @@ internal static class BenchCommand
     {
         var service = new Option<string?>("--service") { Description = "Only this one. Default both." };
         service.AcceptOnlyFromAmong(Rebuild.Comparable);
-        var seconds = Whole("--seconds", "How long reads, and writes, are measured.", 10, least: 1, most: 600);
+        var seconds = Integer("--seconds", "How long reads, and writes, are measured.", 10, min: 1, max: 600);
         var json = Json();
         var command = new Command("rebuild", "Speed of a full rebuild, and what reads and writes keep during one.")
         {
@@ -383,7 +383,7 @@ internal static class BenchCommand
             await BenchDisplay.SaveAsync(json, results, cancellation);
         }
 
-        return results.All(result => _faults.All(fault => result.Metrics.GetValueOrDefault(fault) == 0)) ? 0 : 1;
+        return results.All(result => _errorMetrics.All(fault => result.Metrics.GetValueOrDefault(fault) == 0)) ? 0 : 1;
     }
 
     private sealed record Context(

@@ -10,7 +10,7 @@ internal static class BenchOptions
         Description = "File for the result as JSON; an array if there are several.",
     };
 
-    public static Option<int> Whole(string name, string description, int value, int least, int most)
+    public static Option<int> Integer(string name, string description, int value, int min, int max)
     {
         var option = new Option<int>(name)
         {
@@ -19,9 +19,9 @@ internal static class BenchOptions
         };
         option.Validators.Add(result =>
         {
-            if (result.GetValueOrDefault<int>() is var given && (given < least || given > most))
+            if (result.GetValueOrDefault<int>() is var given && (given < min || given > max))
             {
-                result.AddError($"{name} must be {least} to {most}.");
+                result.AddError($"{name} must be {min} to {max}.");
             }
         });
         return option;

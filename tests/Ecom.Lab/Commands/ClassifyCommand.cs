@@ -67,7 +67,7 @@ internal static class ClassifyCommand
     private static int Run(ParseResult parsed, CancellationToken cancellation)
     {
         var file = parsed.GetRequiredValue(_data);
-        var (threadCount, foldCount) = (ThreadsOf(parsed.GetValue(_threads)), FoldsOf(parsed.GetValue(_folds)!));
+        var (threadCount, foldCount) = (ValidateThreads(parsed.GetValue(_threads)), ParseFolds(parsed.GetValue(_folds)!));
         var table = LabelledFile.Read(file, new LabelChoice(
             parsed.GetRequiredValue(_label),
             parsed.GetValue(_positive),
@@ -79,16 +79,16 @@ internal static class ClassifyCommand
         if (parsed.GetValue(_json) is { } target)
         {
             EvaluationReport.Write(
-                target, "classify", result, threadCount, parsed.GetValue(_seed), Yardstick.MeasureGigaflops(1));
+                target, "classify", result, threadCount, parsed.GetValue(_seed), MatrixBenchmark.MeasureGigaflops(1));
         }
 
         return 0;
     }
 
-    public static int ThreadsOf(int threads) =>
+    public static int ValidateThreads(int threads) =>
         threads is >= 1 and <= 1_024 ? threads : throw new SetupException("--threads must be 1 to 1,024.");
 
-    private static int FoldsOf(string text) =>
+    private static int ParseFolds(string text) =>
         text.StartsWith(Folds, StringComparison.OrdinalIgnoreCase)
             && int.TryParse(text.AsSpan(Folds.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var folds)
             && folds is >= 2 and <= 20

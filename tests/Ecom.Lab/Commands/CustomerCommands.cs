@@ -45,7 +45,7 @@ internal static class CustomerCommands
                 new RulesOptions
                 {
                     Support = Within(parsed.GetValue(support), "--support"),
-                    Confidence = parsed.GetValue(confidence) is { } least ? Within(least, "--confidence") : null,
+                    Confidence = parsed.GetValue(confidence) is { } min ? Within(min, "--confidence") : null,
                     MaximumLength = AtLeastOne(parsed.GetValue(length), "--max-length"),
                     MaximumItemSets = AtLeastOne(parsed.GetValue(most), "--max-itemsets"),
                     Threads = run.Threads,
@@ -102,7 +102,7 @@ internal static class CustomerCommands
                     parsed.GetValue(seed),
                     cancellation);
                 var result = evaluate(parsed, run);
-                var gigaflops = Yardstick.MeasureGigaflops(1);
+                var gigaflops = MatrixBenchmark.MeasureGigaflops(1);
                 EvaluationReport.Print(result);
                 Report($"{gigaflops:F0} GFLOP/s on one thread; {run.Threads} threads");
                 if (parsed.GetValue(json) is { } target)

@@ -53,10 +53,10 @@ internal static class DecisionsCommand
         await FraudReplay.BuildAsync(cancellation);
         AnsiConsole.MarkupLineInterpolated($"[grey]playing {variations} variations of each situation[/]");
         var trial = new SituationTrial(seed, variations);
-        var asked = model is null ? null : FraudReplay.RunAsync(trial.Lines(), model, cancellation);
+        var withModel = model is null ? null : FraudReplay.RunAsync(trial.Lines(), model, cancellation);
         var rules = trial.Read(await FraudReplay.RunAsync(trial.Lines(), null, cancellation));
         DecisionsDisplay.Show("rules alone", rules);
-        var both = asked is null ? null : trial.Read(await asked);
+        var both = withModel is null ? null : trial.Read(await withModel);
         if (both is not null)
         {
             DecisionsDisplay.Show("rules and model", both);

@@ -126,7 +126,7 @@ internal static class EvaluateCommand
 
     private static int Run(FraudOptions options, FileInfo? json, CancellationToken cancellation)
     {
-        var gigaflops = Yardstick.MeasureGigaflops(1);
+        var gigaflops = MatrixBenchmark.MeasureGigaflops(1);
         AnsiConsole.MarkupLineInterpolated($"[grey]{gigaflops:F0} GFLOP/s on one thread; {options.Threads} threads[/]");
         var result = new FraudEvaluation(
             options, text => AnsiConsole.MarkupLineInterpolated($"[grey]{text}[/]"), cancellation).Run();
@@ -142,7 +142,7 @@ internal static class EvaluateCommand
     private static int Run(
         RecommendFiles files, TuningOptions options, FileInfo? json, CancellationToken cancellation)
     {
-        var gigaflops = Yardstick.MeasureGigaflops(1);
+        var gigaflops = MatrixBenchmark.MeasureGigaflops(1);
         AnsiConsole.MarkupLineInterpolated($"[grey]{gigaflops:F0} GFLOP/s on one thread; {options.Threads} threads[/]");
         var result = RecommendEvaluation.Run(
             files, options, text => AnsiConsole.MarkupLineInterpolated($"[grey]{text}[/]"), cancellation);

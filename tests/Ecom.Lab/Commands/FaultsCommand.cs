@@ -9,22 +9,22 @@ namespace Ecom.Lab.Commands;
 /// <summary><c>./ecom bench faults</c></summary>
 internal static class FaultsCommand
 {
-    private static readonly Option<int> _events = Whole(
+    private static readonly Option<int> _events = Integer(
         "--events", "Events of a round; each fault gets an equal share.", 100_000);
 
-    private static readonly Option<int> _rounds = BenchOptions.Whole(
-        "--rounds", "How often all faults happen; times are medians.", 1, least: 1, most: 100);
+    private static readonly Option<int> _rounds = BenchOptions.Integer(
+        "--rounds", "How often all faults happen; times are medians.", 1, min: 1, max: 100);
 
-    private static readonly Option<int> _history = BenchOptions.Whole(
-        "--history", "Events of a shop's mix that the system holds first.", 0, least: 0, most: 10_000_000);
+    private static readonly Option<int> _history = BenchOptions.Integer(
+        "--history", "Events of a shop's mix that the system holds first.", 0, min: 0, max: 10_000_000);
 
-    private static readonly Option<int> _rate = Whole("--rate", "Events offered a second.", 800);
+    private static readonly Option<int> _rate = Integer("--rate", "Events offered a second.", 800);
 
-    private static readonly Option<int> _most = Whole(
+    private static readonly Option<int> _maxSeconds = Integer(
         "--max-seconds", "The longest that a recovery may take (deprecated name: --most-seconds).", 30,
         "--most-seconds");
 
-    private static readonly Option<int> _seed = Whole("--seed", "The same seed gives the same stream.", 1);
+    private static readonly Option<int> _seed = Integer("--seed", "The same seed gives the same stream.", 1);
 
     private static readonly Option<string?> _only = new("--only")
     {
@@ -53,7 +53,7 @@ internal static class FaultsCommand
         var command = new Command(
             "faults", "Kills every server and service under load, and recounts: nothing lost, nothing twice.")
         {
-            _events, _rounds, _history, _rate, _most, _seed, _only, _inboxOff, _clean, _keep, _json,
+            _events, _rounds, _history, _rate, _maxSeconds, _seed, _only, _inboxOff, _clean, _keep, _json,
         };
         command.Validators.Add(result =>
         {
@@ -71,7 +71,7 @@ internal static class FaultsCommand
                 Rounds = parsed.GetValue(_rounds),
                 History = parsed.GetValue(_history),
                 Rate = parsed.GetValue(_rate),
-                MostSeconds = parsed.GetValue(_most),
+                MostSeconds = parsed.GetValue(_maxSeconds),
                 Seed = parsed.GetValue(_seed),
                 Clean = parsed.GetValue(_clean),
                 InboxOff = parsed.GetValue(_inboxOff),
@@ -104,7 +104,7 @@ internal static class FaultsCommand
         return result!.IsClean ? 0 : 1;
     }
 
-    private static Option<int> Whole(string name, string description, int value, params string[] aliases)
+    private static Option<int> Integer(string name, string description, int value, params string[] aliases)
     {
         var option = new Option<int>(name, aliases)
         {

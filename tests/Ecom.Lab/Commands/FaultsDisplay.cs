@@ -27,7 +27,7 @@ internal static class FaultsDisplay
             Terminal.Write(string.Create(
                 CultureInfo.InvariantCulture,
                 $"{comparison.Changed:N0} of {comparison.Payments:N0} decisions differ from a clean run "
-                + $"({comparison.Degraded:N0} of them marked degraded), {comparison.Most:N0} of the others may be"));
+                + $"({comparison.Degraded:N0} of them marked degraded), {comparison.MaxChanged:N0} of the others may be"));
         }
 
         foreach (var line in result.Findings.Lines.Concat(result.Comparison?.Lines ?? []))
@@ -77,7 +77,7 @@ internal static class FaultsDisplay
     private static IEnumerable<KeyValuePair<string, BenchTarget>> ComparisonTargets(DecisionComparison? comparison) =>
         comparison is null
             ? []
-            : [new("decisionsChanged", new BenchTarget(comparison.Most, comparison.Most, AtLeast: false))];
+            : [new("decisionsChanged", new BenchTarget(comparison.MaxChanged, comparison.MaxChanged, AtLeast: false))];
 
     private static string Number(double value) => value.ToString("#,0.#", CultureInfo.InvariantCulture);
 }

@@ -9,7 +9,7 @@ internal static class ForecastBenchCommand
 {
     public static Command Create()
     {
-        var products = Whole("--products", "Products, each with a year of sales.", 10_000, least: 100, most: 100_000);
+        var products = Integer("--products", "Products, each with a year of sales.", 10_000, min: 100, max: 100_000);
         var json = Json();
         var command = new Command(
             "forecast",

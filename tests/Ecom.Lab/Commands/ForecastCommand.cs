@@ -24,7 +24,7 @@ internal static class ForecastCommand
 
     private static readonly Option<int> _scale = Number(
         "--scale", 1, "So many times the demo's products and customers, over a year if above 1: only a larger "
-        + "shop teaches trees.", most: 10);
+        + "shop teaches trees.", max: 10);
 
     private static readonly Option<FileInfo?> _train = File(
         "--train", "Instead of a shop: series, a header and lines 'unique_id,t,y'.");
@@ -76,7 +76,7 @@ internal static class ForecastCommand
 
     private static int Run(ParseResult parsed, CancellationToken cancellation)
     {
-        var held = Held(
+        var held = ReadSeries(
             parsed.GetValue(_train),
             parsed.GetValue(_test),
             parsed.GetValue(_info),
@@ -108,13 +108,13 @@ internal static class ForecastCommand
         if (parsed.GetValue(_json) is { } file)
         {
             EvaluationReport.Write(
-                file, "forecast", result, lanes, parsed.GetValue(_seed), Yardstick.MeasureGigaflops(1));
+                file, "forecast", result, lanes, parsed.GetValue(_seed), MatrixBenchmark.MeasureGigaflops(1));
         }
 
         return 0;
     }
 
-    private static (string Name, IReadOnlyList<HeldOutSeries> Series)? Held(
+    private static (string Name, IReadOnlyList<HeldOutSeries> Series)? ReadSeries(
         FileInfo? train, FileInfo? test, FileInfo? info, FileInfo? series, int horizon, int season) =>
         (train, test, series) switch
         {
@@ -134,24 +134,24 @@ internal static class ForecastCommand
             var demo = new ShopOptions { Seed = parsed.GetValue(_seed) };
             var options = scale == 1 ? demo
                 : demo with { Products = scale * demo.Products, Customers = scale * demo.Customers, Days = 365 };
-            return ShopDemand.OfSimulation(
+            return ShopDemand.FromSimulation(
                 options, until?.AddDays(1) ?? DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().UtcDateTime));
         }
 
-        var shop = ShopDemand.OfRetail(sales);
+        var shop = ShopDemand.FromRetail(sales);
         return until is { } day ? shop.Until(day) : shop;
     }
 
     private static Option<FileInfo?> File(string name, string description) => new(name) { Description = description };
 
-    private static Option<int> Number(string name, int value, string description, int most = 10_000)
+    private static Option<int> Number(string name, int value, string description, int max = 10_000)
     {
         var option = new Option<int>(name) { Description = description, DefaultValueFactory = _ => value };
         option.Validators.Add(result =>
         {
-            if (result.GetValueOrDefault<int>() is var given && (given < 1 || given > most))
+            if (result.GetValueOrDefault<int>() is var given && (given < 1 || given > max))
             {
-                result.AddError($"{name} must be 1 to {most:N0}.");
+                result.AddError($"{name} must be 1 to {max:N0}.");
             }
         });
         return option;

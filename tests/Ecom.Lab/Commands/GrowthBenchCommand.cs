@@ -9,8 +9,8 @@ internal static class GrowthBenchCommand
 {
     public static Command Create()
     {
-        var events = Whole("--events", "Events of the short history.", 100_000, least: 1_000, most: 10_000_000);
-        var times = Whole("--times", "How many times as long the long history is.", 100, least: 2, most: 1_000);
+        var events = Integer("--events", "Events of the short history.", 100_000, min: 1_000, max: 10_000_000);
+        var times = Integer("--times", "How many times as long the long history is.", 100, min: 2, max: 1_000);
         var keep = new Option<bool>("--keep") { Description = "Leaves both systems running, to look into them." };
         var resume = new Option<bool>("--resume")
         {

@@ -9,8 +9,8 @@ namespace Ecom.Lab.Commands;
 /// <summary><c>./ecom evaluate inventory</c></summary>
 internal static class InventoryCommand
 {
-    private const int LongestHorizon = 10_000;
-    private const int FewestKnown = 52;
+    private const int MaxHorizon = 10_000;
+    private const int MinHistory = 52;
 
     public static Command Create()
     {
@@ -26,9 +26,9 @@ internal static class InventoryCommand
         };
         horizon.Validators.Add(result =>
         {
-            if (result.GetValueOrDefault<int>() is < 1 or > LongestHorizon)
+            if (result.GetValueOrDefault<int>() is < 1 or > MaxHorizon)
             {
-                result.AddError($"--horizon must be 1 to {LongestHorizon}.");
+                result.AddError($"--horizon must be 1 to {MaxHorizon}.");
             }
         });
         var columns = new PlannedOptions(null);
@@ -43,13 +43,13 @@ internal static class InventoryCommand
         {
             var file = parsed.GetValue(series)!;
             var periods = parsed.GetValue(horizon);
-            var result = columns.PlannedOf(parsed).Length > 0
-                ? OfPlanned(file, columns.Read(parsed, file), periods)
-                : OfSlow(file, periods);
+            var result = columns.GetPlanned(parsed).Length > 0
+                ? EvaluatePlanned(file, columns.Read(parsed, file), periods)
+                : EvaluateSlow(file, periods);
             EvaluationReport.Print(result);
             if (parsed.GetValue(json) is { } target)
             {
-                EvaluationReport.Write(target, "inventory", result, 1, 0, Yardstick.MeasureGigaflops(1));
+                EvaluationReport.Write(target, "inventory", result, 1, 0, MatrixBenchmark.MeasureGigaflops(1));
             }
 
             return 0;
@@ -57,7 +57,7 @@ internal static class InventoryCommand
         return command;
     }
 
-    private static EvaluationResult OfSlow(FileInfo file, int horizon)
+    private static EvaluationResult EvaluateSlow(FileInfo file, int horizon)
     {
         var series = SlowEvaluation.Complete(SeriesFile.Read(file, horizon, season: 1));
         var demand = SlowDemand.Learn(series.Select(one => one.History), horizon);
@@ -70,17 +70,17 @@ internal static class InventoryCommand
     }
 
     // A year of weekly data is needed to establish the usual level.
-    private static EvaluationResult OfPlanned(FileInfo file, IReadOnlyList<PlannedSeries> all, int horizon)
+    private static EvaluationResult EvaluatePlanned(FileInfo file, IReadOnlyList<PlannedSeries> all, int horizon)
     {
-        PlannedSeries[] series = [.. all.Where(one => one.Units.Length >= FewestKnown + horizon)];
+        PlannedSeries[] series = [.. all.Where(one => one.Units.Length >= MinHistory + horizon)];
         if (series.Length == 0)
         {
-            throw new SetupException($"{file.Name}: no series has {FewestKnown} periods before the last {horizon}.");
+            throw new SetupException($"{file.Name}: no series has {MinHistory} periods before the last {horizon}.");
         }
 
         var orders = new PlannedOrders(
             series, series.Max(one => one.Periods[^1]) - horizon, InventoryEvaluation.Level);
         return new InventoryEvaluation(file.Name, [.. series.Select(one => one.Units)], horizon).Run(
-            "planned", "where prices and promotions are known", orders.LevelOf);
+            "planned", "where prices and promotions are known", orders.GetLevel);
     }
 }

@@ -36,7 +36,7 @@ internal static class LifetimeCommand
             EvaluationReport.Print(result);
             if (parsed.GetValue(json) is { } target)
             {
-                EvaluationReport.Write(target, "lifetime", result, 1, 0, Yardstick.MeasureGigaflops(1));
+                EvaluationReport.Write(target, "lifetime", result, 1, 0, MatrixBenchmark.MeasureGigaflops(1));
             }
 
             return 0;

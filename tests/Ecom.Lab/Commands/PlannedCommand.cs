@@ -36,7 +36,7 @@ internal static class PlannedCommand
                 EvaluationReport.Print(result);
                 if (parsed.GetValue(json) is { } target)
                 {
-                    EvaluationReport.Write(target, "planned", result, 1, 1, Yardstick.MeasureGigaflops(1));
+                    EvaluationReport.Write(target, "planned", result, 1, 1, MatrixBenchmark.MeasureGigaflops(1));
                 }
 
                 return 0;

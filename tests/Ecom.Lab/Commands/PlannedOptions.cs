@@ -39,12 +39,12 @@ internal sealed class PlannedOptions(string? planned)
     }
 
     /// <summary>The planned columns; empty if none are named.</summary>
-    public string[] PlannedOf(ParseResult parsed) =>
+    public string[] GetPlanned(ParseResult parsed) =>
         [.. (parsed.GetValue(_planned) ?? "")
             .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Distinct()];
 
     /// <exception cref="SetupException">The file is missing or has an invalid format.</exception>
     public IReadOnlyList<PlannedSeries> Read(ParseResult parsed, FileInfo file) => PlannedSeries.Read(
-        file, parsed.GetValue(_time)!, parsed.GetValue(_value)!, PlannedOf(parsed), parsed.GetValue(_within));
+        file, parsed.GetValue(_time)!, parsed.GetValue(_value)!, GetPlanned(parsed), parsed.GetValue(_within));
 }

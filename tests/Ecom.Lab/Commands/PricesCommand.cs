@@ -35,7 +35,7 @@ internal static class PricesCommand
         command.SetAction(parsed =>
         {
             var result = parsed.GetValue(series) is { } file
-                ? new EffectsEvaluation(file.Name, columns.PlannedOf(parsed), columns.Read(parsed, file)).Run()
+                ? new EffectsEvaluation(file.Name, columns.GetPlanned(parsed), columns.Read(parsed, file)).Run()
                 : new PricesEvaluation(
                     PricedShop.Generate(new PricedShopOptions { Seed = parsed.GetValue(seed) }, _lastDay),
                     $"simulated shop {parsed.GetValue(seed)}").Run();
@@ -43,7 +43,7 @@ internal static class PricesCommand
             if (parsed.GetValue(json) is { } target)
             {
                 EvaluationReport.Write(
-                    target, "prices", result, 1, parsed.GetValue(seed), Yardstick.MeasureGigaflops(1));
+                    target, "prices", result, 1, parsed.GetValue(seed), MatrixBenchmark.MeasureGigaflops(1));
             }
 
             return 0;

@@ -61,20 +61,20 @@ internal static class PropensityCommand
     private static int Run(ParseResult parsed, CancellationToken cancellation)
     {
         var file = parsed.GetValue(_log);
-        var recipe = new CustomerRecipe
+        var config = new CustomerTrainingConfig
         {
             Days = parsed.GetValue(_days) is >= 1 and <= 366 and var ahead
                 ? ahead : throw new SetupException("--days must be 1 to 366."),
-            Threads = ClassifyCommand.ThreadsOf(parsed.GetValue(_threads)),
+            Threads = ClassifyCommand.ValidateThreads(parsed.GetValue(_threads)),
             Seed = parsed.GetValue(_seed),
         };
         var result = new PropensityEvaluation(
-            recipe, text => AnsiConsole.MarkupLineInterpolated($"[grey]{text}[/]"))
+            config, text => AnsiConsole.MarkupLineInterpolated($"[grey]{text}[/]"))
             .Run(
-                file is not null ? CustomerPasts.OfRetail(file)
-                    : CustomerPasts.OfSimulation(
-                        recipe.Seed,
-                        HistoryPerDay * recipe.Days,
+                file is not null ? CustomerHistories.FromRetail(file)
+                    : CustomerHistories.FromSimulation(
+                        config.Seed,
+                        HistoryPerDay * config.Days,
                         TimeProvider.System.GetUtcNow().UtcDateTime.Date),
                 parsed.GetValue(_cut),
                 cancellation);
@@ -82,7 +82,7 @@ internal static class PropensityCommand
         if (parsed.GetValue(_json) is { } target)
         {
             EvaluationReport.Write(
-                target, "propensity", result, recipe.Threads, recipe.Seed, Yardstick.MeasureGigaflops(1));
+                target, "propensity", result, config.Threads, config.Seed, MatrixBenchmark.MeasureGigaflops(1));
         }
 
         return 0;

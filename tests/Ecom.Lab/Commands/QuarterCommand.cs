@@ -58,7 +58,7 @@ internal static class QuarterCommand
         if (parsed.GetValue(_json) is { } target)
         {
             EvaluationReport.Write(
-                target, "quarter", result, lanes, parsed.GetValue(_seed), Yardstick.MeasureGigaflops(1));
+                target, "quarter", result, lanes, parsed.GetValue(_seed), MatrixBenchmark.MeasureGigaflops(1));
         }
 
         return 0;
@@ -68,12 +68,12 @@ internal static class QuarterCommand
     {
         if (sales is null)
         {
-            return ShopDemand.OfSimulation(
+            return ShopDemand.FromSimulation(
                 new ShopOptions { Seed = seed },
                 until?.AddDays(1) ?? DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().UtcDateTime));
         }
 
-        var shop = ShopDemand.OfRetailShelves(sales);
+        var shop = ShopDemand.FromRetailWithoutBulk(sales);
         return until is { } day ? shop.Until(day) : shop;
     }
 }

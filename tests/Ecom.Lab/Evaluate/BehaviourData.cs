@@ -61,7 +61,7 @@ internal sealed class BehaviourData(
         return new RankingData
         {
             Known = Set(names, bought),
-            Wanted = RankingData.Matrix(wanted, users.Count, items.Count),
+            Validation = RankingData.Matrix(wanted, users.Count, items.Count),
             All = Set(names, [.. bought, .. wanted]),
             Test = RankingData.Matrix(test, users.Count, items.Count),
             ExcludedWhileTuning = RankingData.Matrix(bought, users.Count, items.Count),
@@ -74,7 +74,7 @@ internal sealed class BehaviourData(
         var pairs = names.SelectMany((kind, at) =>
             (kind == Bought ? bought : IsImplied(kind) ? [.. kinds[kind], .. bought] : kinds[kind])
             .Select(pair => (pair.User, pair.Item + (at * items.Count)))).ToArray();
-        return TrainingSet.Of(RankingData.Matrix(pairs, users.Count, names.Length * items.Count), items.Ids) with
+        return TrainingSet.Create(RankingData.Matrix(pairs, users.Count, names.Length * items.Count), items.Ids) with
         {
             Kinds = names,
         };

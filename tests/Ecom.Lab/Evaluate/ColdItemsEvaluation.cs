@@ -15,7 +15,7 @@ namespace Ecom.Lab.Evaluate;
 internal static class ColdItemsEvaluation
 {
     public const string Content = "content";
-    private const int Places = 20;
+    private const int TopK = 20;
     private const double ColdShare = 0.2;
 
     private delegate void Score(int[] history, float[] scores);
@@ -30,7 +30,7 @@ internal static class ColdItemsEvaluation
     {
         var (ids, users) = ReadSequences(sequences);
         var matrix = ReadAttributes(attributes, ids);
-        var described = Enumerable.Range(0, ids.Count).Count(item => matrix.ItemsOf(item).Length > 0);
+        var described = Enumerable.Range(0, ids.Count).Count(item => matrix.GetItems(item).Length > 0);
         report($"{described:N0} of {ids.Count:N0} items have attributes");
         if (described == 0)
         {
@@ -82,10 +82,10 @@ internal static class ColdItemsEvaluation
 
             score(known[user], scores);
             HashSet<int> seen = [.. known[user]];
-            var found = targets.Count(target => Rank(target, item => cold[item]) <= Places);
+            var found = targets.Count(target => Rank(target, item => cold[item]) <= TopK);
             recall += (double)found / targets.Length;
             hits += found > 0 ? 1 : 0;
-            overall += (double)targets.Count(target => Rank(target, item => !seen.Contains(item)) <= Places)
+            overall += (double)targets.Count(target => Rank(target, item => !seen.Contains(item)) <= TopK)
                 / targets.Length;
             count++;
         }
@@ -99,14 +99,14 @@ internal static class ColdItemsEvaluation
         };
 
         // Break ties randomly, so that a baseline with constant scores performs at chance level.
-        int Rank(int target, Func<int, bool> stands)
+        int Rank(int target, Func<int, bool> isCandidate)
         {
             var rank = 1;
-            for (var item = 0; item < scores.Length && rank <= Places; item++)
+            for (var item = 0; item < scores.Length && rank <= TopK; item++)
             {
                 var before = scores[item] > scores[target]
                     || (scores[item] == scores[target] && noise[item] > noise[target]);
-                rank += before && stands(item) ? 1 : 0;
+                rank += before && isCandidate(item) ? 1 : 0;
             }
 
             return rank;
@@ -130,7 +130,7 @@ internal static class ColdItemsEvaluation
         var (sums, holders) = (new double[matrix.ItemCount], new int[matrix.ItemCount]);
         for (var item = 0; item < counts.Length; item++)
         {
-            foreach (var attribute in cold[item] ? [] : matrix.ItemsOf(item))
+            foreach (var attribute in cold[item] ? [] : matrix.GetItems(item))
             {
                 sums[attribute] += counts[item];
                 holders[attribute]++;
@@ -140,7 +140,7 @@ internal static class ColdItemsEvaluation
         var scores = new float[counts.Length];
         for (var item = 0; item < counts.Length; item++)
         {
-            var own = matrix.ItemsOf(item);
+            var own = matrix.GetItems(item);
             foreach (var attribute in own)
             {
                 scores[item] += (float)(sums[attribute] / Math.Max(1, holders[attribute]) / own.Length);
@@ -189,10 +189,10 @@ internal static class ColdItemsEvaluation
         {
             return JsonSerializer.Deserialize<Dictionary<string, JsonElement[]>>(text) ?? [];
         }
-        catch (JsonException broken)
+        catch (JsonException error)
         {
             throw new SetupException(
-                $"{path} line {broken.LineNumber + 1}: not a JSON object of item to list ({broken.Message}).", broken);
+                $"{path} line {error.LineNumber + 1}: not a JSON object of item to list ({error.Message}).", error);
         }
     }
 }

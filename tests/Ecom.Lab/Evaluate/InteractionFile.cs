@@ -7,23 +7,23 @@ namespace Ecom.Lab.Evaluate;
 /// <summary>Lines <c>user item item …</c>, separated by tabs where a line has one, else by blanks or commas.</summary>
 internal static class InteractionFile
 {
-    private const int LongestId = 100;
+    private const int MaxIdLength = 100;
     private const int Sampled = 1_000;
-    private const int FewestRatings = 20;
-    private const int HighestRating = 10;
+    private const int MinRatings = 20;
+    private const int MaxRating = 10;
 
     /// <summary>The users' items in the order of the file; ids are added to the indexes.</summary>
     /// <exception cref="SetupException">An id is too long, or the file holds nothing.</exception>
     public static List<(int User, int Item)> Read(string path, IdIndex users, IdIndex items)
     {
-        RefuseRatings(path);
+        RejectRatings(path);
         var pairs = new List<(int, int)>();
         foreach (var (number, text) in TextLines.Read(path))
         {
             var fields = Fields(text);
-            if (Array.Find(fields, field => field.Length > LongestId) is not null)
+            if (Array.Find(fields, field => field.Length > MaxIdLength) is not null)
             {
-                throw new SetupException($"{path}, line {number}: an id of more than {LongestId} characters.");
+                throw new SetupException($"{path}, line {number}: an id of more than {MaxIdLength} characters.");
             }
 
             // A user without items is skipped and is not an error.
@@ -39,7 +39,7 @@ internal static class InteractionFile
     }
 
     // Without this check, a ratings table would be accepted, with its ratings, times and header read as items.
-    private static void RefuseRatings(string path)
+    private static void RejectRatings(string path)
     {
         var lines = TextLines.Read(path).Take(Sampled)
             .Select(line => line.Text.Split((char[])[' ', ',', ';', '\t', ':'], StringSplitOptions.RemoveEmptyEntries))
@@ -49,11 +49,11 @@ internal static class InteractionFile
             && lines[0].Any(field => field.Contains("rating", StringComparison.OrdinalIgnoreCase))
             && !lines[0].Any(IsNumber) && lines[1..].Count(fields => fields.Skip(2).Any(IsNumber)) * 2 >= lines.Length;
         var rows = isNamed ? lines[1..] : lines;
-        var ratings = rows.Where(fields => fields.Length is 3 or 4).Select(fields => RatingOf(fields[2])).ToArray();
-        var looksSo = rows.Length >= FewestRatings && ratings.Length == rows.Length && !ratings.Contains(-1)
-            && ratings.Distinct().Count() <= 2 * HighestRating
+        var ratings = rows.Where(fields => fields.Length is 3 or 4).Select(fields => ParseRating(fields[2])).ToArray();
+        var looksLikeRatings = rows.Length >= MinRatings && ratings.Length == rows.Length && !ratings.Contains(-1)
+            && ratings.Distinct().Count() <= 2 * MaxRating
             && rows.Select(fields => fields[1]).Distinct().Count() > ratings.Distinct().Count();
-        if (isNamed || looksSo)
+        if (isNamed || looksLikeRatings)
         {
             throw new SetupException($"{path}: these are ratings, 'user item rating', not lists of items. "
                 + "Use --ratings for them.");
@@ -62,9 +62,9 @@ internal static class InteractionFile
 
     private static bool IsNumber(string field) => NumberText.TryRead(field.Trim('"'), '.', out _);
 
-    private static decimal RatingOf(string field) =>
+    private static decimal ParseRating(string field) =>
         decimal.TryParse(field, NumberStyles.Float, CultureInfo.InvariantCulture, out var rating)
-            && rating is >= 0 and <= HighestRating ? rating : -1;
+            && rating is >= 0 and <= MaxRating ? rating : -1;
 
     private static string[] Fields(string text)
     {

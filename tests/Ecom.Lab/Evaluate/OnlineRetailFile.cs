@@ -17,7 +17,7 @@ internal static class OnlineRetailFile
     {
         var mapping = keepCase ? _mapping with { Capitals = new Dictionary<string, string>() } : _mapping;
         var lines = new List<RetailLine>();
-        foreach (var table in Recognition.Of([TableFile.Open(path)], [mapping]))
+        foreach (var table in MappingDetector.Detect([TableFile.Open(path)], [mapping]))
         {
             if (table.Mapping != mapping)
             {
@@ -26,10 +26,10 @@ internal static class OnlineRetailFile
                     + "InvoiceNo, StockCode, Description, Quantity, InvoiceDate, UnitPrice, CustomerID, Country.");
             }
 
-            var records = table.Read((line, reason) => throw Bad(table, line, reason)).ToList();
-            table.Point = table.Spelling.Point ?? throw Bad(table, 1, $"{table.Spelling.OpenNumber} may be thousands");
-            table.Dates = table.Spelling.Dates
-                ?? throw Bad(table, 1, $"{table.Spelling.OpenDate} may begin with day or month; write 2011-12-31");
+            var records = table.Read((line, reason) => throw Error(table, line, reason)).ToList();
+            table.DecimalSeparator = table.Formats.DecimalSeparator ?? throw Error(table, 1, $"{table.Formats.AmbiguousNumber} may be thousands");
+            table.Dates = table.Formats.Dates
+                ?? throw Error(table, 1, $"{table.Formats.AmbiguousDate} may begin with day or month; write 2011-12-31");
             lines.EnsureCapacity(lines.Count + records.Count);
             lines.AddRange(records.Select(ToLine));
         }
@@ -39,15 +39,15 @@ internal static class OnlineRetailFile
 
     private static RetailLine ToLine(Record row)
     {
-        var faults = new Faults();
-        var quantity = row.Number(Targets.Quantity, faults);
-        var at = row.Time(Targets.Time, faults);
-        var price = row.Number(Targets.Price, faults);
+        var errors = new RowErrors();
+        var quantity = row.Number(Targets.Quantity, errors);
+        var at = row.Time(Targets.Time, errors);
+        var price = row.Number(Targets.Price, errors);
         var code = row[Targets.Product];
-        if (faults.Found.Count > 0 || quantity is null || at is null || price is null || code is null
+        if (errors.Found.Count > 0 || quantity is null || at is null || price is null || code is null
             || row.Key.Length == 0)
         {
-            throw Bad(row.Table, row.Line, faults.Found.Select(fault => fault.Reason).FirstOrDefault(
+            throw Error(row.Table, row.Line, errors.Found.Select(error => error.Reason).FirstOrDefault(
                 "invoice, stock code, quantity, date and price are needed"));
         }
 
@@ -64,6 +64,6 @@ internal static class OnlineRetailFile
         };
     }
 
-    private static SetupException Bad(MappedTable table, int line, string reason) =>
+    private static SetupException Error(MappedTable table, int line, string reason) =>
         new($"{table.Table.Name} line {line}: {reason}.");
 }

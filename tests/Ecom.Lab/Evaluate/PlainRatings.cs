@@ -13,7 +13,7 @@ internal static class PlainRatings
     private static readonly string[] _separators = ["::", "\t", ","];
 
     /// <summary>Returns the fields of each line; null if the file has a different format.</summary>
-    public static IEnumerable<(int Line, string[] Fields)>? Of(string path)
+    public static IEnumerable<(int Line, string[] Fields)>? TryRead(string path)
     {
         try
         {

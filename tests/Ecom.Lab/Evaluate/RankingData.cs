@@ -10,7 +10,7 @@ internal sealed record RankingData
     public required TrainingSet Known { get; init; }
 
     /// <summary>The validation data.</summary>
-    public required Interactions Wanted { get; init; }
+    public required Interactions Validation { get; init; }
 
     /// <summary>The training and validation data, on which the final models are fitted.</summary>
     public required TrainingSet All { get; init; }
@@ -29,21 +29,21 @@ internal sealed record RankingData
     /// <param name="valid">The validation file; null to draw a random tenth of the training data.</param>
     /// <param name="test">File of the test part.</param>
     /// <param name="seed">Seed of the draw.</param>
-    public static RankingData OfSplit(string train, string? valid, string test, int seed)
+    public static RankingData FromSplit(string train, string? valid, string test, int seed)
     {
         var (users, items) = (new IdIndex(), new IdIndex());
         var known = InteractionFile.Read(train, users, items);
-        List<(int, int)> wanted;
+        List<(int, int)> validation;
         if (valid is null)
         {
             var random = new Random(seed);
-            wanted = [];
+            validation = [];
             known = known.FindAll(pair =>
             {
                 var isKept = random.Next(10) != 0;
                 if (!isKept)
                 {
-                    wanted.Add(pair);
+                    validation.Add(pair);
                 }
 
                 return isKept;
@@ -51,25 +51,25 @@ internal sealed record RankingData
         }
         else
         {
-            wanted = InteractionFile.Read(valid, users, items);
+            validation = InteractionFile.Read(valid, users, items);
         }
 
         var final = InteractionFile.Read(test, users, items);
         return new RankingData
         {
-            Known = TrainingSet.Of(Matrix(known, users.Count, items.Count), items.Ids),
-            Wanted = Matrix(wanted, users.Count, items.Count),
-            All = TrainingSet.Of(Matrix([.. known, .. wanted], users.Count, items.Count), items.Ids),
+            Known = TrainingSet.Create(Matrix(known, users.Count, items.Count), items.Ids),
+            Validation = Matrix(validation, users.Count, items.Count),
+            All = TrainingSet.Create(Matrix([.. known, .. validation], users.Count, items.Count), items.Ids),
             Test = Matrix(final, users.Count, items.Count),
         };
     }
 
     /// <summary>Reads histories in time order: the last item is the test, the one before the validation.</summary>
-    public static RankingData OfSequences(string path)
+    public static RankingData FromSequences(string path)
     {
         var (users, items) = (new IdIndex(), new IdIndex());
         var pairs = InteractionFile.Read(path, users, items);
-        var (known, wanted, test) = (new List<(int, int)>(), new List<(int, int)>(), new List<(int, int)>());
+        var (known, validation, test) = (new List<(int, int)>(), new List<(int, int)>(), new List<(int, int)>());
         foreach (var sequence in pairs.GroupBy(pair => pair.User))
         {
             var all = sequence.ToArray();
@@ -80,7 +80,7 @@ internal sealed record RankingData
             }
 
             known.AddRange(all[..^2]);
-            wanted.Add(all[^2]);
+            validation.Add(all[^2]);
             test.Add(all[^1]);
         }
 
@@ -93,8 +93,8 @@ internal sealed record RankingData
         return new RankingData
         {
             Known = Ordered(known, users, items),
-            Wanted = Matrix(wanted, users.Count, items.Count),
-            All = Ordered([.. known, .. wanted], users, items),
+            Validation = Matrix(validation, users.Count, items.Count),
+            All = Ordered([.. known, .. validation], users, items),
             Test = Matrix(test, users.Count, items.Count),
         };
     }

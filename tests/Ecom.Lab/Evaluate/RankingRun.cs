@@ -27,12 +27,12 @@ internal sealed class RankingRun(
         ReportCost();
         var rows = new List<EvaluatedModel>
         {
-            Measure("popularity", () => new Recipe("popularity", new Dictionary<string, double>())
+            Measure("popularity", () => new MethodConfig("popularity", new Dictionary<string, double>())
                 .Fit(data.All, options.Threads, options.Seed, cancellation)),
-            Measure("item-knn", () => new Recipe("item-knn", new Dictionary<string, double>())
+            Measure("item-knn", () => new MethodConfig("item-knn", new Dictionary<string, double>())
                 .Fit(data.All, options.Threads, options.Seed, cancellation)),
             // The settings that other libraries are timed with.
-            Measure("als, 64 factors, 15 iterations", () => new Recipe(
+            Measure("als, 64 factors, 15 iterations", () => new MethodConfig(
                 "als", new Dictionary<string, double> { ["iterations"] = 15 })
                 .Fit(data.All, options.Threads, options.Seed, cancellation)),
         };
@@ -42,7 +42,7 @@ internal sealed class RankingRun(
         var (started, limit) = (TimeProvider.System.GetTimestamp(), 10 * options.Budget);
         var tuned = RecommenderTuning.Tune(
             data.Known,
-            data.Wanted,
+            data.Validation,
             data.ExcludedWhileTuning,
             options with { Brake = () => TimeProvider.System.GetElapsedTime(started) > limit },
             new Reported(report),
@@ -51,7 +51,7 @@ internal sealed class RankingRun(
         foreach (var single in tuned.Single)
         {
             rows.Add(Measure(
-                "tuned " + single.Recipe, () => Faded(single.Recipe, tuned.Recency), single.Recipe.Parameters));
+                "tuned " + single.Recipe, () => WithRecency(single.Recipe, tuned.Recency), single.Recipe.Parameters));
         }
 
         meter = new Meter();
@@ -66,9 +66,9 @@ internal sealed class RankingRun(
 
     private void ReportCost()
     {
-        foreach (var (model, cost) in RecommenderTuning.Predict(DataShape.Of(data.Known.Matrix), options))
+        foreach (var (model, cost) in RecommenderTuning.EstimateCost(DataShape.Measure(data.Known.Matrix), options))
         {
-            report($"{model}: about {cost.TimeAt(Yardstick.MeasureGigaflops(1) * 1e9).TotalSeconds:F1} s of a core and "
+            report($"{model}: about {cost.TimeAt(MatrixBenchmark.MeasureGigaflops(1) * 1e9).TotalSeconds:F1} s of a core and "
                 + $"{cost.Bytes >> 20} MiB" + (model == Default ? " for the search and its result" : " a fit"));
         }
     }
@@ -77,10 +77,10 @@ internal sealed class RankingRun(
     private EvaluatedModel MeasureDiverse(IRecommender blend, (double Wall, double Cpu) fitted)
     {
         var wanted = new float[data.All.ItemIds.Count];
-        new Recipe("popularity", new Dictionary<string, double>())
+        new MethodConfig("popularity", new Dictionary<string, double>())
             .Fit(data.All, options.Threads, options.Seed, cancellation)
             .Score(History.Empty, wanted);
-        var popular = Diversity.PopularOf(wanted);
+        var popular = Diversity.FindPopular(wanted);
         return Measure(Diverse, fitted, (users, excluded) => Ranking.AllDiverse(
             blend,
             data.All.Histories,
@@ -109,8 +109,8 @@ internal sealed class RankingRun(
     }
 
     // Use a blend of one, so that a single method gets the same recency decay as the blend.
-    private IRecommender Faded(Recipe recipe, float recency) => new Blend(
-        [recipe.Fit(data.All, options.Threads, options.Seed, cancellation)], [1], recency);
+    private IRecommender WithRecency(MethodConfig config, float recency) => new Blend(
+        [config.Fit(data.All, options.Threads, options.Seed, cancellation)], [1], recency);
 
     private EvaluatedModel Measure(
         string name, Func<IRecommender> fit, IReadOnlyDictionary<string, double>? parameters = null)
@@ -128,7 +128,7 @@ internal sealed class RankingRun(
         string name, (double Wall, double Cpu) fitted, Func<int[], Interactions, int[][]> rank)
     {
         var meter = new Meter();
-        var metrics = RankingScores.Of(data, rank, meter);
+        var metrics = RankingScores.Compute(data, rank, meter);
         report($"{name}: " + string.Join(", ", metrics.Select(metric => $"{metric.Key} {metric.Value:F4}")));
         return new EvaluatedModel(name, metrics, fitted.Wall, fitted.Cpu, meter.WallSeconds);
     }

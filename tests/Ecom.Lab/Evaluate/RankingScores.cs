@@ -14,16 +14,16 @@ internal static class RankingScores
     /// <summary>
     /// Ranks items for every test user and computes the metrics. The meter measures the ranking time.
     /// </summary>
-    public static Dictionary<string, double> Of(RankingData data, Func<int[], Interactions, int[][]> rank, Meter meter)
+    public static Dictionary<string, double> Compute(RankingData data, Func<int[], Interactions, int[][]> rank, Meter meter)
     {
         var users = Enumerable.Range(0, data.Test.UserCount)
-            .Where(user => data.Test.ItemsOf(user).Length > 0).ToArray();
+            .Where(user => data.Test.GetItems(user).Length > 0).ToArray();
         var lists = rank(users, data.ExcludedInTest ?? data.All.Matrix);
         var seconds = meter.WallSeconds;
         var (ndcg10, hits10, recall20, ndcg20) = (0.0, 0.0, 0.0, 0.0);
         for (var at = 0; at < users.Length; at++)
         {
-            var relevant = new HashSet<int>([.. data.Test.ItemsOf(users[at])]);
+            var relevant = new HashSet<int>([.. data.Test.GetItems(users[at])]);
             ndcg10 += RankingMetrics.Ndcg(lists[at], relevant, Short);
             hits10 += RankingMetrics.HitRate(lists[at], relevant, Short);
             recall20 += RankingMetrics.Recall(lists[at], relevant, Long);

@@ -25,8 +25,8 @@ internal sealed record RatingsFile(int[] Users, int[] Items, float[] Values, int
     {
         var (userIndex, itemIndex) = (new IdIndex(), new IdIndex());
         var (users, items, values) = (new List<int>(), new List<int>(), new List<float>());
-        var rows = PlainRatings.Of(path) ?? FieldRows.Of(TableFile.Open(path)[0]);
-        var point = PointOf(rows, path, report);
+        var rows = PlainRatings.TryRead(path) ?? FieldRows.Read(TableFile.Open(path)[0]);
+        var point = DetectSeparator(rows, path, report);
         var isFirst = true;
         foreach (var (number, fields) in rows)
         {
@@ -57,15 +57,15 @@ internal sealed record RatingsFile(int[] Users, int[] Items, float[] Values, int
     public static bool IsHeader(string[] fields) => fields[2].Contains("rating", StringComparison.OrdinalIgnoreCase);
 
     // Ratings are never in the thousands, so an ambiguous 1.250 is a decimal.
-    private static char PointOf(IEnumerable<(int Line, string[] Fields)> rows, string path, Action<string>? report)
+    private static char DetectSeparator(IEnumerable<(int Line, string[] Fields)> rows, string path, Action<string>? report)
     {
-        var spelling = new Spelling();
+        var formats = new FormatDetector();
         foreach (var (_, fields) in rows)
         {
-            spelling.SeeNumber(fields.ElementAtOrDefault(2));
+            formats.ObserveNumber(fields.ElementAtOrDefault(2));
         }
 
-        return spelling.AssumePoint(path, report);
+        return formats.AssumePoint(path, report);
     }
 
     private static float Value(string field, char point, string path, int number) =>

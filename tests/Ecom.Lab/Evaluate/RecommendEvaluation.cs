@@ -41,7 +41,7 @@ internal static class RecommendEvaluation
         return files switch
         {
             { Ratings: { } ratings } => new(
-                NameOf(ratings),
+                GetName(ratings),
                 RatingsEvaluation.Factorisation,
                 RatingsEvaluation.Run(
                     RatingsFile.Read(ratings, report), options.Seed, report, cancellation: cancellation))
@@ -49,36 +49,36 @@ internal static class RecommendEvaluation
                 Use = "served once the trainer ratings has made it",
             },
             { AreSessions: true, Train: { } train, Test: { } test } => new(
-                NameOf(train),
+                GetName(train),
                 SessionsEvaluation.Blend,
                 new SessionsEvaluation(options.Threads, report, cancellation).Run(train, test))
             {
                 Use = "best here, but served by no service",
             },
             { Sequences: { } sequences, Attributes: { } attributes } => new(
-                NameOf(sequences),
+                GetName(sequences),
                 ColdItemsEvaluation.Content,
                 ColdItemsEvaluation.Run(sequences, attributes, options.Seed, report))
             {
                 Use = "served as a part of the blend",
             },
-            { Behaviours: { } behaviours, Test: { } test } => Behaved(
+            { Behaviours: { } behaviours, Test: { } test } => RunBehaviours(
                 test, BehaviourData.Read(behaviours, files.Valid, test), options, report, cancellation),
-            { Sequences: { } sequences } => Ranked(sequences, RankingData.OfSequences(sequences)),
+            { Sequences: { } sequences } => Ranked(sequences, RankingData.FromSequences(sequences)),
             { Train: { } train, Test: { } test } => Ranked(
-                train, RankingData.OfSplit(train, files.Valid, test, options.Seed)),
+                train, RankingData.FromSplit(train, files.Valid, test, options.Seed)),
             _ => throw new SetupException("Nothing to measure: give --train and --test, --sequences, --ratings, or "
                 + "--behaviours with --valid and --test."),
         };
 
         EvaluationResult Ranked(string path, RankingData data) => new(
-            NameOf(path), RankingRun.Default, new RankingRun(data, options, report, cancellation).Run());
+            GetName(path), RankingRun.Default, new RankingRun(data, options, report, cancellation).Run());
     }
 
-    private static EvaluationResult Behaved(
+    private static EvaluationResult RunBehaviours(
         string path, BehaviourData data, TuningOptions options, Action<string> report, CancellationToken cancellation)
         => new(
-            NameOf(path),
+            GetName(path),
             RankingRun.Default,
             [
                 .. new RankingRun(data.BuysOnly, options, report, cancellation).Run()
@@ -86,6 +86,6 @@ internal static class RecommendEvaluation
                 .. new RankingRun(data.AllKinds, options, report, cancellation).Run(),
             ]);
 
-    private static string NameOf(string path) =>
+    private static string GetName(string path) =>
         Path.GetFileName(Path.GetDirectoryName(Path.GetFullPath(path))) ?? path;
 }

@@ -14,7 +14,7 @@ namespace Ecom.Lab.Evaluate;
 internal sealed class SessionsEvaluation(int threads, Action<string> report, CancellationToken cancellation)
 {
     public const string Blend = "blend";
-    private const int MostValidation = 4_000;
+    private const int MaxValidation = 4_000;
     private static readonly float[] _factors = [0, 0.5f, 0.8f, 1.25f, 2];
     private static readonly Family[] _families =
     [
@@ -50,10 +50,10 @@ internal sealed class SessionsEvaluation(int threads, Action<string> report, Can
         var all = SessionFile.Read(trainPath, index, grow: true);
         var test = SessionFile.Read(testPath, index, grow: false);
         var held = Math.Max(1, all.Count / 10);
-        var validation = all[^held..].Take(MostValidation).ToList();
+        var validation = all[^held..].Take(MaxValidation).ToList();
         var part = Sessions.Create(index.Count, all[..^held]);
         var chosen = Array.ConvertAll(_families, family => Choose(family, part, index.Ids, validation));
-        var weights = Weigh([.. chosen.Select(one => one.Model)], validation, index.Count);
+        var weights = TuneWeights([.. chosen.Select(one => one.Model)], validation, index.Count);
 
         var train = Sessions.Create(index.Count, all);
         var rows = new List<EvaluatedModel>();
@@ -119,7 +119,7 @@ internal sealed class SessionsEvaluation(int threads, Action<string> report, Can
     }
 
     // Coordinate search from equal weights, keeping each change that increases HR@10 + MRR@20 on validation.
-    private float[] Weigh(IRecommender[] models, List<int[]> validation, int items)
+    private float[] TuneWeights(IRecommender[] models, List<int[]> validation, int items)
     {
         var sample = validation.Where((_, at) => at % 2 == 0).ToList();
         var weights = models.Select(_ => 1f).ToArray();
@@ -199,10 +199,10 @@ internal sealed class SessionsEvaluation(int threads, Action<string> report, Can
                 own[item] = 0;
             }
 
-            var most = TensorPrimitives.Max<float>(own);
-            if (most > 0)
+            var max = TensorPrimitives.Max<float>(own);
+            if (max > 0)
             {
-                TensorPrimitives.MultiplyAdd(own, weights[at] / most, sum, sum);
+                TensorPrimitives.MultiplyAdd(own, weights[at] / max, sum, sum);
             }
         }
 

@@ -26,7 +26,7 @@ internal static class BackendAddresses
             return given;
         }
 
-        if (await DockerAnswersAsync())
+        if (await IsDockerAvailableAsync())
         {
             return await FromContainersAsync();
         }
@@ -63,7 +63,7 @@ internal static class BackendAddresses
         };
     }
 
-    private static async Task<bool> DockerAnswersAsync()
+    private static async Task<bool> IsDockerAvailableAsync()
     {
         var host = Environment.GetEnvironmentVariable("DOCKER_HOST");
         if (!string.IsNullOrEmpty(host) && !host.StartsWith("unix://", StringComparison.Ordinal))

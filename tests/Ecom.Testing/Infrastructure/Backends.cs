@@ -125,19 +125,19 @@ public sealed class Backends : IAsyncLifetime
 
     /// <summary>Borrows a virtual host that has no messages but may already have the service's queues.</summary>
     /// <param name="service">For example <c>forecasting</c>.</param>
-    public async Task<LentVirtualHost> BorrowVirtualHostAsync(string service)
+    public async Task<PooledVirtualHost> BorrowVirtualHostAsync(string service)
     {
         using var client = ManagementClient();
-        return await LentVirtualHost.TakeAsync(service, client, CreateVirtualHostAsync);
+        return await PooledVirtualHost.TakeAsync(service, client, CreateVirtualHostAsync);
     }
 
     /// <summary>Whether a queue of a virtual host exists and is bound to an exchange.</summary>
     public async Task<bool> IsBoundAsync(Uri virtualHost, string exchange, string queue)
     {
         using var client = ManagementClient();
-        using var answer = await client.GetAsync($"api/bindings{virtualHost.AbsolutePath}/e/{exchange}/q/{queue}");
-        return answer.StatusCode != HttpStatusCode.NotFound
-            && await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<object[]>() is [_, ..];
+        using var response = await client.GetAsync($"api/bindings{virtualHost.AbsolutePath}/e/{exchange}/q/{queue}");
+        return response.StatusCode != HttpStatusCode.NotFound
+            && await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<object[]>() is [_, ..];
     }
 
     /// <summary>Starts a dedicated broker that the class may stop and restart.</summary>

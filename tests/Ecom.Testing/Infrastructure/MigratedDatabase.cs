@@ -3,8 +3,8 @@ using System.Reflection;
 using System.Security.Cryptography;
 using System.Text;
 using Ecom.Cli.Infrastructure;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Hosting;
+using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
 
@@ -15,7 +15,7 @@ namespace Ecom.Testing.Infrastructure;
 /// </summary>
 internal static class MigratedDatabase
 {
-    private static readonly ConcurrentDictionary<string, Lazy<Task<TestDatabase>>> _made = [];
+    private static readonly ConcurrentDictionary<string, Lazy<Task<TestDatabase>>> _templates = [];
 
     /// <summary>Returns a service's template database, creating it on the first call.</summary>
     /// <param name="administrator">Connection string of a superuser.</param>
@@ -26,7 +26,7 @@ internal static class MigratedDatabase
         var service = string.Concat(schema.Split('_').Select(word => $"{char.ToUpperInvariant(word[0])}{word[1..]}"));
         var file = Path.Combine(AppContext.BaseDirectory, $"Ecom.{service}.dll");
         return File.Exists(file)
-            ? await _made.GetOrAdd(schema, _ => new(() => MakeAsync(
+            ? await _templates.GetOrAdd(schema, _ => new(() => MakeAsync(
                 administrator, schema, Assembly.LoadFrom(file)))).Value
             : null;
     }

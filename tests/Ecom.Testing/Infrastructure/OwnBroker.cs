@@ -26,7 +26,7 @@ public sealed class OwnBroker
         await DebianPackages.EnsureAsync([RabbitMqServer.Name], _ => { }, default);
         if (_instance.Assigned.Count == 0)
         {
-            await _server.TakePortsAsync(default);
+            await _server.AssignPortsAsync(default);
         }
 
         await _server.StartAsync(default);
@@ -40,7 +40,7 @@ public sealed class OwnBroker
     /// <param name="key">Its private key as PKCS #8.</param>
     public async Task<Uri> ListenWithTlsAsync(byte[] certificate, byte[] key)
     {
-        var port = await _instance.Ports.ForAsync("rabbitmq-tls", default);
+        var port = await _instance.Ports.AssignAsync("rabbitmq-tls", default);
         var listen = $$"""
             application:ensure_all_started(ssl),
             ok = rabbit_networking:start_ssl_listener({"127.0.0.1", {{port}} }, [

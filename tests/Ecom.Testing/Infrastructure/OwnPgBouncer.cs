@@ -17,7 +17,7 @@ internal static class OwnPgBouncer
 
         // Using PostgreSQL's folder ensures that it is deleted with the instance.
         var folder = await account.FolderAsync(instance, PostgresServer.Name, default);
-        var port = await instance.Ports.ForAsync(Name, default);
+        var port = await instance.Ports.AssignAsync(Name, default);
         instance.WritePrivate($"{PostgresServer.Name}/users", $"\"{server.Username}\" \"{server.Password}\"\n");
         instance.WritePrivate($"{PostgresServer.Name}/pgbouncer.ini", $"""
             [databases]
@@ -33,12 +33,12 @@ internal static class OwnPgBouncer
             ignore_startup_parameters = search_path
 
             """);
-        await account.OwnAsync(folder, default);
+        await account.SetOwnerAsync(folder, default);
         instance.Processes.Start(new DetachedStart
         {
             Name = Name,
             Command = account.Command(DebianPackages.PgBouncerProgram, "pgbouncer.ini"),
-            LogPath = instance.LogOf(Name),
+            LogPath = instance.GetLogPath(Name),
             WorkingDirectory = folder,
             Environment = new Dictionary<string, string>(),
         });

@@ -22,7 +22,7 @@ public sealed class OwnPostgres
         await DebianPackages.EnsureAsync([PostgresServer.Name], _ => { }, default);
         if (_instance.Assigned.Count == 0)
         {
-            _ = await _instance.Ports.ForAsync(PostgresServer.Name, default);
+            _ = await _instance.Ports.AssignAsync(PostgresServer.Name, default);
         }
 
         await _server.StartAsync(default);

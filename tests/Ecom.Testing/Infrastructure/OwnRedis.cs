@@ -29,7 +29,7 @@ public sealed class OwnRedis
         await DebianPackages.EnsureAsync([RedisServer.Name], _ => { }, default);
         if (_instance.Assigned.Count == 0)
         {
-            _ = await _instance.Ports.ForAsync(RedisServer.Name, default);
+            _ = await _instance.Ports.AssignAsync(RedisServer.Name, default);
         }
 
         await _server.StartAsync(default);
@@ -43,8 +43,8 @@ public sealed class OwnRedis
     /// <returns>The client port and the cluster bus port.</returns>
     internal async Task<(int Port, int BusPort)> StartAsNodeAsync(string password)
     {
-        var port = await _instance.Ports.ForAsync(RedisServer.Name, default);
-        var busPort = await _instance.Ports.ForAsync(Bus, default);
+        var port = await _instance.Ports.AssignAsync(RedisServer.Name, default);
+        var busPort = await _instance.Ports.AssignAsync(Bus, default);
         _instance.SetSecret(RedisServer.Name, password);
         Configure($"""
             cluster-enabled yes

@@ -42,12 +42,12 @@ public sealed class OwnRedisCluster
         var replica = await AddAsync();
         await MeetAsync(replica);
         var id = await IdAsync(primary);
-        await SaysAsync(replica, id, "CLUSTER", "NODES");
+        await PollAsync(replica, id, "CLUSTER", "NODES");
         await RunAsync(replica, "CLUSTER", "REPLICATE", id);
-        await SaysAsync(replica, "master_link_status:up", "INFO", "replication");
+        await PollAsync(replica, "master_link_status:up", "INFO", "replication");
         for (var node = 0; node < replica; node++)
         {
-            await SaysAsync(node, $"slave {id}", "CLUSTER", "NODES");
+            await PollAsync(node, $"slave {id}", "CLUSTER", "NODES");
         }
 
         return replica;
@@ -66,7 +66,7 @@ public sealed class OwnRedisCluster
 
         for (var node = 0; node < Primaries; node++)
         {
-            await SaysAsync(node, "cluster_state:ok", "CLUSTER", "INFO");
+            await PollAsync(node, "cluster_state:ok", "CLUSTER", "INFO");
         }
     }
 
@@ -87,7 +87,7 @@ public sealed class OwnRedisCluster
         }
     }
 
-    private async Task SaysAsync(int node, string text, string command, string part) => await Eventually.ReadAsync(
+    private async Task PollAsync(int node, string text, string command, string part) => await Eventually.ReadAsync(
         async () => (await RunAsync(node, command, part)).ToString(),
-        answer => answer.Contains(text, StringComparison.Ordinal));
+        response => response.Contains(text, StringComparison.Ordinal));
 }

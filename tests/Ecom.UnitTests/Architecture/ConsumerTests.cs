@@ -18,15 +18,15 @@ public sealed class ConsumerTests
         """;
 
     [Fact]
-    public void Consumers_have_their_shape_name_and_place() => Guard.Holds(Violations(ServiceTypes.OfServices));
+    public void Consumers_have_their_shape_name_and_place() => Guard.Holds(Violations(ServiceTypes.InServices));
 
     [Fact]
     public void The_page_on_messages_names_every_consumer() =>
-        Guard.Holds(Unlisted(ServiceTypes.OfServices, Repository.Read("docs/reference/messages.md")));
+        Guard.Holds(Unlisted(ServiceTypes.InServices, Repository.Read("docs/reference/messages.md")));
 
     [Fact]
     public void The_page_on_messages_names_no_consumer_that_is_not_there() =>
-        Guard.Holds(Invented(ServiceTypes.OfServices, Repository.Read("docs/reference/messages.md")));
+        Guard.Holds(Nonexistent(ServiceTypes.InServices, Repository.Read("docs/reference/messages.md")));
 
     [Fact]
     public void A_consumer_of_another_shape_is_caught()
@@ -75,7 +75,7 @@ public sealed class ConsumerTests
     {
         using var planted = new PlantedAssembly(
             "Ecom.Fraud", "Consumers", [Using + "sealed class OrderPlacedConsumer : Of<OrderPlaced>;"]);
-        Assert.Equal(violations, Invented(planted.Types(0), $"## Messages\n{row}").Count());
+        Assert.Equal(violations, Nonexistent(planted.Types(0), $"## Messages\n{row}").Count());
     }
 
     private static void AssertCaught(string because, Type[] types)
@@ -167,7 +167,7 @@ public sealed class ConsumerTests
                 $"docs/reference/messages.md: name {consumer.Service} as a consumer in the row `{consumer.Message}`.");
     }
 
-    private static IEnumerable<string> Invented(IEnumerable<Type> types, string page)
+    private static IEnumerable<string> Nonexistent(IEnumerable<Type> types, string page)
     {
         var consumers = Consumers(types).ToHashSet();
         return Listed(page)
@@ -179,7 +179,7 @@ public sealed class ConsumerTests
         from type in types
         where type is { IsClass: true, IsAbstract: false }
         from message in Consumed(type)
-        select (Messages.NameOf(message),
+        select (Messages.GetName(message),
             KebabCaseEndpointNameFormatter.Instance.SanitizeName(type.Namespace!.Split('.')[1]));
 
     // The third cell of a row names the consumers by their folder in services/.

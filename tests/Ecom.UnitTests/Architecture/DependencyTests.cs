@@ -19,10 +19,10 @@ public sealed partial class DependencyTests
     public void Algorithms_and_rules_are_pure() => Guard.Holds(Impure(TypeUses.All));
 
     [Fact]
-    public void Only_storage_sees_the_stores() => Guard.Holds(StoresSeen(TypeUses.All));
+    public void Only_storage_code_uses_the_stores() => Guard.Holds(StoresSeen(TypeUses.All));
 
     [Fact]
-    public void Only_the_edge_sees_the_bus() => Guard.Holds(BusSeen(TypeUses.All));
+    public void Only_edge_code_uses_the_bus() => Guard.Holds(BusSeen(TypeUses.All));
 
     [Fact]
     public void An_impure_algorithm_is_caught()
@@ -35,17 +35,17 @@ public sealed partial class DependencyTests
             "Microsoft.Extensions.Logging.ILogger? _log;",
             "DateTimeOffset M(TimeProvider clock) => clock.GetUtcNow();",
         ];
-        Assert.All(Planted("Ecom.Algorithms", "Numerics", members), uses => Assert.NotEmpty(Impure(uses)));
+        Assert.All(Planted("Ecom.Algorithms", "Planted", members), uses => Assert.NotEmpty(Impure(uses)));
     }
 
     [Fact]
     public void An_algorithm_may_read_and_write_a_stream() =>
         Assert.All(
-            Planted("Ecom.Algorithms", "Numerics", ["void M(System.IO.Stream stream) => stream.WriteByte(1);"]),
+            Planted("Ecom.Algorithms", "Planted", ["void M(System.IO.Stream stream) => stream.WriteByte(1);"]),
             uses => Assert.Empty(Impure(uses)));
 
     [Fact]
-    public void A_store_seen_outside_storage_is_caught_and_inside_it_passes()
+    public void A_store_used_outside_storage_is_caught_and_inside_it_passes()
     {
         string[] members =
         [
@@ -55,32 +55,33 @@ public sealed partial class DependencyTests
             "StackExchange.Redis.IDatabase? _redis;",
             "IEnumerable<StackExchange.Redis.RedisKey> M() { yield return \"x\"; }",
         ];
-        Assert.All(Planted("Ecom.Fraud", "Endpoints", members), uses => Assert.NotEmpty(StoresSeen(uses)));
-        Assert.All(Planted("Ecom.Fraud", "Storage", members), uses => Assert.Empty(StoresSeen(uses)));
+        Assert.All(Planted("Ecom.Fraud", "CaseEndpoints", members), uses => Assert.NotEmpty(StoresSeen(uses)));
+        Assert.All(Planted("Ecom.Fraud", "CaseStore", members), uses => Assert.Empty(StoresSeen(uses)));
     }
 
     [Fact]
-    public void Whoever_catches_that_a_store_is_away_does_not_use_it() =>
-        Assert.Empty(StoresSeen([new("Ecom.Fraud", "Ecom.Fraud.Jobs.Planted", ["Npgsql.NpgsqlException"])]));
+    public void Catching_a_store_exception_does_not_count_as_using_the_store() =>
+        Assert.Empty(StoresSeen([new("Ecom.Fraud", "Ecom.Fraud.Cases.Planted", ["Npgsql.NpgsqlException"])]));
 
     [Theory]
-    [InlineData("Cases", true)]
-    [InlineData("Storage", true)]
-    [InlineData("Consumers", false)]
-    [InlineData("Jobs", false)]
-    [InlineData("Endpoints", false)]
-    public void The_bus_seen_by_domain_or_storage_is_caught(string folder, bool caught)
+    [InlineData("CaseMachine", true)]
+    [InlineData("CaseStore", true)]
+    [InlineData("CaseStore+Job", true)]
+    [InlineData("CaseConsumer", false)]
+    [InlineData("CaseJob+State", false)]
+    [InlineData("CaseEndpoints", false)]
+    public void The_bus_used_by_domain_or_storage_is_caught(string name, bool caught)
     {
-        TypeUses uses = new("Ecom.Fraud", $"Ecom.Fraud.{folder}.Planted", ["MassTransit.IPublishEndpoint"]);
+        TypeUses uses = new("Ecom.Fraud", $"Ecom.Fraud.Cases.{name}", ["MassTransit.IPublishEndpoint"]);
         Assert.Equal(caught, BusSeen([uses]).Any());
     }
 
-    private static TypeUses[][] Planted(string project, string folder, string[] members)
+    private static TypeUses[][] Planted(string project, string name, string[] members)
     {
         using var planted = new PlantedAssembly(
-            project, folder, members.Select(member => $"internal sealed class Planted {{ {member} }}"));
-        var uses = TypeUses.In(planted);
-        return [.. members.Select((_, i) => uses.Where(type => planted.IsOf(i, type.Type)).ToArray())];
+            project, "Subject", members.Select(member => $"internal sealed class {name} {{ {member} }}"));
+        var uses = TypeUses.Load(planted);
+        return [.. members.Select((_, i) => uses.Where(type => planted.BelongsTo(i, type.Type)).ToArray())];
     }
 
     private static IEnumerable<string> Impure(IEnumerable<TypeUses> types) =>
@@ -91,9 +92,9 @@ public sealed partial class DependencyTests
 
     private static IEnumerable<string> StoresSeen(IEnumerable<TypeUses> types) =>
         Seen(
-            types.Where(type => !IsExempt(type) && !StorageNamespace().IsMatch(type.Type)).Select(WithoutExceptions),
+            types.Where(type => !IsExempt(type) && !StorageType().IsMatch(type.Type)).Select(WithoutExceptions),
             _storage,
-            "move the access to a class in the namespace Storage.");
+            "move the access to a Store, Reader, Writer, Query, Row, Cache or Check.");
 
     // Catching a store's exception does not count as using the store.
     private static TypeUses WithoutExceptions(TypeUses type) =>
@@ -101,13 +102,14 @@ public sealed partial class DependencyTests
 
     private static IEnumerable<string> BusSeen(IEnumerable<TypeUses> types) =>
         Seen(
-            types.Where(type => !IsExempt(type) && !EdgeNamespace().IsMatch(type.Type)),
+            types.Where(type => !IsExempt(type) && !BusType().IsMatch(type.Type)),
             _bus,
-            "consumers, jobs and endpoints translate; what they call does not know the bus.");
+            "only a Consumer, a Job or Endpoints may use the bus.");
 
     // The defaults and each Composition register the clients. The command line and the lab access servers directly.
     private static bool IsExempt(TypeUses type) =>
-        type.Project is "Ecom.ServiceDefaults" or "Ecom.Cli" or "ecom-cli" or "Ecom.Lab"
+        type.Project is "Ecom.Cli" or "ecom-cli" or "Ecom.Lab"
+        || type.Project is "Ecom.Storage" or "Ecom.Messaging" or "Ecom.OnlineState" or "Ecom.Webhooks"
         || Composition().IsMatch(type.Type);
 
     private static IEnumerable<string> Seen(IEnumerable<TypeUses> types, string[] packages, string advice) =>
@@ -116,11 +118,12 @@ public sealed partial class DependencyTests
         where packages.Any(package => use.StartsWith(package, StringComparison.Ordinal))
         select $"{type.Type} uses {use}: {advice}";
 
-    [GeneratedRegex(@"^Ecom\.\w+\.Storage\.|^Ecom\.Features\.Online\.")]
-    private static partial Regex StorageNamespace();
+    // A nested type counts as its outermost type.
+    [GeneratedRegex(@"^[\w.]+(Store|Reader|Writer|Query|Row|Cache|Check)(`\d)?(\+|$)|^Ecom\.Features\.Online\.")]
+    private static partial Regex StorageType();
 
-    [GeneratedRegex(@"^Ecom\.\w+\.(Consumers|Jobs|Endpoints)\.")]
-    private static partial Regex EdgeNamespace();
+    [GeneratedRegex(@"^[\w.]+(Consumer|Job|Endpoints)(`\d)?(\+|$)")]
+    private static partial Regex BusType();
 
     [GeneratedRegex(@"^Ecom\.\w+\.Composition(\+|$)")]
     private static partial Regex Composition();

@@ -15,13 +15,13 @@ public sealed class MigrationTests
     [InlineData("001_one.sql", "two.sql", 1)]
     [InlineData("001_one.sql", "01_two.sql", 1)]
     [InlineData("001_one.sql", "002-two.sql", 1)]
-    public void A_number_that_stands_twice_or_is_none_is_caught(string one, string other, int violations)
+    public void A_duplicate_or_missing_number_is_caught(string one, string other, int violations)
     {
         using var tree = new PlantedTree()
             .With($"services/fraud/Migrations/{one}", "select 1")
             .With($"services/fraud/Migrations/{other}", "select 1")
             .With("services/console/Migrations/001_another.sql", "select 1")
-            .With("shared/Ecom.ServiceDefaults/Migrations/001_of_all.sql", "select 1");
+            .With("shared/Ecom.Storage/Migrations/001_of_all.sql", "select 1");
 
         Assert.Equal(violations, Violations(tree.Root).Count());
     }

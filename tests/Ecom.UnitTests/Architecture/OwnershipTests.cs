@@ -12,10 +12,10 @@ public sealed partial class OwnershipTests
         ["ingestion", "feature_store", "training", "recommendation", "forecasting", "profiling", "fraud", "console"];
 
     [Fact]
-    public void Every_table_and_key_family_has_one_owner_who_says_so() => Guard.Holds(Violations(Repository.Root));
+    public void Every_table_and_key_family_has_one_documented_owner() => Guard.Holds(Violations(Repository.Root));
 
     [Fact]
-    public void A_right_service_passes()
+    public void A_valid_service_passes()
     {
         using var tree = Planted();
         Assert.Empty(Violations(tree.Root));
@@ -30,7 +30,7 @@ public sealed partial class OwnershipTests
     [InlineData("Storage/S.cs", "class S { string Key(string id) => $\"profiling:p:{{{id}}}\"; }", "profiling:p:")]
     [InlineData("README.md", "## Owns\n`cases`, `profiling.profiles`; `fraud:card:{card}`.\n", "profiling.profiles")]
     [InlineData("README.md", "## Owns\nTable `cases`; keys `fraud:card:{card}`, `profiling:x:{id}`.\n", "profiling:x:")]
-    public void What_is_written_by_nobody_or_by_another_is_caught(string file, string text, string name)
+    public void Undocumented_or_foreign_tables_and_keys_are_caught(string file, string text, string name)
     {
         using var tree = Planted().With($"services/fraud/{file}", text);
         Assert.Contains(name, Assert.Single(Violations(tree.Root)), StringComparison.Ordinal);
@@ -58,7 +58,7 @@ public sealed partial class OwnershipTests
         var page = File.ReadAllText(Path.Combine(folder, "README.md"));
         var owned = MarkdownTable.Section(page, "Owns").SelectMany(line => Code().Matches(line))
             .Select(word => word.Groups[1].Value).ToArray();
-        foreach (var word in owned.Where(word => IsOfAnother(word, service, schema)))
+        foreach (var word in owned.Where(word => IsForeign(word, service, schema)))
         {
             yield return $"services/{service}/README.md: {word} belongs to another service.";
         }
@@ -115,7 +115,7 @@ public sealed partial class OwnershipTests
         return owned.Contains(name) || owned.Contains($"{schema}.{name}");
     }
 
-    private static bool IsOfAnother(string word, string service, string schema) =>
+    private static bool IsForeign(string word, string service, string schema) =>
         (QualifiedTable().IsMatch(word) && _schemas.Contains(word.Split('.')[0]) && word.Split('.')[0] != schema)
         || (KeyWord().IsMatch(word) && word.Split(':')[0] != service);
 

@@ -64,7 +64,7 @@ internal sealed class PlantedAssembly : IDisposable
     public Type[] Types(int index) => [.. _types.Value.Where(type => type.Namespace == $"{_space}{index}")];
 
     /// <summary>Whether a full name of a type belongs to a case.</summary>
-    public bool IsOf(int index, string type) => type.StartsWith($"{_space}{index}.", StringComparison.Ordinal);
+    public bool BelongsTo(int index, string type) => type.StartsWith($"{_space}{index}.", StringComparison.Ordinal);
 
     public void Dispose() => _folder.Delete(recursive: true);
 }

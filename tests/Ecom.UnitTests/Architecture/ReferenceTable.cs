@@ -3,6 +3,10 @@ namespace Ecom.UnitTests.Architecture;
 /// <summary>Which project may reference which; docs/architecture.md shows the same table.</summary>
 internal static class ReferenceTable
 {
+    /// <summary>The projects that every service is built from.</summary>
+    public static readonly string[] ServiceLibraries =
+        ["Ecom.Shops", "Ecom.Hosting", "Ecom.Storage", "Ecom.Messaging", "Ecom.OnlineState", "Ecom.Webhooks"];
+
     private static readonly string[] _services =
     [
         "Ecom.Ingestion", "Ecom.FeatureStore", "Ecom.Training", "Ecom.Recommendation", "Ecom.Forecasting",
@@ -10,9 +14,9 @@ internal static class ReferenceTable
     ];
 
     // The projects that a service may use. Those with native files are only for training.
-    private static readonly string[] _ofServices =
+    private static readonly string[] _allowedForServices =
     [
-        "Ecom.Contracts", "Ecom.Features", "Ecom.Algorithms", "Ecom.Rules", "Ecom.ServiceDefaults", "Ecom.Client",
+        "Ecom.Contracts", "Ecom.Features", "Ecom.Algorithms", "Ecom.Rules", .. ServiceLibraries, "Ecom.Client",
         "Ecom.Import",
     ];
 
@@ -24,7 +28,12 @@ internal static class ReferenceTable
         ["Ecom.Algorithms.Trees"] = ["Ecom.Algorithms"],
         ["Ecom.Algorithms.Deep"] = ["Ecom.Algorithms"],
         ["Ecom.Rules"] = [],
-        ["Ecom.ServiceDefaults"] = [],
+        ["Ecom.Shops"] = [],
+        ["Ecom.Hosting"] = ["Ecom.Shops"],
+        ["Ecom.Storage"] = ["Ecom.Hosting", "Ecom.Shops"],
+        ["Ecom.Messaging"] = ["Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
+        ["Ecom.OnlineState"] = ["Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
+        ["Ecom.Webhooks"] = ["Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
         ["Ecom.Client"] = [],
         ["Ecom.Import"] = [],
         ["Ecom.Simulator"] = ["Ecom.Client"],
@@ -52,7 +61,7 @@ internal static class ReferenceTable
         if (_services.Contains(from))
         {
             return _services.Contains(to) ? $"{from} may not use {to}: services talk by messages and HTTP."
-                : _ofServices.Contains(to)
+                : _allowedForServices.Contains(to)
                     || (from, to) is ("Ecom.Training", "Ecom.Algorithms.Trees" or "Ecom.Algorithms.Deep")
                         or ("Ecom.Forecasting", "Ecom.Algorithms.Trees") ? null
                 : $"{from} may not use {to}.";
@@ -64,7 +73,7 @@ internal static class ReferenceTable
     }
 
     /// <summary>Returns the project of a type from its name, since namespaces start with the project name.</summary>
-    public static string? ProjectOf(string type) =>
+    public static string? FindProject(string type) =>
         Array.Find(_prefixes, prefix => type.StartsWith(prefix, StringComparison.Ordinal))?[..^1];
 
     private static bool IsKnown(string project) => _services.Contains(project) || _allowed.ContainsKey(project);

@@ -6,13 +6,13 @@ namespace Ecom.UnitTests.Architecture;
 public sealed class ReferenceTests
 {
     [Fact]
-    public void Project_files_keep_to_the_table() => Guard.Holds(InProjectFiles(Repository.Root));
+    public void Project_files_follow_the_reference_table() => Guard.Holds(InProjectFiles(Repository.Root));
 
     [Fact]
-    public void Compiled_code_keeps_to_the_table() => Guard.Holds(InCode(TypeUses.All));
+    public void Compiled_code_follows_the_reference_table() => Guard.Holds(InCode(TypeUses.All));
 
     [Fact]
-    public void All_eight_services_are_looked_at() =>
+    public void All_eight_services_are_checked() =>
         Assert.All(ReferenceTable.Services, service => Assert.True(
             File.Exists(Path.Combine(AppContext.BaseDirectory, $"{service}.dll")), $"{service} is not referenced."));
 
@@ -23,8 +23,8 @@ public sealed class ReferenceTests
     [InlineData("services/fraud/Ecom.Fraud.csproj", "shared/Ecom.Simulator/Ecom.Simulator.csproj")]
     [InlineData("shared/Ecom.Contracts/Ecom.Contracts.csproj", "shared/Ecom.Features/Ecom.Features.csproj")]
     [InlineData("shared/Ecom.Algorithms/Ecom.Algorithms.csproj", "shared/Ecom.Contracts/Ecom.Contracts.csproj")]
-    [InlineData(
-        "shared/Ecom.ServiceDefaults/Ecom.ServiceDefaults.csproj", "shared/Ecom.Contracts/Ecom.Contracts.csproj")]
+    [InlineData("shared/Ecom.Hosting/Ecom.Hosting.csproj", "shared/Ecom.Contracts/Ecom.Contracts.csproj")]
+    [InlineData("shared/Ecom.Hosting/Ecom.Hosting.csproj", "shared/Ecom.Storage/Ecom.Storage.csproj")]
     [InlineData("deploy/cli/Ecom.Cli.csproj", "services/training/Ecom.Training.csproj")]
     [InlineData("shared/Ecom.Planted/Ecom.Planted.csproj", "shared/Ecom.Contracts/Ecom.Contracts.csproj")]
     public void A_forbidden_project_reference_is_caught(string from, string to)
@@ -55,7 +55,7 @@ public sealed class ReferenceTests
         using var planted = new PlantedAssembly("Ecom.Algorithms", "Recommendation", [Source]);
         Assert.Contains(
             "Ecom.Algorithms may not use Ecom.Contracts",
-            Assert.Single(InCode(TypeUses.In(planted))),
+            Assert.Single(InCode(TypeUses.Load(planted))),
             StringComparison.Ordinal);
     }
 
@@ -89,7 +89,7 @@ public sealed class ReferenceTests
     private static IEnumerable<string> InCode(IEnumerable<TypeUses> types) =>
         from type in types
         from use in type.Uses
-        let to = ReferenceTable.ProjectOf(use)
+        let to = ReferenceTable.FindProject(use)
         where to is not null
         let wrong = ReferenceTable.Forbidden(type.Project, to) ?? BeyondNumerics(type.Project, to, use)
         where wrong is not null

@@ -15,12 +15,12 @@ public sealed class ShapeTests
 
     [Fact]
     public void Types_of_services_are_internal_and_sealed() =>
-        Guard.Holds(ServiceTypes.OfServices.SelectMany(OpenToAll));
+        Guard.Holds(ServiceTypes.InServices.SelectMany(OpenToAll));
 
     [Fact]
     public void Every_interface_has_two_implementations()
     {
-        var ours = ServiceTypes.OfServices.Concat(ServiceTypes.OfShared).ToArray();
+        var ours = ServiceTypes.InServices.Concat(ServiceTypes.InShared).ToArray();
         Guard.Holds(Lonely(ours, [.. ours, .. Assembly.GetExecutingAssembly().GetTypes()]));
     }
 
@@ -47,7 +47,7 @@ public sealed class ShapeTests
     }
 
     [Fact]
-    public void A_right_contract_passes()
+    public void A_valid_contract_passes()
     {
         const string Source = """
             public sealed record A { public required string X { get; init; } public B? Y { get; init; } }
@@ -58,7 +58,7 @@ public sealed class ShapeTests
     }
 
     [Fact]
-    public void A_type_open_to_all_is_caught()
+    public void A_public_or_unsealed_type_is_caught()
     {
         (string Source, bool Caught)[] cases =
         [

@@ -15,18 +15,18 @@ public sealed partial class SubscriberTests
 
     [Fact]
     public void Ingestion_publishes_when_every_consumer_of_shop_events_has_its_queue() => Assert.Equal(
-        QueuesOf(message => _shopEvents.Contains(message.Namespace)),
-        Subscribers.Of("ingestion").Order(StringComparer.Ordinal));
+        GetQueues(message => _shopEvents.Contains(message.Namespace)),
+        Subscribers.GetQueues("ingestion").Order(StringComparer.Ordinal));
 
     [Fact]
     public void Training_publishes_when_every_consumer_of_promotions_has_its_queue() => Assert.Equal(
-        QueuesOf(message => message.Name == "ModelPromoted"),
-        Subscribers.Of("training").Order(StringComparer.Ordinal));
+        GetQueues(message => message.Name == "ModelPromoted"),
+        Subscribers.GetQueues("training").Order(StringComparer.Ordinal));
 
     [Fact]
     public void Profiling_publishes_when_every_consumer_of_profiles_has_its_queue() => Assert.Equal(
-        QueuesOf(message => message.Namespace == "Ecom.Contracts.Profiles"),
-        Subscribers.Of("profiling").Order(StringComparer.Ordinal));
+        GetQueues(message => message.Namespace == "Ecom.Contracts.Profiles"),
+        Subscribers.GetQueues("profiling").Order(StringComparer.Ordinal));
 
     [Theory]
     [InlineData("ingestion")]
@@ -41,7 +41,7 @@ public sealed partial class SubscriberTests
         Assert.Contains($"deploy/settings/{service}.env", section, StringComparison.Ordinal);
     }
 
-    private static IEnumerable<string> QueuesOf(Func<Type, bool> isWanted) => ServiceDefinition.All
+    private static IEnumerable<string> GetQueues(Func<Type, bool> isWanted) => ServiceDefinition.All
         .SelectMany(service => System.Reflection.Assembly.Load(service.Assembly).GetTypes()
             .SelectMany(type => type.GetInterfaces())
             .Where(type => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IConsumer<>))

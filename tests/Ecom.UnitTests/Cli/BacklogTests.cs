@@ -6,7 +6,7 @@ namespace Ecom.UnitTests.Cli;
 public sealed class BacklogTests
 {
     [Fact]
-    public void What_waits_to_be_tried_again_is_under_way_and_what_failed_for_good_is_not()
+    public void Messages_awaiting_a_retry_count_as_in_flight_and_parked_ones_do_not()
     {
         var health = JsonNode.Parse("""
             { "status": "ready", "checks": [
@@ -18,22 +18,22 @@ public sealed class BacklogTests
                 "fraud_retry_1h": { "messages": 0, "delaySeconds": 3600 } } } ] }
             """)!;
 
-        Assert.Equal(111, Backlog.WaitingIn(health));
+        Assert.Equal(111, Backlog.CountWaiting(health));
     }
 
     [Fact]
-    public void Queues_that_cannot_be_read_are_not_taken_for_empty()
+    public void Unreadable_queues_are_not_treated_as_empty()
     {
         var health = JsonNode.Parse("""
             { "status": "ready", "checks": [
               { "name": "queues", "status": "Unhealthy", "description": "RabbitMQ cannot be reached.", "data": {} } ] }
             """)!;
 
-        Assert.Equal(1, Backlog.WaitingIn(health));
+        Assert.Equal(1, Backlog.CountWaiting(health));
     }
 
     [Fact]
-    public async Task Whoever_waits_learns_of_rebuilds_and_of_services_that_do_not_answer()
+    public async Task Waiting_reports_rebuilds_and_unresponsive_services()
     {
         await using var system = new ScriptedSystem { Checks = [new { name = "rebuild", description = "5 of 9." }] };
         using var client = new SystemClient(await system.StartAsync(absent: "profiling"));
@@ -45,9 +45,9 @@ public sealed class BacklogTests
     }
 
     [Fact]
-    public async Task A_service_that_is_too_busy_to_answer_is_waited_for()
+    public async Task A_service_that_is_too_busy_to_respond_is_waited_for()
     {
-        await using var system = new ScriptedSystem { Silent = "/health/ready" };
+        await using var system = new ScriptedSystem { HangingPath = "/health/ready" };
         using var client = new SystemClient(await system.StartAsync()) { Timeout = TimeSpan.FromMilliseconds(100) };
 
         Assert.Equal(7, await new Backlog(client).CountAsync(default));

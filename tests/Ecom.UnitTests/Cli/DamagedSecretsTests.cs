@@ -12,7 +12,7 @@ public sealed class DamagedSecretsTests : IDisposable
     [InlineData("secrets/secrets.json")]
     [InlineData("config/keys.json")]
     [InlineData("config/retention.json")]
-    public void Nobody_is_advised_to_delete_keys_or_retention(string file)
+    public void The_error_never_advises_deleting_keys_or_retention_settings(string file)
     {
         var instance = new InstanceDirectory(_folder.FullName);
         var path = instance.WritePrivate(file, """{ "privacy": "abc", """);

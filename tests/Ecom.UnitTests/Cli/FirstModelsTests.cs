@@ -18,16 +18,16 @@ public sealed class FirstModelsTests : IAsyncLifetime
 
     [Theory]
     [InlineData(Promoted, null, null)]
-    [InlineData(Refused, Promoted, null)]
+    [InlineData(Rejected, Promoted, null)]
     [InlineData("failed", Promoted, null)]
-    [InlineData(Refused, Refused, "No champion, nor by fraud-logistic: ap is below a baseline.")]
-    [InlineData(Refused, "failed", "ap is below a baseline.")]
+    [InlineData(Rejected, Rejected, "No champion, nor by fraud-logistic: ap is below a baseline.")]
+    [InlineData(Rejected, "failed", "ap is below a baseline.")]
     [InlineData("failed", "failed", "Too little was known for fraud-trees.")]
     [InlineData("cancelled", null, "The run was cancelled.")]
-    public async Task Trees_that_give_no_champion_are_followed_by_their_baseline_and_the_shop_learns_why_it_has_none(
+    public async Task Trees_without_a_champion_fall_back_to_their_baseline_and_the_reason_is_reported(
         string trees, string? logistic, string? reason)
     {
-        (_system.Ends[Trees], _system.Ends[Logistic]) = (trees, logistic ?? Promoted);
+        (_system.Outcomes[Trees], _system.Outcomes[Logistic]) = (trees, logistic ?? Promoted);
         using var client = new SystemClient(await _system.StartAsync());
 
         Assert.Equal(reason, await TrainAsync(new FirstModels(client)));
@@ -37,7 +37,7 @@ public sealed class FirstModelsTests : IAsyncLifetime
     [Fact]
     public async Task A_champion_that_serves_is_not_followed_by_the_baseline()
     {
-        (_system.HasChampion, _system.Ends[Trees], _system.Ends[Logistic]) = (true, Refused, Promoted);
+        (_system.HasChampion, _system.Outcomes[Trees], _system.Outcomes[Logistic]) = (true, Rejected, Promoted);
         using var client = new SystemClient(await _system.StartAsync());
 
         await new TrainingRuns(client, "demo").RunAsync([DemoRun.Fraud], _ => { }, default);
@@ -46,7 +46,7 @@ public sealed class FirstModelsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task What_has_no_champion_is_not_said_to_be_there()
+    public async Task A_model_without_a_champion_is_not_reported_as_ready()
     {
         using var client = new SystemClient(await _system.StartAsync());
         var said = new List<string>();
@@ -60,7 +60,7 @@ public sealed class FirstModelsTests : IAsyncLifetime
     [Fact]
     public async Task The_baseline_of_the_demo_gets_the_options_that_it_shares_with_the_trees()
     {
-        (_system.Ends[Trees], _system.Ends[Logistic]) = (Refused, Promoted);
+        (_system.Outcomes[Trees], _system.Outcomes[Logistic]) = (Rejected, Promoted);
         using var client = new SystemClient(await _system.StartAsync());
 
         await new TrainingRuns(client, "demo").RunAsync([DemoRun.Fraud], _ => { }, default);
@@ -71,27 +71,27 @@ public sealed class FirstModelsTests : IAsyncLifetime
     [Theory]
     [InlineData("training", "/v1/models/fraud/champion does not answer")]
     [InlineData("fraud", "The services make no progress with the history")]
-    public async Task A_service_that_is_down_ends_the_waiting_before_anything_is_trained(string service, string why)
+    public async Task A_service_that_is_down_ends_the_wait_before_any_training(string service, string why)
     {
-        _system.Ends[Trees] = Promoted;
+        _system.Outcomes[Trees] = Promoted;
         using var client = new SystemClient(await _system.StartAsync(absent: service));
 
         var failure = await Assert.ThrowsAsync<SetupException>(
-            () => TrainAsync(new FirstModels(client) { Patience = TimeSpan.FromSeconds(3) }));
+            () => TrainAsync(new FirstModels(client) { StallTimeout = TimeSpan.FromSeconds(3) }));
 
         Assert.Contains(why, failure.Message, StringComparison.Ordinal);
         Assert.Empty(_system.Runs);
     }
 
     [Fact]
-    public async Task A_service_that_hangs_is_named_and_not_taken_for_an_interruption()
+    public async Task A_hanging_service_is_reported_and_not_mistaken_for_a_cancellation()
     {
-        _system.Silent = "/v1/models/fraud/champion";
+        _system.HangingPath = "/v1/models/fraud/champion";
         using var client = new SystemClient(await _system.StartAsync()) { Timeout = TimeSpan.FromMilliseconds(200) };
 
         var failure = await Assert.ThrowsAsync<SetupException>(() => TrainAsync(new FirstModels(client)));
 
-        Assert.Contains($"{_system.Silent} does not answer", failure.Message, StringComparison.Ordinal);
+        Assert.Contains($"{_system.HangingPath} does not answer", failure.Message, StringComparison.Ordinal);
     }
 
     private static async Task<string?> TrainAsync(FirstModels models) =>

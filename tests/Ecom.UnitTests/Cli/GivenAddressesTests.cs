@@ -13,13 +13,13 @@ public sealed class GivenAddressesTests
     }
 
     [Fact]
-    public void An_empty_variable_gives_nothing() => Assert.Equal(3, Read(("ECOM_POSTGRES", "")).Absent.Count);
+    public void An_empty_variable_counts_as_unset() => Assert.Equal(3, Read(("ECOM_POSTGRES", "")).Absent.Count);
 
     [Theory]
     [InlineData("ECOM_POSTGRES", "postgres://admin:secret@database:5432")]
     [InlineData("ECOM_RABBITMQ", "broker:5672")]
     [InlineData("ECOM_RABBITMQ", "http://broker:15672")]
-    public void A_value_of_another_form_is_refused_with_the_form(string name, string value)
+    public void A_malformed_value_is_rejected_with_the_expected_format(string name, string value)
     {
         var failure = Assert.Throws<SetupException>(() => Read((name, value)));
 

@@ -36,7 +36,7 @@ public sealed class InstanceFilesTests : IDisposable
     [Theory]
     [InlineData(true, "0")]
     [InlineData(false, "500")]
-    public void A_shop_keeps_its_own_retention_and_takes_the_rest_from_the_backup(bool isSameShop, string logDays)
+    public void A_shop_keeps_its_own_retention_and_restores_the_rest(bool isSameShop, string logDays)
     {
         var instance = new InstanceDirectory(Path.Combine(_folder, "instance"));
         var backup = Path.Combine(_folder, "backup");
@@ -48,9 +48,9 @@ public sealed class InstanceFilesTests : IDisposable
 
         InstanceFiles.Restore(backup, instance, isSameShop ? DateTimeOffset.UtcNow : null);
 
-        var retention = GivenSettings.RetentionOf(instance);
+        var retention = GivenSettings.LoadRetention(instance);
         Assert.Equal((logDays, "20"), (retention["Ingestion__KeepLogDays"], retention["Retention__InboxDays"]));
-        Assert.Equal(isSameShop, GivenSettings.ShopOf(instance).ContainsKey("Shop__BaseCurrency"));
+        Assert.Equal(isSameShop, GivenSettings.LoadShop(instance).ContainsKey("Shop__BaseCurrency"));
     }
 
     [Fact]
@@ -61,9 +61,9 @@ public sealed class InstanceFilesTests : IDisposable
             instance, $"Host=127.0.0.1;Port={new Uri(Testing.AbsentService.Address).Port}", TimeProvider.System);
         UnfinishedRestore.Begin(instance, "monday");
 
-        var refused = await Assert.ThrowsAsync<SetupException>(
+        var rejected = await Assert.ThrowsAsync<SetupException>(
             () => backup.RunAsync(Path.Combine(_folder, "tuesday"), Path.Combine(_folder, "keys"), _ => { }, default));
 
-        Assert.StartsWith("The restore of monday was interrupted", refused.Message, StringComparison.Ordinal);
+        Assert.StartsWith("The restore of monday was interrupted", rejected.Message, StringComparison.Ordinal);
     }
 }

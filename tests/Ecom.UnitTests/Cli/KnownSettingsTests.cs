@@ -5,7 +5,7 @@ namespace Ecom.UnitTests.Cli;
 /// <summary>Reads the programs of all services, as they were built with these tests.</summary>
 public sealed class KnownSettingsTests
 {
-    private static readonly Lazy<KnownSettings> _known = new(KnownSettings.OfPrograms);
+    private static readonly Lazy<KnownSettings> _known = new(KnownSettings.FromPrograms);
 
     [Theory]
     [InlineData("Ingestion__BaseCurrency")]
@@ -18,7 +18,7 @@ public sealed class KnownSettingsTests
     [InlineData("Messaging__Subscribers__3")]
     [InlineData("Keys__DefaultRequestsPerSecond")]
     [InlineData("Retention__InboxDays")]
-    public void What_a_service_reads_is_known(string variable) => Assert.Null(_known.Value.Correct(variable));
+    public void A_setting_that_a_service_reads_is_known(string variable) => Assert.Null(_known.Value.Suggest(variable));
 
     [Theory]
     [InlineData("Ingestion__BaseCurency", "Ingestion__BaseCurrency")]
@@ -29,11 +29,11 @@ public sealed class KnownSettingsTests
     [InlineData("Recommendation__RedisPatiense", "Recommendation__RedisTimeout")]
     [InlineData("Retention__InboxDay", "Retention__InboxDays")]
     public void For_a_misspelt_name_the_nearest_one_is_found(string variable, string nearest) =>
-        Assert.Equal(nearest, _known.Value.Correct(variable));
+        Assert.Equal(nearest, _known.Value.Suggest(variable));
 
     [Fact]
-    public void A_group_that_is_misspelt_leads_into_the_right_one() =>
-        Assert.StartsWith("Fraud__Rings__", _known.Value.Correct("Fraud__Rnigs__X"), StringComparison.Ordinal);
+    public void A_misspelt_section_suggests_the_right_one() =>
+        Assert.StartsWith("Fraud__Rings__", _known.Value.Suggest("Fraud__Rnigs__X"), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("Fraud", true)]
@@ -41,5 +41,5 @@ public sealed class KnownSettingsTests
     [InlineData("npm_config", false)]
     [InlineData("GIT", false)]
     public void Variables_of_other_programs_are_left_alone(string section, bool concerns) =>
-        Assert.Equal(concerns, _known.Value.Concerns(section));
+        Assert.Equal(concerns, _known.Value.MatchesSection(section));
 }

@@ -11,7 +11,7 @@ public sealed class PackTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public async Task A_version_grows_with_each_commit_and_with_what_is_edited_on_top()
+    public async Task The_version_increases_with_each_commit_and_with_uncommitted_edits()
     {
         var clock = new FakeTimeProvider(new DateTimeOffset(2027, 1, 2, 3, 4, 5, TimeSpan.Zero));
         Git("init");
@@ -32,7 +32,7 @@ public sealed class PackTests : IDisposable
     }
 
     [Fact]
-    public async Task A_clone_of_a_local_url_has_the_version_of_its_origin_unless_it_lacks_the_history()
+    public async Task A_local_clone_has_the_version_of_its_origin_unless_it_is_shallow()
     {
         Git("init");
         Commit("one");
@@ -42,9 +42,9 @@ public sealed class PackTests : IDisposable
         Git("clone", "--depth", "1", $"file://{_folder}", "shallow");
 
         Assert.Equal(origin, await Release.ReadAsync(Path.Combine(_folder, "whole"), TimeProvider.System, default));
-        var refusal = await Assert.ThrowsAsync<SetupException>(
+        var rejection = await Assert.ThrowsAsync<SetupException>(
             () => Release.ReadAsync(Path.Combine(_folder, "shallow"), TimeProvider.System, default));
-        Assert.Contains("git fetch --unshallow", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("git fetch --unshallow", rejection.Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -56,10 +56,10 @@ public sealed class PackTests : IDisposable
     [InlineData("file:///srv/ecom.git", null)]
     [InlineData("", null)]
     public void The_projects_page_is_that_of_the_remote_without_credentials(string remote, string? page) =>
-        Assert.Equal(page, Release.AddressOf(remote)?.AbsoluteUri);
+        Assert.Equal(page, Release.GetWebUrl(remote)?.AbsoluteUri);
 
     [Fact]
-    public void Programs_share_a_folder_without_what_other_systems_need()
+    public void Programs_share_a_folder_without_files_for_other_platforms()
     {
         Write("fraud/Ecom.Fraud.dll", "fraud");
         Write("fraud/Shared.dll", "shared");
@@ -111,7 +111,7 @@ public sealed class PackTests : IDisposable
     public void A_packaged_service_names_its_migrations() => Assert.Equal(
         Directory.EnumerateFiles(Path.Combine(Ecom.UnitTests.Repository.Root, "services", "fraud", "Migrations"))
             .Select(Path.GetFileName).Order(StringComparer.Ordinal),
-        InstalledPackage.MigrationsIn(Path.Combine(AppContext.BaseDirectory, "Ecom.Fraud.dll"))
+        InstalledPackage.FindMigrations(Path.Combine(AppContext.BaseDirectory, "Ecom.Fraud.dll"))
             .Order(StringComparer.Ordinal));
 
     private void Commit(string file)

@@ -4,7 +4,7 @@ namespace Ecom.UnitTests.Cli;
 
 public sealed class ReachingTestsTests
 {
-    private static readonly ReachingTests _tests = new(new Dictionary<string, string>
+    private static readonly AffectedTests _tests = new(new Dictionary<string, string>
     {
         ["shared/Ecom.Import/Ecom.Import.csproj"] = "<Project />",
         ["shared/Ecom.Rules/Ecom.Rules.csproj"] = "<Project />",
@@ -70,10 +70,10 @@ public sealed class ReachingTestsTests
     [InlineData("shared/Ecom.Import/Presets/orders.json", "Shops.CommandTests")]
     [InlineData("docs/operate/install.md", "")]
     public void A_change_reaches_the_tests_that_use_it_directly_or_through_others(string path, string expected) =>
-        Assert.Equal(expected, string.Join(' ', _tests.Of([path])!));
+        Assert.Equal(expected, string.Join(' ', _tests.Find([path])!));
 
     [Theory]
     [InlineData("Directory.Packages.props")]
     [InlineData("tests/Shops/Shops.csproj")]
-    public void What_the_build_reads_reaches_every_test(string path) => Assert.Null(_tests.Of([path]));
+    public void A_build_input_reaches_every_test(string path) => Assert.Null(_tests.Find([path]));
 }

@@ -14,7 +14,7 @@ namespace Ecom.UnitTests.Cli;
 internal sealed class ScriptedSystem : IAsyncDisposable
 {
     public const string Promoted = "promoted";
-    public const string Refused = "refused";
+    public const string Rejected = "refused";
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ecom-system-");
     private readonly WebApplication _server;
@@ -27,29 +27,29 @@ internal sealed class ScriptedSystem : IAsyncDisposable
         _server.Urls.Add("http://127.0.0.1:0");
         _server.Run(async http =>
         {
-            await Task.Delay(http.Request.Path == Silent ? Timeout.Infinite : 0, http.RequestAborted);
-            if (Refusals.TryDequeue(out var status))
+            await Task.Delay(http.Request.Path == HangingPath ? Timeout.Infinite : 0, http.RequestAborted);
+            if (ErrorStatuses.TryDequeue(out var status))
             {
                 http.Response.StatusCode = status;
                 http.Response.Headers.RetryAfter = "0";
                 return;
             }
 
-            var answer = await AnswerAsync(http.Request);
-            await (answer is null ? Results.NotFound() : Results.Json(answer)).ExecuteAsync(http);
+            var response = await RespondAsync(http.Request);
+            await (response is null ? Results.NotFound() : Results.Json(response)).ExecuteAsync(http);
         });
     }
 
     /// <summary>
-    /// Gets the outcome of each trainer's run: <see cref="Promoted"/>, <see cref="Refused"/>, "failed" or "cancelled".
+    /// Gets the outcome of each trainer's run: <see cref="Promoted"/>, <see cref="Rejected"/>, "failed" or "cancelled".
     /// </summary>
-    public Dictionary<string, string> Ends { get; } = [];
+    public Dictionary<string, string> Outcomes { get; } = [];
 
     /// <summary>Gets the bodies of the run requests.</summary>
     public ConcurrentQueue<JsonNode> Runs { get; } = [];
 
     /// <summary>Gets the error statuses that the next requests receive instead of a normal response.</summary>
-    public ConcurrentQueue<int> Refusals { get; init; } = [];
+    public ConcurrentQueue<int> ErrorStatuses { get; init; } = [];
 
     /// <summary>Gets or sets the health checks that every service reports.</summary>
     public object[] Checks { get; set; } = [];
@@ -57,7 +57,7 @@ internal sealed class ScriptedSystem : IAsyncDisposable
     public bool HasChampion { get; set; }
 
     /// <summary>Gets or sets a path whose requests are accepted but never get a response.</summary>
-    public string Silent { get; set; } = "/none";
+    public string HangingPath { get; set; } = "/none";
 
     private string? Challenger { get; set; }
 
@@ -80,7 +80,7 @@ internal sealed class ScriptedSystem : IAsyncDisposable
         _folder.Delete(recursive: true);
     }
 
-    private async Task<object?> AnswerAsync(HttpRequest request) => request.Path.Value!.Split('/')[1..] switch
+    private async Task<object?> RespondAsync(HttpRequest request) => request.Path.Value!.Split('/')[1..] switch
     {
         ["health", "ready"] => new { status = "ready", checks = Checks },
         ["v1", "runs"] => Start((await request.ReadFromJsonAsync<JsonNode>())!),
@@ -88,8 +88,8 @@ internal sealed class ScriptedSystem : IAsyncDisposable
         {
             trainer,
             model = "fraud",
-            state = Ends[trainer] is Promoted or Refused ? "succeeded" : Ends[trainer],
-            error = Ends[trainer] == "failed" ? $"Too little was known for {trainer}." : null,
+            state = Outcomes[trainer] is Promoted or Rejected ? "succeeded" : Outcomes[trainer],
+            error = Outcomes[trainer] == "failed" ? $"Too little was known for {trainer}." : null,
         },
         ["v1", "models", "fraud", "champion"] when HasChampion => new { version = 1 },
         ["v1", "models", "fraud", "challenger"] when Challenger is not null => new { version = 7 },
@@ -102,8 +102,8 @@ internal sealed class ScriptedSystem : IAsyncDisposable
     {
         var trainer = (string)run["trainer"]!;
         Runs.Enqueue(run);
-        HasChampion |= Ends[trainer] == Promoted;
-        Challenger = Ends[trainer] == Refused ? trainer : Challenger;
+        HasChampion |= Outcomes[trainer] == Promoted;
+        Challenger = Outcomes[trainer] == Rejected ? trainer : Challenger;
         return new { runId = trainer };
     }
 }

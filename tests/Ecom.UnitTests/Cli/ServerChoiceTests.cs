@@ -9,9 +9,9 @@ public sealed class ServerChoiceTests : IDisposable
     private readonly string _folder = Directory.CreateTempSubdirectory("ecom-").FullName;
 
     [Fact]
-    public void The_same_servers_are_taken_again_with_another_password()
+    public void The_same_servers_are_accepted_with_another_password()
     {
-        Choose(Database, "cache:6379,password=not-to-be-kept").Remember();
+        Choose(Database, "cache:6379,password=not-to-be-kept").Save();
 
         Choose(Database.Replace("admin", "other", StringComparison.Ordinal), "cache:6379,password=new").Check();
 
@@ -26,30 +26,30 @@ public sealed class ServerChoiceTests : IDisposable
     [InlineData("Host=other", "cache:6379", false, "asked for now: other:5432 (ECOM_POSTGRES)")]
     [InlineData(Database, "cache:6379,defaultDatabase=2", false, "redis: cache:6379/0 (ECOM_REDIS)")]
     [InlineData(Database, "cache:6379", true, "rabbitmq: a server of its own; asked for now: a container (--docker)")]
-    public void Others_are_refused_and_both_are_named(string? postgres, string redis, bool docker, string named)
+    public void Other_servers_are_rejected_and_both_are_named(string? postgres, string redis, bool docker, string named)
     {
-        Choose(Database, "cache:6379").Remember();
+        Choose(Database, "cache:6379").Save();
 
-        var refused = Assert.Throws<SetupException>(() => Choose(postgres, redis, docker).Check());
+        var rejected = Assert.Throws<SetupException>(() => Choose(postgres, redis, docker).Check());
 
-        Assert.Contains(named, refused.Message, StringComparison.Ordinal);
-        Assert.Contains("--change-servers", refused.Message, StringComparison.Ordinal);
+        Assert.Contains(named, rejected.Message, StringComparison.Ordinal);
+        Assert.Contains("--change-servers", rejected.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void A_new_instance_and_a_purged_one_take_any()
+    public void A_new_or_purged_instance_accepts_any_servers()
     {
         Choose(null, null).Check();
-        Choose(Database, null).Remember();
+        Choose(Database, null).Save();
         new InstanceDirectory(_folder).Purge();
 
         Choose(null, null, docker: true).Check();
     }
 
     [Fact]
-    public void Servers_of_the_users_own_are_known_by_address_and_keep_their_logs_themselves()
+    public void External_servers_are_identified_by_address_and_manage_their_own_logs()
     {
-        Choose(Database, "cache:6379,other:6380").Remember();
+        Choose(Database, "cache:6379,other:6380").Save();
         var instance = new InstanceDirectory(_folder);
 
         var given = ServerChoice.Given(instance);
@@ -65,12 +65,12 @@ public sealed class ServerChoiceTests : IDisposable
     [InlineData("Host=a,b", "cache", "amqp://u:p@broker/v", "a:5432 broker:5672 cache:6379")]
     [InlineData("Host=a:7,b:8", "cache,ssl=true", "amqps://u:p@broker/v", "a:7 broker:5671 cache:6380")]
     [InlineData("Host=/run/postgresql", "[::1]:9", "amqp://u:p@broker:8/v", "/run/postgresql:5432 broker:8 ::1:9")]
-    public void Addresses_are_known_however_they_are_written(string postgres, string redis, string broker, string all)
+    public void Addresses_are_recognised_in_any_notation(string postgres, string redis, string broker, string all)
     {
         var instance = new InstanceDirectory(_folder);
         var given = new GivenAddresses { Postgres = postgres, Redis = redis, RabbitMq = new Uri(broker) };
 
-        new ServerChoice(instance, given, docker: false).Remember();
+        new ServerChoice(instance, given, docker: false).Save();
 
         Assert.Equal(all, string.Join(' ', ServerChoice.Given(instance).Values.Select(at => $"{at.Host}:{at.Port}")));
     }

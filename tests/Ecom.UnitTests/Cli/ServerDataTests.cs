@@ -38,19 +38,19 @@ public sealed class ServerDataTests : IDisposable
     }
 
     [Fact]
-    public async Task A_folder_that_is_missing_at_a_later_start_is_warned_of()
+    public async Task A_folder_that_is_missing_at_a_later_start_causes_a_warning()
     {
-        Assert.Null(ServerAccount.WarningOf(_instance, Server));
+        Assert.Null(ServerAccount.GetWarning(_instance, Server));
         var folder = await _account.FolderAsync(_instance, Server, default);
-        Assert.Null(ServerAccount.WarningOf(_instance, Server));
+        Assert.Null(ServerAccount.GetWarning(_instance, Server));
 
         Directory.Delete(Disk, recursive: true);
 
         Assert.StartsWith(
             $"WARNING: redis starts without its data: {folder} is missing",
-            ServerAccount.WarningOf(_instance, Server),
+            ServerAccount.GetWarning(_instance, Server),
             StringComparison.Ordinal);
         ServerAccount.Purge(_instance, Server);
-        Assert.Null(ServerAccount.WarningOf(_instance, Server));
+        Assert.Null(ServerAccount.GetWarning(_instance, Server));
     }
 }

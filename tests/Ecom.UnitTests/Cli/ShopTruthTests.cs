@@ -12,7 +12,7 @@ public sealed class ShopTruthTests
     private static readonly DateTimeOffset _now = new(2026, 12, 1, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public void What_a_browser_did_is_its_customers_and_cancelled_orders_do_not_stand()
+    public void Anonymous_events_belong_to_the_customer_and_cancelled_orders_do_not_count()
     {
         var truth = new ShopTruth();
         truth.Add(Order("void", 900, customer: "ann"));
@@ -30,8 +30,8 @@ public sealed class ShopTruthTests
             IdentifiedAt = _now, ReceivedAt = _now, PartitionKey = "ann",
         });
 
-        Assert.Equal([900, 900, 500, 20], truth.Of("ann").Select(deed => deed.Amount));
-        Assert.Equal([500, 20], truth.Of("ann").Where(truth.Stands).Select(deed => deed.Amount));
+        Assert.Equal([900, 900, 500, 20], truth.GetEvents("ann").Select(logEvent => logEvent.Amount));
+        Assert.Equal([500, 20], truth.GetEvents("ann").Where(truth.IsNotCancelled).Select(logEvent => logEvent.Amount));
         Assert.DoesNotContain("stranger", truth.Customers);
     }
 
@@ -55,14 +55,14 @@ public sealed class ShopTruthTests
 
         truth.Add(Refund("r", "o400", 7, browser: "b") with { RefundedAt = _now.AddDays(1) });
 
-        Assert.Equal([0, 269, 509], truth.InProfile("ann").Select(deed => deed.Amount));
-        Assert.Equal([270, 400, 7], truth.InProfile("bob").Select(deed => deed.Amount));
-        Assert.Equal([510, 900], truth.InProfile("cy").Select(deed => deed.Amount));
-        Assert.Empty(truth.Of("bob"));
+        Assert.Equal([0, 269, 509], truth.GetProfileEvents("ann").Select(logEvent => logEvent.Amount));
+        Assert.Equal([270, 400, 7], truth.GetProfileEvents("bob").Select(logEvent => logEvent.Amount));
+        Assert.Equal([510, 900], truth.GetProfileEvents("cy").Select(logEvent => logEvent.Amount));
+        Assert.Empty(truth.GetEvents("bob"));
     }
 
     [Fact]
-    public void Robots_count_nothing()
+    public void Bot_events_are_not_counted()
     {
         var truth = new ShopTruth();
         truth.Add(Order("o", 900, customer: "ann") with { Source = new Source { IsBot = true } });
@@ -84,7 +84,7 @@ public sealed class ShopTruthTests
     }
 
     [Fact]
-    public void An_answer_that_is_off_or_missing_is_a_difference()
+    public void A_wrong_or_missing_result_is_a_difference()
     {
         var comparison = new Comparison();
         comparison.Add("profiling", Subject.Customer, "ann", "orders", 3, 3);
@@ -103,7 +103,7 @@ public sealed class ShopTruthTests
     }
 
     [Fact]
-    public void After_an_erasure_more_may_have_been_sold_than_the_log_knows_but_never_less()
+    public void After_an_erasure_sales_may_exceed_the_log_but_never_fall_below_it()
     {
         var comparison = new Comparison { HasErased = true };
         comparison.AddSales("forecasting", "p", "units sold", 5, 7);

@@ -8,24 +8,24 @@ public sealed class SystemClientTests
     [Fact]
     public async Task A_request_over_the_rate_limit_is_sent_again_with_its_body()
     {
-        await using var system = new ScriptedSystem { Refusals = new([429, 429]) };
-        system.Ends["als"] = "failed";
+        await using var system = new ScriptedSystem { ErrorStatuses = new([429, 429]) };
+        system.Outcomes["als"] = "failed";
         using var client = new SystemClient(await system.StartAsync());
 
-        var answer = await client.PostAsync("training", "/v1/runs", new { trainer = "als" }, default);
+        var response = await client.PostAsync("training", "/v1/runs", new { trainer = "als" }, default);
 
-        Assert.Equal("als", (string?)answer!["runId"]);
+        Assert.Equal("als", (string?)response!["runId"]);
         Assert.Single(system.Runs);
     }
 
     [Fact]
     public async Task Reading_the_log_gets_past_the_rate_limit()
     {
-        await using var system = new ScriptedSystem { Refusals = new([429, 503]) };
+        await using var system = new ScriptedSystem { ErrorStatuses = new([429, 503]) };
         using var client = new SystemClient(await system.StartAsync());
 
         var error = await Assert.ThrowsAsync<SetupException>(
-            () => new RawLog(client, new ShopTruth()).FollowAsync(_ => { }, default));
+            () => new RawLog(client, new ShopTruth()).CatchUpAsync(_ => { }, default));
 
         Assert.Contains("says 503", error.Message);
     }
@@ -33,9 +33,9 @@ public sealed class SystemClientTests
     [Theory]
     [InlineData(429, 1_000)]
     [InlineData(503, 1)]
-    public async Task A_limit_that_never_lifts_is_reported_and_so_is_any_other_refusal(int status, int times)
+    public async Task A_persistent_rate_limit_and_any_other_rejection_are_reported(int status, int times)
     {
-        await using var system = new ScriptedSystem { Refusals = new(Enumerable.Repeat(status, times)) };
+        await using var system = new ScriptedSystem { ErrorStatuses = new(Enumerable.Repeat(status, times)) };
         using var client = new SystemClient(await system.StartAsync());
 
         var error = await Assert.ThrowsAsync<SetupException>(() => client.GetAsync("fraud", "/v1/models", default));

@@ -10,17 +10,17 @@ public sealed class TestSelectionTests
     [InlineData(false, "(Category!=System)&(Name~Alert)")]
     [InlineData(true, "(Category=System)&(Name~Alert)")]
     public void System_tests_run_only_on_request(bool isSystem, string filter) => Assert.Equal(
-        filter, (_changed with { Classes = null, IsSystem = isSystem }).FilterOf("Ecom.IntegrationTests"));
+        filter, (_changed with { Classes = null, IsSystem = isSystem }).GetFilter("Ecom.IntegrationTests"));
 
     [Fact]
-    public void Of_what_a_change_reaches_the_longest_tests_are_left_out() => Assert.Equal(
+    public void The_longest_tests_that_a_change_reaches_are_skipped() => Assert.Equal(
         "(FullyQualifiedName~Ecom.IntegrationTests.Fraud.AlertTests.)&(Length!=Long)&(Category!=System)&(Name~Alert)",
-        _changed.FilterOf("Ecom.IntegrationTests"));
+        _changed.GetFilter("Ecom.IntegrationTests"));
 
     [Fact]
     public void A_long_test_that_was_edited_runs() => Assert.Contains(
         "&(Length!=Long|FullyQualifiedName~Ecom.IntegrationTests.Fraud.AlertTests.)&",
-        (_changed with { Edited = _changed.Classes! }).FilterOf("Ecom.IntegrationTests"),
+        (_changed with { Edited = _changed.Classes! }).GetFilter("Ecom.IntegrationTests"),
         StringComparison.Ordinal);
 
     [Fact]

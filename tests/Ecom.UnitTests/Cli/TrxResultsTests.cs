@@ -18,7 +18,7 @@ public sealed class TrxResultsTests
         Assert.Equal("7 passed, 1 failed", (new TestCounts(4, 0) + new TestCounts(3, 1)).ToString());
 
     [Fact]
-    public void A_run_that_broke_off_has_a_failure_though_no_test_reports_one() =>
+    public void An_aborted_run_counts_as_failed_even_if_no_test_reports_a_failure() =>
         Assert.Equal(new TestCounts(0, 1), TrxResults.Read("no such file", exitCode: 1));
 
     private static XDocument Trx(int total, int passed) => XDocument.Parse($"""

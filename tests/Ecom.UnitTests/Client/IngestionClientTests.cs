@@ -25,7 +25,7 @@ public sealed class IngestionClientTests
     }
 
     [Fact]
-    public async Task A_request_is_tried_again_after_the_stated_time_with_the_same_message_id()
+    public async Task A_request_is_retried_after_the_given_delay_with_the_same_message_id()
     {
         using var platform = new Platform(HttpStatusCode.ServiceUnavailable, HttpStatusCode.OK);
         var clock = new FakeTimeProvider();
@@ -47,7 +47,7 @@ public sealed class IngestionClientTests
     }
 
     [Fact]
-    public async Task What_does_not_pass_by_itself_is_told_at_once()
+    public async Task A_permanent_error_is_thrown_immediately()
     {
         using var platform = new Platform(HttpStatusCode.Forbidden);
 
@@ -60,7 +60,7 @@ public sealed class IngestionClientTests
     }
 
     [Fact]
-    public async Task The_last_attempt_tells_what_the_platform_said()
+    public async Task The_last_attempt_reports_the_error_from_the_platform()
     {
         using var platform = new Platform(HttpStatusCode.ServiceUnavailable);
 

@@ -22,19 +22,19 @@ public sealed partial class ReadmeTests
     [Theory]
     [InlineData("README.md")]
     [InlineData("shared/Ecom.Client/README.md")]
-    public void The_example_of_a_page_compiles(string page) => Assert.Empty(Complaints(Examples(page).Single()));
+    public void The_example_of_a_page_compiles(string page) => Assert.Empty(Diagnose(Examples(page).Single()));
 
     [Theory]
     [InlineData("CS0117", "using Ecom.Client;\nvar asked = new RecommendationQuestion { Nothing = 1 };")]
     [InlineData("CS0246", "Console.WriteLine(new RecommendationQuestion());")]
     [InlineData("CS8600", "using Ecom.Client;\nstring key = Environment.GetEnvironmentVariable(\"KEY\");")]
     public void An_example_that_does_not_compile_is_caught(string code, string source) =>
-        Assert.Contains(Complaints(source), complaint => complaint.Contains(code, StringComparison.Ordinal));
+        Assert.Contains(Diagnose(source), complaint => complaint.Contains(code, StringComparison.Ordinal));
 
     private static IEnumerable<string> Examples(string page) =>
         Example().Matches(Repository.Read(page)).Select(match => match.Groups[1].Value);
 
-    private static IEnumerable<string> Complaints(string source) => CSharpCompilation
+    private static IEnumerable<string> Diagnose(string source) => CSharpCompilation
         .Create(
             "Example",
             [CSharpSyntaxTree.ParseText(Usings), CSharpSyntaxTree.ParseText(source)],

@@ -15,7 +15,7 @@ public sealed class RecommendationClientTests
     private static readonly RecommendationQuestion _home = new() { CustomerId = "ann", Count = 2 };
 
     [Fact]
-    public async Task A_failure_that_passes_is_tried_again_once_and_no_more()
+    public async Task A_transient_failure_is_retried_exactly_once()
     {
         using var platform = new Platform { Then = _ => Status(HttpStatusCode.InternalServerError) };
         await using var provider = Register(platform);
@@ -25,13 +25,13 @@ public sealed class RecommendationClientTests
 
         Assert.Equal((500, true), (error.Status, error.IsTransient));
         Assert.Equal(2, platform.CallCount);
-        platform.Then = asked => asked == 3 ? Status(HttpStatusCode.BadGateway) : Answer("a", "b");
+        platform.Then = asked => asked == 3 ? Status(HttpStatusCode.BadGateway) : Response("a", "b");
         Assert.Equal(AnswerOrigin.Platform, (await client.GetAsync(_home)).Origin);
         Assert.Equal(4, platform.CallCount);
     }
 
     [Fact]
-    public async Task What_does_not_pass_by_itself_is_told_at_once_with_its_errors()
+    public async Task A_permanent_error_is_thrown_immediately_with_its_details()
     {
         using var platform = new Platform
         {
@@ -50,9 +50,9 @@ public sealed class RecommendationClientTests
     }
 
     [Fact]
-    public async Task A_platform_that_hangs_is_left_after_its_time_and_the_last_answer_comes_with_its_age()
+    public async Task A_hanging_platform_times_out_and_the_cached_response_is_returned_with_its_age()
     {
-        using var platform = new Platform { Then = _ => Answer("a", "b") };
+        using var platform = new Platform { Then = _ => Response("a", "b") };
         var clock = new FakeTimeProvider();
         await using var provider = Register(platform, clock: clock);
         var client = provider.GetRequiredService<RecommendationClient>();
@@ -83,7 +83,7 @@ public sealed class RecommendationClientTests
     }
 
     [Fact]
-    public async Task The_first_question_waits_while_the_process_is_slow_and_later_ones_do_not()
+    public async Task Only_the_first_request_waits_longer_for_a_slow_process()
     {
         var clock = new FakeTimeProvider();
         using var platform = new Platform
@@ -91,7 +91,7 @@ public sealed class RecommendationClientTests
             Then = _ =>
             {
                 clock.Advance(TimeSpan.FromSeconds(90));
-                return Answer("a");
+                return Response("a");
             },
         };
         await using var provider = Register(
@@ -105,31 +105,31 @@ public sealed class RecommendationClientTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Without_any_answer_a_question_throws_or_gets_an_empty_one_as_is_set(bool isStrict)
+    public async Task Without_a_cached_response_a_request_throws_or_returns_empty_as_configured(bool isStrict)
     {
         using var platform = new Platform { Then = _ => Status(HttpStatusCode.BadGateway) };
-        var question = _home with { Categories = ["Home"], Strict = isStrict };
+        var request = _home with { Categories = ["Home"], Strict = isStrict };
         await using var throwing = Register(platform);
         await Assert.ThrowsAsync<EcomRequestException>(
-            () => throwing.GetRequiredService<RecommendationClient>().GetAsync(question));
+            () => throwing.GetRequiredService<RecommendationClient>().GetAsync(request));
         await using var provider = Register(platform, settings => settings.ReturnEmptyWhenUnavailable = true);
 
-        var answer = await provider.GetRequiredService<RecommendationClient>().GetAsync(question);
+        var response = await provider.GetRequiredService<RecommendationClient>().GetAsync(request);
 
-        Assert.Empty(answer.Items);
+        Assert.Empty(response.Items);
         Assert.Equal(
             (AnswerOrigin.Nobody, true, "platform_away", "none"),
-            (answer.Origin, answer.Degraded, answer.DegradedBecause, answer.Source));
+            (response.Origin, response.Degraded, response.DegradedBecause, response.Source));
     }
 
     [Fact]
-    public async Task A_stranger_gets_what_is_recommended_most_without_what_is_shown_carried_or_excluded()
+    public async Task An_unknown_visitor_gets_the_most_recommended_products_that_are_not_excluded()
     {
-        using var platform = new Platform { Then = _ => Answer("a", "b") };
+        using var platform = new Platform { Then = _ => Response("a", "b") };
         await using var provider = Register(platform, settings => settings.FallbackProducts = ["z"]);
         var client = provider.GetRequiredService<RecommendationClient>();
         await client.GetAsync(_home);
-        platform.Then = _ => Answer("b", "c");
+        platform.Then = _ => Response("b", "c");
         await client.GetAsync(_home with { CustomerId = "bea" });
         platform.Then = _ => Status(HttpStatusCode.InternalServerError);
 
@@ -148,10 +148,10 @@ public sealed class RecommendationClientTests
     }
 
     [Fact]
-    public async Task Retry_after_is_kept_to_and_an_old_answer_is_not_given()
+    public async Task Retry_after_is_respected_and_an_expired_response_is_not_returned()
     {
         var clock = new FakeTimeProvider();
-        using var platform = new Platform { Then = _ => Answer("a") };
+        using var platform = new Platform { Then = _ => Response("a") };
         await using var provider = Register(
             platform, settings => settings.FallbackCacheDuration = TimeSpan.FromMinutes(1), clock);
         var client = provider.GetRequiredService<RecommendationClient>();
@@ -167,9 +167,9 @@ public sealed class RecommendationClientTests
     }
 
     [Fact]
-    public async Task After_many_failures_the_platform_is_left_alone()
+    public async Task Repeated_failures_open_the_circuit_breaker()
     {
-        using var platform = new Platform { Then = _ => Answer("a") };
+        using var platform = new Platform { Then = _ => Response("a") };
         await using var provider = Register(platform);
         var client = provider.GetRequiredService<RecommendationClient>();
         await client.GetAsync(_home);
@@ -188,7 +188,7 @@ public sealed class RecommendationClientTests
     {
         using var platform = new Platform
         {
-            Then = asked => asked == 4 ? Answer() : AnswerWith($"\"next\":\"page{asked + 1}\"", $"p{asked}"),
+            Then = asked => asked == 4 ? Response() : ResponseWith($"\"next\":\"page{asked + 1}\"", $"p{asked}"),
         };
         await using var provider = Register(platform);
         var seen = new List<string>();
@@ -203,9 +203,9 @@ public sealed class RecommendationClientTests
     }
 
     [Fact]
-    public async Task What_a_visitor_hides_is_not_remembered_and_saying_it_is_tried_again()
+    public async Task Feedback_is_retried_and_clears_the_cached_responses_of_the_visitor()
     {
-        using var platform = new Platform { Then = _ => Answer("a") };
+        using var platform = new Platform { Then = _ => Response("a") };
         await using var provider = Register(platform, settings => settings.FallbackCacheSize = 1);
         var client = provider.GetRequiredService<RecommendationClient>();
         await client.GetAsync(_home with { Brands = ["Acme"] });
@@ -224,7 +224,7 @@ public sealed class RecommendationClientTests
     {
         using var platform = new Platform
         {
-            Then = asked => asked > 1 ? Status(HttpStatusCode.BadGateway) : Answer("a"),
+            Then = asked => asked > 1 ? Status(HttpStatusCode.BadGateway) : Response("a"),
         };
         var log = new LogLines();
         await using var provider = Register(platform, log: log);
@@ -239,7 +239,7 @@ public sealed class RecommendationClientTests
     }
 
     [Fact]
-    public async Task A_setting_that_makes_no_sense_is_refused()
+    public async Task An_invalid_setting_is_rejected()
     {
         using var platform = new Platform();
         await using var provider = Register(platform, settings => settings.TotalTimeout = TimeSpan.FromMilliseconds(1));
@@ -282,9 +282,9 @@ public sealed class RecommendationClientTests
         return services.BuildServiceProvider();
     }
 
-    private static HttpResponseMessage Answer(params string[] products) => AnswerWith("\"model\":null", products);
+    private static HttpResponseMessage Response(params string[] products) => ResponseWith("\"model\":null", products);
 
-    private static HttpResponseMessage AnswerWith(string more, params string[] products)
+    private static HttpResponseMessage ResponseWith(string more, params string[] products)
     {
         var items = products.Select((product, at) => $$$"""
             {"position":{{{at + 1}}},"productId":"{{{product}}}","name":null,"score":1,"source":"personal",
@@ -298,16 +298,16 @@ public sealed class RecommendationClientTests
     private static HttpResponseMessage Status(HttpStatusCode status, string? body = null, int retryAfter = 0)
     {
         var type = status == HttpStatusCode.OK ? "application/json" : "application/problem+json";
-        var answer = new HttpResponseMessage(status)
+        var response = new HttpResponseMessage(status)
         {
             Content = new StringContent(body ?? "{}", Encoding.UTF8, type),
         };
         if (retryAfter > 0)
         {
-            answer.Headers.RetryAfter = new(TimeSpan.FromSeconds(retryAfter));
+            response.Headers.RetryAfter = new(TimeSpan.FromSeconds(retryAfter));
         }
 
-        return answer;
+        return response;
     }
 
     // Responds as the test specifies for each request number, or hangs if it specifies nothing.

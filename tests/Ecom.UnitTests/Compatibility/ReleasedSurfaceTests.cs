@@ -4,8 +4,9 @@ using System.Security.Cryptography;
 using System.Text;
 using Ecom.Cli.Commands;
 using Ecom.Client;
+using Ecom.Hosting.Settings;
 using Ecom.Lab.Commands;
-using Ecom.ServiceDefaults;
+using Ecom.UnitTests.Architecture;
 
 namespace Ecom.UnitTests.Compatibility;
 
@@ -21,8 +22,7 @@ public sealed class ReleasedSurfaceTests
 
     private static readonly Assembly[] _services =
     [
-        .. "ServiceDefaults Ingestion FeatureStore Training Recommendation Forecasting Profiling Fraud Console"
-            .Split(' ').Select(name => Assembly.Load($"Ecom.{name}")),
+        .. ReferenceTable.Services.Concat(ReferenceTable.ServiceLibraries).Select(Assembly.Load),
     ];
 
     [Fact]

@@ -16,7 +16,7 @@ public sealed class AxisTests
         Assert.Equal(top, Axis.Top(largest));
 
     [Fact]
-    public void The_newest_value_stands_at_the_right_and_a_gap_interrupts_the_line()
+    public void The_newest_value_is_on_the_right_and_a_gap_interrupts_the_line()
     {
         double?[] values = [0, 5, null, 10];
 

@@ -12,7 +12,7 @@ public sealed class MaskingTests
         Assert.Equal(expected, Masking.Mask(text));
 
     [Fact]
-    public void A_long_text_that_looks_like_an_address_for_ever_is_read_in_linear_time()
+    public void A_very_long_address_like_text_is_scanned_in_linear_time()
     {
         var text = string.Concat(Enumerable.Repeat("a.", 1_000_000)) + "@";
 

@@ -14,7 +14,7 @@ public sealed class OtlpDecoderTests
     private static readonly byte[] _spanId = [.. Enumerable.Range(1, 8).Select(i => (byte)i)];
 
     [Fact]
-    public void A_span_written_byte_by_byte_by_the_protocols_numbers_is_read()
+    public void A_span_encoded_by_hand_with_the_protocol_field_numbers_is_read()
     {
         // Field numbers of opentelemetry-proto, written by hand: a wrong number in the console's .proto shows here.
         var status = Message(Text(2, "broken"), Varint(3, 2));
@@ -49,7 +49,7 @@ public sealed class OtlpDecoderTests
     }
 
     [Fact]
-    public void A_log_record_written_by_the_protocols_numbers_is_read()
+    public void A_log_record_encoded_by_hand_with_the_protocol_field_numbers_is_read()
     {
         var log = Message(
             Fixed64(1, 3_000_000_000), Varint(2, 17), Text(3, "Error"), Bytes(5, Message(Text(1, "it broke"))),
@@ -119,7 +119,7 @@ public sealed class OtlpDecoderTests
     }
 
     [Fact]
-    public void Nested_values_end_at_a_depth_and_long_texts_at_a_length()
+    public void Nested_values_and_long_texts_are_truncated()
     {
         var nested = new AnyValue { StringValue = "bottom" };
         for (var i = 0; i < 30; i++)
@@ -151,7 +151,7 @@ public sealed class OtlpDecoderTests
     }
 
     [Fact]
-    public void Personal_data_is_masked_wherever_it_stands()
+    public void Personal_data_is_masked_everywhere()
     {
         var decoded = Decode(NewSpan(span =>
         {

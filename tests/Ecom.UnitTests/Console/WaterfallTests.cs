@@ -39,7 +39,7 @@ public sealed class WaterfallTests
     }
 
     [Fact]
-    public void A_span_without_its_parent_stands_at_the_left_and_is_marked()
+    public void An_orphaned_span_is_shown_at_the_top_level_and_marked()
     {
         var layout = Waterfall.Of([Span("b", parent: "never received", startMs: 0, lengthMs: 1)]);
 
@@ -49,7 +49,7 @@ public sealed class WaterfallTests
     }
 
     [Fact]
-    public void Spans_in_a_circle_are_shown_once()
+    public void Spans_in_a_cycle_are_shown_once()
     {
         var layout = Waterfall.Of(
         [

@@ -3,8 +3,8 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Services;
 using Ecom.Contracts.Fraud;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.OpenApi;
+using Ecom.Hosting.OpenApi;
+using Ecom.Messaging;
 
 namespace Ecom.UnitTests.Contracts;
 
@@ -50,8 +50,8 @@ internal sealed class AsyncApiDocument
 
     private void AddMessage(Type message)
     {
-        var exchange = Envelopes.ExchangeOf(message);
-        var example = Envelopes.Of(
+        var exchange = Envelopes.GetExchange(message);
+        var example = Envelopes.Wrap(
             Guid.Parse("0195a8c2-7d10-7b3e-9f41-2c6d8e0a5b17"),
             exchange,
             JsonSerializer.SerializeToUtf8Bytes(ReadExample(message)),
@@ -75,7 +75,7 @@ internal sealed class AsyncApiDocument
 
         var row = MarkdownTable.Section(Repository.Read("docs/reference/messages.md"), "Messages")
             .Select(line => line.Split('|'))
-            .Single(cells => cells.Length > 3 && cells[1].Trim() == $"`{Messages.NameOf(message)}`");
+            .Single(cells => cells.Length > 3 && cells[1].Trim() == $"`{Messages.GetName(message)}`");
         AddOperations(message.Name, "send", row[2]);
         AddOperations(message.Name, "receive", row[3]);
     }
@@ -132,5 +132,5 @@ internal sealed class AsyncApiDocument
         })!;
 
     private static JsonNode ReadExample(Type message) =>
-        JsonNode.Parse(Repository.Read($"tests/Ecom.UnitTests/Contracts/{Messages.NameOf(message)}.json"))!;
+        JsonNode.Parse(Repository.Read($"tests/Ecom.UnitTests/Contracts/{Messages.GetName(message)}.json"))!;
 }

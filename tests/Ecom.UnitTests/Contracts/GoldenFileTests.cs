@@ -39,11 +39,11 @@ public sealed class GoldenFileTests
     {
         Assert.Contains(typeof(OrderPlaced), Messages.All);
         Assert.DoesNotContain(typeof(OrderLine), Messages.All);
-        Assert.Equal([typeof(Planted)], Messages.In([typeof(Planted), typeof(PlantedLine), typeof(PlantedKind)]));
+        Assert.Equal([typeof(Planted)], Messages.Find([typeof(Planted), typeof(PlantedLine), typeof(PlantedKind)]));
     }
 
     [Fact]
-    public void A_right_file_passes() => Assert.Empty(Check((Name(), Known)));
+    public void A_valid_file_passes() => Assert.Empty(Check((Name(), Known)));
 
     [Fact]
     public void A_message_without_file_is_caught() =>
@@ -78,7 +78,7 @@ public sealed class GoldenFileTests
     }
 
     [Fact]
-    public void An_earlier_form_may_lack_what_came_later_but_loses_nothing()
+    public void An_earlier_form_may_omit_newer_fields_but_loses_nothing()
     {
         Assert.Empty(Check((Name(), Known), (Name(".1"), Replaced(",\"note\":\"x\"", ""))));
         var lost = Assert.Single(Check((Name(), Known), (Name(".1"), Replaced("\"note\"", "\"remark\""))));
@@ -88,7 +88,7 @@ public sealed class GoldenFileTests
     private static void AssertCaught(string text, string[] violations) =>
         Assert.Contains(text, Assert.Single(violations), StringComparison.Ordinal);
 
-    private static string Name(string form = "") => $"{Messages.NameOf(typeof(Planted))}{form}.json";
+    private static string Name(string form = "") => $"{Messages.GetName(typeof(Planted))}{form}.json";
 
     private static string Replaced(string part, string planted)
     {

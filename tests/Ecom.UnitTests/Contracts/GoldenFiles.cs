@@ -19,7 +19,7 @@ internal static class GoldenFiles
         var files = Repository.FilesBelow(folder, "*.json").ToArray();
         foreach (var message in messages)
         {
-            var name = Messages.NameOf(message);
+            var name = Messages.GetName(message);
             var current = $"{name}.json";
             var wrong = files.Contains(current)
                 ? WrongToday(message, File.ReadAllText(Path.Combine(folder, current)))
@@ -34,7 +34,7 @@ internal static class GoldenFiles
             }
         }
 
-        var known = messages.Select(message => Messages.NameOf(message) + ".").ToArray();
+        var known = messages.Select(message => Messages.GetName(message) + ".").ToArray();
         foreach (var file in files.Where(file => !known.Any(name => file.StartsWith(name, StringComparison.Ordinal))))
         {
             yield return $"{file}: no such message. One that was moved or renamed is lost to every consumer: "

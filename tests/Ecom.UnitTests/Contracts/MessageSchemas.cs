@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Schema;
 using System.Text.Json.Serialization;
-using Ecom.ServiceDefaults.OpenApi;
+using Ecom.Hosting.OpenApi;
 
 namespace Ecom.UnitTests.Contracts;
 

@@ -10,12 +10,12 @@ internal static class Messages
 {
     private const string Root = "Ecom.Contracts.";
 
-    public static IReadOnlyList<Type> All { get; } = In(typeof(OrderPlaced).Assembly.GetExportedTypes());
+    public static IReadOnlyList<Type> All { get; } = Find(typeof(OrderPlaced).Assembly.GetExportedTypes());
 
     /// <summary>
     /// Returns the public records that are not part of another record, that is, the top-level messages.
     /// </summary>
-    public static IReadOnlyList<Type> In(IReadOnlyCollection<Type> types)
+    public static IReadOnlyList<Type> Find(IReadOnlyCollection<Type> types)
     {
         var records = types.Where(IsRecord).ToArray();
         var parts = records
@@ -26,7 +26,7 @@ internal static class Messages
     }
 
     /// <summary>Name within the contracts, "Orders.OrderPlaced": MassTransit's identity of a message.</summary>
-    public static string NameOf(Type message) => message.FullName!.Replace(Root, "", StringComparison.Ordinal);
+    public static string GetName(Type message) => message.FullName!.Replace(Root, "", StringComparison.Ordinal);
 
     public static bool IsRecord(Type type) =>
         type is { IsClass: true }

@@ -21,8 +21,8 @@ public sealed class PartitionKeyTests
 
         Assert.Contains(typeof(OrderPlaced), shop);
         Guard.Holds(shop.SelectMany(message => Missing(
-            Messages.NameOf(message),
-            JsonNode.Parse(File.ReadAllText(Path.Combine(folder, $"{Messages.NameOf(message)}.json")))!)));
+            Messages.GetName(message),
+            JsonNode.Parse(File.ReadAllText(Path.Combine(folder, $"{Messages.GetName(message)}.json")))!)));
     }
 
     [Theory]

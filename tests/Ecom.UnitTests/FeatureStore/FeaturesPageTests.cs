@@ -1,12 +1,12 @@
-using Ecom.FeatureStore.Definitions;
 using Ecom.Features;
+using Ecom.FeatureStore.Features;
 
 namespace Ecom.UnitTests.FeatureStore;
 
 /// <summary>docs/reference/features.md lists exactly the feature definitions, with their descriptions.</summary>
 public sealed class FeaturesPageTests
 {
-    private static readonly string[] _rows = [.. ShopFeatures.Set.Definitions.Select(RowOf)];
+    private static readonly string[] _rows = [.. ShopFeatures.Set.Definitions.Select(FormatRow)];
 
     [Fact]
     public void The_page_lists_every_definition_and_nothing_else() =>
@@ -16,7 +16,7 @@ public sealed class FeaturesPageTests
     public void A_complete_page_passes() => Assert.Empty(Differences($"## List\n{string.Join('\n', _rows)}", _rows));
 
     [Fact]
-    public void A_definition_that_the_page_lacks_or_words_otherwise_is_caught()
+    public void A_definition_that_is_missing_or_worded_differently_on_the_page_is_caught()
     {
         var page = $"## List\n{string.Join('\n', _rows.Skip(1))}";
 
@@ -46,7 +46,7 @@ public sealed class FeaturesPageTests
         }
     }
 
-    private static string RowOf(FeatureDefinition definition)
+    private static string FormatRow(FeatureDefinition definition)
     {
         var windows = definition.Windows
             .Select(window => definition.FeatureName(window)[(definition.Name.Length + 1)..]);

@@ -6,7 +6,7 @@ namespace Ecom.UnitTests.Features;
 
 public sealed class EntityStateTests
 {
-    private static readonly FeatureSet _set = Given.EverySort();
+    private static readonly FeatureSet _set = Given.EveryAggregation();
 
     private static readonly Gen<ShopEvent> _event =
         from minutes in Gen.Int[0, 60 * 24 * 420]
@@ -20,7 +20,7 @@ public sealed class EntityStateTests
     [Fact]
     public void Every_aggregation_gives_the_value_worked_out_by_hand()
     {
-        var state = Given.StateOf(
+        var state = Given.CreateState(
             _set,
             Given.Order(Given.Noon.AddDays(-10), 1_000, "d1", 1),
             Given.Order(Given.Noon.AddHours(-2), 250, "d2", 2),
@@ -39,14 +39,14 @@ public sealed class EntityStateTests
     }
 
     [Fact]
-    public void Events_that_no_window_reaches_are_left_out_and_no_later_read_misses_them()
+    public void Events_outside_every_window_are_skipped_without_affecting_later_reads()
     {
         var leftOut = 0;
         Gen.Select(_event.Array[1, 30], Gen.Int[0, 60 * 24 * 460], Gen.Int[0, 60 * 48]).Sample((events, now, later) =>
         {
             var from = Given.Noon.AddMinutes(now);
             events = [.. events.Where(one => one.AtMs <= from.ToUnixTimeMilliseconds())];
-            var (all, some) = (Given.StateOf(_set, events), new EntityState(_set, EntityKind.Customer));
+            var (all, some) = (Given.CreateState(_set, events), new EntityState(_set, EntityKind.Customer));
             foreach (var one in events)
             {
                 var deltas = _set.Fold([KeyValuePair.Create(Guid.NewGuid(), (IReadOnlyList<ShopEvent>)[one])], from);
@@ -79,17 +79,17 @@ public sealed class EntityStateTests
     [InlineData("orders_1d", 24 * 3600, 3600, 26 * 3600)]
     [InlineData("orders_30d", 30 * 86400, 86400, 32 * 86400)]
     public void A_window_covers_its_length_and_at_most_one_tile_more(
-        string name, int mostInside, int tile, int leastOutside)
+        string name, int maxInside, int tile, int minOutside)
     {
-        var window = mostInside / tile * tile;
+        var window = maxInside / tile * tile;
         Assert.Equal(1, Number(name, TimeSpan.Zero));
-        Assert.Equal(1, Number(name, TimeSpan.FromSeconds(Math.Min(window, mostInside))));
-        Assert.Equal(0, Number(name, TimeSpan.FromSeconds(leastOutside)));
+        Assert.Equal(1, Number(name, TimeSpan.FromSeconds(Math.Min(window, maxInside))));
+        Assert.Equal(0, Number(name, TimeSpan.FromSeconds(minOutside)));
 
         static double? Number(string name, TimeSpan age)
         {
             var at = Given.Noon.AddSeconds(30);
-            return Given.Read(Given.StateOf(_set, Given.Order(at - age)), name, at).Number;
+            return Given.Read(Given.CreateState(_set, Given.Order(at - age)), name, at).Number;
         }
     }
 
@@ -103,15 +103,15 @@ public sealed class EntityStateTests
         Assert.Equal(0, OrdersOf(Given.Noon.AddMinutes(1)));
 
         double? OrdersOf(DateTimeOffset placedAt) =>
-            Given.Read(Given.StateOf(_set, Given.Order(placedAt)), "orders_10m", at).Number;
+            Given.Read(Given.CreateState(_set, Given.Order(placedAt)), "orders_10m", at).Number;
     }
 
     [Fact]
     public void Distinct_counts_and_last_values_begin_exactly_at_the_window()
     {
         var at = Given.Noon.AddSeconds(30);
-        var edge = Given.StateOf(_set, Given.Order(at.AddMinutes(-10), 5, "d1"));
-        var older = Given.StateOf(_set, Given.Order(at.AddMinutes(-10).AddMilliseconds(-1), 5, "d1"));
+        var edge = Given.CreateState(_set, Given.Order(at.AddMinutes(-10), 5, "d1"));
+        var older = Given.CreateState(_set, Given.Order(at.AddMinutes(-10).AddMilliseconds(-1), 5, "d1"));
 
         Assert.Equal(1, Given.Read(edge, "devices_10m", at).Number);
         Assert.Equal("d1", Given.Read(edge, "last_device_10m", at).Text);
@@ -122,7 +122,7 @@ public sealed class EntityStateTests
     [Fact]
     public void A_member_seen_again_counts_once_and_stays_as_long_as_its_newest_event()
     {
-        var state = Given.StateOf(
+        var state = Given.CreateState(
             _set,
             Given.Order(Given.Noon, 1, "d1", 1),
             Given.Order(Given.Noon.AddMinutes(8), 1, "d1", 2),
@@ -133,20 +133,20 @@ public sealed class EntityStateTests
     }
 
     [Fact]
-    public void Equal_times_are_ordered_by_event_id_whatever_came_first()
+    public void Equal_times_are_ordered_by_event_id_whatever_the_order_of_arrival()
     {
         var first = Given.Order(Given.Noon, 1, "d1", 1);
         var second = Given.Order(Given.Noon, 2, "d2", 2);
 
-        Assert.Equal("d2", Given.Read(Given.StateOf(_set, first, second), "last_device_1d", Given.Noon).Text);
-        Assert.Equal("d2", Given.Read(Given.StateOf(_set, second, first), "last_device_1d", Given.Noon).Text);
+        Assert.Equal("d2", Given.Read(Given.CreateState(_set, first, second), "last_device_1d", Given.Noon).Text);
+        Assert.Equal("d2", Given.Read(Given.CreateState(_set, second, first), "last_device_1d", Given.Noon).Text);
     }
 
     [Fact]
     public void Sums_are_exact_beyond_what_a_double_holds()
     {
         const long Huge = (1L << 53) + 1;
-        var state = Given.StateOf(_set, Given.Order(Given.Noon, Huge, null, 1), Given.Order(Given.Noon, Huge, null, 2));
+        var state = Given.CreateState(_set, Given.Order(Given.Noon, Huge, null, 1), Given.Order(Given.Noon, Huge, null, 2));
 
         Assert.Equal("18014398509481986", state.Fields()["spend:s:d20157"]);
     }
@@ -168,17 +168,17 @@ public sealed class EntityStateTests
                     .ToArray();
                 var shuffled = new EntityState(_set, EntityKind.Customer);
                 var applied = given.order.Sum(i => shuffled.Apply(deltas[i]));
-                var straight = Given.StateOf(_set, [.. given.messages.SelectMany(events => events)]);
+                var straight = Given.CreateState(_set, [.. given.messages.SelectMany(events => events)]);
 
                 Assert.Equal(given.messages.Count(events => events.Length > 0), applied);
                 Assert.Equal(straight.Fields(), shuffled.Fields());
             });
 
     [Fact]
-    public void A_state_survives_its_encoding() =>
+    public void A_state_round_trips_through_its_encoding() =>
         _event.Array[0, 40].Sample(events =>
         {
-            var state = Given.StateOf(_set, events);
+            var state = Given.CreateState(_set, events);
             var back = new EntityState(_set, EntityKind.Customer);
             foreach (var (name, value) in state.Fields())
             {
@@ -198,7 +198,7 @@ public sealed class EntityStateTests
             var at = events.Select(e => DateTimeOffset.FromUnixTimeMilliseconds(e.AtMs))
                 .DefaultIfEmpty(Given.Noon).Max();
             var from = new DateTimeOffset((at - TimeSpan.FromDays(30)).Date, TimeSpan.Zero).ToUnixTimeMilliseconds();
-            var state = Given.StateOf(_set, events);
+            var state = Given.CreateState(_set, events);
 
             Assert.Equal(events.Count(e => e.AtMs >= from), Given.Read(state, "orders_30d", at).Number);
             Assert.Equal(
@@ -208,11 +208,11 @@ public sealed class EntityStateTests
         });
 
     [Fact]
-    public void Members_beyond_the_cap_leave_the_newest()
+    public void Over_the_cap_only_the_newest_members_are_kept()
     {
         var events = Enumerable.Range(0, FeatureSet.MemberCap + 10)
             .Select(i => Given.Order(Given.Noon.AddSeconds(i), 1, $"d{i}", i + 1)).ToArray();
-        var state = Given.StateOf(_set, events);
+        var state = Given.CreateState(_set, events);
         var fields = state.Fields();
 
         Assert.Equal(

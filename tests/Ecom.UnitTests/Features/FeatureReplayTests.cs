@@ -5,7 +5,7 @@ namespace Ecom.UnitTests.Features;
 
 public sealed class FeatureReplayTests
 {
-    private static readonly FeatureSet _set = Given.EverySort();
+    private static readonly FeatureSet _set = Given.EveryAggregation();
     private static readonly EntityKey _customer = new(EntityKind.Customer, "c1");
 
     private static readonly Gen<ShopEvent> _event =
@@ -67,7 +67,7 @@ public sealed class FeatureReplayTests
     }
 
     [Fact]
-    public void What_a_browser_did_counts_for_its_customer_only_from_the_moment_it_is_known()
+    public void Anonymous_events_count_for_a_customer_only_after_identification()
     {
         var browsed = Given.Order(Given.Noon, 5, "d1", 1) with { Customer = null, Anonymous = "a1" };
         var identified = Given.Order(Given.Noon.AddHours(1), 0, null, 2) with
@@ -95,7 +95,7 @@ public sealed class FeatureReplayTests
     }
 
     [Fact]
-    public async Task History_out_of_order_is_refused()
+    public async Task History_out_of_order_is_rejected()
     {
         ShopEvent[] events = [Given.Order(Given.Noon), Given.Order(Given.Noon.AddDays(-1))];
         var request = new ReplayRequest(_customer, Given.Noon.AddDays(1));

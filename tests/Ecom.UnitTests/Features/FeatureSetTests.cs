@@ -6,34 +6,34 @@ namespace Ecom.UnitTests.Features;
 
 public sealed class FeatureSetTests
 {
-    private static readonly FeatureDefinition _sound =
+    private static readonly FeatureDefinition _valid =
         Given.Definition("orders", Aggregation.Count, null, TimeSpan.FromDays(1));
 
     public static TheoryData<FeatureDefinition> Unsound =>
     [
-        _sound with { Name = "Orders:1" },
-        _sound with { Entity = EntityKind.Visitor },
-        _sound with { Events = [] },
-        _sound with { Windows = [] },
-        _sound with { Windows = [TimeSpan.FromDays(366)] },
-        _sound with { Windows = [TimeSpan.FromSeconds(90)] },
-        _sound with { Aggregation = Aggregation.Sum },
-        _sound with { Aggregation = Aggregation.Sum, Of = EventField.Device },
-        _sound with { Aggregation = Aggregation.Distinct, Of = EventField.Amount },
-        _sound with { Aggregation = Aggregation.Last, Of = EventField.Device },
-        _sound with { Of = EventField.Amount },
-        _sound with { Filter = [new FieldEquals(EventField.Amount, "1")] },
-        _sound with { Divisor = 0 },
-        _sound with { Owner = string.Empty },
+        _valid with { Name = "Orders:1" },
+        _valid with { Entity = EntityKind.Visitor },
+        _valid with { Events = [] },
+        _valid with { Windows = [] },
+        _valid with { Windows = [TimeSpan.FromDays(366)] },
+        _valid with { Windows = [TimeSpan.FromSeconds(90)] },
+        _valid with { Aggregation = Aggregation.Sum },
+        _valid with { Aggregation = Aggregation.Sum, Of = EventField.Device },
+        _valid with { Aggregation = Aggregation.Distinct, Of = EventField.Amount },
+        _valid with { Aggregation = Aggregation.Last, Of = EventField.Device },
+        _valid with { Of = EventField.Amount },
+        _valid with { Filter = [new FieldEquals(EventField.Amount, "1")] },
+        _valid with { Divisor = 0 },
+        _valid with { Owner = string.Empty },
     ];
 
     [Theory]
     [MemberData(nameof(Unsound))]
-    public void A_definition_that_makes_no_sense_is_refused(FeatureDefinition definition) =>
+    public void An_invalid_definition_is_rejected(FeatureDefinition definition) =>
         Assert.Throws<ArgumentException>(() => new FeatureSet([definition]));
 
     [Fact]
-    public void A_field_is_added_up_or_counted_by_what_an_event_has_in_it()
+    public void A_field_is_summed_or_counted_according_to_its_value_in_the_event()
     {
         var whole = new ShopEvent { Kind = ShopEventKind.ProductBought, Id = Guid.Empty, AtMs = 0 };
         foreach (var property in typeof(ShopEvent).GetProperties().Where(property => property.CanWrite))
@@ -55,7 +55,7 @@ public sealed class FeatureSetTests
         {
             try
             {
-                return new FeatureSet([_sound with { Aggregation = aggregation, Of = field }]).Definitions.Count == 1;
+                return new FeatureSet([_valid with { Aggregation = aggregation, Of = field }]).Definitions.Count == 1;
             }
             catch (ArgumentException)
             {
@@ -65,16 +65,16 @@ public sealed class FeatureSetTests
     }
 
     [Fact]
-    public void Two_features_of_one_name_are_refused() =>
-        Assert.Throws<ArgumentException>(() => new FeatureSet([_sound, _sound with { Entity = EntityKind.Device }]));
+    public void Two_features_of_one_name_are_rejected() =>
+        Assert.Throws<ArgumentException>(() => new FeatureSet([_valid, _valid with { Entity = EntityKind.Device }]));
 
     [Fact]
     public void The_version_changes_with_any_definition()
     {
-        Assert.Equal(new FeatureSet([_sound]).Version, new FeatureSet([_sound with { }]).Version);
+        Assert.Equal(new FeatureSet([_valid]).Version, new FeatureSet([_valid with { }]).Version);
         Assert.NotEqual(
-            new FeatureSet([_sound]).Version,
-            new FeatureSet([_sound with { Windows = [TimeSpan.FromDays(2)] }]).Version);
+            new FeatureSet([_valid]).Version,
+            new FeatureSet([_valid with { Windows = [TimeSpan.FromDays(2)] }]).Version);
     }
 
     [Fact]
@@ -82,9 +82,9 @@ public sealed class FeatureSetTests
     {
         var set = new FeatureSet(
         [
-            _sound,
-            _sound with { Name = "by_device", Entity = EntityKind.Device },
-            _sound with { Name = "by_card", Entity = EntityKind.Card },
+            _valid,
+            _valid with { Name = "by_device", Entity = EntityKind.Device },
+            _valid with { Name = "by_card", Entity = EntityKind.Card },
         ]);
         ShopEvent[] events =
         [
@@ -109,15 +109,15 @@ public sealed class FeatureSetTests
     [Fact]
     public void A_filter_lets_only_its_events_through()
     {
-        var set = new FeatureSet([_sound with { Filter = [new FieldEquals(EventField.Device, "d1")] }]);
-        var state = Given.StateOf(
+        var set = new FeatureSet([_valid with { Filter = [new FieldEquals(EventField.Device, "d1")] }]);
+        var state = Given.CreateState(
             set, Given.Order(Given.Noon, 1, "d1", 1), Given.Order(Given.Noon, 1, "d2", 2), Given.Order(Given.Noon));
 
         Assert.Equal(1, state.Read(Given.Noon)[0].Number);
     }
 
     [Fact]
-    public void Robots_give_no_events()
+    public void Bots_produce_no_events()
     {
         var human = new Interaction
         {
@@ -152,12 +152,12 @@ public sealed class FeatureSetTests
                 new Guid(id, 0, 0, new byte[8]), [Given.Order(Given.Noon.AddMinutes(id), id: id)])),
         ];
 
-        var delta = Assert.Single(Given.EverySort().Fold(messages));
+        var delta = Assert.Single(Given.EveryAggregation().Fold(messages));
 
         var rest = delta.Without(new HashSet<Guid> { messages[1].Key });
 
         Assert.Equal([messages[0].Key, messages[2].Key], rest.CountedIds);
-        Assert.Equal(Given.EverySort().Fold([messages[0], messages[2]])[0].Partial.Fields(), rest.Partial.Fields());
+        Assert.Equal(Given.EveryAggregation().Fold([messages[0], messages[2]])[0].Partial.Fields(), rest.Partial.Fields());
     }
 
     [Theory]
@@ -169,8 +169,8 @@ public sealed class FeatureSetTests
     {
         var set = new FeatureSet(
         [
-            _sound with { Windows = [TimeSpan.FromHours(1), TimeSpan.FromDays(1), TimeSpan.FromDays(30)] },
-            _sound with { Name = "other", Events = [ShopEventKind.OrderRefunded], Windows = [Tiles.LongestWindow] },
+            _valid with { Windows = [TimeSpan.FromHours(1), TimeSpan.FromDays(1), TimeSpan.FromDays(30)] },
+            _valid with { Name = "other", Events = [ShopEventKind.OrderRefunded], Windows = [Tiles.LongestWindow] },
         ]);
         var at = Given.Noon.AddHours(-hours);
 
@@ -187,16 +187,16 @@ public sealed class FeatureSetTests
     public void Leaving_old_tiles_out_changes_no_value_and_no_comparison(Tiling tiling)
     {
         TimeSpan[] windows = [TimeSpan.FromMinutes(10), TimeSpan.FromDays(2), TimeSpan.FromDays(30), new(90, 0, 0, 0)];
-        var set = new FeatureSet(Enumerable.Range(1, windows.Length).SelectMany(count => Given.EverySort().Definitions
+        var set = new FeatureSet(Enumerable.Range(1, windows.Length).SelectMany(count => Given.EveryAggregation().Definitions
             .Select(one => one with { Name = $"{one.Name}{count}", Tiling = tiling, Windows = windows[..count] })));
         for (var minutes = 1.0; minutes < 150 * 24 * 60; minutes *= 1.02)
         {
             var order = Given.Order(Given.Noon.AddMinutes(-minutes), 7, "d1");
-            var whole = Given.StateOf(set, order);
+            var whole = Given.CreateState(set, order);
 
             var lean = set.Fold([new(Guid.NewGuid(), [order])], readFrom: Given.Noon) is [var delta]
                 ? delta.Partial
-                : Given.StateOf(set);
+                : Given.CreateState(set);
 
             Assert.Equal(whole.Read(Given.Noon), lean.Read(Given.Noon));
             whole.AgeTo(Given.Noon);

@@ -22,7 +22,7 @@ internal static class Given
         };
 
     /// <summary>Creates one definition of each aggregation, at every tile level.</summary>
-    public static FeatureSet EverySort()
+    public static FeatureSet EveryAggregation()
     {
         TimeSpan[] windows = [TimeSpan.FromMinutes(10), TimeSpan.FromDays(1), TimeSpan.FromDays(30)];
         return new FeatureSet(
@@ -50,7 +50,7 @@ internal static class Given
         Amount = amount,
     };
 
-    public static EntityState StateOf(FeatureSet set, params ShopEvent[] events)
+    public static EntityState CreateState(FeatureSet set, params ShopEvent[] events)
     {
         var state = new EntityState(set, EntityKind.Customer);
         foreach (var shopEvent in events)

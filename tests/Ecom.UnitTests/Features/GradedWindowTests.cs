@@ -36,17 +36,17 @@ public sealed class GradedWindowTests
         Assert.Equal(0, Number(name, TimeSpan.FromHours(atMost) + TimeSpan.FromMilliseconds(1)));
 
         static double? Number(string name, TimeSpan age) =>
-            Given.Read(Given.StateOf(_set, Given.Order(Given.Noon - age)), name, Given.Noon).Number;
+            Given.Read(Given.CreateState(_set, Given.Order(Given.Noon - age)), name, Given.Noon).Number;
     }
 
     [Fact]
-    public void Stored_and_read_again_in_any_order_a_state_is_the_same() =>
+    public void A_state_round_trips_in_any_order() =>
         _event.Array[1, 40].Sample(events =>
         {
-            var state = Given.StateOf(_set, events);
+            var state = Given.CreateState(_set, events);
             var stored = state.Fields();
             var read = new EntityState(_set, EntityKind.Customer);
-            foreach (var (name, value) in Given.StateOf(_set, [.. events.Reverse()]).Fields().Reverse())
+            foreach (var (name, value) in Given.CreateState(_set, [.. events.Reverse()]).Fields().Reverse())
             {
                 StateDecoder.Decode(read, Encoding.UTF8.GetBytes(name), Encoding.UTF8.GetBytes(value));
             }
@@ -56,26 +56,26 @@ public sealed class GradedWindowTests
         });
 
     [Fact]
-    public void The_number_alone_is_that_of_the_whole_reading() =>
+    public void Reading_only_the_value_equals_the_full_reading() =>
         _event.Array[0, 20].Sample(events =>
         {
-            var set = Given.EverySort();
-            var state = Given.StateOf(set, events);
+            var set = Given.EveryAggregation();
+            var state = Given.CreateState(set, events);
             Assert.Equal(
                 state.Read(Given.Noon).Select(value => value.Number),
-                set.FeaturesOf(EntityKind.Customer)
+                set.GetFeatures(EntityKind.Customer)
                     .Select(feature => state.Number(feature, Given.Noon.ToUnixTimeMilliseconds())));
         });
 
     [Fact]
-    public void What_no_window_of_its_definition_reaches_is_dropped()
+    public void Data_outside_every_window_of_its_definition_is_dropped()
     {
         var set = new FeatureSet(
             [Graded("spend", Aggregation.Sum, EventField.Amount) with { Windows = _windows[..2] }]);
         var days = OneADay(30);
 
         // Seven days of hours, one tile and one day of grace.
-        Assert.Equal(9, Given.StateOf(set, days).Fields().Keys.Count(
+        Assert.Equal(9, Given.CreateState(set, days).Fields().Keys.Count(
             field => field.StartsWith("spend:s:h", StringComparison.Ordinal)));
     }
 
@@ -85,12 +85,12 @@ public sealed class GradedWindowTests
         var set = new FeatureSet([Graded("spend", Aggregation.Sum, EventField.Amount)]);
         var days = OneADay(360);
 
-        Assert.InRange(Given.StateOf(set, days).Fields().Count, 40, 9 + 38 + 14 + 1);
+        Assert.InRange(Given.CreateState(set, days).Fields().Count, 40, 9 + 38 + 14 + 1);
     }
 
     [Fact]
     public void A_set_of_plain_definitions_keeps_its_version() =>
-        Assert.Equal("00569e365e39", Given.EverySort().Version);
+        Assert.Equal("00569e365e39", Given.EveryAggregation().Version);
 
     private static ShopEvent[] OneADay(int days) =>
         [.. Enumerable.Range(0, days).Select(day => Given.Order(Given.Noon.AddDays(-day), 1, null, day))];

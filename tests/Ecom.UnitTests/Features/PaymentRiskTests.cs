@@ -25,12 +25,12 @@ public sealed class PaymentRiskTests
     }
 
     [Fact]
-    public void Every_column_says_something_of_some_payment() =>
+    public void Every_feature_has_a_value_for_some_payment() =>
         Assert.All(Enumerable.Range(0, PaymentRisk.Names.Count), at => Assert.True(
             _vectors.Select(vector => vector[at]).Distinct().Count() > 1, $"{PaymentRisk.Names[at]} never changes."));
 
     [Fact]
-    public void A_payment_is_held_against_the_habits_of_its_customer()
+    public void A_payment_is_compared_with_the_habits_of_its_customer()
     {
         ShopEvent[] history =
         [
@@ -55,7 +55,7 @@ public sealed class PaymentRiskTests
     }
 
     [Fact]
-    public void What_was_refused_or_tried_in_a_row_is_no_habit()
+    public void Declined_and_rapidly_repeated_attempts_do_not_form_a_habit()
     {
         var vector = Replay(
         [
@@ -76,7 +76,7 @@ public sealed class PaymentRiskTests
     }
 
     [Fact]
-    public void Refunds_are_held_against_orders_whose_payments_are_not_known()
+    public void Refunds_are_compared_with_orders_whose_payments_are_unknown()
     {
         // An imported history of five orders, three of them refunded. Only the last payment arrived afterwards.
         var vector = Replay(
@@ -98,7 +98,7 @@ public sealed class PaymentRiskTests
     }
 
     [Fact]
-    public void Another_country_within_hours_is_seen()
+    public void A_change_of_country_within_hours_is_detected()
     {
         var vector = Replay(
         [
@@ -111,7 +111,7 @@ public sealed class PaymentRiskTests
     }
 
     [Fact]
-    public void What_a_payment_does_not_name_is_missing_and_not_nought()
+    public void Features_of_absent_entities_are_missing_rather_than_zero()
     {
         var vector = Replay([Payment(1) with { Device = null, Terminal = null, Card = null }])[0];
 
@@ -146,11 +146,11 @@ public sealed class PaymentRiskTests
     }
 
     [Fact]
-    public void Served_vectors_are_the_replayed_ones_with_every_message_three_times_in_the_order_A_B_A() =>
+    public void Served_vectors_equal_replayed_ones_under_interleaved_triple_delivery() =>
         Assert.Equal(0, Differing((messages, at) => [messages[at], messages[Math.Max(0, at - 1)], messages[at]]));
 
     [Fact]
-    public void One_lost_message_would_be_seen() =>
+    public void One_lost_message_would_be_detected() =>
         Assert.True(Differing((messages, at) => at == 50 ? [] : [messages[at]]) > 0);
 
     // As the service does: events fold into deltas, states are stored as fields and read again for each payment.
@@ -163,7 +163,7 @@ public sealed class PaymentRiskTests
             if (_history[at].Kind == ShopEventKind.PaymentAttempted)
             {
                 var vector = new double[PaymentRisk.Names.Count];
-                PaymentRisk.Fill(_history[at], [.. EntitiesOf(_history[at]).Select(Stored)], vector, _countries);
+                PaymentRisk.Fill(_history[at], [.. GetEntities(_history[at]).Select(Stored)], vector, _countries);
                 differing += Same(vector, _vectors[payments++]) ? 0 : 1;
             }
 
@@ -197,7 +197,7 @@ public sealed class PaymentRiskTests
             if (shopEvent.Kind == ShopEventKind.PaymentAttempted)
             {
                 var vector = new double[PaymentRisk.Names.Count];
-                EntityState[] before = [.. EntitiesOf(shopEvent).Select(memory.Find).OfType<EntityState>()];
+                EntityState[] before = [.. GetEntities(shopEvent).Select(memory.Find).OfType<EntityState>()];
                 PaymentRisk.Fill(shopEvent, before, vector, _countries);
                 vectors.Add(vector);
             }
@@ -208,7 +208,7 @@ public sealed class PaymentRiskTests
         return [.. vectors];
     }
 
-    private static IEnumerable<EntityKey> EntitiesOf(ShopEvent payment) => Enum.GetValues<EntityKind>()
+    private static IEnumerable<EntityKey> GetEntities(ShopEvent payment) => Enum.GetValues<EntityKind>()
         .Where(kind => payment.EntityId(kind) is not null)
         .Select(kind => new EntityKey(kind, payment.EntityId(kind)!));
 

@@ -5,7 +5,7 @@ public sealed class StateCodecTests
     [Fact]
     public void The_stored_fields_are_these_and_no_others()
     {
-        var state = Given.StateOf(Given.EverySort(), Given.Order(Given.Noon, 700, "d:1", 0x0a0b0c0d));
+        var state = Given.CreateState(Given.EveryAggregation(), Given.Order(Given.Noon, 700, "d:1", 0x0a0b0c0d));
 
         const string Head = "0a0b0c0d0000000000000000000000000000";
         Assert.Equal(
@@ -21,12 +21,12 @@ public sealed class StateCodecTests
                 ["devices:m:d:1"] = "1741608000000",
                 ["last_amount:z"] = Last("700"),
                 ["last_device:z"] = Last("d:1"),
-                ["least:x:d20157"] = Least,
-                ["least:x:h483780"] = Least,
-                ["least:x:m29026800"] = Least,
-                ["most:x:d20157"] = Most,
-                ["most:x:h483780"] = Most,
-                ["most:x:m29026800"] = Most,
+                ["least:x:d20157"] = Min,
+                ["least:x:h483780"] = Min,
+                ["least:x:m29026800"] = Min,
+                ["most:x:d20157"] = Max,
+                ["most:x:h483780"] = Max,
+                ["most:x:m29026800"] = Max,
                 ["orders:n:d20157"] = "1",
                 ["orders:n:h483780"] = "1",
                 ["orders:n:m29026800"] = "1",
@@ -44,7 +44,7 @@ public sealed class StateCodecTests
     }
 
     // Merging keeps the largest number, so the minimum and the first time are stored as complements (~n).
-    private const string Least = "-701";
-    private const string Most = "700";
+    private const string Min = "-701";
+    private const string Max = "700";
     private const string First = "-1741608000001";
 }

@@ -24,38 +24,38 @@ public sealed class TravelTests
     [InlineData("GB,91,0", "Line 1")]
     [InlineData("gb,1,0", "Line 1")]
     [InlineData("GB,NaN,0", "Line 1")]
-    public void A_wrong_line_is_named(string line, string expected) =>
+    public void An_invalid_line_is_reported(string line, string expected) =>
         Assert.Contains(expected, Assert.Throws<FormatException>(() => CountryTable.Read([line])).Message);
 
     [Fact]
-    public void A_country_that_is_there_twice_is_refused() =>
+    public void A_duplicate_country_is_rejected() =>
         Assert.Contains("twice", Assert.Throws<FormatException>(() => CountryTable.Read(["GB,1,1", "GB,2,2"])).Message);
 
     [Fact]
-    public void Nobody_pays_in_Australia_two_hours_after_Britain()
+    public void A_payment_in_Australia_two_hours_after_Britain_is_impossible_travel()
     {
-        var (km, kmh) = TravelOf("AU", _countries, (-2, "GB"), (-20, "FR"));
+        var (km, kmh) = ComputeTravel("AU", _countries, (-2, "GB"), (-20, "FR"));
 
         Assert.Equal(_countries.DistanceKm("GB", "AU"), km);
         Assert.Equal(km / 2, kmh, 6);
     }
 
     [Fact]
-    public void What_is_longer_ago_than_a_day_or_not_before_the_payment_is_no_travel()
+    public void Only_payments_within_the_previous_day_count_as_travel()
     {
-        Assert.Equal((double.NaN, double.NaN), TravelOf("AU", _countries, (-25, "GB"), (0, "FR"), (1, "GB")));
-        Assert.Equal((0.0, 0.0), TravelOf("GB", _countries, (-1, "GB")));
+        Assert.Equal((double.NaN, double.NaN), ComputeTravel("AU", _countries, (-25, "GB"), (0, "FR"), (1, "GB")));
+        Assert.Equal((0.0, 0.0), ComputeTravel("GB", _countries, (-1, "GB")));
     }
 
     [Fact]
-    public void Without_a_table_or_a_country_nothing_is_said()
+    public void Without_a_table_or_a_country_travel_is_missing()
     {
-        Assert.Equal((double.NaN, double.NaN), TravelOf("AU", null, (-2, "GB")));
-        Assert.Equal((double.NaN, double.NaN), TravelOf(null, _countries, (-2, "GB")));
-        Assert.Equal((double.NaN, double.NaN), TravelOf("XX", _countries, (-2, "GB")));
+        Assert.Equal((double.NaN, double.NaN), ComputeTravel("AU", null, (-2, "GB")));
+        Assert.Equal((double.NaN, double.NaN), ComputeTravel(null, _countries, (-2, "GB")));
+        Assert.Equal((double.NaN, double.NaN), ComputeTravel("XX", _countries, (-2, "GB")));
     }
 
-    private static (double Km, double KmPerHour) TravelOf(
+    private static (double Km, double KmPerHour) ComputeTravel(
         string? country, CountryTable? table, params (double Hours, string Country)[] before)
     {
         var memory = new FeatureMemory(FraudFeatures.Set);

@@ -1,7 +1,8 @@
 using Ecom.Algorithms.Forecasting;
 using Ecom.Forecasting;
 using Ecom.Forecasting.Demand;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Prices;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.UnitTests.Forecasting;
@@ -17,12 +18,12 @@ public sealed class DemandForecasterTests
     private readonly DemandForecaster _forecaster = new(Options.Create(new ForecastingOptions()));
 
     [Fact]
-    public void No_plain_mean_is_better_and_the_reorder_point_lasts_as_often_as_promised()
+    public void No_plain_mean_is_better_and_the_reorder_point_meets_the_service_level()
     {
         var (error, errorOfMean, demand, cases, soldOut) = (0.0, 0.0, 0.0, 0, 0);
         for (var product = 0; product < Products; product++)
         {
-            var units = UnitsOf(new Random(product));
+            var units = CreateUnits(new Random(product));
             for (var origin = 180; origin + Horizon <= Days; origin += Horizon)
             {
                 var forecast = Forecast(units[..origin]);
@@ -40,7 +41,7 @@ public sealed class DemandForecasterTests
     }
 
     [Fact]
-    public void A_few_days_that_were_alike_make_nothing_certain()
+    public void A_few_identical_days_still_leave_uncertainty()
     {
         var few = Forecast([3, 3, 3, 3]);
         var many = Forecast([.. Enumerable.Repeat(3.0, 56)]);
@@ -64,12 +65,12 @@ public sealed class DemandForecasterTests
             Corrections: []),
         new ShopDays(
             new Dictionary<DateOnly, long>(), new SalesCalendar([], new Dictionary<(string, DateOnly), double>())),
-        ShopKnowledge.None,
+        SharedModels.None,
         _first.AddDays(units.Length - 1),
         DateTimeOffset.UnixEpoch);
 
     // Between one unit a week and ten a day, varying by week, with double sales on Saturdays.
-    private static double[] UnitsOf(Random random)
+    private static double[] CreateUnits(Random random)
     {
         var rate = Math.Exp((random.NextDouble() * 4) - 2);
         var units = new double[Days];

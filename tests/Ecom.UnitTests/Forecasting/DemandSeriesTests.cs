@@ -1,5 +1,6 @@
 using Ecom.Forecasting.Demand;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Sales;
 
 namespace Ecom.UnitTests.Forecasting;
 
@@ -9,11 +10,11 @@ public sealed class DemandSeriesTests
     private static readonly DateOnly _first = new(2026, 6, 1);
 
     [Fact]
-    public void Days_without_a_sale_are_0_and_so_are_those_up_to_the_origin() =>
+    public void Days_without_a_sale_are_zero_up_to_the_origin() =>
         Assert.Equal([2, 0, 3, 0, 0], Series([(0, 2), (2, 3)], origin: 4));
 
     [Fact]
-    public void Of_a_time_without_stock_whole_weeks_are_left_out_and_the_rest_gets_the_weekday()
+    public void Full_stockout_weeks_are_dropped_and_the_remaining_days_are_imputed_by_weekday()
     {
         // Eight days were sold out: one week is dropped, and a Monday gets the previous Monday's sales.
         (int, int)[] week = [(0, 7), (1, 1), (2, 1), (3, 1), (4, 1), (5, 1), (6, 1)];
@@ -23,33 +24,33 @@ public sealed class DemandSeriesTests
     }
 
     [Fact]
-    public void Stock_that_the_shop_reported_after_the_last_sale_was_there_to_be_bought() =>
+    public void Stock_reported_after_the_last_sale_counts_as_available() =>
         Assert.Equal([4, 0, 0], Series([(0, 4)], origin: 3, Out(inStock: 2, back: null)));
 
     [Fact]
-    public void What_sells_without_stock_is_not_out_of_it() =>
+    public void A_product_that_sells_at_zero_stock_is_not_out_of_stock() =>
         Assert.Equal([4, 0, 0, 4, 0, 0, 4], Series([(0, 4), (3, 4), (6, 4)], origin: 6, Out(null, null)));
 
     [Fact]
-    public void What_the_shop_sold_stands_next_to_the_days_that_are_left()
+    public void Shop_sales_are_aligned_with_the_remaining_days()
     {
         (int, int)[] week = [(0, 7), (1, 1), (2, 1), (3, 1), (4, 1), (5, 1), (6, 1)];
 
-        Assert.Equal([0, 1, 2, 3, 4, 5, 6, 7, 15], Of(week, origin: 15, Out(inStock: null, back: 15)).Shop);
+        Assert.Equal([0, 1, 2, 3, 4, 5, 6, 7, 15], Create(week, origin: 15, Out(inStock: null, back: 15)).Shop);
     }
 
     [Fact]
-    public void Orders_stand_next_to_the_units_of_the_same_days()
+    public void Orders_are_aligned_with_the_units_of_the_same_days()
     {
         (int, int)[] week = [(0, 7), (1, 1), (2, 1), (4, 1), (5, 1), (6, 1)];
 
-        Assert.Equal([1, 1, 1, 0, 1, 1, 1, 1, 0], Of(week, origin: 15, Out(inStock: null, back: 15)).Orders);
+        Assert.Equal([1, 1, 1, 0, 1, 1, 1, 1, 0], Create(week, origin: 15, Out(inStock: null, back: 15)).Orders);
     }
 
     private static double[] Series((int Day, int Units)[] sales, int origin, params StockOut[] stockOuts) =>
-        Of(sales, origin, stockOuts).Units;
+        Create(sales, origin, stockOuts).Units;
 
-    private static DemandSeries Of((int Day, int Units)[] sales, int origin, params StockOut[] stockOuts) =>
+    private static DemandSeries Create((int Day, int Units)[] sales, int origin, params StockOut[] stockOuts) =>
         DemandSeries.From(
             new ProductSales
             {
@@ -62,7 +63,7 @@ public sealed class DemandSeriesTests
             stockOuts,
             Enumerable.Range(0, 100).ToDictionary(_first.AddDays, day => (long)day),
             _first.AddDays(origin),
-            longest: 100);
+            maxDays: 100);
 
     private static StockOut Out(int? inStock, int? back) => new()
     {

@@ -1,5 +1,4 @@
-using Ecom.Forecasting.Demand;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Events;
 
 namespace Ecom.UnitTests.Forecasting;
 
@@ -11,15 +10,15 @@ public sealed class EventLearningTests
     private static readonly DateOnly _first = new(2025, 1, 1);
 
     [Fact]
-    public void What_an_event_does_is_learnt_and_taken_out_of_the_past()
+    public void The_effect_of_an_event_is_learnt_and_removed_from_history()
     {
         SalesEvent[] sent = [Event("Fair", "other", 100), Event("Fair", "other", 465), Event("Easter", "holiday", 200)];
         var calendar = new EventCalendar(sent);
         var effects = Learn(calendar, products: 40, day => day is 100 or 465 ? 3 : day == 200 ? 0.4 : 1);
 
-        Assert.InRange(effects.Of(sent[0]), 2.5, 3.1);
-        Assert.InRange(effects.Of(sent[2]), 0.35, 0.55);
-        Assert.Equal(1, effects.Of(null));
+        Assert.InRange(effects.GetFactor(sent[0]), 2.5, 3.1);
+        Assert.InRange(effects.GetFactor(sent[2]), 0.35, 0.55);
+        Assert.Equal(1, effects.GetFactor(null));
 
         double[] units = [.. Enumerable.Range(0, 21).Select(day => day == 10 ? 99.0 : day % 7)];
         DateOnly[] days = [.. Enumerable.Range(90, 21).Select(_first.AddDays)];
@@ -28,14 +27,14 @@ public sealed class EventLearningTests
     }
 
     [Fact]
-    public void Where_little_is_known_an_event_does_little()
+    public void With_little_data_the_effect_of_an_event_is_shrunk()
     {
         SalesEvent[] sent = [Event("Fair", "other", 100)];
 
         // One product that sells once a week gives no evidence about a single day.
-        Assert.InRange(Learn(new EventCalendar(sent), products: 1, day => day == 100 ? 3 : 1).Of(sent[0]), 0.7, 1.4);
-        Assert.Equal(1, EventEffects.None.Of(sent[0]));
-        Assert.Equal(0, EventEffects.None.Of(Event("Stocktaking", SalesEvent.Closed, 3)));
+        Assert.InRange(Learn(new EventCalendar(sent), products: 1, day => day == 100 ? 3 : 1).GetFactor(sent[0]), 0.7, 1.4);
+        Assert.Equal(1, EventEffects.None.GetFactor(sent[0]));
+        Assert.Equal(0, EventEffects.None.GetFactor(Event("Stocktaking", SalesEvent.Closed, 3)));
     }
 
     [Fact]
@@ -45,12 +44,12 @@ public sealed class EventLearningTests
         var calendar = new EventCalendar([.. holidays.Select(day => Event($"Holiday {day}", "holiday", day))]);
         var effects = Learn(calendar, products: 40, day => holidays.Contains(day) ? 0.5 : 1);
 
-        Assert.InRange(effects.Of(Event("Another", "holiday", 700)), 0.5, 0.7);
-        Assert.Equal(1, effects.Of(Event("Another", "other", 700)));
+        Assert.InRange(effects.GetFactor(Event("Another", "holiday", 700)), 0.5, 0.7);
+        Assert.Equal(1, effects.GetFactor(Event("Another", "other", 700)));
     }
 
     [Fact]
-    public void That_the_shop_is_closed_counts_before_all_else()
+    public void A_closure_overrides_all_other_events()
     {
         var calendar = new EventCalendar(
         [

@@ -19,7 +19,7 @@ public sealed class PlanFileTests
     [InlineData("sep=;\nid;share;day;count\ncafe\u0301;.2;12/25/2027;1 200")]
     [InlineData("id, share, day, count\n \"café\" , \"0,2\", 2027/12/25, 1200")]
     [InlineData("Plan\rid|share|day|count\r\n\ncafé|0.2|25-12-2027 0:00|1200\r")]
-    public async Task The_same_sheet_saved_otherwise_tells_the_same(string sheet)
+    public async Task The_same_sheet_in_another_format_gives_the_same_rows(string sheet)
     {
         byte[][] saved =
         [
@@ -33,10 +33,10 @@ public sealed class PlanFileTests
         foreach (var bytes in saved)
         {
             var file = await ReadAsync(bytes);
-            var (_, sent) = Assert.Single(file.Read(Of));
+            var (_, sent) = Assert.Single(file.Read(Parse));
 
             Assert.Equal(("café", 0.2, new DateOnly(2027, 12, 25), 1200), sent);
-            Assert.Empty(file.Answer().Wrong);
+            Assert.Empty(file.ToResponse().Wrong);
         }
     }
 
@@ -49,25 +49,25 @@ public sealed class PlanFileTests
     [InlineData("b,0.2,2027-02-03,1.5", "count", "not a whole number")]
     [InlineData("b,0,2,2027-02-03,1", "line", "quotes")]
     [InlineData(",0.2,2027-02-03,1", "id", "missing")]
-    public async Task A_wrong_line_is_named_with_the_reason_and_the_others_are_taken(
+    public async Task An_invalid_line_is_reported_with_the_reason_and_the_others_are_accepted(
         string line, string field, string reason)
     {
         var file = await ReadAsync(Encoding.UTF8.GetBytes($"id,share,day,count\n\"a\nb\",1,2027-01-01,1\n\n{line}\n"));
 
-        Assert.Equal("a b", Assert.Single(file.Read(Of)).Value.Id);
-        var answer = file.Answer();
-        Assert.Equal((2, 1), (answer.Lines, answer.Taken));
-        var wrong = Assert.Single(answer.Wrong);
+        Assert.Equal("a b", Assert.Single(file.Read(Parse)).Value.Id);
+        var response = file.ToResponse();
+        Assert.Equal((2, 1), (response.Lines, response.Taken));
+        var wrong = Assert.Single(response.Wrong);
         Assert.Equal((5, field), (wrong.Line, wrong.Field));
         Assert.Contains(reason, wrong.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Another_day_of_the_file_tells_which_number_is_the_month()
+    public async Task Another_date_in_the_file_resolves_the_order_of_day_and_month()
     {
         var file = await ReadAsync("id,share,day,count\na,1,03/04/2027,1\nb,1,25/12/2027,1\n"u8.ToArray());
 
-        Assert.Equal(new DateOnly(2027, 4, 3), file.Read(Of).First().Value.Day);
+        Assert.Equal(new DateOnly(2027, 4, 3), file.Read(Parse).First().Value.Day);
     }
 
     [Theory]
@@ -79,11 +79,11 @@ public sealed class PlanFileTests
     [InlineData("id,share,day\r\n\r\na,1,2027-01-01\r\nb,1, \"", "Line 4 opens a quote")]
     [InlineData("PK\u0003\u0004\u0014\0\u0006", "no text")]
     [InlineData("", "must name")]
-    public async Task What_is_no_such_sheet_is_refused_with_the_reason(string text, string reason)
+    public async Task An_invalid_sheet_is_rejected_with_the_reason(string text, string reason)
     {
-        var refused = await Assert.ThrowsAsync<BadHttpRequestException>(() => ReadAsync(Encoding.UTF8.GetBytes(text)));
+        var rejected = await Assert.ThrowsAsync<BadHttpRequestException>(() => ReadAsync(Encoding.UTF8.GetBytes(text)));
 
-        Assert.Contains(reason, refused.Message, StringComparison.Ordinal);
+        Assert.Contains(reason, rejected.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -91,31 +91,31 @@ public sealed class PlanFileTests
     {
         var sheet = "id,share,day\n" + string.Concat(Enumerable.Repeat("a,1,2027-01-01\n\n", 20_000));
 
-        Assert.Equal(20_000, (await ReadAsync(Encoding.UTF8.GetBytes(sheet))).Answer().Lines);
+        Assert.Equal(20_000, (await ReadAsync(Encoding.UTF8.GetBytes(sheet))).ToResponse().Lines);
         var error = await Assert.ThrowsAsync<BadHttpRequestException>(
             () => ReadAsync(Encoding.UTF8.GetBytes(sheet + "b")));
         Assert.Contains("At most 20000 lines", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_named_code_page_counts_where_the_file_is_not_unicode()
+    public async Task A_declared_code_page_is_used_if_the_file_is_not_unicode()
     {
         var text = Encoding.GetEncoding("iso-8859-1").GetBytes("id,share,day\n\u00C8,1,2027-01-01\n");
 
-        Assert.Equal("Č", (await ReadAsync(text, "text/csv; charset=windows-1250")).Read(Of).Single().Value.Id);
+        Assert.Equal("Č", (await ReadAsync(text, "text/csv; charset=windows-1250")).Read(Parse).Single().Value.Id);
         await Assert.ThrowsAsync<BadHttpRequestException>(() => ReadAsync(text, "text/csv; charset=none"));
     }
 
     [Fact]
-    public async Task A_damaged_letter_does_not_make_another_code_page()
+    public async Task A_damaged_character_does_not_change_the_detected_code_page()
     {
         byte[] text = [.. "id,share,day\nété café,1,2027-01-01\n"u8, 0xE9];
 
         await Assert.ThrowsAsync<BadHttpRequestException>(() => ReadAsync(text));
     }
 
-    private static (string Id, double Share, DateOnly Day, int? Count) Of(PlanLine line) => (
-        line.NeededText("id"), line.NeededShare("share"), line.NeededDay("day"), line.Whole("count"));
+    private static (string Id, double Share, DateOnly Day, int? Count) Parse(PlanLine line) => (
+        line.RequiredText("id"), line.RequiredShare("share"), line.RequiredDay("day"), line.Integer("count"));
 
     private static Task<PlanFile> ReadAsync(byte[] bytes, string type = "text/csv") => PlanFile.ReadAsync(
         new DefaultHttpContext { Request = { Body = new MemoryStream(bytes), ContentType = type } }.Request,

@@ -1,5 +1,4 @@
-using Ecom.Forecasting.Demand;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Prices;
 
 namespace Ecom.UnitTests.Forecasting;
 
@@ -32,7 +31,7 @@ public sealed class PriceOutlookTests
     }
 
     [Fact]
-    public void A_price_without_a_rule_stays()
+    public void A_price_without_a_pattern_is_forecast_to_stay()
     {
         var random = new Random(4);
         var prices = new double[120];
@@ -57,19 +56,19 @@ public sealed class PriceOutlookTests
     }
 
     [Fact]
-    public void The_market_is_the_middle_of_what_each_competitor_asked_last()
+    public void The_market_price_is_the_median_of_the_latest_competitor_prices()
     {
         MarketPrice[] seen =
         [
-            Seen("a", 30, 500), Seen("a", 8, 900), Seen("a", 2, 1000), Seen("b", 9, 1200), Seen("c", 3, 1300),
+            Observed("a", 30, 500), Observed("a", 8, 900), Observed("a", 2, 1000), Observed("b", 9, 1200), Observed("c", 3, 1300),
         ];
 
         // There was no observation five weeks ago and one four weeks ago. Competitor b has not changed since last week.
-        Assert.Equal([500, 500, 500, 1050, 1200], PriceOutlook.MarketOf(seen, _last, 7));
+        Assert.Equal([500, 500, 500, 1050, 1200], PriceOutlook.GetMarketPrices(seen, _last, 7));
     }
 
     [Fact]
-    public void What_was_paid_stays_in_weeks_without_sales_and_gifts_lower_it_nowhere()
+    public void The_paid_price_carries_over_weeks_without_sales_and_ignores_gifts()
     {
         PaidPrice[] paid =
         [
@@ -78,9 +77,9 @@ public sealed class PriceOutlookTests
             new() { Day = _last, Units = 9, Revenue = 2700, PaidUnits = 3 },
         ];
 
-        Assert.Equal([1000, 1000, 850], PriceOutlook.PaidIn(paid, _last, 10));
+        Assert.Equal([1000, 1000, 850], PriceOutlook.GetPaidPrices(paid, _last, 10));
     }
 
-    private static MarketPrice Seen(string competitor, int daysAgo, long price) =>
+    private static MarketPrice Observed(string competitor, int daysAgo, long price) =>
         new() { Competitor = competitor, Day = _last.AddDays(-daysAgo), Price = price };
 }

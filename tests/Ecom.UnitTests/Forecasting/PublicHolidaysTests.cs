@@ -1,5 +1,5 @@
 using System.Globalization;
-using Ecom.Forecasting.Demand;
+using Ecom.Forecasting.Events;
 
 namespace Ecom.UnitTests.Forecasting;
 
@@ -26,7 +26,7 @@ public sealed class PublicHolidaysTests
     public void A_holiday_is_on_its_day(string country, string name, string day)
     {
         var year = int.Parse(day.AsSpan(0, 4), CultureInfo.InvariantCulture);
-        var holiday = PublicHolidays.Of(country, year, year).Single(one => one.Name == name);
+        var holiday = PublicHolidays.GetEvents(country, year, year).Single(one => one.Name == name);
 
         Assert.Equal(day, $"{holiday.FirstDay:yyyy-MM-dd}");
         Assert.Equal(holiday.FirstDay, holiday.LastDay);
@@ -35,22 +35,22 @@ public sealed class PublicHolidaysTests
     [Fact]
     public void A_holiday_on_a_working_day_has_no_substitute() => Assert.Equal(
         ["01-01", "04-18", "04-21", "05-05", "05-26", "08-25", "12-25", "12-26"],
-        PublicHolidays.Of("GB", 2025, 2025).Select(one => $"{one.FirstDay:MM-dd}"));
+        PublicHolidays.GetEvents("GB", 2025, 2025).Select(one => $"{one.FirstDay:MM-dd}"));
 
     [Fact]
     public void Regional_holidays_are_left_out() =>
-        Assert.DoesNotContain(PublicHolidays.Of("PT", 2026, 2026), one => one.FirstDay == new DateOnly(2026, 7, 1));
+        Assert.DoesNotContain(PublicHolidays.GetEvents("PT", 2026, 2026), one => one.FirstDay == new DateOnly(2026, 7, 1));
 
     [Fact]
     public void Every_supported_country_has_holidays()
     {
         Assert.Empty("AT DE ES FR GB IT NL US".Split(' ').Except(PublicHolidays.Countries));
-        Assert.All(PublicHolidays.Countries, country => Assert.NotEmpty(PublicHolidays.Of(country, 2000, 2050)));
+        Assert.All(PublicHolidays.Countries, country => Assert.NotEmpty(PublicHolidays.GetEvents(country, 2000, 2050)));
     }
 
     [Fact]
-    public void An_unsupported_country_has_none() => Assert.Empty(PublicHolidays.Of("CN", 2026, 2027));
+    public void An_unsupported_country_has_none() => Assert.Empty(PublicHolidays.GetEvents("CN", 2026, 2027));
 
     [Fact]
-    public void Without_a_country_there_are_none() => Assert.Empty(PublicHolidays.Of("", 2026, 2027));
+    public void Without_a_country_there_are_none() => Assert.Empty(PublicHolidays.GetEvents("", 2026, 2027));
 }

@@ -1,4 +1,4 @@
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Reorders;
 
 namespace Ecom.UnitTests.Forecasting;
 
@@ -66,7 +66,7 @@ public sealed class ReorderReasonTests
     }
 
     [Fact]
-    public void What_is_bought_once_has_to_last_until_its_last_day()
+    public void A_one_time_purchase_has_to_last_until_its_last_day()
     {
         var once = _due with { LastDay = new DateOnly(2027, 1, 6), ReorderPoint = 91.6, Needed = 60 };
         const string Text = "12 in stock and 20 on order; 77 expected to sell until 6 January, the last day of sale, "

@@ -1,6 +1,5 @@
 using Ecom.Forecasting;
-using Ecom.Forecasting.Endpoints;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Suppliers;
 
 namespace Ecom.UnitTests.Forecasting;
 
@@ -10,9 +9,9 @@ public sealed class SupplyRulesTests
     [InlineData(0.95, true)]
     [InlineData(1, false)]
     [InlineData(double.NaN, false)]
-    public void A_service_level_is_a_share_that_can_be_reached(double level, bool isRight) => Assert.Equal(
+    public void A_service_level_must_be_an_attainable_share(double level, bool isRight) => Assert.Equal(
         !isRight,
-        SupplyRules.ProblemsOf(
+        SupplyRules.Validate(
             new ProductSupply
             {
                 ProductId = "tea", ServiceLevel = level, UpdatedAt = DateTimeOffset.UnixEpoch, UpdatedBy = "ann",

@@ -21,23 +21,23 @@ public sealed class AlertKeyTests
     [InlineData("shop_card_testing", "shop:shop|shop_card_testing")]
     [InlineData("shop_of_the_team", "customer:c|shop_of_the_team")]
     public void A_reason_is_about_the_entity_that_it_names(string code, string key) =>
-        Assert.Equal(key, KeyOf(Payment(), code));
+        Assert.Equal(key, GetKey(Payment(), code));
 
     [Fact]
-    public void What_a_payment_lacks_gives_way_to_what_it_has()
+    public void The_key_falls_back_to_an_entity_that_the_payment_has()
     {
-        Assert.Equal("customer:c|device_ring", KeyOf(Payment() with { Source = new Source() }, "device_ring"));
+        Assert.Equal("customer:c|device_ring", GetKey(Payment() with { Source = new Source() }, "device_ring"));
         var bare = Payment() with { CustomerId = null, CardHash = null, Source = new Source() };
-        Assert.Equal("customer:a|device_ring", KeyOf(bare with { AnonymousId = "a" }, "device_ring"));
-        Assert.Equal("payment:p|device_ring", KeyOf(bare, "device_ring"));
-        Assert.Equal("customer:c|score", KeyOf(Payment()));
+        Assert.Equal("customer:a|device_ring", GetKey(bare with { AnonymousId = "a" }, "device_ring"));
+        Assert.Equal("payment:p|device_ring", GetKey(bare, "device_ring"));
+        Assert.Equal("customer:c|score", GetKey(Payment()));
     }
 
     [Fact]
-    public void The_key_that_others_see_has_the_start_of_the_window()
+    public void The_public_key_includes_the_start_of_the_window()
     {
         var start = new DateTimeOffset(2026, 3, 1, 12, 1, 30, 250, TimeSpan.FromHours(2));
-        Assert.Equal("device:d|device_ring|2026-03-01T10:01:30.25Z", AlertKey.Of("device:d|device_ring", start));
+        Assert.Equal("device:d|device_ring|2026-03-01T10:01:30.25Z", AlertKey.Create("device:d|device_ring", start));
     }
 
     [Theory]
@@ -50,20 +50,20 @@ public sealed class AlertKeyTests
     [InlineData(FraudDecision.Block, 1.0, 10, 100_000, FraudSeverity.Critical)]
     public void Severity_rises_with_decision_score_payments_and_money(
         FraudDecision decision, double score, int occurrences, long amount, FraudSeverity severity) =>
-        Assert.Equal(severity, Severity.Of(decision, score, occurrences, amount, "GBP", _options));
+        Assert.Equal(severity, Severity.Compute(decision, score, occurrences, amount, "GBP", _options));
 
     [Theory]
     [InlineData(Outcome.ConfirmedFraud, AlertState.Confirmed, true)]
     [InlineData(Outcome.FalsePositive, AlertState.Dismissed, false)]
     [InlineData(Outcome.Suspected, AlertState.Closed, null)]
     [InlineData(Outcome.Inconclusive, AlertState.Closed, null)]
-    public void Only_a_verdict_is_a_label(string outcome, string state, bool? label) =>
-        Assert.Equal((state, label), (Outcome.StateOf(outcome), Outcome.LabelOf(outcome)));
+    public void Only_a_conclusive_outcome_is_a_label(string outcome, string state, bool? label) =>
+        Assert.Equal((state, label), (Outcome.ToAlertState(outcome), Outcome.ToLabel(outcome)));
 
-    private static string KeyOf(PaymentAttempted payment, params string[] codes)
+    private static string GetKey(PaymentAttempted payment, params string[] codes)
     {
         var reasons = codes.Select(code => new FraudReason { Code = code, Text = code, Value = 1, Threshold = 1 });
-        return AlertKey.BaseOf(payment, [.. reasons], _options.Entities);
+        return AlertKey.GetBase(payment, [.. reasons], _options.Entities);
     }
 
     private static PaymentAttempted Payment() => new()

@@ -1,6 +1,7 @@
 using System.Text.Json;
-using Ecom.Fraud.Endpoints;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Fraud.Api;
+using Ecom.Fraud.Screening;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.UnitTests.Fraud;
 
@@ -12,7 +13,7 @@ public sealed class AssessBodyTests
         new(JsonSerializerDefaults.Web) { Converters = { new PlainText() } };
 
     [Fact]
-    public void Names_of_ingestion_count_as_the_field()
+    public void Ingestion_field_names_are_accepted_as_aliases()
     {
         var own = Read("""
             {"paymentId":"p","amount":4500,"currency":"GBP","customerId":"c","cardFingerprint":"fp","ipCountry":"NG",
@@ -28,7 +29,7 @@ public sealed class AssessBodyTests
     }
 
     [Fact]
-    public void What_is_unknown_or_said_twice_is_named()
+    public void Unknown_and_repeated_fields_are_reported()
     {
         var body = Read("""{"card_fingerprint":"b","cardFingerprint":"a","cardd_country":"GB","context":{"ip":"x"}}""");
 
@@ -37,7 +38,7 @@ public sealed class AssessBodyTests
     }
 
     [Fact]
-    public void What_a_broken_page_sends_as_an_id_is_nobody()
+    public void Placeholder_ids_from_a_broken_page_are_ignored()
     {
         var body = Read("""
             {"customerId":"undefined","deviceId":"null","cardFingerprint":"[object Object]",
@@ -50,7 +51,7 @@ public sealed class AssessBodyTests
     }
 
     [Fact]
-    public void Guests_masked_cards_and_the_shops_own_machine_are_nobody()
+    public void Guest_ids_masked_cards_and_loopback_addresses_are_ignored()
     {
         var body = Read("""{"customerId":0,"anonymousId":"guest","cardFingerprint":"**** 1111","ip":"127.0.0.1"}""");
 
@@ -66,7 +67,7 @@ public sealed class AssessBodyTests
     }
 
     [Fact]
-    public void Goods_may_bear_ingestions_names_and_what_is_unknown_of_them_is_named()
+    public void Items_accept_ingestion_field_names_and_unknown_ones_are_reported()
     {
         var body = Read("""
             {"goods":[{"product_id":"a","unit_price":500,"gift_card":true,"price":5},{"sku":"b","price":5}]}
@@ -79,7 +80,7 @@ public sealed class AssessBodyTests
     }
 
     [Fact]
-    public void A_field_without_a_value_gives_way_to_one_that_has_one() =>
+    public void An_empty_field_does_not_override_an_alias_with_a_value() =>
         Assert.Equal("b", Read("""{"cardFingerprint":null,"card_fingerprint":"b"}""").Request!.CardFingerprint);
 
     [Theory]
@@ -103,7 +104,7 @@ public sealed class AssessBodyTests
     [InlineData("""{"cardNumber":"4111 1111 1111 1111"}""")]
     [InlineData("""{"card_number":"4111111111111111"}""")]
     [InlineData("""{"cardFingerprint":"4111-1111-1111-1111"}""")]
-    public void A_card_has_one_hash_and_its_scheme_wherever_its_number_stands(string json)
+    public void A_card_has_the_same_hash_and_scheme_in_any_field(string json)
     {
         var request = Read(json).Request! with { PaymentId = "p", Amount = 1, Currency = "GBP" };
 
@@ -117,7 +118,7 @@ public sealed class AssessBodyTests
     [InlineData("\"example.com\"", "example.com")]
     [InlineData("\"ann@example.com\"", null)]
     [InlineData("[]", null)]
-    public void An_email_domain_that_is_none_is_named_as_ignored(string json, string? domain)
+    public void An_invalid_email_domain_is_reported_as_ignored(string json, string? domain)
     {
         var body = Read($$"""{"emailDomain":{{json}}}""");
 
@@ -126,7 +127,7 @@ public sealed class AssessBodyTests
 
     [Fact]
     public void A_card_number_is_checked() => Assert.Contains(
-        "cardNumber", Read("""{"cardNumber":"4111"}""").Request!.Problems("GBP", _personal, DateTimeOffset.UnixEpoch));
+        "cardNumber", Read("""{"cardNumber":"4111"}""").Request!.Validate("GBP", _personal, DateTimeOffset.UnixEpoch));
 
-    private static AssessBody Read(string json) => AssessBody.Of(JsonElement.Parse(json), _json);
+    private static AssessBody Read(string json) => AssessBody.Parse(JsonElement.Parse(json), _json);
 }

@@ -1,5 +1,5 @@
-using Ecom.Fraud.Endpoints;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Fraud.Screening;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.UnitTests.Fraud;
 
@@ -38,19 +38,19 @@ public sealed class AssessRequestTests
 
     [Theory]
     [MemberData(nameof(Texts))]
-    public void A_text_with_blanks_around_it_is_the_same_text(string name)
+    public void Surrounding_whitespace_is_ignored(string name)
     {
         var property = typeof(AssessRequest).GetProperty(name)!;
         var request = _clean with { };
 
         property.SetValue(request, $" {property.GetValue(_clean)}\t");
 
-        Assert.Empty(request.Problems("GBP", _personal, _now));
-        Assert.Equal(PaymentOf(_clean), PaymentOf(request));
+        Assert.Empty(request.Validate("GBP", _personal, _now));
+        Assert.Equal(Normalize(_clean), Normalize(request));
     }
 
     [Fact]
-    public void Letters_composed_in_two_ways_and_cases_of_names_and_codes_are_the_same_text()
+    public void Unicode_composition_and_the_case_of_names_and_codes_are_normalized()
     {
         var request = _clean with
         {
@@ -62,14 +62,14 @@ public sealed class AssessRequestTests
             IpCountry = "UK",
         };
 
-        Assert.Equal(PaymentOf(_clean), PaymentOf(request));
+        Assert.Equal(Normalize(_clean), Normalize(request));
     }
 
     [Theory]
     [InlineData("ZZ")]
     [InlineData("XX")]
     [InlineData("Atlantis")]
-    public void A_country_that_does_not_exist_is_refused(string country)
+    public void A_country_that_does_not_exist_is_rejected(string country)
     {
         var request = _clean with
         {
@@ -78,26 +78,26 @@ public sealed class AssessRequestTests
 
         Assert.Equal(
             ["billingCountry", "cardCountry", "ipCountry", "shippingCountry"],
-            request.Problems("GBP", _personal, _now).Keys.Order());
+            request.Validate("GBP", _personal, _now).Keys.Order());
     }
 
     [Fact]
-    public void A_checkout_that_keeps_the_address_to_itself_can_name_its_domain()
+    public void A_checkout_can_send_the_email_domain_without_the_address()
     {
         var request = _clean with { Email = null, EmailDomain = "Example.COM" };
 
-        Assert.Empty(request.Problems("GBP", _personal, _now));
+        Assert.Empty(request.Validate("GBP", _personal, _now));
         Assert.Equal("example.com", request.ToPayment("GBP", _personal, _now).EmailDomain);
     }
 
     [Fact]
-    public void A_blank_id_is_none()
+    public void A_blank_id_counts_as_missing()
     {
         var request = _clean with { PaymentId = " ", CustomerId = "" };
 
-        Assert.Equal(["paymentId"], request.Problems("GBP", _personal, _now).Keys);
+        Assert.Equal(["paymentId"], request.Validate("GBP", _personal, _now).Keys);
         Assert.Null(request.CustomerId);
     }
 
-    private static object PaymentOf(AssessRequest request) => request.ToPayment("GBP", _personal, _now);
+    private static object Normalize(AssessRequest request) => request.ToPayment("GBP", _personal, _now);
 }

@@ -1,12 +1,12 @@
 using Ecom.Contracts.Fraud;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rules;
 
 namespace Ecom.UnitTests.Fraud;
 
 public sealed class BacktestTests
 {
-    private static readonly RuleSet _ofThen = new(new RuleSetContent
+    private static readonly RuleSet _pastRules = new(new RuleSetContent
     {
         Features = "test",
         ReviewAt = 0.5,
@@ -15,13 +15,13 @@ public sealed class BacktestTests
     });
 
     [Fact]
-    public void A_version_takes_the_place_of_its_code_in_the_rules_of_then()
+    public void A_version_replaces_the_rule_with_its_code_in_the_past_rule_set()
     {
         var test = new Backtest(Named("big", 2, "amount >= 1000", RuleAction.Block));
 
-        test.Add(Payment("a", 150, FraudDecision.Block, fraudNow: false), _ofThen);
-        test.Add(Payment("b", 1_500, FraudDecision.Block, fraudThen: true, fraudNow: true), _ofThen);
-        test.Add(Payment("c", 7, FraudDecision.Review), _ofThen);
+        test.Add(Payment("a", 150, FraudDecision.Block, fraudNow: false), _pastRules);
+        test.Add(Payment("b", 1_500, FraudDecision.Block, fraudThen: true, fraudNow: true), _pastRules);
+        test.Add(Payment("c", 7, FraudDecision.Review), _pastRules);
 
         var result = test.ToResult();
         Assert.Equal((3, 1, 1_500), (result.Payments, result.Held, result.HeldAmount));
@@ -34,7 +34,7 @@ public sealed class BacktestTests
     }
 
     [Fact]
-    public void Payments_whose_rules_were_not_kept_are_held_but_change_nothing()
+    public void Payments_whose_rules_were_not_stored_can_match_but_change_no_decision()
     {
         var test = new Backtest(Named("big", 2, "amount >= 10", RuleAction.Block));
 
@@ -48,7 +48,7 @@ public sealed class BacktestTests
     }
 
     [Fact]
-    public void Features_that_were_not_stored_yet_are_named_but_not_those_that_were_unknown()
+    public void Features_not_yet_stored_are_reported_but_missing_values_are_not()
     {
         var test = new Backtest(Named(
             "odd", 1, "amount_over_customer_habit >= 5 and amount > 1 or model_score > 0.9 or currency == \"EUR\"",
@@ -56,9 +56,9 @@ public sealed class BacktestTests
         var old = Payment("a", 50, FraudDecision.Allow);
         var ofNewCustomer = new Dictionary<string, double?> { ["amount"] = 50, ["amount_over_customer_habit"] = null };
 
-        test.Add(old, _ofThen);
-        test.Add(old with { PaymentId = "b" }, _ofThen);
-        test.Add(old with { PaymentId = "c", Facts = new PaymentFacts { Vector = ofNewCustomer } }, _ofThen);
+        test.Add(old, _pastRules);
+        test.Add(old with { PaymentId = "b" }, _pastRules);
+        test.Add(old with { PaymentId = "c", Facts = new PaymentFacts { Vector = ofNewCustomer } }, _pastRules);
 
         Assert.Equal(KeyValuePair.Create("amount_over_customer_habit", 2L), Assert.Single(test.ToResult().NotStored));
     }

@@ -19,11 +19,11 @@ public sealed class CostPolicyTests
     [InlineData(0.70, FraudDecision.Review)] // 1,500 > 300 + 805 + 150
     [InlineData(0.75, FraudDecision.Block)] // 1,250 < 300 + 862.5 + 125
     [InlineData(1.00, FraudDecision.Block)]
-    public void The_cheapest_way_is_taken(double score, FraudDecision expected) =>
+    public void The_cheapest_decision_is_chosen(double score, FraudDecision expected) =>
         Assert.Equal(expected, _policy.Decide(score, 10_000));
 
     [Fact]
-    public void No_other_decision_is_cheaper_and_more_suspicion_never_lets_more_pass()
+    public void No_other_decision_is_cheaper_and_a_higher_score_is_never_more_lenient()
     {
         foreach (var amount in new[] { 0L, 1, 999, 25_000, 10_000_000 })
         {
@@ -47,7 +47,7 @@ public sealed class CostPolicyTests
     }
 
     [Fact]
-    public void A_look_must_gain_more_than_its_price()
+    public void A_review_must_gain_more_than_its_shadow_price()
     {
         var gain = _policy.ReviewGain(0.1, 10_000);
 
@@ -58,7 +58,7 @@ public sealed class CostPolicyTests
     }
 
     [Fact]
-    public void Written_and_read_again_it_is_the_same_version_and_any_number_changes_it()
+    public void The_version_survives_a_round_trip_and_changes_with_any_number()
     {
         var policy = _policy with { ReviewPrice = 123.45678901234567 };
 
@@ -87,18 +87,18 @@ public sealed class CostPolicyTests
     [InlineData(2, 5)]
     [InlineData(4, 0)]
     [InlineData(100, 0)]
-    public void The_price_of_a_look_leaves_as_many_as_there_are(long looks, double expected)
+    public void The_shadow_price_limits_reviews_to_the_budget(long reviews, double expected)
     {
         double[] gains = [3, -1, 9, 5, 7, -20];
 
-        var price = ReviewBudget.PriceOf(gains, looks);
+        var price = ReviewBudget.ComputePrice(gains, reviews);
 
         Assert.Equal(expected, price);
-        Assert.Equal(Math.Min(looks, 4), gains.Count(gain => gain > price));
+        Assert.Equal(Math.Min(reviews, 4), gains.Count(gain => gain > price));
     }
 
     [Fact]
-    public void Of_equal_gains_none_goes_beyond_the_budget() =>
-        Assert.Equal(0, Enumerable.Repeat(5.0, 10).Count(gain => gain > ReviewBudget.PriceOf(
+    public void Equal_gains_never_exceed_the_budget() =>
+        Assert.Equal(0, Enumerable.Repeat(5.0, 10).Count(gain => gain > ReviewBudget.ComputePrice(
             Enumerable.Repeat(5.0, 10), 3)));
 }

@@ -4,7 +4,7 @@ using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Fraud;
 using Ecom.Fraud.Alerts;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Features;
 using Ecom.Fraud.Replay;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
@@ -15,7 +15,7 @@ namespace Ecom.UnitTests.Fraud;
 public sealed class DefaultAmountTests
 {
     /// <summary>Gets the equivalents of about 20 and 450 euros, in minor units.</summary>
-    public static TheoryData<string, long, long> Worth => new()
+    public static TheoryData<string, long, long> Amounts => new()
     {
         { "GBP", 1_700, 39_000 },
         { "SEK", 22_000, 490_000 },
@@ -26,27 +26,27 @@ public sealed class DefaultAmountTests
     };
 
     [Theory]
-    [MemberData(nameof(Worth))]
-    public void Only_expensive_payments_of_strangers_wait_at_night(string currency, long cheap, long dear)
+    [MemberData(nameof(Amounts))]
+    public void Only_large_payments_of_new_customers_are_held_at_night(string currency, long cheap, long large)
     {
-        var replay = new PaymentReplay(ReplayJudges.Of(new FraudOptions { BaseCurrency = currency }, model: null));
+        var replay = new PaymentReplay(ReplayConfig.Create(new FraudOptions { BaseCurrency = currency }, model: null));
 
-        Assert.Equal(FraudDecision.Allow, replay.Take(Payment("cheap", currency, cheap))!.Decision);
-        var held = replay.Take(Payment("dear", currency, dear))!;
+        Assert.Equal(FraudDecision.Allow, replay.Process(Payment("cheap", currency, cheap))!.Decision);
+        var held = replay.Process(Payment("dear", currency, large))!;
         Assert.Equal(FraudDecision.Review, held.Decision);
         Assert.Equal(["dear_at_night"], held.Reasons.Select(reason => reason.Code));
     }
 
     [Theory]
-    [MemberData(nameof(Worth))]
-    public void Whoever_tests_cards_pays_little(string currency, long cheap, long dear)
+    [MemberData(nameof(Amounts))]
+    public void Card_testing_is_detected_only_for_small_amounts(string currency, long cheap, long large)
     {
-        Assert.Equal("true", PaymentVector.EventOf(Payment("cheap", currency, cheap / 2)).Text(EventField.IsSmall));
-        Assert.Equal("false", PaymentVector.EventOf(Payment("dear", currency, dear)).Text(EventField.IsSmall));
+        Assert.Equal("true", PaymentVector.ToEvent(Payment("cheap", currency, cheap / 2)).Text(EventField.IsSmall));
+        Assert.Equal("false", PaymentVector.ToEvent(Payment("dear", currency, large)).Text(EventField.IsSmall));
     }
 
     [Fact]
-    public void Mistakes_cost_as_much_and_a_configured_amount_stays()
+    public void Default_costs_are_equivalent_and_a_configured_amount_is_unchanged()
     {
         var policy = new CostOptions { InsultCost = 7 }.ToPolicy(0, "SEK");
 
@@ -62,7 +62,7 @@ public sealed class DefaultAmountTests
         var options = new FraudOptions();
         options.Rules["dear_at_night"].When = "amount >= 5";
 
-        var rules = DefaultRules.In("SEK", options.Rules);
+        var rules = DefaultRules.ForCurrency("SEK", options.Rules);
 
         Assert.Equal("amount >= 5", rules["dear_at_night"].When);
         Assert.StartsWith("amount >= 300000 ", rules["dear_goods_elsewhere"].When, StringComparison.Ordinal);
@@ -70,7 +70,7 @@ public sealed class DefaultAmountTests
     }
 
     private static FraudSeverity SeverityOf(long amount, AlertOptions options) =>
-        Severity.Of(FraudDecision.Review, 0.5, 1, amount, "SEK", options);
+        Severity.Compute(FraudDecision.Review, 0.5, 1, amount, "SEK", options);
 
     private static PaymentAttempted Payment(string id, string currency, long amount)
     {

@@ -1,6 +1,7 @@
 using Ecom.Features;
 using Ecom.Features.Payments;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
 using Ecom.Fraud.Rules;
 using Ecom.Rules.Checking;
 
@@ -27,13 +28,13 @@ public sealed class EventCountTests
         var payment = Event(_now, null) with { Kind = ShopEventKind.PaymentAttempted, Amount = 500 };
         EntityState[] before = [memory.Find(new EntityKey(EntityKind.Customer, "ann"))!];
 
-        var plain = PaymentVector.Of(payment, before, []);
+        var plain = PaymentVector.Compute(payment, before, []);
         var vector = new EventCounts(set).AddTo(plain, payment, before);
         var definition = new RuleDefinition { When = when, Weight = 0.5, Action = RuleAction.Score, Text = "x" };
 
-        Assert.Empty(definition.Problems(out var rule));
-        var slots = RuleSchema.SlotsOf(new PaymentFacts { Vector = vector });
-        Assert.Equal(holds, rule!.Holds(slots.ViewFor(rule)));
+        Assert.Empty(definition.Validate(out var rule));
+        var slots = RuleSchema.ToSlots(new PaymentFacts { Vector = vector });
+        Assert.Equal(holds, rule!.Matches(slots.ViewFor(rule)));
         Assert.Equal(plain.ToArray(), vector.Take(plain.Count).ToArray());
     }
 
@@ -53,9 +54,9 @@ public sealed class EventCountTests
         memory.Add(payment);
         EntityState[] before = [memory.Find(new EntityKey(EntityKind.Customer, "ann"))!];
 
-        var vector = new EventCounts(set).AddTo(PaymentVector.Of(payment, before, []), payment, before);
+        var vector = new EventCounts(set).AddTo(PaymentVector.Compute(payment, before, []), payment, before);
 
-        Assert.Equal(1, vector[EventCounts.Of(7, name)]);
+        Assert.Equal(1, vector[EventCounts.GetName(7, name)]);
     }
 
     [Fact]
@@ -65,11 +66,11 @@ public sealed class EventCountTests
         {
             When = "events_30d(\"Newslettr\") >= 1", Weight = 0.5, Action = RuleAction.Score, Text = "x",
         };
-        definition.Problems(out var rule);
+        definition.Validate(out var rule);
 
-        var problem = Assert.Single(RuleMatching.Problems(rule!, new Dictionary<string, string>(), [SignUp]));
+        var problem = Assert.Single(RuleMatching.Validate(rule!, new Dictionary<string, string>(), [SignUp]));
         Assert.Contains("Shop:Events", problem.ToString(), StringComparison.Ordinal);
-        Assert.Single(Measure.In(definition.When));
+        Assert.Single(Measure.FindAll(definition.When));
     }
 
     [Theory]

@@ -9,7 +9,7 @@ namespace Ecom.UnitTests.Fraud;
 public sealed class FraudConfigurationTests
 {
     [Fact]
-    public void A_rule_takes_what_is_configured()
+    public void A_rule_uses_its_configured_values()
     {
         var options = Read("Fraud:Rules:device_ring:When", "device_customers_7d_with_this >= 4");
 
@@ -19,11 +19,11 @@ public sealed class FraudConfigurationTests
     [Theory]
     [InlineData("Fraud:Rules:device_ring:Threshold", "Threshold")]
     [InlineData("Fraud:ReveiwAt", "ReveiwAt")]
-    public void A_setting_that_nobody_reads_is_refused_by_its_name(string key, string named)
+    public void An_unknown_setting_is_rejected_by_name(string key, string named)
     {
-        var refused = Assert.Throws<InvalidOperationException>(() => Read(key, "0.4"));
+        var rejected = Assert.Throws<InvalidOperationException>(() => Read(key, "0.4"));
 
-        Assert.Contains($"'{named}'", refused.ToString(), StringComparison.Ordinal);
+        Assert.Contains($"'{named}'", rejected.ToString(), StringComparison.Ordinal);
     }
 
     private static FraudOptions Read(string key, string value)

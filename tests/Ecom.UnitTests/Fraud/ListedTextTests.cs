@@ -1,8 +1,7 @@
-using Ecom.Fraud.Endpoints;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Lists;
-using Ecom.Fraud.Payments;
-using Ecom.Fraud.Rules;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Fraud.Screening;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.UnitTests.Fraud;
 
@@ -25,12 +24,12 @@ public sealed class ListedTextTests
     [InlineData("billing_address", "1 High Street", " 1 High Street ")]
     [InlineData("ip_country", "GB", "uk ")]
     [InlineData("currency", "GBP", "gbp")]
-    public void A_value_is_kept_as_payments_carry_it(string entity, string clean, string written)
+    public void A_value_is_stored_in_the_form_that_payments_carry(string entity, string clean, string written)
     {
-        var kept = Kept(entity, clean);
+        var kept = Normalize(entity, clean);
 
         Assert.NotNull(kept);
-        Assert.Equal(kept, Kept(entity, written));
+        Assert.Equal(kept, Normalize(entity, written));
     }
 
     [Theory]
@@ -43,8 +42,8 @@ public sealed class ListedTextTests
     [InlineData("ip", "nowhere")]
     [InlineData("ip_network", "198.19.0.0/16")]
     [InlineData("ip_network", "2001:db8::/32")]
-    public void A_value_that_no_payment_can_have_is_refused(string entity, string value) =>
-        Assert.Null(Kept(entity, value));
+    public void A_value_that_no_payment_can_have_is_rejected(string entity, string value) =>
+        Assert.Null(Normalize(entity, value));
 
     [Theory]
     [InlineData("5e90a2a3078abfa7ec02befddac40ad7")]
@@ -57,7 +56,7 @@ public sealed class ListedTextTests
         var paid = request.ToPayment("GBP", _personal, DateTimeOffset.UnixEpoch);
 
         Assert.NotNull(paid.CardHash);
-        Assert.Equal(paid.CardHash, Kept("card", card));
+        Assert.Equal(paid.CardHash, Normalize("card", card));
     }
 
     [Theory]
@@ -67,27 +66,27 @@ public sealed class ListedTextTests
     [InlineData("billing_country", "ZZ", "ZZ")]
     [InlineData("card_bin", "400000", "40000012")]
     [InlineData("card_bin", "40000012", "40000012")]
-    public void An_entry_that_was_kept_as_it_was_written_holds(string entity, string kept, string carried)
+    public void An_entry_stored_without_normalization_still_matches(string entity, string kept, string carried)
     {
-        var index = ListIndex.Of([new ListedValue { List = "l", Entity = entity, Value = kept, ExpiresAt = null }]);
+        var index = ListIndex.Create([new ListedValue { List = "l", Entity = entity, Value = kept, ExpiresAt = null }]);
 
-        var hits = index.HitsOf(new Dictionary<string, string> { [entity] = carried }, DateTimeOffset.UnixEpoch);
+        var hits = index.FindHits(new Dictionary<string, string> { [entity] = carried }, DateTimeOffset.UnixEpoch);
 
         Assert.Equal([new ListHit("l", carried)], hits);
     }
 
-    private static string? Kept(string entity, string value) =>
-        ListedText.Of(entity, new ListEntryRequest { Value = value }, _personal);
+    private static string? Normalize(string entity, string value) =>
+        ListedText.Parse(entity, new ListEntryRequest { Value = value }, _personal);
 
     [Fact]
-    public void A_list_does_what_there_is_or_nothing()
+    public void A_list_has_a_known_action_or_none()
     {
         var list = new ListRequest
         {
             Name = "cards", Entity = "card", Description = "Stolen.", Action = RuleAction.Block,
         };
 
-        Assert.Empty(list.Problems());
-        Assert.Equal(["action"], (list with { Action = (RuleAction)(-1) }).Problems().Keys);
+        Assert.Empty(list.Validate());
+        Assert.Equal(["action"], (list with { Action = (RuleAction)(-1) }).Validate().Keys);
     }
 }

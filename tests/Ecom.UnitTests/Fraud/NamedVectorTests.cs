@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Features;
 
 namespace Ecom.UnitTests.Fraud;
 
@@ -23,11 +23,11 @@ public sealed class NamedVectorTests
         """{"a":1.5,"b":null}""", JsonSerializer.Serialize<IReadOnlyDictionary<string, double?>>(_vector));
 
     [Fact]
-    public void Numbers_from_elsewhere_become_one()
+    public void A_vector_can_be_created_from_a_dictionary()
     {
-        var made = NamedVector.Of(new Dictionary<string, double?> { ["a"] = 1.5, ["b"] = null });
+        var made = NamedVector.From(new Dictionary<string, double?> { ["a"] = 1.5, ["b"] = null });
 
         Assert.Equal(_vector, made);
-        Assert.Same(made, NamedVector.Of(made));
+        Assert.Same(made, NamedVector.From(made));
     }
 }

@@ -1,4 +1,4 @@
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Features;
 
 namespace Ecom.UnitTests.Fraud;
 
@@ -12,10 +12,10 @@ public sealed class PackedVectorTests
     ];
 
     [Fact]
-    public void Every_value_comes_back_as_the_same_bits() => AssertSame(_odd);
+    public void Every_value_round_trips_exactly() => AssertSame(_odd);
 
     [Fact]
-    public void Vectors_of_any_length_and_mixture_come_back()
+    public void Vectors_of_any_length_and_content_round_trip()
     {
         var random = new Random(3);
         for (var length = 0; length < 300; length++)
@@ -32,7 +32,7 @@ public sealed class PackedVectorTests
     }
 
     [Fact]
-    public void A_vector_with_much_that_is_missing_or_small_is_small()
+    public void A_vector_of_mostly_missing_or_small_values_is_compact()
     {
         var random = new Random(4);
         double[] values = [.. Enumerable.Range(0, 125).Select(place => place % 5 == 0 ? double.NaN : random.Next(100))];
@@ -41,14 +41,14 @@ public sealed class PackedVectorTests
     }
 
     [Fact]
-    public void A_cut_one_is_not_read_as_something_else() => Assert.ThrowsAny<ArgumentException>(
+    public void A_truncated_vector_is_rejected() => Assert.ThrowsAny<ArgumentException>(
         () => PackedVector.Unpack(PackedVector.Pack(1, [0.1, 0.2]).AsSpan(0, 12), 2));
 
     private static void AssertSame(double[] values)
     {
         var packed = PackedVector.Pack(300, values);
 
-        Assert.Equal(300, PackedVector.NamesOf(packed));
+        Assert.Equal(300, PackedVector.ReadNamesId(packed));
         Assert.Equal(
             values.Select(BitConverter.DoubleToInt64Bits),
             PackedVector.Unpack(packed, values.Length).Select(BitConverter.DoubleToInt64Bits));

@@ -1,6 +1,6 @@
 using Ecom.Contracts;
 using Ecom.Contracts.Payments;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Decisions;
 
 namespace Ecom.UnitTests.Fraud;
 
@@ -12,25 +12,25 @@ public sealed class PendingPaymentTests
     [InlineData("p2", "c2", "d1")]
     public void Payments_that_share_an_id_a_customer_or_a_device_share_a_lock(string id, string customer, string device)
     {
-        Assert.Single(Of("p1", "c1", "d1").LockKeys.Intersect(Of(id, customer, device).LockKeys));
+        Assert.Single(Create("p1", "c1", "d1").LockKeys.Intersect(Create(id, customer, device).LockKeys));
     }
 
     [Fact]
-    public void Terminals_domains_and_networks_keep_nobody_waiting()
+    public void Terminals_domains_and_networks_take_no_lock()
     {
-        Assert.Empty(Of("p1", "c1", "d1").LockKeys.Intersect(Of("p2", "c2", "d2").LockKeys));
+        Assert.Empty(Create("p1", "c1", "d1").LockKeys.Intersect(Create("p2", "c2", "d2").LockKeys));
     }
 
     [Fact]
-    public void It_is_decided_at_the_instant_that_the_database_keeps()
+    public void The_decision_time_has_the_precision_of_the_database()
     {
         var at = new DateTimeOffset(2026, 11, 30, 12, 0, 0, TimeSpan.Zero);
-        var asked = Of("p1", "c1", "d1", at.AddTicks(47));
+        var asked = Create("p1", "c1", "d1", at.AddTicks(47));
 
         Assert.Equal(at.AddTicks(40), asked.Payment.AttemptedAt);
     }
 
-    private static PendingPayment Of(string id, string? customer, string? device, DateTimeOffset at = default) => new(
+    private static PendingPayment Create(string id, string? customer, string? device, DateTimeOffset at = default) => new(
         new PaymentAttempted
         {
             EventId = Guid.NewGuid(),

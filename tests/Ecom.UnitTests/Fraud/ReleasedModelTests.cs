@@ -1,6 +1,6 @@
 using System.IO.Compression;
 using Ecom.Algorithms.Fraud;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Features;
 using Ecom.Fraud.Scoring;
 
 namespace Ecom.UnitTests.Fraud;
@@ -29,8 +29,8 @@ public sealed class ReleasedModelTests
 
         var said = new ServedModel(1, _model, "GBP").Assess(vector, new CostOptions().ToPolicy(0, "GBP"), amount);
 
-        Assert.Equal(score, said.Opinion.Score, 1e-12);
-        Assert.Equal(anomaly, said.Opinion.Anomaly);
+        Assert.Equal(score, said.Prediction.Score, 1e-12);
+        Assert.Equal(anomaly, said.Prediction.Anomaly);
         Assert.Equal(reason, said.Reasons()[0].Code);
         Assert.Equal(contribution, said.Reasons()[0].Contribution!.Value, 1e-12);
     }

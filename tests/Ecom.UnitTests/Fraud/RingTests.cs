@@ -12,14 +12,14 @@ public sealed class RingTests
     [InlineData(1, 50, 200)]
     [InlineData(2, 3, 200)]
     [InlineData(3, 6, 12)]
-    public void Rings_are_the_components_that_a_recomputation_finds(int seed, int mostPerLink, int most)
+    public void Rings_are_the_components_that_a_recomputation_finds(int seed, int maxPerLink, int max)
     {
         var options = new RingOptions
         {
-            MaxCustomersPerDevice = mostPerLink,
-            MaxCustomersPerCard = mostPerLink,
-            MaxCustomersPerAddress = mostPerLink,
-            MaxCustomers = most,
+            MaxCustomersPerDevice = maxPerLink,
+            MaxCustomersPerCard = maxPerLink,
+            MaxCustomersPerAddress = maxPerLink,
+            MaxCustomers = max,
         };
         var random = new Random(seed);
         var (rings, naive) = (new RingMemory(options), new NaiveRings(options));
@@ -37,16 +37,16 @@ public sealed class RingTests
 
             Assert.Equal(expected, plan.Members.Select(member => member.CustomerId).Order());
             Assert.Equal(expected.Count > 1, plan.RingId is not null);
-            Assert.Equal(expected.Count, RingFeatures.Of(plan, options.Window)[0]);
+            Assert.Equal(expected.Count, RingFeatures.Compute(plan, options.Window)[0]);
         }
 
         Assert.Equal(naive.Sets(), rings.Sets());
-        Assert.Contains(naive.Sets(), set => set.Length > Math.Min(most, mostPerLink) / 2);
+        Assert.Contains(naive.Sets(), set => set.Length > Math.Min(max, maxPerLink) / 2);
         Assert.InRange(moved, 1, customers * Math.Log2(customers));
     }
 
     [Fact]
-    public void The_larger_ring_keeps_its_id_and_of_equals_the_older()
+    public void The_larger_ring_keeps_its_id_or_the_older_one_if_they_are_equal()
     {
         var rings = new RingMemory(new RingOptions());
         rings.Add(Pay("a1", "a", 0, "d-old"));
@@ -67,7 +67,7 @@ public sealed class RingTests
     }
 
     [Fact]
-    public void What_many_share_ties_nobody_further_and_lets_go_of_nobody()
+    public void A_widely_shared_entity_links_no_further_customers_and_keeps_existing_ones()
     {
         var rings = new RingMemory(new RingOptions { MaxCustomersPerAddress = 3 });
         rings.Add(Pay("p0", "c0", 0, ip: "office"));
@@ -84,14 +84,14 @@ public sealed class RingTests
             Links = [new(EntityKind.Device, "of-c2"), new(EntityKind.Ip, "office")],
         });
 
-        Assert.Equal((null, false, false), (fourth.RingId, fourth.IsTied, Assert.Single(fourth.Binds)));
+        Assert.Equal((null, false, false), (fourth.RingId, fourth.IsLinked, Assert.Single(fourth.Binds)));
         Assert.Equal((PaymentIds.Ring("p1"), 3), (again.RingId, again.Members.Count));
         Assert.Equal((PaymentIds.Ring("p1"), 4), (byDevice.RingId, byDevice.Members.Count));
         Assert.Equal([true, false], byDevice.Binds);
     }
 
     [Fact]
-    public void A_tie_counts_for_its_window_and_one_by_address_for_less()
+    public void A_link_expires_after_its_window_and_an_address_link_sooner()
     {
         var options = new RingOptions();
         Assert.True(IsTied(TimeSpan.FromDays(29.9), Pay("p", "c", 0, "d")));
@@ -105,12 +105,12 @@ public sealed class RingTests
         {
             var rings = new RingMemory(options);
             rings.Add(payment with { Customer = "other", PaymentId = "first" });
-            return rings.Add(payment with { At = payment.At + later }).IsTied;
+            return rings.Add(payment with { At = payment.At + later }).IsLinked;
         }
     }
 
     [Fact]
-    public void Features_count_customers_that_paid_before_and_within_the_window_those_of_the_same_instant_too()
+    public void Features_count_customers_that_paid_earlier_in_the_window_or_at_the_same_instant()
     {
         var options = new RingOptions();
         var rings = new RingMemory(options);
@@ -124,20 +124,20 @@ public sealed class RingTests
         var plan = rings.Add(Pay("p6", "me", 0, "d1"));
 
         // Known, week, today, same-instant and me. The week's customer was linked to known at p3.
-        Assert.Equal([5, 3, 3, 4, 2, 0, 26 * 3600], RingFeatures.Of(plan, options.Window));
+        Assert.Equal([5, 3, 3, 4, 2, 0, 26 * 3600], RingFeatures.Compute(plan, options.Window));
         Assert.Equal(5, plan.Members.Count(member => member.CustomerId != "long-ago"));
     }
 
     [Fact]
-    public void A_payment_alone_is_a_set_of_one_and_one_that_names_nobody_has_no_features()
+    public void A_lone_payment_is_a_set_of_one_and_one_without_entities_has_no_features()
     {
         var options = new RingOptions();
 
-        var alone = RingFeatures.Of(new RingMemory(options).Add(Pay("p", "c", 0, "d")), options.Window);
+        var alone = RingFeatures.Compute(new RingMemory(options).Add(Pay("p", "c", 0, "d")), options.Window);
 
         Assert.Equal([1, 0, 1, 1, 1, 0], alone[..^1]);
         Assert.True(double.IsNaN(alone[^1]));
-        Assert.All(RingFeatures.Of(null, options.Window), value => Assert.True(double.IsNaN(value)));
+        Assert.All(RingFeatures.Compute(null, options.Window), value => Assert.True(double.IsNaN(value)));
         var payment = new Ecom.Contracts.Payments.PaymentAttempted
         {
             EventId = Guid.Empty,
@@ -148,32 +148,32 @@ public sealed class RingTests
             ReceivedAt = _noon,
             PartitionKey = "p",
         };
-        Assert.Null(RingPayment.Of(payment, options));
-        Assert.NotNull(RingPayment.Of(payment with { CustomerId = "c" }, options));
-        Assert.Null(RingPayment.Of(payment with { CustomerId = "c", Source = new() }, options));
-        Assert.Null(RingPayment.Of(
+        Assert.Null(RingPayment.From(payment, options));
+        Assert.NotNull(RingPayment.From(payment with { CustomerId = "c" }, options));
+        Assert.Null(RingPayment.From(payment with { CustomerId = "c", Source = new() }, options));
+        Assert.Null(RingPayment.From(
             payment with { CustomerId = "c" }, new RingOptions { MaxCustomersPerDevice = 0 }));
     }
 
     [Fact]
-    public void What_ties_no_longer_hold_falls_apart_into_its_components()
+    public void A_ring_splits_into_its_components_when_links_expire()
     {
         var random = new Random(5);
         for (var run = 0; run < 50; run++)
         {
             string[] customers = [.. Enumerable.Range(0, 30).Select(i => $"c{i:00}")];
-            RingTie[] ties =
+            RingEdge[] edges =
             [
-                .. Enumerable.Range(0, 35).Select(_ => new RingTie(
+                .. Enumerable.Range(0, 35).Select(_ => new RingEdge(
                     new EntityKey(EntityKind.Device, $"d{random.Next(25)}"),
                     customers[random.Next(30)],
                     random.Next(5) > 0)),
             ];
 
-            var parts = RingComponents.Of(customers, ties);
+            var parts = RingComponents.Find(customers, edges);
 
             Assert.Equal(
-                NaiveRings.Components(customers, ties.Where(tie => tie.Binds).Select(t => (t.Link, t.CustomerId))),
+                NaiveRings.Components(customers, edges.Where(edge => edge.Binds).Select(t => (t.Link, t.CustomerId))),
                 parts.Select(part => string.Join(' ', part)).Order().Select(part => part.Split(' ')));
             Assert.Equal(parts.OrderByDescending(part => part.Count).ThenBy(part => part[0]), parts);
         }
@@ -204,34 +204,34 @@ public sealed class RingTests
             foreach (var link in links)
             {
                 var others = _seen.Count(tie => tie.Link == link && tie.Customer != customer);
-                var with = SetOf(customer, _binding.Append((link, customer)));
-                if (others < options.MostOf(link.Kind)
-                    && (with.Count <= options.MaxCustomers || with.Count == SetOf(customer, _binding).Count))
+                var with = FindSet(customer, _binding.Append((link, customer)));
+                if (others < options.GetMaxCustomers(link.Kind)
+                    && (with.Count <= options.MaxCustomers || with.Count == FindSet(customer, _binding).Count))
                 {
                     _binding.Add((link, customer));
                 }
             }
 
             _seen.UnionWith(links.Select(link => (link, customer)));
-            return SetOf(customer, _binding);
+            return FindSet(customer, _binding);
         }
 
         public string[][] Sets() => Components(_customers, _binding);
 
         public static string[][] Components(
-            IEnumerable<string> customers, IEnumerable<(EntityKey Link, string Customer)> ties)
+            IEnumerable<string> customers, IEnumerable<(EntityKey Link, string Customer)> edges)
         {
-            var all = ties.ToArray();
+            var all = edges.ToArray();
             return
             [
-                .. customers.Select(customer => string.Join(' ', SetOf(customer, all))).Distinct().Order()
+                .. customers.Select(customer => string.Join(' ', FindSet(customer, all))).Distinct().Order()
                     .Select(set => set.Split(' ')),
             ];
         }
 
-        private static List<string> SetOf(string start, IEnumerable<(EntityKey Link, string Customer)> ties)
+        private static List<string> FindSet(string start, IEnumerable<(EntityKey Link, string Customer)> edges)
         {
-            var all = ties.ToArray();
+            var all = edges.ToArray();
             HashSet<string> found = [start];
             while (true)
             {

@@ -27,9 +27,9 @@ public sealed class RuleMatchingTests
     [InlineData("-1 == goods_units", 1)]
     [InlineData("amount >= 50000 and amount < 10000", 30)]
     [InlineData("amount > 5 and card_payments_1h > 1 and 5 >= amount", 41)]
-    public void What_no_payment_carries_is_named_with_its_place(string when, int column)
+    public void A_value_that_no_payment_carries_is_reported_with_its_position(string when, int column)
     {
-        var problem = Assert.Single(ProblemsOf(when));
+        var problem = Assert.Single(FindProblems(when));
 
         Assert.Equal(("never-matches", column), (problem.Code, problem.Column));
     }
@@ -41,23 +41,23 @@ public sealed class RuleMatchingTests
     [InlineData("amount > 100 and amount < 500 and model_score >= 1 and card_payments_1h <= 0 and amount_z_score < -1")]
     [InlineData("amount > 500 or amount < 100 or terminal_fraud_before_cleared < 0")]
     [InlineData("device == \"Till 7\" and starts_with(customer, \"VIP\") and currency != \"GBP\"")]
-    public void What_payments_carry_is_right(string when) => Assert.Empty(ProblemsOf(when));
+    public void Values_that_payments_carry_are_valid(string when) => Assert.Empty(FindProblems(when));
 
     [Fact]
-    public void Default_rules_can_match() => Assert.All(DefaultRules.Make().Values, rule =>
+    public void Default_rules_can_match() => Assert.All(DefaultRules.Create().Values, rule =>
     {
-        Assert.Empty(ProblemsOf(rule.When));
-        Assert.Empty(RuleMatching.Problems(rule.Text));
+        Assert.Empty(FindProblems(rule.When));
+        Assert.Empty(RuleMatching.Validate(rule.Text));
     });
 
     [Fact]
     public void A_name_in_braces_that_is_no_feature_is_reported() => Assert.Equal(
         ["There is no {ip_contry}. Did you mean {ip_country}?"],
-        RuleMatching.Problems("Paid {value} of {threshold} from {ip_contry}, card from {card_country}."));
+        RuleMatching.Validate("Paid {value} of {threshold} from {ip_contry}, card from {card_country}."));
 
-    private static IReadOnlyList<Ecom.Rules.Syntax.Diagnostic> ProblemsOf(string when)
+    private static IReadOnlyList<Ecom.Rules.Syntax.Diagnostic> FindProblems(string when)
     {
         Assert.True(RuleSchema.Language.TryCompile(when, out var rule, out var wrong), string.Join(' ', wrong));
-        return RuleMatching.Problems(rule, _lists);
+        return RuleMatching.Validate(rule, _lists);
     }
 }

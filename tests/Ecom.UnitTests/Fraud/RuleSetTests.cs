@@ -1,6 +1,7 @@
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
 using Ecom.Fraud.Replay;
 using Ecom.Fraud.Rules;
 using Microsoft.Extensions.Configuration;
@@ -10,19 +11,19 @@ namespace Ecom.UnitTests.Fraud;
 public sealed class RuleSetTests
 {
     [Fact]
-    public void The_score_joins_the_weights_and_reasons_come_strongest_first()
+    public void The_score_combines_the_weights_and_reasons_come_strongest_first()
     {
         var rules = Rules(
             ("light", Rule("amount >= 10", 0.2)), ("heavy", Rule("card_payments_1h >= 2", 0.5)),
             ("other", Rule("amount >= 1000", 0.9)));
 
-        var verdict = rules.Judge(Facts(("amount", 10), ("card_payments_1h", 3)));
+        var result = rules.Evaluate(Facts(("amount", 10), ("card_payments_1h", 3)));
 
-        Assert.Equal(1 - (0.5 * 0.8), verdict.Score, 12);
-        Assert.Equal(["heavy", "light"], verdict.Reasons.Select(reason => reason.Code));
-        Assert.Equal("3 of 2", verdict.Reasons[0].Text);
-        Assert.Equal((3, 2), (verdict.Reasons[0].Value, verdict.Reasons[0].Threshold));
-        Assert.Equal(FraudDecision.Review, verdict.Decision);
+        Assert.Equal(1 - (0.5 * 0.8), result.Score, 12);
+        Assert.Equal(["heavy", "light"], result.Reasons.Select(reason => reason.Code));
+        Assert.Equal("3 of 2", result.Reasons[0].Text);
+        Assert.Equal((3, 2), (result.Reasons[0].Value, result.Reasons[0].Threshold));
+        Assert.Equal(FraudDecision.Review, result.Decision);
     }
 
     [Theory]
@@ -37,18 +38,18 @@ public sealed class RuleSetTests
         double weight, string action, FraudDecision expected) =>
         Assert.Equal(
             expected,
-            Rules(("x", Rule("amount >= 1", weight, action))).Judge(Facts(("amount", 1))).Decision);
+            Rules(("x", Rule("amount >= 1", weight, action))).Evaluate(Facts(("amount", 1))).Decision);
 
     [Fact]
-    public void Allow_goes_before_block_and_block_before_review()
+    public void Allow_takes_precedence_over_block_and_block_over_review()
     {
         var (review, block, allow) = (
             ("review", Rule("amount >= 1", 0, "Review")), ("block", Rule("amount >= 1", 0, "Block")),
             ("allow", Rule("amount >= 1", 0, "Allow")));
         var facts = Facts(("amount", 1));
 
-        Assert.Equal(FraudDecision.Block, Rules(review, block).Judge(facts).Decision);
-        var allowed = Rules(review, block, allow).Judge(facts);
+        Assert.Equal(FraudDecision.Block, Rules(review, block).Evaluate(facts).Decision);
+        var allowed = Rules(review, block, allow).Evaluate(facts);
         Assert.Equal(FraudDecision.Allow, allowed.Decision);
         Assert.Equal("allow", allowed.Reasons[0].Code);
     }
@@ -61,7 +62,7 @@ public sealed class RuleSetTests
             Text = "{card_country} at {ip_country}, {amount} of {value}/{threshold}",
         };
 
-        var reason = Assert.Single(Rules(("x", rule)).Judge(new PaymentFacts
+        var reason = Assert.Single(Rules(("x", rule)).Evaluate(new PaymentFacts
         {
             Vector = new Dictionary<string, double?> { ["amount"] = 7.25 },
             Texts = new Dictionary<string, string> { ["card_country"] = "NG" },
@@ -77,9 +78,9 @@ public sealed class RuleSetTests
     [InlineData("ring_growth",
         "5 new customers of a day share devices, cards or an internet connection, and pay with few cards or, this "
         + "time, from abroad.")]
-    public void A_default_rule_says_what_differs_from_what(string code, string text)
+    public void A_default_rule_names_the_values_that_differ(string code, string text)
     {
-        var verdict = ByDefault().Judge(new PaymentFacts
+        var result = ByDefault().Evaluate(new PaymentFacts
         {
             Vector = new Dictionary<string, double?>
             {
@@ -100,7 +101,7 @@ public sealed class RuleSetTests
             },
         });
 
-        Assert.Equal(text, verdict.Reasons.Single(reason => reason.Code == code).Text);
+        Assert.Equal(text, result.Reasons.Single(reason => reason.Code == code).Text);
     }
 
     [Theory]
@@ -108,10 +109,10 @@ public sealed class RuleSetTests
     [InlineData("card_abroad_goods_elsewhere", 15_000, 1, 1)]
     [InlineData("dear_goods_elsewhere", 40_000, 1, 0)]
     [InlineData("account_takeover", 15_000, 0, 0)]
-    public void Goods_for_another_country_go_elsewhere_even_if_the_shop_sends_no_street_addresses(
+    public void Shipping_to_another_country_counts_as_elsewhere_without_street_addresses(
         string code, double amount, double isNew, double isCardAbroad)
     {
-        Verdict Judge(double isOtherCountry) => ByDefault().Judge(Facts(
+        RiskResult Judge(double isOtherCountry) => ByDefault().Evaluate(Facts(
             ("amount", amount), ("customer_is_new", isNew), ("card_payments_30d", 0),
             ("customer_payments_365d", isNew == 1 ? 0 : 5), ("amount_over_customer_habit", isNew == 1 ? null : 4),
             ("device_is_new_to_customer", 1), ("card_country_differs_from_ip", isCardAbroad),
@@ -122,16 +123,16 @@ public sealed class RuleSetTests
     }
 
     [Fact]
-    public void A_zero_without_sign_is_what_reasons_say_since_storage_knows_no_other()
+    public void Reasons_report_negative_zero_as_zero_to_match_storage()
     {
-        var reason = Assert.Single(Rules(("x", Rule("amount <= -0.0", 0.5))).Judge(Facts(("amount", -0.0))).Reasons);
+        var reason = Assert.Single(Rules(("x", Rule("amount <= -0.0", 0.5))).Evaluate(Facts(("amount", -0.0))).Reasons);
 
         Assert.False(double.IsNegative(reason.Value));
         Assert.False(double.IsNegative(reason.Threshold));
     }
 
     [Fact]
-    public void A_list_is_what_it_was_when_the_payment_was_decided()
+    public void A_list_is_evaluated_as_it_was_when_the_payment_was_decided()
     {
         var rules = Rules(("x", Rule("card in list(\"stolen\") and device not in list(\"stolen\")", 0.5)));
         var facts = new PaymentFacts
@@ -140,21 +141,21 @@ public sealed class RuleSetTests
             Texts = new Dictionary<string, string> { ["card"] = "c1", ["device"] = "d1" },
         };
 
-        Assert.Empty(rules.Judge(facts).Reasons);
-        Assert.Single(rules.Judge(facts with { Listed = [new ListHit("stolen", "c1")] }).Reasons);
-        Assert.Empty(rules.Judge(facts with { Listed = [new("stolen", "c1"), new("stolen", "d1")] }).Reasons);
+        Assert.Empty(rules.Evaluate(facts).Reasons);
+        Assert.Single(rules.Evaluate(facts with { Listed = [new ListHit("stolen", "c1")] }).Reasons);
+        Assert.Empty(rules.Evaluate(facts with { Listed = [new("stolen", "c1"), new("stolen", "d1")] }).Reasons);
     }
 
     [Fact]
-    public void A_stored_set_judges_bit_by_bit_as_the_one_that_decided()
+    public void A_stored_set_evaluates_exactly_like_the_original()
     {
         var rules = ByDefault();
-        var again = RuleSet.OfJson(rules.Json)!;
+        var again = RuleSet.FromJson(rules.Json)!;
 
         Assert.Equal(rules.Version, again.Version);
         foreach (var facts in RandomFacts(500))
         {
-            var (one, other) = (rules.Judge(facts), again.Judge(facts));
+            var (one, other) = (rules.Evaluate(facts), again.Evaluate(facts));
             Assert.Equal(BitConverter.DoubleToInt64Bits(one.Score), BitConverter.DoubleToInt64Bits(other.Score));
             Assert.Equal(one.Reasons, other.Reasons);
             Assert.Equal(one.Decision, other.Decision);
@@ -162,7 +163,7 @@ public sealed class RuleSetTests
     }
 
     [Fact]
-    public void Rules_that_say_the_same_count_once_and_together_refuse_nobody()
+    public void Correlated_rules_count_once_and_do_not_block_together()
     {
         var rules = new RuleSet(Content(
             ("cards", Rule("amount >= 1", 0.6)), ("customers", Rule("amount >= 2", 0.5, "Review")),
@@ -171,12 +172,12 @@ public sealed class RuleSetTests
             Evidence = new Dictionary<string, string> { ["cards"] = "crowd", ["customers"] = "crowd" },
         });
 
-        var crowd = rules.Judge(Facts(("amount", 2)));
+        var crowd = rules.Evaluate(Facts(("amount", 2)));
         Assert.Equal((0.6, FraudDecision.Review), (Math.Round(crowd.Score, 12), crowd.Decision));
         Assert.Equal(["cards", "customers"], crowd.Reasons.Select(reason => reason.Code));
-        var both = rules.Judge(Facts(("amount", 3)));
+        var both = rules.Evaluate(Facts(("amount", 3)));
         Assert.Equal((0.92, FraudDecision.Review), (Math.Round(both.Score, 12), both.Decision));
-        Assert.Equal(FraudDecision.Block, rules.Judge(Facts(("amount", 4))).Decision);
+        Assert.Equal(FraudDecision.Block, rules.Evaluate(Facts(("amount", 4))).Decision);
     }
 
     [Fact]
@@ -189,7 +190,7 @@ public sealed class RuleSetTests
         var ratio = Rule("amount / customer_amount_1d >= 2", 0.5);
         var rules = new RuleSet(Content(("dear", dear), ("ratio", ratio)) with { Currency = "GBP" });
 
-        var reasons = rules.Judge(
+        var reasons = rules.Evaluate(
             Facts(("amount", 60_050), ("customer_payments_1d", 3), ("customer_amount_1d", 20_000))).Reasons;
 
         Assert.Equal("600.50 GBP is above 500 GBP; 3 payments, 200 GBP.", reasons[0].Text);
@@ -204,24 +205,24 @@ public sealed class RuleSetTests
     [InlineData("customer_frauds_30d", 3, FraudDecision.Review)]
     [InlineData("device_customers_7d_with_this", 12, FraudDecision.Allow)]
     [InlineData("ip_customers_1d_with_this", 40, FraudDecision.Allow)]
-    public void By_default_known_frauds_decide_and_what_many_share_does_not(
+    public void By_default_known_frauds_decide_and_widely_shared_entities_do_not(
         string feature, double value, FraudDecision expected) =>
-        Assert.Equal(expected, ByDefault().Judge(Facts((feature, value))).Decision);
+        Assert.Equal(expected, ByDefault().Evaluate(Facts((feature, value))).Decision);
 
     [Fact]
-    public void A_stored_set_of_an_earlier_release_judges_as_it_did()
+    public void A_stored_set_of_an_earlier_release_evaluates_as_it_did()
     {
-        var rules = RuleSet.OfJson(Repository.Read("tests/Ecom.UnitTests/Fraud/released-rules.json"))!;
+        var rules = RuleSet.FromJson(Repository.Read("tests/Ecom.UnitTests/Fraud/released-rules.json"))!;
         var held = 0;
         foreach (var facts in RandomFacts(5_000))
         {
-            var verdict = rules.Judge(facts);
-            var expected = ThresholdRules.Judge(facts.Vector, rules);
-            Assert.Equal(expected.Decision, verdict.Decision);
+            var result = rules.Evaluate(facts);
+            var expected = ThresholdRules.Evaluate(facts.Vector, rules);
+            Assert.Equal(expected.Decision, result.Decision);
             Assert.Equal(
-                BitConverter.DoubleToInt64Bits(expected.Score), BitConverter.DoubleToInt64Bits(verdict.Score));
-            Assert.Equal(expected.Reasons, verdict.Reasons);
-            held += verdict.Reasons.Count;
+                BitConverter.DoubleToInt64Bits(expected.Score), BitConverter.DoubleToInt64Bits(result.Score));
+            Assert.Equal(expected.Reasons, result.Reasons);
+            held += result.Reasons.Count;
         }
 
         Assert.True(held > 5_000, $"Only {held} rules held.");
@@ -241,11 +242,11 @@ public sealed class RuleSetTests
         Assert.True(Check(options).Succeeded);
         Assert.Equal(0.6, options.Rules["device_ring"].Weight);
         Assert.Equal("device_customers_7d_with_this >= 4", options.Rules["device_ring"].When);
-        Assert.Equal(DefaultRules.Make().Count + 1, options.Rules.Count);
+        Assert.Equal(DefaultRules.Create().Count + 1, options.Rules.Count);
     }
 
     [Fact]
-    public void A_rule_that_could_not_work_is_named_with_the_place()
+    public void An_invalid_rule_is_reported_with_the_error_position()
     {
         var rule = new RuleOptions { When = "amount > 1 and card_paymnts_1h > 1", Weight = 1.5, Text = " " };
 
@@ -259,7 +260,7 @@ public sealed class RuleSetTests
     }
 
     private static Microsoft.Extensions.Options.ValidateOptionsResult Check(FraudOptions options) =>
-        new FraudOptionsCheck().Validate(null, options);
+        new FraudOptionsValidator().Validate(null, options);
 
     private static IEnumerable<PaymentFacts> RandomFacts(int count)
     {
@@ -278,7 +279,7 @@ public sealed class RuleSetTests
         }
     }
 
-    private static RuleSet ByDefault() => ReplayJudges.Of(new FraudOptions(), null).Rules;
+    private static RuleSet ByDefault() => ReplayConfig.Create(new FraudOptions(), null).Rules;
 
     private static RuleSet Rules(params (string Code, RuleDefinition Rule)[] rules) => new(Content(rules));
 

@@ -14,7 +14,7 @@ public sealed class SituationTests(ITestOutputHelper output)
     private const int Seed = 77;
 
     [Fact]
-    public async Task Rules_alone_let_genuine_customers_buy_and_see_every_attack_that_payments_show()
+    public async Task Rules_alone_allow_genuine_customers_and_detect_every_attack_visible_in_payments()
     {
         var rows = await DecideAsync(variations: 20);
 
@@ -29,9 +29,9 @@ public sealed class SituationTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task A_model_decides_next_to_the_rules()
+    public async Task A_model_decides_alongside_the_rules()
     {
-        var model = PlantedFraudModel.Make(30_000, above: 0.9, below: 0.001, TimeProvider.System.GetUtcNow());
+        var model = PlantedFraudModel.Create(30_000, above: 0.9, below: 0.001, TimeProvider.System.GetUtcNow());
 
         var rows = await DecideAsync(variations: 5, model);
 
@@ -53,9 +53,9 @@ public sealed class SituationTests(ITestOutputHelper output)
     {
         var trial = new SituationTrial(Seed, variations);
         using var heard = new StringReader(string.Join('\n', trial.Lines()));
-        await using var answers = new StringWriter();
-        await ReplayProcess.RunAsync(ReplayJudges.Of(new FraudOptions(), model), heard, answers);
-        var rows = trial.Read(answers.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries));
+        await using var responses = new StringWriter();
+        await ReplayProcess.RunAsync(ReplayConfig.Create(new FraudOptions(), model), heard, responses);
+        var rows = trial.Read(responses.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries));
         foreach (var row in rows)
         {
             output.WriteLine($"{row.Situation}: {row.Refused:P1} refused, {row.Held:P1} held, {row.Missed:P0} missed");

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rules;
 
 namespace Ecom.UnitTests.Fraud;
@@ -45,7 +46,7 @@ internal static class ThresholdRules
 
     /// <param name="vector">The payment.</param>
     /// <param name="written">The same rules as expressions, which provide the reason texts.</param>
-    public static Verdict Judge(IReadOnlyDictionary<string, double?> vector, RuleSet written)
+    public static RiskResult Evaluate(IReadOnlyDictionary<string, double?> vector, RuleSet written)
     {
         var texts = written.Rules.ToDictionary(rule => rule.Code, rule => rule.Rule.Text);
         var innocence = 1.0;
@@ -73,7 +74,7 @@ internal static class ThresholdRules
         var byScore = score >= 0.9 ? FraudDecision.Block
             : score >= 0.5 ? FraudDecision.Review
             : FraudDecision.Allow;
-        return new Verdict(least > byScore ? least : byScore, score, reasons);
+        return new RiskResult(least > byScore ? least : byScore, score, reasons);
     }
 
     private sealed record Threshold(

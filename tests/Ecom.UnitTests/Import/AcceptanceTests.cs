@@ -14,7 +14,7 @@ public sealed class AcceptanceTests : IDisposable
     [Fact]
     public void Ingestion_accepts_orders_refunds_customers_payments_and_products_of_an_export()
     {
-        var history = _files.Read(ShopFiles.Turned("""
+        var history = _files.Read(ShopFiles.Transpose("""
             Name                      | #2                        | #1                        | #1
             Email                     | b@shop.example            | a@shop.example            | a@shop.example
             Financial Status          | refunded                  | paid                      |

@@ -50,7 +50,7 @@ public sealed class AccountantListTests : IDisposable
     [InlineData("Rechnung", "Gutschrift", "Angebot")]
     [InlineData("Invoice", "Credit Memo", "Quote")]
     [InlineData("Facture", "Avoir", "Devis")]
-    public void Credit_notes_are_refunds_and_offers_are_nothing(string invoice, string credit, string offer)
+    public void Credit_notes_are_refunds_and_quotes_are_ignored(string invoice, string credit, string offer)
     {
         var report = Read($"""
             Document Type | {invoice}  | {credit}   | {offer}
@@ -66,7 +66,7 @@ public sealed class AccountantListTests : IDisposable
     }
 
     [Fact]
-    public void A_document_with_amounts_below_zero_alone_is_a_credit_note()
+    public void A_document_with_only_negative_amounts_is_a_credit_note()
     {
         var report = Read("""
             Invoice No | 1          | 2
@@ -80,9 +80,9 @@ public sealed class AccountantListTests : IDisposable
     }
 
     [Fact]
-    public void Postage_is_no_product_and_what_was_cancelled_is_no_sale()
+    public void Postage_is_not_a_product_and_cancelled_lines_are_not_sales()
     {
-        var history = _files.Read(ShopFiles.Turned("""
+        var history = _files.Read(ShopFiles.Transpose("""
             Auftragsnummer | 1          | 1             | 2          | 3
             Auftragsdatum  | 2026-03-01 | 2026-03-01    | 2026-03-02 | 2026-03-03
             Artikelnummer  | MUG        |               | MUG        | MUG
@@ -96,7 +96,7 @@ public sealed class AccountantListTests : IDisposable
         var report = ShopFiles.Report(history);
         Assert.Equal((2, 30), (report.Sales, report.Revenue));
         Assert.Equal(1, report.LeftOut["cancelled"]);
-        Assert.All(LinesOf(history), line => Assert.Equal("MUG", line.GetProperty("product_id").GetString()));
+        Assert.All(GetLines(history), line => Assert.Equal("MUG", line.GetProperty("product_id").GetString()));
     }
 
     [Fact]
@@ -146,7 +146,7 @@ public sealed class AccountantListTests : IDisposable
     [InlineData("Express lane", "Paid", 1, 0)]
     [InlineData("Express lane", "Unpaid", 0, 0)]
     [InlineData("[8] Storniert", "Paid", 0, 0)]
-    public void The_status_of_the_payment_tells_what_that_of_the_order_does_not(
+    public void The_payment_status_applies_when_the_order_status_is_inconclusive(
         string status, string payment, int sales, int refunds)
     {
         var report = Read($"""
@@ -164,7 +164,7 @@ public sealed class AccountantListTests : IDisposable
 
     [Fact]
     public void A_variant_that_repeats_its_product_at_no_price_is_not_sold_twice() =>
-        Assert.Equal(2, Assert.Single(LinesOf(_files.Read(ShopFiles.Turned("""
+        Assert.Equal(2, Assert.Single(GetLines(_files.Read(ShopFiles.Transpose("""
             increment_id | 000021       | 000021
             created_at   | 2026-03-01   | 2026-03-01
             sku          | TEE-M        | TEE-M
@@ -176,7 +176,7 @@ public sealed class AccountantListTests : IDisposable
     [Theory]
     [InlineData("Returned Qty")]
     [InlineData("Refund")]
-    public void What_came_back_may_stand_in_a_column_of_its_own(string column)
+    public void Returns_may_be_in_a_separate_column(string column)
     {
         var report = Read($"""
             Order ID   | 1          | 2
@@ -195,7 +195,7 @@ public sealed class AccountantListTests : IDisposable
     [InlineData("Credit Note", "60.00")]
     public void Credit_notes_need_no_lines(string type, string total)
     {
-        var history = _files.Read(ShopFiles.Turned($"""
+        var history = _files.Read(ShopFiles.Transpose($"""
             Invoice Number | 1          | 2
             Invoice Date   | 2026-03-01 | 2026-03-02
             Type           | Invoice    | {type}
@@ -223,8 +223,8 @@ public sealed class AccountantListTests : IDisposable
             """) is var report ? report.Currency : "", report.Revenue));
 
     [Fact]
-    public void The_clock_may_stand_next_to_the_date() => Assert.Equal(
-        new DateTimeOffset(2026, 3, 1, 23, 30, 0, TimeSpan.Zero), _files.Read(ShopFiles.Turned("""
+    public void The_time_may_be_in_a_separate_column_from_the_date() => Assert.Equal(
+        new DateTimeOffset(2026, 3, 1, 23, 30, 0, TimeSpan.Zero), _files.Read(ShopFiles.Transpose("""
             Order ID | 1
             Date     | 2026-03-01
             Time     | 23:30
@@ -234,7 +234,7 @@ public sealed class AccountantListTests : IDisposable
             """)).Figures.First);
 
     [Fact]
-    public void Columns_that_mean_nothing_to_the_importer_are_named() => Assert.Equal(["Gift wrap"], Read("""
+    public void Unrecognised_columns_are_reported() => Assert.Equal(["Gift wrap"], Read("""
         Order ID  | 1
         Date      | 2026-03-01
         SKU       | MUG
@@ -243,8 +243,8 @@ public sealed class AccountantListTests : IDisposable
         Gift wrap | 2.50
         """).NotRead);
 
-    private static IEnumerable<JsonElement> LinesOf(History history) => ShopFiles.Events(history, "Order Completed")
+    private static IEnumerable<JsonElement> GetLines(History history) => ShopFiles.Events(history, "Order Completed")
         .SelectMany(order => order.GetProperty("properties").GetProperty("products").EnumerateArray());
 
-    private ImportReport Read(string columns) => ShopFiles.Report(_files.Read(ShopFiles.Turned(columns)));
+    private ImportReport Read(string columns) => ShopFiles.Report(_files.Read(ShopFiles.Transpose(columns)));
 }

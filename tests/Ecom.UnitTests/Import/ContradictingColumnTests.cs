@@ -59,7 +59,7 @@ public sealed class ContradictingColumnTests : IDisposable
         Order ID,Date,Email,SKU,Quantity,Price,Coupon Code,Shipping Cost,Order Total
         101,2026-03-15,ann@example.com,MUG,4,10.00,SPRING,5.00,41.00
         """, 1, 36, 0, 0)]
-    public void What_columns_say_together_counts(string text, int sales, int revenue, int refunds, int refunded)
+    public void Columns_are_interpreted_together(string text, int sales, int revenue, int refunds, int refunded)
     {
         var report = ShopFiles.Report(_files.Read(text));
 
@@ -88,7 +88,7 @@ public sealed class ContradictingColumnTests : IDisposable
     [InlineData("Open", "Voided", 0)]
     [InlineData("Processing", "Expired", 0)]
     [InlineData("Shipped", "Unpaid", 1)]
-    public void Nothing_is_sold_whose_payment_failed(string status, string payment, int sales)
+    public void An_order_whose_payment_failed_is_not_a_sale(string status, string payment, int sales)
     {
         var report = ShopFiles.Report(_files.Read($"""
             Order ID,Date,Email,Order Status,Payment Status,SKU,Quantity,Price
@@ -103,7 +103,7 @@ public sealed class ContradictingColumnTests : IDisposable
     [InlineData("Email", "none")]
     [InlineData("Customer ID", "WALK-IN")]
     [InlineData("Customer ID", "Laufkundschaft")]
-    public void Whom_a_till_calls_nobody_is_no_customer(string column, string nobody)
+    public void A_placeholder_customer_from_a_till_is_ignored(string column, string nobody)
     {
         var history = _files.Read($"""
             Receipt No,Date,{column},Item,Quantity,Price
@@ -111,12 +111,12 @@ public sealed class ContradictingColumnTests : IDisposable
             2,2026-03-15 11:00,{nobody},Mug,2,10.00
             """);
 
-        Assert.Empty(history.People.Named);
+        Assert.Empty(history.People.CustomerIds);
         Assert.Equal(2, ShopFiles.Report(history).Sales);
     }
 
     [Fact]
-    public void Numbers_that_start_again_do_not_make_one_order_of_two_customers()
+    public void Restarted_order_numbers_do_not_merge_orders_of_two_customers()
     {
         const string Text = """
             Receipt No,Date,Email,SKU,Quantity,Price

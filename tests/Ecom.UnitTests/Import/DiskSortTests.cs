@@ -10,7 +10,7 @@ public sealed class DiskSortTests
     [InlineData(7)]
     [InlineData(10)]
     [InlineData(1_003)]
-    public void What_memory_does_not_hold_is_merged_from_disk_and_may_be_read_again(int count)
+    public void Data_larger_than_memory_is_merged_from_disk_and_can_be_read_again(int count)
     {
         var random = new Random(1);
         var items = Enumerable.Range(0, count).OrderBy(_ => random.Next()).ToArray();
@@ -25,7 +25,7 @@ public sealed class DiskSortTests
     }
 
     [Fact]
-    public void Rows_and_events_come_back_from_disk_with_their_file_when_each_day_of_a_year_has_one()
+    public void Rows_and_events_keep_their_source_file_on_disk_when_there_are_365_files()
     {
         using var files = new ShopFiles();
         var history = files.Read([.. Enumerable.Range(0, 365).Select(day => files.Write(
@@ -44,7 +44,7 @@ public sealed class DiskSortTests
     }
 
     [Fact]
-    public void An_order_whose_lines_lie_apart_is_whole()
+    public void An_order_with_scattered_lines_is_complete()
     {
         using var files = new ShopFiles();
         const string Header = "InvoiceNo,StockCode,Description,Quantity,InvoiceDate,UnitPrice,CustomerID,Country\n";

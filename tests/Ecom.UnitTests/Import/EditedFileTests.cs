@@ -18,7 +18,7 @@ public sealed class EditedFileTests : IDisposable
     [InlineData("-1.0", false)]
     [InlineData("\"(1,00)\"", false)]
     [InlineData("1.0", true)]
-    public void A_number_that_stands_for_a_word_means_the_same_in_any_format(string published, bool isActive)
+    public void A_numeric_flag_means_the_same_in_any_format(string published, bool isActive)
     {
         var history = _files.Read($"SKU,Name,Published,Regular price\nA,Mug,{published},10\n");
 
@@ -48,7 +48,7 @@ public sealed class EditedFileTests : IDisposable
     [InlineData("#REF!,90001,Mug,1,2026-03-05,5,K1,Spain")]
     [InlineData("2,#NAME?,Mug,1,2026-03-05,5,K1,Spain")]
     [InlineData("2,90001,Mug,1,2026-03-05,5,#WERT!,Spain")]
-    public void The_error_of_a_formula_is_no_id(string line)
+    public void A_formula_error_is_not_an_id(string line)
     {
         var history = _files.Read($"{Orders}#1001,90001,Mug,1,2026-03-05,5,K1,Spain\n{line}\n");
 
@@ -57,7 +57,7 @@ public sealed class EditedFileTests : IDisposable
     }
 
     [Fact]
-    public void Zeros_that_fill_a_field_are_no_part_of_it()
+    public void Null_padding_is_not_part_of_a_field()
     {
         var history = _files.Read($"{Orders}1,90001\0,Mug \0\0,1,2026-03-05,5,K1,Spain\n");
 
@@ -78,7 +78,7 @@ public sealed class EditedFileTests : IDisposable
     [Theory]
     [InlineData("// orders of March")]
     [InlineData("```json")]
-    public void A_line_above_JSON_is_named(string first)
+    public void A_line_above_JSON_is_reported(string first)
     {
         var failure = Assert.Throws<SetupException>(() => _files.Read(first + "\n{\"sku\":\"A\",\"price\":5}\n"));
 

@@ -37,11 +37,11 @@ public sealed class FullDiskTests : IDisposable
     }
 
     [Fact]
-    public void Refused_rows_and_sent_orders_that_cannot_be_noted_stop_the_import()
+    public void The_import_stops_if_rejected_rows_or_sent_orders_cannot_be_recorded()
     {
         var (state, path) = SavedState();
         var sent = new SentOrders(States, Address);
-        Assert.False(sent.Knows("1"));
+        Assert.False(sent.Contains("1"));
         File.CreateSymbolicLink(Path.ChangeExtension(path, ".rejected"), Full);
         File.CreateSymbolicLink(Path.Combine(States, "sent"), Full);
 
@@ -52,7 +52,7 @@ public sealed class FullDiskTests : IDisposable
     }
 
     [Fact]
-    public void Half_a_record_is_taken_back()
+    public void A_partial_record_is_rolled_back()
     {
         using var file = new NearlyFull();
         file.WriteByte(1);
@@ -90,7 +90,7 @@ public sealed class FullDiskTests : IDisposable
     }
 
     [Fact]
-    public void Closing_a_sort_does_not_hide_that_it_found_no_room()
+    public void Closing_a_sort_does_not_hide_a_full_disk()
     {
         var failure = Assert.Throws<SetupException>(() =>
         {

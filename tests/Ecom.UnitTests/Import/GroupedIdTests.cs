@@ -34,7 +34,7 @@ public sealed class GroupedIdTests : IDisposable
     }
 
     [Fact]
-    public void Without_an_answer_the_cause_and_the_option_are_named()
+    public void Without_a_choice_the_cause_and_the_option_are_reported()
     {
         var message = Assert.Throws<SetupException>(() => _files.Read(Orders(","))).Message;
 
@@ -62,7 +62,7 @@ public sealed class GroupedIdTests : IDisposable
     }
 
     [Fact]
-    public void Ids_that_are_numbers_in_one_file_are_so_in_all()
+    public void Ids_that_are_numbers_in_one_file_are_numbers_in_all()
     {
         var pure = _files.Write("a.csv", $"{Header}1;1,001;Mug;1;2026-03-01;5;k;\n");
         var mixed = _files.Write("b.csv", $"{Header}2;CUP;Cup;1;2026-03-02;5;k;\n2;1,001;Mug;1;2026-03-02;5;k;\n");

@@ -23,9 +23,9 @@ public sealed class HeldBackTests : IDisposable
     {
         var history = _files.Read($"{Header}1,2026-03-14,ann@x.example,MUG,1,5\n{row}\n{Good}");
 
-        Assert.Equal(["2"], OrdersOf(history));
+        Assert.Equal(["2"], GetOrderIds(history));
         Assert.Equal((1, 1), (history.Rejected.Count, history.Rejected.HeldBack));
-        Assert.Equal("kept back with line 3", history.Rejected.Of(history.Tables[0])[2]);
+        Assert.Equal("kept back with line 3", history.Rejected.GetReasons(history.Tables[0])[2]);
     }
 
     [Fact]
@@ -33,12 +33,12 @@ public sealed class HeldBackTests : IDisposable
     {
         var history = _files.Read($"{Header}{Good}1,2026-03-14,ann@x.example,#REF!,1,5\n,,,MUG,1,5\n");
 
-        Assert.Equal(["2"], OrdersOf(history));
+        Assert.Equal(["2"], GetOrderIds(history));
         Assert.Equal(7m, ShopFiles.Report(history).Revenue);
     }
 
     [Fact]
-    public void An_order_that_a_later_export_has_whole_is_taken_from_there()
+    public void An_order_that_is_complete_in_a_later_export_is_taken_from_there()
     {
         const string Mug = "1,2026-03-14,ann@x.example,MUG,1,5\n";
         var cut = _files.Write("january.csv", $"{Header}{Mug}1,2026-03-14,ann@x.example,PEN");
@@ -55,12 +55,12 @@ public sealed class HeldBackTests : IDisposable
         var clean = _files.Write("later/orders.csv", Header + Good);
         var folder = Path.Combine(_files.Folder, "rejected");
 
-        var written = Assert.Single(RejectedFile.WriteAll(_files.Read([faulty, clean]), folder, stated: null));
+        var written = Assert.Single(RejectedFile.WriteAll(_files.Read([faulty, clean]), folder, output: null));
         Assert.True(File.Exists(written));
-        RejectedFile.WriteAll(_files.Read([clean]), folder, stated: null, isDryRun: true);
+        RejectedFile.WriteAll(_files.Read([clean]), folder, output: null, isDryRun: true);
         Assert.True(File.Exists(written));
     }
 
-    private static IEnumerable<string?> OrdersOf(History history) => ShopFiles.Events(history, "Order Completed")
+    private static IEnumerable<string?> GetOrderIds(History history) => ShopFiles.Events(history, "Order Completed")
         .Select(order => order.GetProperty("properties").GetProperty("order_id").GetString());
 }

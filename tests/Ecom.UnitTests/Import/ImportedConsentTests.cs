@@ -10,7 +10,7 @@ public sealed class ImportedConsentTests : IDisposable
     public void Dispose() => _files.Dispose();
 
     [Fact]
-    public void A_no_in_a_customer_list_counts_from_the_files_date_and_beats_an_earlier_order()
+    public void A_withdrawal_in_a_customer_list_counts_from_the_file_date_and_beats_an_earlier_order()
     {
         var consent = ReadConsent(WriteList("2026-04-01"), WriteOrder("2026-03-05", "yes"));
 
@@ -19,7 +19,7 @@ public sealed class ImportedConsentTests : IDisposable
     }
 
     [Fact]
-    public void A_yes_in_a_later_order_beats_the_list() => Assert.True(
+    public void A_grant_in_a_later_order_beats_the_list() => Assert.True(
         ReadConsent(WriteList("2026-02-01"), WriteOrder("2026-03-05", "yes")).GetProperty("granted").GetBoolean());
 
     [Fact]
@@ -40,7 +40,7 @@ public sealed class ImportedConsentTests : IDisposable
         return path;
     }
 
-    private string WriteOrder(string day, string marketing) => _files.Write("orders.csv", ShopFiles.Turned($"""
+    private string WriteOrder(string day, string marketing) => _files.Write("orders.csv", ShopFiles.Transpose($"""
         Name              | #1001
         Email             | a@x.example
         Financial Status  | paid

@@ -11,7 +11,7 @@ public sealed class KnownExportTests : IDisposable
 
     public void Dispose() => _files.Dispose();
 
-    private static readonly string _shopify = ShopFiles.Turned("""
+    private static readonly string _shopify = ShopFiles.Transpose("""
         Name              | #3                        | #2                        | #1                        | #1
         Email             | b@x.example            | b@x.example            | a@x.example            | a@x.example
         Financial Status  | pending                   | refunded                  | partially_refunded        |
@@ -32,7 +32,7 @@ public sealed class KnownExportTests : IDisposable
         """);
 
     [Fact]
-    public void Shopify_orders_take_what_stands_only_in_their_first_row()
+    public void Shopify_orders_use_fields_that_appear_only_in_their_first_row()
     {
         var history = _files.Read(_shopify);
 
@@ -48,7 +48,7 @@ public sealed class KnownExportTests : IDisposable
     }
 
     [Fact]
-    public void A_refund_in_full_takes_the_goods_back_and_one_in_part_money_alone()
+    public void A_full_refund_returns_the_products_and_a_partial_one_only_money()
     {
         var refunds = ShopFiles.Events(_files.Read(_shopify), "Order Refunded");
 
@@ -60,13 +60,13 @@ public sealed class KnownExportTests : IDisposable
     }
 
     [Fact]
-    public void A_customer_is_described_once_by_what_was_given_last()
+    public void A_customer_is_described_once_by_the_latest_values()
     {
         var people = ShopFiles.Events(_files.Read(_shopify))
             .Where(item => item.GetProperty("type").GetString() == "identify").ToArray();
 
         Assert.Equal(2, people.Length);
-        var buyer = people.Single(item => item.GetProperty("userId").GetString() == People.IdOfEmail("b@x.example"));
+        var buyer = people.Single(item => item.GetProperty("userId").GetString() == People.IdFromEmail("b@x.example"));
         Assert.Equal("b@x.example", buyer.GetProperty("traits").GetProperty("email").GetString());
         Assert.True(buyer.GetProperty("traits").GetProperty("consents")[0].GetProperty("granted").GetBoolean());
     }
@@ -74,7 +74,7 @@ public sealed class KnownExportTests : IDisposable
     [Fact]
     public void Shopify_products_have_a_product_for_each_variant()
     {
-        var history = _files.Read(ShopFiles.Turned("""
+        var history = _files.Read(ShopFiles.Transpose("""
             Handle                | tee    | tee   | tee | mug
             Title                 | Tee    |       |     | Mug
             Vendor                | Acme   |       |     | Acme
@@ -103,7 +103,7 @@ public sealed class KnownExportTests : IDisposable
     [Fact]
     public void WooCommerce_orders_repeat_the_order_in_each_row()
     {
-        var report = ShopFiles.Report(_files.Read(ShopFiles.Turned("""
+        var report = ShopFiles.Report(_files.Read(ShopFiles.Transpose("""
             Order Number          | 1                | 1                | 2                | 3
             Order Status          | Completed        | Completed        | Refunded         | Pending payment
             Order Date            | 2026-03-01 10:00 | 2026-03-01 10:00 | 2026-03-02 10:00 | 2026-03-02 10:00
@@ -123,7 +123,7 @@ public sealed class KnownExportTests : IDisposable
     }
 
     [Fact]
-    public void WooCommerce_products_tell_sold_out_from_unknown()
+    public void WooCommerce_products_distinguish_sold_out_from_unknown()
     {
         var products = ShopFiles.Products(_files.Read("""
             ID,Type,SKU,Name,Published,In stock?,Stock,Sale price,Regular price,Categories,Parent
@@ -140,7 +140,7 @@ public sealed class KnownExportTests : IDisposable
     }
 
     [Fact]
-    public void Amazon_states_the_price_of_the_whole_line_and_nothing_for_what_was_cancelled()
+    public void Amazon_prices_are_line_totals_and_cancelled_lines_have_none()
     {
         var history = _files.Read(
             "amazon-order-id\tpurchase-date\torder-status\tproduct-name\tsku\tquantity\tcurrency\titem-price\t"
@@ -226,7 +226,7 @@ public sealed class KnownExportTests : IDisposable
     }
 
     [Fact]
-    public void Half_an_emoji_harms_nothing_and_a_faulty_event_is_not_sent_in_part()
+    public void Half_an_emoji_is_harmless_and_an_invalid_event_is_not_sent_in_part()
     {
         var history = _files.Read([_files.Write("events.json", """
             {"event_name":"search","event_timestamp":1773220000000000,"user_id":"u","event_params":{"search_term":
@@ -292,7 +292,7 @@ public sealed class KnownExportTests : IDisposable
     }
 
     [Fact]
-    public void Customer_0_of_a_shop_is_whoever_bought_as_a_guest()
+    public void Customer_0_is_a_guest()
     {
         var orders = ShopFiles.Events(_files.Read("""
             Order ID,Order Date,Customer ID,Email,SKU,Quantity,Unit Price
@@ -301,7 +301,7 @@ public sealed class KnownExportTests : IDisposable
             3,2026-03-16,Guest,,MUG,1,5
             """), "Order Completed");
 
-        Assert.Equal(["17", People.IdOfEmail("bob@x.example")], orders[..2].Select(order =>
+        Assert.Equal(["17", People.IdFromEmail("bob@x.example")], orders[..2].Select(order =>
             order.GetProperty("userId").GetString()));
         Assert.False(orders[2].TryGetProperty("userId", out _));
     }

@@ -68,7 +68,7 @@ public sealed class OnlineRetailTests : IDisposable
     [InlineData("gift_0001_20")]
     [InlineData("BANK CHARGES")]
     [InlineData("m")]
-    public void Postage_and_fees_are_no_goods(string code)
+    public void Postage_and_fees_are_not_products(string code)
     {
         var order = Single($"""
             536370,22138,BAKING SET,3,2010-12-01T08:45,4.95,12583,France
@@ -92,7 +92,7 @@ public sealed class OnlineRetailTests : IDisposable
         var report = ShopFiles.Report(history);
         Assert.Equal((1, 2, 1, 83.70m, 0), (report.Orders, report.Lines, report.Sales, report.Revenue, report.Refunds));
         var order = Assert.Single(ShopFiles.Events(history, "Order Completed"));
-        Assert.Equal(People.IdOfEmail("Buyer@shop.example"), order.GetProperty("userId").GetString());
+        Assert.Equal(People.IdFromEmail("Buyer@shop.example"), order.GetProperty("userId").GetString());
         Assert.Equal("tote-l", order.GetProperty("properties").GetProperty("products")[1]
             .GetProperty("product_id").GetString());
         Assert.Equal(new DateTimeOffset(2026, 4, 10, 9, 30, 2, TimeSpan.Zero),
@@ -163,7 +163,7 @@ public sealed class OnlineRetailTests : IDisposable
         Assert.Equal(
             [("10001", "RED LAMP", 2.50m), ("10003", "κούπα, which?", 1.00m)],
             shop.Select(product => (product.ProductId, product.Name!, product.Price)));
-        Assert.Equal(["5"], history.People.Named);
+        Assert.Equal(["5"], history.People.CustomerIds);
     }
 
     [Fact]
@@ -182,7 +182,7 @@ public sealed class OnlineRetailTests : IDisposable
     [InlineData("2026-11-24T08:59", "2026-11-24T09:00")]
     [InlineData("2026-11-10T09:00", "2026-11-24T09:00")]
     [InlineData("2027-01-01T00:00", "2026-11-24T09:00")]
-    public void Dates_are_shifted_by_whole_weeks_into_the_last_seven_days(string last, string now)
+    public void Dates_are_shifted_by_full_weeks_into_the_last_seven_days(string last, string now)
     {
         var from = DateTimeOffset.Parse(last + "Z", System.Globalization.CultureInfo.InvariantCulture);
         var present = DateTimeOffset.Parse(now + "Z", System.Globalization.CultureInfo.InvariantCulture);

@@ -1,7 +1,6 @@
 using System.Text;
 using Ecom.Cli.Commands;
 using Ecom.Import.Events;
-using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
 using Ecom.Import.Sending;
 using Ecom.UnitTests.Ingestion;
@@ -76,7 +75,7 @@ public sealed class OptionalFieldTests : IDisposable
 
         var order = Assert.Single(_files.Read(List).Events);
 
-        Assert.Equal(("orders-1", EventJson.HashOf(stored)), (order.Id, order.Content));
+        Assert.Equal(("orders-1", EventJson.ComputeHash(stored)), (order.Id, order.Content));
     }
 
     private static string Ingest(History history, string paths) =>

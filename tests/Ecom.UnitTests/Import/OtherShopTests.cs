@@ -126,7 +126,7 @@ public sealed class OtherShopTests : IDisposable
     public void Exports_of_other_platforms_are_recognised(
         string name, string columns, int sales, decimal revenue, decimal refunded, string currency)
     {
-        var history = _files.Read(ShopFiles.Turned(columns));
+        var history = _files.Read(ShopFiles.Transpose(columns));
 
         var report = ShopFiles.Report(history);
         Assert.Equal((name, 0), (history.Tables[0].Mapping.Name, history.Rejected.Count));
@@ -141,9 +141,9 @@ public sealed class OtherShopTests : IDisposable
     }
 
     [Fact]
-    public void Times_of_Square_are_of_the_zone_next_to_them()
+    public void Square_times_use_the_zone_in_the_adjacent_column()
     {
-        var order = ShopFiles.Events(_files.Read(ShopFiles.Turned(Square)), "Order Completed")[0];
+        var order = ShopFiles.Events(_files.Read(ShopFiles.Transpose(Square)), "Order Completed")[0];
 
         Assert.Equal("2026-03-06T02:15:00Z", order.GetProperty("timestamp").GetString());
     }
@@ -159,7 +159,7 @@ public sealed class OtherShopTests : IDisposable
         + "31,2026-04-26,completed,52.50,USD,name:Bag|product_id:9|sku:BAG|quantity:2|total:44.00|sub_total:44.00,"
         + "name:Patch|product_id:7|sku:|quantity:1|total:8.50|sub_total:8.50\n"
         + "32,2026-04-26,pending,8.50,USD,name:Patch|product_id:7|sku:|quantity:1|total:8.50|sub_total:8.50,\n")]
-    public void Lines_packed_into_columns_are_told_apart(string text)
+    public void Lines_packed_into_columns_are_split(string text)
     {
         var history = _files.Read(text);
 
@@ -195,7 +195,7 @@ public sealed class OtherShopTests : IDisposable
         var order = Assert.Single(ShopFiles.Events(history, "Order Completed"));
         Assert.Equal("K7", order.GetProperty("userId").GetString());
         Assert.StartsWith("2026-03-05", order.GetProperty("timestamp").GetString(), StringComparison.Ordinal);
-        Assert.Equal("DE", Ecom.ServiceDefaults.Tables.Countries.Code(country));
+        Assert.Equal("DE", Ecom.Shops.Tables.Countries.Code(country));
     }
 
     [Fact]
@@ -223,7 +223,7 @@ public sealed class OtherShopTests : IDisposable
             """));
 
         Assert.Equal(
-            ["695", People.IdOfEmail("a@x.example")], people.Select(one => one.GetProperty("userId").GetString()));
+            ["695", People.IdFromEmail("a@x.example")], people.Select(one => one.GetProperty("userId").GetString()));
         Assert.Equal("+49301234567", people[0].GetProperty("traits").GetProperty("phone").GetString());
         Assert.True(people[1].GetProperty("traits").GetProperty("consents")[0].GetProperty("granted").GetBoolean());
     }

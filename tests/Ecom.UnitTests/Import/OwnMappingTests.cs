@@ -21,7 +21,7 @@ public sealed class OwnMappingTests : IDisposable
         """{"in": "Items", "between": ";", "line": "{quantity} x {product} at {price}"}""")]
     [InlineData("id:7|sku:MUG|qty:2|price:5.00|tax:1 & id:8|sku:TEE L|qty:1|price:15.00|tax:1",
         """{"in": "Items", "between": "&", "line": "{}|sku:{product}|qty:{quantity}|price:{price}|{}"}""")]
-    public void Lines_in_one_row_are_told_apart_by_their_form(string items, string packed)
+    public void Lines_in_one_row_are_split_by_their_pattern(string items, string packed)
     {
         var history = Read(
             $$"""{"name":"own","holds":"orders","fields":{"order":"Nr","time":"Date"},"packed":{{packed}}}""",
@@ -33,7 +33,7 @@ public sealed class OwnMappingTests : IDisposable
     }
 
     [Fact]
-    public void A_mapping_may_be_like_a_known_one()
+    public void A_mapping_may_extend_a_known_one()
     {
         var history = Read(
             """
@@ -46,7 +46,7 @@ public sealed class OwnMappingTests : IDisposable
     }
 
     [Fact]
-    public void A_line_of_another_form_is_rejected_with_the_form()
+    public void A_line_that_does_not_match_the_pattern_is_rejected_with_the_pattern()
     {
         var history = Read(
             """
@@ -150,7 +150,7 @@ public sealed class OwnMappingTests : IDisposable
     }
 
     [Fact]
-    public void Payments_alone_are_food_for_fraud()
+    public void A_file_of_only_payments_is_imported_for_fraud()
     {
         var history = Read(
             """
@@ -190,7 +190,7 @@ public sealed class OwnMappingTests : IDisposable
     [InlineData(""" "field":{} """, "field")]
     [InlineData(""" "fields":{},"like":"ordrs" """, "no mapping 'ordrs' to be like")]
     [InlineData(""" "fields":{"order":"Nr"},"extract":{"order":"("} """, "no regular expression")]
-    public void A_faulty_mapping_is_refused_with_its_place(string mapping, string message)
+    public void An_invalid_mapping_is_rejected_with_the_error_location(string mapping, string message)
     {
         var path = _files.Write("map.json", $$"""{"name":"own","holds":"orders",{{mapping}}}""");
 
@@ -200,7 +200,7 @@ public sealed class OwnMappingTests : IDisposable
     }
 
     [Fact]
-    public void A_saved_mapping_is_one_to_load()
+    public void A_saved_mapping_can_be_loaded()
     {
         var path = Path.Combine(_files.Folder, "saved.json");
 

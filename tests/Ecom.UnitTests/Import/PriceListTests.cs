@@ -12,7 +12,7 @@ public sealed class PriceListTests : IDisposable
     public void Dispose() => _files.Dispose();
 
     [Fact]
-    public void A_file_says_nothing_of_missing_columns_and_empty_cells()
+    public void Missing_columns_and_empty_cells_leave_fields_unset()
     {
         var product = Assert.Single(ShopFiles.Products(_files.Read("SKU,Price,Brand,Stock\nBAG,23.00,,\n")));
 
@@ -21,7 +21,7 @@ public sealed class PriceListTests : IDisposable
     }
 
     [Fact]
-    public void A_list_that_changes_nothing_was_taken()
+    public void A_list_that_changes_nothing_counts_as_accepted()
     {
         var report = ShopFiles.Report(_files.Read("SKU,Price\nBAG,23.00\n")) with { DryRun = false, Products = 0 };
 
@@ -30,7 +30,7 @@ public sealed class PriceListTests : IDisposable
     }
 
     [Fact]
-    public void Several_files_tell_of_one_product_together()
+    public void Several_files_are_merged_into_one_product()
     {
         var product = Assert.Single(ShopFiles.Products(_files.Read(
         [
@@ -64,12 +64,12 @@ public sealed class PriceListTests : IDisposable
     [InlineData("$", "CAD", "CAD")]
     [InlineData("£", "EUR", "GBP")]
     [InlineData("kr", "SEK", "SEK")]
-    public void The_sign_next_to_an_amount_is_its_currency(string sign, string shop, string currency)
+    public void The_symbol_next_to_an_amount_is_its_currency(string sign, string shop, string currency)
     {
         var history = _files.Read(
             $"Order ID,Date,SKU,Qty,Price\n1,2026-03-05,BAG,1,{sign}22.00\n",
             new ReadingChoice { ShopCurrency = shop });
 
-        Assert.Equal(currency, ImportReport.Of("shop", history, shop).Currency);
+        Assert.Equal(currency, ImportReport.Create("shop", history, shop).Currency);
     }
 }

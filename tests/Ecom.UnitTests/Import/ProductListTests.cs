@@ -14,14 +14,14 @@ public sealed class ProductListTests : IDisposable
     [InlineData("view_cart", "Cart Viewed")]
     [InlineData("begin_checkout", "Checkout Started")]
     [InlineData("view_item_list", "Product List Viewed")]
-    public void The_items_of_an_event_are_its_products(string stated, string name)
+    public void The_items_of_an_event_are_its_products(string provided, string name)
     {
         var history = _files.Read([_files.Write("events.json", $$"""
-            {"event_name":"{{stated}}","event_timestamp":"1773220503000000","user_pseudo_id":"b",
+            {"event_name":"{{provided}}","event_timestamp":"1773220503000000","user_pseudo_id":"b",
              "items":[{"item_id":"A"},{"item_id":"B"}]}
             """)]);
 
-        Assert.Equal("A B", ProductsOf(Assert.Single(ShopFiles.Events(history, name))));
+        Assert.Equal("A B", GetProducts(Assert.Single(ShopFiles.Events(history, name))));
     }
 
     [Fact]
@@ -35,7 +35,7 @@ public sealed class ProductListTests : IDisposable
             view_cart,1773220509000000,bob,D
             """);
 
-        Assert.Equal(["A B", "C", "D"], ShopFiles.Events(history, "Cart Viewed").Select(ProductsOf).Order());
+        Assert.Equal(["A B", "C", "D"], ShopFiles.Events(history, "Cart Viewed").Select(GetProducts).Order());
     }
 
     [Fact]
@@ -46,7 +46,7 @@ public sealed class ProductListTests : IDisposable
         {
             Fields = new Dictionary<string, Columns>(shopify.Fields) { ["giftCardAmount"] = new(["Gifts"]) },
         };
-        var file = _files.Write("orders.csv", ShopFiles.Turned("""
+        var file = _files.Write("orders.csv", ShopFiles.Transpose("""
             Name              | #1                        | #1
             Financial Status  | paid                      |
             Created at        | 2026-03-14 10:00:00 +0000 | 2026-03-14 10:00:00 +0000
@@ -60,10 +60,10 @@ public sealed class ProductListTests : IDisposable
 
         var payment = Assert.Single(ShopFiles.Events(_files.Read([file], own: [mapping]), "Payment Attempted"));
 
-        Assert.Equal("MUG GIFT", ProductsOf(payment));
+        Assert.Equal("MUG GIFT", GetProducts(payment));
         Assert.Equal(25m, payment.GetProperty("properties").GetProperty("gift_card_amount").GetDecimal());
     }
 
-    private static string ProductsOf(JsonElement item) => string.Join(' ', item.GetProperty("properties")
+    private static string GetProducts(JsonElement item) => string.Join(' ', item.GetProperty("properties")
         .GetProperty("products").EnumerateArray().Select(product => product.GetProperty("product_id").GetString()));
 }

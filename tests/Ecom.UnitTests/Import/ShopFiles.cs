@@ -25,7 +25,7 @@ internal sealed class ShopFiles : IDisposable
 
     /// <summary>Transposes a table written with one column per line, since exports are wider than a page.</summary>
     /// <param name="columns">Lines such as <c>Quantity | 1 | 2</c>: a name, then the values of the rows.</param>
-    public static string Turned(string columns)
+    public static string Transpose(string columns)
     {
         var lines = columns.Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => line.Split('|', StringSplitOptions.TrimEntries)).ToArray();
@@ -50,7 +50,7 @@ internal sealed class ShopFiles : IDisposable
         var reader = new HistoryReader(choice ?? new ReadingChoice());
         _open.Add(reader);
         reader.Read(paths, own ?? [], _ => { });
-        reader.Settle();
+        reader.ResolveFormats();
         var history = reader.Build(shift, Now);
         _open.Add(history);
         return history;
@@ -61,7 +61,7 @@ internal sealed class ShopFiles : IDisposable
 
     /// <summary>Events of one name.</summary>
     public static JsonElement[] Events(History history, string name) =>
-        [.. Events(history).Where(item => item.TryGetProperty("event", out var stated) && stated.GetString() == name)];
+        [.. Events(history).Where(item => item.TryGetProperty("event", out var provided) && provided.GetString() == name)];
 
     public static JsonElement[] Products(History history) =>
         [
@@ -70,7 +70,7 @@ internal sealed class ShopFiles : IDisposable
         ];
 
     /// <summary>Returns the import summary, with GBP as the shop's currency.</summary>
-    public static ImportReport Report(History history) => ImportReport.Of("shop", history, "GBP");
+    public static ImportReport Report(History history) => ImportReport.Create("shop", history, "GBP");
 
     public void Dispose()
     {

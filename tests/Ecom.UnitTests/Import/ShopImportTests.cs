@@ -33,7 +33,7 @@ public sealed class ShopImportTests : IDisposable
         Enumerable.Range(1, count).Select(i => $"{i},90001,Mug,1,2026-03-01 10:00,5.00,k{i},France\n")));
 
     [Fact]
-    public async Task An_interrupted_import_goes_on_where_it_was()
+    public async Task An_interrupted_import_resumes_where_it_stopped()
     {
         var file = Orders(1_200);
         _server.FailsAfter = 2;
@@ -57,11 +57,11 @@ public sealed class ShopImportTests : IDisposable
     {
         await ImportAsync(_files.Write("shop.csv", Header + "\"1,001\",90001,Mug,1,2026-03-01,5.00,k,France\n"));
 
-        Assert.True(new SentOrders(States, _address.ToString()).Knows("online-retail-1,001"));
+        Assert.True(new SentOrders(States, _address.ToString()).Contains("online-retail-1,001"));
     }
 
     [Fact]
-    public async Task An_import_that_a_full_disk_stopped_goes_on_once_there_is_room()
+    public async Task An_import_that_a_full_disk_stopped_resumes_once_there_is_space()
     {
         var file = Orders(10);
         Directory.CreateDirectory(States);
@@ -75,7 +75,7 @@ public sealed class ShopImportTests : IDisposable
     }
 
     [Fact]
-    public async Task What_an_earlier_version_began_goes_on_with_its_dates_and_loses_nothing()
+    public async Task An_import_started_by_an_earlier_version_resumes_with_its_dates_and_loses_nothing()
     {
         var file = Orders(10);
         Directory.CreateDirectory(States);
@@ -122,7 +122,7 @@ public sealed class ShopImportTests : IDisposable
     [InlineData("completed", "2026-03-20", 1)]
     [InlineData("pending", "", 0)]
     [InlineData("failed", "", 0)]
-    public async Task An_order_is_taken_back_if_a_later_export_has_it_as_cancelled(string status, string on, int count)
+    public async Task An_order_is_cancelled_if_a_later_export_shows_it_as_cancelled(string status, string on, int count)
     {
         const string Columns = "Order,Date,Customer,SKU,Quantity,Price,Status,Cancelled at\n";
         await ImportAsync(_files.Write("march.csv", Columns + "7,2026-03-14,k,MUG,1,5.00,completed,\n"));
@@ -158,7 +158,7 @@ public sealed class ShopImportTests : IDisposable
     }
 
     [Fact]
-    public async Task Dates_move_only_when_asked_and_by_whole_weeks()
+    public async Task Dates_shift_only_on_request_and_by_full_weeks()
     {
         var stayed = await ImportAsync(Orders(1));
         var moved = await ImportAsync(Orders(2), moveToPresent: true);
@@ -168,9 +168,9 @@ public sealed class ShopImportTests : IDisposable
     }
 
     [Fact]
-    public async Task Rows_that_the_server_refuses_are_named_with_its_reason()
+    public async Task Rows_that_the_server_rejects_are_reported_with_its_reason()
     {
-        _server.Refuses = "90002";
+        _server.Rejects = "90002";
         var file = _files.Write(
             "a.csv", Header + "1,90001,Mug,1,2026-03-01,5.00,k,\n2,90002,Tee,1,2026-03-01,5.00,k,\n");
 
@@ -191,7 +191,7 @@ public sealed class ShopImportTests : IDisposable
         /// <summary>Gets or sets the number of events whose results the import has recorded.</summary>
         public int Recorded { get; set; }
 
-        public string? Refuses { get; set; }
+        public string? Rejects { get; set; }
 
         public int Received => _known.Count;
 
@@ -205,12 +205,12 @@ public sealed class ShopImportTests : IDisposable
             {
                 if (!body.TryGetProperty("batch", out var events))
                 {
-                    return Answer(body.GetProperty("products").EnumerateArray().Select(_ => "accepted"));
+                    return Response(body.GetProperty("products").EnumerateArray().Select(_ => "accepted"));
                 }
 
                 if (_batches++ < FailsAfter)
                 {
-                    return Answer(events.EnumerateArray().Select(Judge));
+                    return Response(events.EnumerateArray().Select(GetStatus));
                 }
             }
 
@@ -220,15 +220,15 @@ public sealed class ShopImportTests : IDisposable
             return new HttpResponseMessage(HttpStatusCode.Unauthorized);
         }
 
-        private string Judge(JsonElement item)
+        private string GetStatus(JsonElement item)
         {
             Last = item;
-            var isRefused = Refuses is { } part && item.GetRawText().Contains(part, StringComparison.Ordinal);
+            var isRefused = Rejects is { } part && item.GetRawText().Contains(part, StringComparison.Ordinal);
             return isRefused ? "rejected"
                 : _known.Add(item.GetProperty("messageId").GetString()!) ? "accepted" : "duplicate";
         }
 
-        private static HttpResponseMessage Answer(IEnumerable<string> statuses) => new(HttpStatusCode.OK)
+        private static HttpResponseMessage Response(IEnumerable<string> statuses) => new(HttpStatusCode.OK)
         {
             Content = new StringContent(
                 JsonSerializer.Serialize(new

@@ -25,7 +25,7 @@ public sealed class TextEncodingTests
     [InlineData("name,price\nカメ 表,12\nタイヤ,8\n", "shift_jis")]
     [InlineData("name,price\nРучка,12\nБлокнот,8\n", "windows-1251")]
     [InlineData("name,price\n钢笔,12\n笔记本,8\n", "gb18030")]
-    public void Other_text_needs_its_encoding_stated(string text, string saved)
+    public void Other_text_needs_an_explicit_encoding(string text, string saved)
     {
         var source = Saved(text, saved);
 

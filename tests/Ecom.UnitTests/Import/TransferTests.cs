@@ -11,31 +11,31 @@ public sealed class TransferTests
 {
     private static ReadOnlyMemory<byte> Event(string id) => Encoding.UTF8.GetBytes($$"""{"messageId":"{{id}}"}""");
 
-    private static IngestionGateway Gateway(Queue<HttpResponseMessage> answers, List<string> requests) =>
+    private static IngestionGateway Gateway(Queue<HttpResponseMessage> responses, List<string> requests) =>
         new(
-            new HttpClient(new Answers(answers, requests)) { BaseAddress = new Uri("http://127.0.0.1:1/") },
+            new HttpClient(new Handler(responses, requests)) { BaseAddress = new Uri("http://127.0.0.1:1/") },
             new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMilliseconds(1) });
 
-    private static HttpResponseMessage Answer(HttpStatusCode status, string body) =>
+    private static HttpResponseMessage Response(HttpStatusCode status, string body) =>
         new(status) { Content = new StringContent(body, Encoding.UTF8, "application/json") };
 
     [Fact]
-    public void Verdicts_account_for_every_line()
+    public void Results_account_for_every_line()
     {
         var tally = new Tally();
 
         tally.Count(
-            new Verdict { Status = "accepted", RejectedLines = [new() { Reason = "not_a_product" }] }, lines: 5);
-        tally.Count(new Verdict { Status = "duplicate" }, lines: 3);
+            new ItemResult { Status = "accepted", RejectedLines = [new() { Reason = "not_a_product" }] }, lines: 5);
+        tally.Count(new ItemResult { Status = "duplicate" }, lines: 3);
         tally.Count(
-            new Verdict
+            new ItemResult
             {
                 Status = "rejected",
                 Reason = "no_valid_line",
                 RejectedLines = [new() { Reason = "price_not_positive" }, new() { Reason = "not_a_product" }],
             },
             lines: 2);
-        tally.Count(new Verdict { Status = "rejected", Reason = "timestamp_too_old" }, lines: 4);
+        tally.Count(new ItemResult { Status = "rejected", Reason = "timestamp_too_old" }, lines: 4);
 
         Assert.Equal((1, 1, 4), (tally.AcceptedEvents, tally.DuplicateEvents, tally.Events));
         Assert.Equal((4, 3, 14), (tally.AcceptedLines, tally.DuplicateLines, tally.Lines));
@@ -64,13 +64,13 @@ public sealed class TransferTests
     }
 
     [Fact]
-    public void Batches_keep_to_the_limits_of_count_and_size_and_lose_nothing()
+    public void Batches_respect_the_count_and_size_limits_and_lose_nothing()
     {
         var small = Enumerable.Repeat((ReadOnlyMemory<byte>)new byte[10], 1_201).ToArray();
         var large = Enumerable.Repeat((ReadOnlyMemory<byte>)new byte[300_000], 7).ToArray();
 
         static int[] Sizes(ReadOnlyMemory<byte>[] items) =>
-            [.. EventBatches.Cut(items, item => item.Length).Select(batch => batch.Count)];
+            [.. EventBatches.Split(items, item => item.Length).Select(batch => batch.Count)];
 
         Assert.Equal([500, 500, 201], Sizes(small));
         Assert.Equal([3, 3, 1], Sizes(large));
@@ -81,12 +81,12 @@ public sealed class TransferTests
     public async Task A_batch_carries_the_events_as_they_are_and_the_time_of_sending()
     {
         var requests = new List<string>();
-        var answers = new Queue<HttpResponseMessage>(
-            [Answer(HttpStatusCode.Accepted, """{"results":[{"status":"accepted"},{"status":"duplicate"}]}""")]);
+        var responses = new Queue<HttpResponseMessage>(
+            [Response(HttpStatusCode.Accepted, """{"results":[{"status":"accepted"},{"status":"duplicate"}]}""")]);
 
-        var verdicts = await Gateway(answers, requests).SendEventsAsync([Event("a"), Event("b")], default);
+        var verdicts = await Gateway(responses, requests).SendEventsAsync([Event("a"), Event("b")], default);
 
-        Assert.Equal(["accepted", "duplicate"], verdicts.Select(verdict => verdict.Status));
+        Assert.Equal(["accepted", "duplicate"], verdicts.Select(result => result.Status));
         var body = JsonElement.Parse(Assert.Single(requests));
         Assert.Equal(
             ["a", "b"],
@@ -95,16 +95,16 @@ public sealed class TransferTests
     }
 
     [Fact]
-    public async Task A_busy_server_is_asked_again_after_the_time_that_it_names()
+    public async Task A_busy_server_is_retried_after_the_delay_that_it_names()
     {
         var requests = new List<string>();
-        var busy = Answer(HttpStatusCode.ServiceUnavailable, "{}");
+        var busy = Response(HttpStatusCode.ServiceUnavailable, "{}");
         busy.Headers.TryAddWithoutValidation("Retry-After", "7");
-        var answers = new Queue<HttpResponseMessage>(
-            [busy, Answer(HttpStatusCode.Accepted, """{"results":[{"status":"accepted"}]}""")]);
+        var responses = new Queue<HttpResponseMessage>(
+            [busy, Response(HttpStatusCode.Accepted, """{"results":[{"status":"accepted"}]}""")]);
         var time = new FakeTimeProvider();
         var gateway = new IngestionGateway(
-            new HttpClient(new Answers(answers, requests)) { BaseAddress = new Uri("http://127.0.0.1:1/") }, time);
+            new HttpClient(new Handler(responses, requests)) { BaseAddress = new Uri("http://127.0.0.1:1/") }, time);
 
         var sending = gateway.SendEventsAsync([Event("a")], default);
         time.Advance(TimeSpan.FromSeconds(6.9));
@@ -116,13 +116,13 @@ public sealed class TransferTests
     }
 
     [Fact]
-    public async Task A_refused_key_ends_the_transfer_with_what_the_server_said()
+    public async Task A_rejected_key_ends_the_transfer_with_the_message_of_the_server()
     {
-        var answers = new Queue<HttpResponseMessage>(
-            [Answer(HttpStatusCode.Unauthorized, """{"title":"The key is not known."}""")]);
+        var responses = new Queue<HttpResponseMessage>(
+            [Response(HttpStatusCode.Unauthorized, """{"title":"The key is not known."}""")]);
 
         var failure = await Assert.ThrowsAsync<SetupException>(() =>
-            Gateway(answers, []).SendEventsAsync([Event("a")], default));
+            Gateway(responses, []).SendEventsAsync([Event("a")], default));
 
         Assert.Contains("401", failure.Message, StringComparison.Ordinal);
         Assert.Contains("The key is not known.", failure.Message, StringComparison.Ordinal);
@@ -133,28 +133,28 @@ public sealed class TransferTests
     {
         var requests = new List<string>();
         var verdicts = string.Join(',', Enumerable.Repeat("""{"status":"accepted"}""", 500));
-        var answers = new Queue<HttpResponseMessage>(
-            Enumerable.Range(0, 2).Select(_ => Answer(HttpStatusCode.Accepted, $$"""{"results":[{{verdicts}}]}""")));
+        var responses = new Queue<HttpResponseMessage>(
+            Enumerable.Range(0, 2).Select(_ => Response(HttpStatusCode.Accepted, $$"""{"results":[{{verdicts}}]}""")));
         var events = Enumerable.Range(0, 1_500).Select(i => new PreparedEvent(Event($"{i}"), Lines: 2)).ToArray();
         var finished = new List<(int Batch, int Lines)>();
 
-        await new ShopSender(Gateway(answers, requests)).SendEventsAsync(
+        await new ShopSender(Gateway(responses, requests)).SendEventsAsync(
             events, new HashSet<int> { 1 }, batch => finished.Add((batch.Number, batch.Tally().AcceptedLines)),
             default);
 
         Assert.Equal([(0, 1_000), (2, 1_000)], finished.Order());
     }
 
-    private sealed class Answers(Queue<HttpResponseMessage> answers, List<string> requests) : HttpMessageHandler
+    private sealed class Handler(Queue<HttpResponseMessage> responses, List<string> requests) : HttpMessageHandler
     {
         protected override async Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellation)
         {
             var body = await request.Content!.ReadAsStringAsync(cancellation);
-            lock (answers)
+            lock (responses)
             {
                 requests.Add(body);
-                return answers.Dequeue();
+                return responses.Dequeue();
             }
         }
     }

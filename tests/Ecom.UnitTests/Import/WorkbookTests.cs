@@ -25,28 +25,28 @@ public sealed class WorkbookTests : IDisposable
 
         Assert.Equal((2, 1, 7.25m), (history.Figures.Orders, history.People.Count, ShopFiles.Report(history).Revenue));
         Assert.Equal(new DateTimeOffset(2026, 3, 5, 12, 0, 0, TimeSpan.Zero), history.Figures.First);
-        Assert.Equal(["17850"], history.People.Named);
+        Assert.Equal(["17850"], history.People.CustomerIds);
     }
 
     [Fact]
-    public void Rejected_rows_of_each_sheet_have_a_file_that_goes_when_they_are_corrected()
+    public void Each_sheet_has_a_file_of_rejected_rows_that_is_deleted_once_they_are_corrected()
     {
         const string Order = "1|90001|Mug|{0}|=46086.5|2.5|17850|France";
         var path = Write(
             ("A", [Header, string.Format(null, Order, "two")]), ("B", [Header, string.Format(null, Order, "many")]));
         var folder = Path.Combine(_files.Folder, "rejected");
 
-        var written = RejectedFile.WriteAll(_files.Read([path]), folder, stated: null);
+        var written = RejectedFile.WriteAll(_files.Read([path]), folder, output: null);
 
         var stem = Path.GetFileNameWithoutExtension(path);
         Assert.Equal([$"{stem}-A.rejected.csv", $"{stem}-B.rejected.csv"], written.Select(Path.GetFileName));
         File.Copy(Write(("A", [Header, string.Format(null, Order, "2")])), path, overwrite: true);
-        Assert.Empty(RejectedFile.WriteAll(_files.Read([path]), folder, stated: null));
+        Assert.Empty(RejectedFile.WriteAll(_files.Read([path]), folder, output: null));
         Assert.Equal([$"{stem}-B.rejected.csv"], Directory.GetFiles(folder).Select(Path.GetFileName));
     }
 
     [Fact]
-    public void A_formula_counts_by_its_stored_value_and_without_one_is_named()
+    public void A_formula_uses_its_cached_value_and_is_reported_if_it_has_none()
     {
         const string Order = "1|90001|Mug|{0}|=46086.5|2.5|17850|France";
         var stored = Write(("Orders", [Header, string.Format(null, Order, "f:1+1:2")]));
@@ -59,7 +59,7 @@ public sealed class WorkbookTests : IDisposable
     }
 
     [Fact]
-    public void A_workbook_that_was_cut_off_is_refused_for_that_reason()
+    public void A_truncated_workbook_is_rejected_for_that_reason()
     {
         var whole = File.ReadAllBytes(Write(("Orders", [Header])));
 

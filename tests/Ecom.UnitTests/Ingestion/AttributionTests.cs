@@ -106,7 +106,7 @@ public sealed class AttributionTests
         var batch = Google("view_item", $"\"page_referrer\":\"{new string('a', 200_000)}\"");
 
         Assert.Null(First(batch).Rejection);
-        Assert.Equal("$.events[*].params.page_referrer", Assert.Single(batch.LeftOut).Path);
+        Assert.Equal("$.events[*].params.page_referrer", Assert.Single(batch.Ignored).Path);
     }
 
     private static ReadEvent Track(string name, string properties) =>

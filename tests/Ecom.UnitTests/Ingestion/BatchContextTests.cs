@@ -13,7 +13,7 @@ public sealed class BatchContextTests
     [Theory]
     [InlineData("""{"context":CONTEXT,"batch":[EVENT]}""")]
     [InlineData("""{"batch":[EVENT],"context":CONTEXT}""")]
-    public void It_holds_for_each_event_wherever_the_batch_states_it(string body)
+    public void The_batch_context_applies_to_each_event_wherever_it_appears_in_the_body(string body)
     {
         var view = Read.Message<Interaction>(First(body, Shared, """{"event":"Cart Viewed","userId":"u"}"""));
 
@@ -25,7 +25,7 @@ public sealed class BatchContextTests
     [Theory]
     [InlineData("""{"country":"DE","device":{"type":"ios"},"userAgent":null}""", "DE", "d1", true)]
     [InlineData("""{"device":{"id":"d2"},"userAgent":"Mozilla/5.0","backfill":false}""", "FR", "d2", false)]
-    public void What_an_event_states_itself_wins(string own, string country, string device, bool isBot)
+    public void Values_of_an_event_override_the_batch_context(string own, string country, string device, bool isBot)
     {
         var read = First(
             """{"batch":[EVENT],"context":CONTEXT}""", Shared,
@@ -36,14 +36,14 @@ public sealed class BatchContextTests
     }
 
     [Fact]
-    public void A_refused_event_keeps_it_for_its_replay()
+    public void A_rejected_event_keeps_the_batch_context_for_its_replay()
     {
-        var refused = First(
+        var rejected = First(
             """{"batch":[EVENT],"context":CONTEXT}""", Shared, """{"event":"Order Teleported","userId":"\ud800"}""");
 
-        var mended = refused.Payload!.Replace("Order Teleported", "Cart Viewed", StringComparison.Ordinal)
+        var mended = rejected.Payload!.Replace("Order Teleported", "Cart Viewed", StringComparison.Ordinal)
             .Replace("***", "u", StringComparison.Ordinal);
-        Assert.DoesNotContain("203.0.113.9", refused.Payload, StringComparison.Ordinal);
+        Assert.DoesNotContain("203.0.113.9", rejected.Payload, StringComparison.Ordinal);
         Assert.Equal(
             Read.Personal.Ip("203.0.113.9")!.Hash, Read.Message<Interaction>(Read.Json(mended)).Source.IpHash);
     }
@@ -52,7 +52,7 @@ public sealed class BatchContextTests
     [InlineData("7", "not_an_object")]
     [InlineData("LARGE", "event_too_large")]
     [InlineData("DEEP", "event_too_deep")]
-    public void One_that_cannot_be_used_is_left_out_and_named(string context, string reason)
+    public void An_unusable_batch_context_is_ignored_and_reported(string context, string reason)
     {
         context = context
             .Replace("LARGE", $$"""{"country":"FR","more":"{{new string('x', 8 * 1024)}}"}""", StringComparison.Ordinal)
@@ -73,6 +73,6 @@ public sealed class BatchContextTests
             .Replace("CONTEXT", context, StringComparison.Ordinal).Replace("EVENT", json, StringComparison.Ordinal)));
         return Read.Json(
             Encoding.UTF8.GetString(batch.Events[0].Span),
-            context: BatchContext.Read(batch.Context, Read.DeepestEvent));
+            context: BatchContext.Read(batch.Context, Read.MaxDepth));
     }
 }

@@ -13,7 +13,7 @@ public sealed class CustomEventTests
 
     [Theory]
     [MemberData(nameof(Vocabulary))]
-    public void Every_event_of_the_commerce_vocabulary_is_taken(string name)
+    public void Every_event_of_the_commerce_vocabulary_is_accepted(string name)
     {
         var read = Read.Track(name, _spec["properties"]!);
 
@@ -23,7 +23,7 @@ public sealed class CustomEventTests
     }
 
     [Fact]
-    public void An_event_of_the_shops_own_keeps_its_name_and_what_it_says()
+    public void A_custom_event_keeps_its_name_and_properties()
     {
         var read = Read.Track("Newsletter Signed Up", new
         {
@@ -46,7 +46,7 @@ public sealed class CustomEventTests
     }
 
     [Fact]
-    public void Nothing_personal_is_kept_in_clear()
+    public void No_personal_data_is_stored_in_plain_text()
     {
         var read = Read.Track("Cart shared by jo@example.org", new
         {
@@ -68,7 +68,7 @@ public sealed class CustomEventTests
     }
 
     [Fact]
-    public void What_is_personal_stays_out_also_if_the_sender_flattened_it()
+    public void Personal_data_is_excluded_even_if_the_sender_flattened_it()
     {
         var read = Read.Track(
             "Form Sent", new Dictionary<string, object> { ["address.line1"] = "1 High St", ["plan.level"] = "gold" });
@@ -77,7 +77,7 @@ public sealed class CustomEventTests
     }
 
     [Fact]
-    public void Properties_are_bounded_and_the_rest_is_named()
+    public void Properties_are_limited_and_the_excess_is_reported()
     {
         var many = Enumerable.Range(0, 60).ToDictionary(i => $"p{i:00}", object (i) => new string('x', 600));
         many["deep"] = new { a = new { b = new { c = 1 } } };
@@ -92,7 +92,7 @@ public sealed class CustomEventTests
     }
 
     [Fact]
-    public void Every_type_of_call_is_taken()
+    public void Every_type_of_call_is_accepted()
     {
         var group = Read.Message<CustomEvent>(Read.Event(new
         {
@@ -112,7 +112,7 @@ public sealed class CustomEventTests
     }
 
     [Fact]
-    public void Whoever_signs_up_without_an_account_is_taken()
+    public void A_sign_up_without_an_account_is_accepted()
     {
         var read = Read.Event(new
         {

@@ -12,6 +12,6 @@ public sealed class DevicesTests
     [InlineData("Mozilla/5.0 (Windows NT 10.0; Win64; x64) Chrome/120.0 Safari/537.36", "desktop")]
     [InlineData("Dalvik/2.1.0 (Linux; U; Android 13; Pixel 7 Build/TQ3A)", "mobile")]
     [InlineData(null, null)]
-    public void A_user_agent_tells_what_somebody_holds(string? userAgent, string? kind) =>
-        Assert.Equal(kind, Devices.KindOf(userAgent));
+    public void A_user_agent_determines_the_device_kind(string? userAgent, string? kind) =>
+        Assert.Equal(kind, Devices.FromUserAgent(userAgent));
 }

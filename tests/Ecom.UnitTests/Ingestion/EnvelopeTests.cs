@@ -28,7 +28,7 @@ public sealed class EnvelopeTests
     [InlineData("""{"type":"track","event":"Products Searched","userId":"u"}""", "query_missing", "$.properties.query")]
     [InlineData("""[1,2]""", "not_an_object", "$")]
     [InlineData("null", "not_an_object", "$")]
-    public void What_cannot_be_used_is_refused_with_reason_and_path(string json, string reason, string path) =>
+    public void An_unusable_event_is_rejected_with_reason_and_path(string json, string reason, string path) =>
         Read.Rejected(Read.Json(json), reason, path);
 
     [Theory]
@@ -63,7 +63,7 @@ public sealed class EnvelopeTests
     }
 
     [Fact]
-    public void Descriptions_are_cut_at_500_characters_and_never_inside_a_pair()
+    public void Descriptions_are_truncated_at_500_characters_and_never_inside_a_surrogate_pair()
     {
         var read = Read.Track("Products Searched", new { query = new string('q', 499) + "\U0001F600" });
 
@@ -142,7 +142,7 @@ public sealed class EnvelopeTests
     [InlineData("""
         "sentAt":"2031-01-01T00:00:01Z","receivedAt":"2024-03-01T10:00:01.2Z","timestamp":"2024-03-01T10:00:00.2Z"
         """)]
-    public void What_another_server_received_before_keeps_the_time_that_it_got_there(string times)
+    public void A_forwarded_event_keeps_the_time_from_the_server_that_first_received_it(string times)
     {
         var read = Read.Json($$"""{{{View}},"userId":"u",{{times}}}""", sentAt: Read.Now.AddMinutes(2));
 
@@ -150,7 +150,7 @@ public sealed class EnvelopeTests
     }
 
     [Fact]
-    public void A_sender_that_states_its_own_time_twice_is_corrected_like_any_other()
+    public void A_sender_that_repeats_its_own_time_is_corrected_like_any_other()
     {
         var read = Read.Json($$"""
             {{{View}},"userId":"u","originalTimestamp":"2026-03-05T12:00:00Z","timestamp":"2026-03-05T12:00:00Z",
@@ -161,7 +161,7 @@ public sealed class EnvelopeTests
     }
 
     [Fact]
-    public void The_batch_states_the_time_of_sending_for_events_that_do_not()
+    public void The_batch_provides_the_time_of_sending_for_events_without_one()
     {
         var sentAt = Read.Now.AddDays(3);
 
@@ -183,7 +183,7 @@ public sealed class EnvelopeTests
     }
 
     [Fact]
-    public void An_event_over_its_size_or_depth_is_refused_before_it_is_read()
+    public void An_event_over_its_size_or_depth_is_rejected_before_it_is_read()
     {
         var large = $$"""{{{View}},"userId":"u","more":"{{new string('x', 128 * 1024)}}"}""";
         Read.Rejected(Read.Json(large), "event_too_large", "$");
@@ -195,7 +195,7 @@ public sealed class EnvelopeTests
     }
 
     [Fact]
-    public void A_refused_event_is_kept_without_clear_personal_data_and_reads_the_same_again()
+    public void A_rejected_event_is_stored_without_plain_personal_data_and_reads_the_same_again()
     {
         const string Json = """
             {"type":"identify","userId":"u","timestamp":"2040-01-01T00:00:00Z","context":{"ip":"203.0.113.77"},
@@ -203,18 +203,18 @@ public sealed class EnvelopeTests
              "address":{"street":"High St"}}}
             """;
 
-        var refused = Read.Json(Json);
+        var rejected = Read.Json(Json);
 
-        Assert.NotNull(refused.Payload);
+        Assert.NotNull(rejected.Payload);
         foreach (var clear in new[] { "203.0.113.77", "jo@example", "7946", "Jo Doe", "High St" })
         {
-            Assert.DoesNotContain(clear, refused.Payload, StringComparison.Ordinal);
+            Assert.DoesNotContain(clear, rejected.Payload, StringComparison.Ordinal);
         }
 
         const string Wrong = "2040-01-01T00:00:00Z";
         const string Right = "2026-03-02T11:00:00Z";
         string Mend(string json) => json.Replace(Wrong, Right, StringComparison.Ordinal);
-        var again = Read.Message<CustomerIdentified>(Read.Json(Mend(refused.Payload)));
+        var again = Read.Message<CustomerIdentified>(Read.Json(Mend(rejected.Payload)));
         var direct = Read.Message<CustomerIdentified>(Read.Json(Mend(Json)));
         Assert.Empty(again.Traits);
         Assert.Equal(direct with { EventId = again.EventId, Traits = again.Traits }, again);
@@ -225,34 +225,34 @@ public sealed class EnvelopeTests
     [InlineData("address")]
     [InlineData("shipping_address")]
     [InlineData("billingAddress")]
-    public void Of_a_postal_address_in_a_refused_event_only_the_country_is_kept(string name)
+    public void Only_the_country_of_a_postal_address_in_a_rejected_event_is_stored(string name)
     {
-        var refused = Read.Json($$"""
+        var rejected = Read.Json($$"""
             {"event":"Cart Shared","properties":{"{{name}}":
              {"line1":"High St","more":{"lines":["Flat B"]},"zip":90210,"country":"GB"},"note":"gift"} }
             """);
 
         Assert.Contains(
             """{"line1":"***","more":{"lines":["***"]},"zip":"***","country":"GB"},"note":"gift"}""",
-            refused.Payload,
+            rejected.Payload,
             StringComparison.Ordinal);
     }
 
     [Fact]
-    public void What_is_kept_of_a_refused_event_holds_no_address_in_its_texts()
+    public void A_stored_rejected_event_contains_no_address_in_its_texts()
     {
-        var refused = Read.Json("""
+        var rejected = Read.Json("""
             {"event":"Cart Shared","properties":{"recipient":"jo@example.org","cart_id":"c@1.x",
              "card":4111111111111111}}
             """);
 
-        Assert.Contains("c@1.x", refused.Payload, StringComparison.Ordinal);
-        Assert.DoesNotContain("example.org", refused.Payload, StringComparison.Ordinal);
-        Assert.DoesNotContain("4111111111111111", refused.Payload, StringComparison.Ordinal);
+        Assert.Contains("c@1.x", rejected.Payload, StringComparison.Ordinal);
+        Assert.DoesNotContain("example.org", rejected.Payload, StringComparison.Ordinal);
+        Assert.DoesNotContain("4111111111111111", rejected.Payload, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void A_forged_seal_is_no_value()
+    public void A_forged_sealed_value_is_ignored()
     {
         var hash = new string('0', 32);
         var email = $"sealed:{hash}:x.org:{hash}";
@@ -262,7 +262,7 @@ public sealed class EnvelopeTests
     }
 
     [Fact]
-    public void A_batch_is_cut_into_its_events_unread()
+    public void A_batch_is_split_into_events_without_parsing_them()
     {
         var body = Encoding.UTF8.GetBytes("""
             {"extra":{"a":[1]},"sentAt":"2026-03-02T12:00:00Z","batch":[{"a":"]}"}, 7 ,"x",[[[]]],null]}
@@ -281,7 +281,7 @@ public sealed class EnvelopeTests
     [InlineData("[[7]]", false)]
     [InlineData("null", false)]
     [InlineData("\"2026-03-02T12:00:00.000+0000\"", true)]
-    public void A_batch_is_taken_whatever_its_time_of_sending(string sentAt, bool isRead)
+    public void A_batch_is_accepted_whatever_its_time_of_sending(string sentAt, bool isRead)
     {
         var batch = BatchSlicer.Slice(Encoding.UTF8.GetBytes($$"""{"sentAt":{{sentAt}},"batch":[1]}"""));
 
@@ -297,6 +297,6 @@ public sealed class EnvelopeTests
     [InlineData("""{"batch":[{]}""")]
     [InlineData("""{"batch":[{}]""")]
     [InlineData("""{"batch":[]} x""")]
-    public void A_body_that_is_no_batch_is_malformed(string body) =>
+    public void A_body_that_is_not_a_batch_is_malformed(string body) =>
         Assert.ThrowsAny<JsonException>(() => BatchSlicer.Slice(Encoding.UTF8.GetBytes(body)));
 }

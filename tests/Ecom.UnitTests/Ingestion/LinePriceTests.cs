@@ -10,7 +10,7 @@ public sealed class LinePriceTests
     [InlineData("""{"product_id":"p","price":8,"discount":"2.00"}""", 1000L, null, null)]
     [InlineData("""{"product_id":"p","price":8}""", null, null, null)]
     [InlineData("""{"product_id":"p","price":8,"cost":0}""", null, 0L, null)]
-    public void A_line_keeps_what_it_would_have_cost_and_what_it_costs_the_shop(
+    public void A_line_keeps_its_list_price_and_its_cost(
         string product, long? listPrice, long? cost, string? coupon)
     {
         var line = Assert.Single(Read.Message<OrderPlaced>(Read.Json(Order(product))).Lines);
@@ -25,7 +25,7 @@ public sealed class LinePriceTests
     [InlineData("discount", "-1", "$.properties.products[0].discount")]
     [InlineData("discount", "39999999", "$.properties.products[0].discount")]
     [InlineData("cost", "-1", "$.properties.products[0].cost")]
-    public void A_price_next_to_the_price_that_cannot_be_costs_no_line_and_is_named(
+    public void An_invalid_secondary_price_is_reported_and_the_line_is_kept(
         string field, string value, string path)
     {
         var read = Read.Json(Order($$"""{"product_id":"p","price":8,"{{field}}":{{value}}}"""));

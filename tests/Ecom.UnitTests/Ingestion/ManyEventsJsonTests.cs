@@ -1,8 +1,8 @@
 using System.Text;
 using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
-using Ecom.Ingestion.Storage;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Ingestion.Events;
+using Ecom.Messaging;
 
 namespace Ecom.UnitTests.Ingestion;
 
@@ -11,7 +11,7 @@ public sealed class ManyEventsJsonTests
     [Theory]
     [InlineData(1)]
     [InlineData(3)]
-    public void A_message_put_together_from_its_parts_is_what_the_serialiser_writes(int count)
+    public void A_message_assembled_from_parts_equals_the_serialiser_output(int count)
     {
         var interactions = Enumerable.Range(0, count).Select(Interaction).ToArray();
 

@@ -6,7 +6,7 @@ namespace Ecom.UnitTests.Ingestion;
 public sealed class OrderReadingTests
 {
     [Fact]
-    public void An_order_sums_its_lines_when_no_total_is_stated()
+    public void An_order_sums_its_lines_when_no_total_is_provided()
     {
         var read = Read.Track("Order Completed", new
         {
@@ -64,7 +64,7 @@ public sealed class OrderReadingTests
     [InlineData("""{"product_id":"p","price":1,"quantity":1.5}""", "not_a_whole_number", "quantity")]
     [InlineData("""{"price":1}""", "product_id_missing", "product_id")]
     [InlineData("""{"product_id":"  ","price":1}""", "product_id_missing", "product_id")]
-    public void A_faulty_line_is_refused_by_itself(string line, string reason, string field)
+    public void An_invalid_line_is_rejected_on_its_own(string line, string reason, string field)
     {
         var read = Order($$"""[{"product_id":"good","price":1.00},{{line}}]""");
 
@@ -76,7 +76,7 @@ public sealed class OrderReadingTests
     }
 
     [Fact]
-    public void An_order_without_a_valid_line_is_refused_and_its_lines_keep_their_reasons()
+    public void An_order_without_a_valid_line_is_rejected_and_its_lines_keep_their_reasons()
     {
         var read = Order("""[{"product_id":"a","price":-1},{"product_id":"b","price":1,"type":"fee"}, 7]""");
 
@@ -87,7 +87,7 @@ public sealed class OrderReadingTests
     }
 
     [Fact]
-    public void What_is_free_is_a_line_like_any_other()
+    public void A_free_item_is_a_normal_line()
     {
         var order = Read.Message<OrderPlaced>(Order("""
             [{"product_id":"mug","price":5},{"product_id":"sample","price":0,"quantity":2,"list_price":1.5}]
@@ -101,7 +101,7 @@ public sealed class OrderReadingTests
     }
 
     [Fact]
-    public void A_refund_leaves_to_its_order_what_it_does_not_say()
+    public void A_refund_leaves_omitted_fields_to_its_order()
     {
         var whole = Read.Track("Order Refunded", new { order_id = "o1" });
         Assert.True(whole.FromOrder!.IsWhole);
@@ -136,7 +136,7 @@ public sealed class OrderReadingTests
     }
 
     [Fact]
-    public void More_lines_than_allowed_refuse_the_order_and_all_lines_are_counted()
+    public void Too_many_lines_reject_the_order_and_all_lines_are_counted()
     {
         var lines = string.Join(',', Enumerable.Range(0, 2_001).Select(i => $$"""{"product_id":"p{{i}}","price":1}"""));
 
@@ -147,7 +147,7 @@ public sealed class OrderReadingTests
     }
 
     [Fact]
-    public void The_largest_order_that_the_limits_allow_is_refused_and_does_not_overflow()
+    public void The_largest_order_that_the_limits_allow_is_rejected_and_does_not_overflow()
     {
         var lines = string.Join(
             ',', Enumerable.Repeat("""{"product_id":"p","price":39999999,"quantity":1000000}""", 2_000));
@@ -156,7 +156,7 @@ public sealed class OrderReadingTests
     }
 
     [Fact]
-    public void Lines_are_counted_when_another_fault_refuses_the_order()
+    public void Lines_are_counted_when_another_error_rejects_the_order()
     {
         var read = Read.Track("Order Completed", new { products = new[] { new { product_id = "p", price = 1 } } });
 
@@ -182,7 +182,7 @@ public sealed class OrderReadingTests
     [Theory]
     [InlineData("USD", "no_rate")]
     [InlineData("EURO", "currency_unknown")]
-    public void A_currency_without_rate_refuses_the_order_and_counts_its_lines(string currency, string reason)
+    public void A_currency_without_rate_rejects_the_order_and_counts_its_lines(string currency, string reason)
     {
         var read = Read.Track("Order Completed", new
         {
@@ -196,7 +196,7 @@ public sealed class OrderReadingTests
     [Theory]
     [InlineData("ann", 1)]
     [InlineData("clerk", 0)]
-    public void An_order_says_so_if_its_traits_name_somebody_else(string id, int ignored)
+    public void Traits_that_name_another_customer_are_reported(string id, int ignored)
     {
         var read = Read.Json($$"""
             {"event":"Order Completed","userId":"clerk","context":{"traits":{"id":"{{id}}"} },
@@ -240,10 +240,10 @@ public sealed class OrderReadingTests
     [InlineData("""  "total":5,"items":[{"sku":"mug"}]  """, 500, 0)]
     [InlineData("""  "total":12,"items":[{"sku":"mug","price":10}]  """, 1200, 1)]
     [InlineData("""  "amount":"partial","products":[{"sku":"mug","price":10}]  """, 1000, 1)]
-    public void A_refund_is_what_its_sender_says_under_whatever_usual_name(string said, long total, int lines)
+    public void A_refund_amount_is_read_under_any_common_name(string sent, long total, int lines)
     {
         var refund = Read.Message<OrderRefunded>(Read.Json($$"""
-            {"event":"Order Refunded","userId":"u","properties":{"order_id":"o",{{said}}} }
+            {"event":"Order Refunded","userId":"u","properties":{"order_id":"o",{{sent}}} }
             """));
 
         Assert.Equal((total, lines), (refund.Total.Amount, refund.Lines.Count));
@@ -254,10 +254,10 @@ public sealed class OrderReadingTests
     [InlineData("""  "value":0  """)]
     [InlineData("""  "items":[{"item_id":"mug"}]  """)]
     [InlineData("""  "items":[]  """)]
-    public void What_says_nothing_of_a_refund_leaves_it_whole(string said)
+    public void A_refund_without_details_is_a_full_refund(string sent)
     {
         var read = Read.Json($$"""
-            {"event":"Order Refunded","userId":"u","properties":{"order_id":"o",{{said}}} }
+            {"event":"Order Refunded","userId":"u","properties":{"order_id":"o",{{sent}}} }
             """);
 
         Assert.Empty(Read.Message<OrderRefunded>(read).Lines);
@@ -265,7 +265,7 @@ public sealed class OrderReadingTests
     }
 
     [Fact]
-    public void An_amount_that_cannot_be_read_is_never_taken_for_the_whole()
+    public void An_unreadable_amount_is_never_treated_as_a_full_refund()
     {
         var read = Read.Track("Order Refunded", new { order_id = "o", refund_amount = new { value = 5 } });
 
@@ -273,7 +273,7 @@ public sealed class OrderReadingTests
     }
 
     [Fact]
-    public void A_part_that_went_back_is_never_taken_for_the_whole()
+    public void A_partial_refund_is_never_treated_as_a_full_refund()
     {
         var read = Read.Track("Order Partially Refunded", new { order_id = "o" });
 

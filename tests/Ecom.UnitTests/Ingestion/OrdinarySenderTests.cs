@@ -14,7 +14,7 @@ public sealed class OrdinarySenderTests
     [InlineData("\"17850.0\"", "17850.0")]
     [InlineData("4.5", "4.5")]
     [InlineData("12345678901234567890123456789012", "12345678901234567890123456789012")]
-    public void A_whole_number_is_one_id_however_it_is_written(string number, string id) => Assert.Equal(
+    public void An_integer_id_is_the_same_in_any_notation(string number, string id) => Assert.Equal(
         id,
         Read.Message<Interaction>(Read.Json(
             $$"""{"event":"Product Viewed","userId":"u","properties":{"product_id":{{number}}} }""")).ProductId);
@@ -27,7 +27,7 @@ public sealed class OrdinarySenderTests
     [InlineData("\"1772452740\"")]
     [InlineData("\"1772452740000\"")]
     [InlineData("\"2026-03-02T11:59:00Z\"")]
-    public void The_clock_of_a_program_states_a_time(string time)
+    public void A_Unix_timestamp_is_accepted_as_a_time(string time)
     {
         var read = Read.Json($$"""{"event":"Cart Viewed","userId":"u","timestamp":{{time}}}""");
 
@@ -38,7 +38,7 @@ public sealed class OrdinarySenderTests
     [InlineData("20260302115900")]
     [InlineData("17724527")]
     [InlineData("-1")]
-    public void Other_numbers_are_no_times(string time) => Read.Rejected(
+    public void Other_numbers_are_not_times(string time) => Read.Rejected(
         Read.Json($$"""{"event":"Cart Viewed","userId":"u","timestamp":{{time}}}"""),
         "timestamp_invalid", "$.timestamp");
 
@@ -48,7 +48,7 @@ public sealed class OrdinarySenderTests
     [InlineData("\"False\"", false)]
     [InlineData("1", true)]
     [InlineData("0", false)]
-    public void Yes_and_no_come_as_text_and_number(string succeeded, bool expected) => Assert.Equal(
+    public void Booleans_may_be_text_or_numbers(string succeeded, bool expected) => Assert.Equal(
         expected,
         Read.Message<PaymentAttempted>(Read.Json(
             $$"""
@@ -80,7 +80,7 @@ public sealed class OrdinarySenderTests
     [InlineData("Anonymous")]
     [InlineData("not_logged_in")]
     [InlineData("unknown-user")]
-    public void A_word_for_all_guests_names_nobody(string word)
+    public void A_generic_guest_id_identifies_no_customer(string word)
     {
         Read.Rejected(Read.Json($$"""{"event":"Cart Viewed","userId":"{{word}}"}"""), "placeholder_id", "$.userId");
         Assert.Null(Read.Json($$"""{"event":"Cart Viewed","userId":"u","anonymousId":"{{word}}"}""").Link);
@@ -99,7 +99,7 @@ public sealed class OrdinarySenderTests
     }
 
     [Fact]
-    public void What_a_receipt_shows_of_a_card_names_no_card()
+    public void A_masked_card_number_identifies_no_card()
     {
         string[] masked = ["**** **** **** 1111", "411111XXXXXX1111", "\u2022\u2022\u2022\u2022 1111", "xxxx-1111"];
         foreach (var text in masked)
@@ -120,13 +120,13 @@ public sealed class OrdinarySenderTests
         Assert.Equal(Read.Personal.Email(address), Read.Personal.Email(text));
 
     [Fact]
-    public void Two_words_are_no_address() => Assert.Null(Read.Personal.Email("ann lee@example.com"));
+    public void Two_words_are_not_an_email_address() => Assert.Null(Read.Personal.Email("ann lee@example.com"));
 
     [Theory]
     [InlineData("203.0.113.7:4711")]
     [InlineData("203.0.113.7, 10.0.0.1")]
     [InlineData("::ffff:203.0.113.7")]
-    public void A_proxy_tells_the_address_of_its_visitor(string text) =>
+    public void The_visitor_address_is_read_from_a_proxy_value(string text) =>
         Assert.Equal(Read.Personal.Ip("203.0.113.7"), Read.Personal.Ip(text));
 
     [Theory]
@@ -135,5 +135,5 @@ public sealed class OrdinarySenderTests
     [InlineData("0.0.0.0")]
     [InlineData("4711")]
     [InlineData("10.1")]
-    public void The_shops_own_machine_is_nobodys_address(string text) => Assert.Null(Read.Personal.Ip(text));
+    public void A_loopback_address_is_ignored(string text) => Assert.Null(Read.Personal.Ip(text));
 }

@@ -1,7 +1,7 @@
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
-using Ecom.ServiceDefaults.Cleaning;
+using Ecom.Shops.Cleaning;
 
 namespace Ecom.UnitTests.Ingestion;
 
@@ -45,7 +45,7 @@ public sealed class PlaceholderTests
     [InlineData("{}")]
     [InlineData("00000000-0000-0000-0000-000000000000")]
     [InlineData("{00000000000000000000000000000000}")]
-    public void What_says_that_there_is_no_id_is_none(string id) => Assert.True(Placeholders.Contains(id));
+    public void A_placeholder_id_is_recognised(string id) => Assert.True(Placeholders.Contains(id));
 
     [Theory]
     [InlineData("null-42")]
@@ -67,7 +67,7 @@ public sealed class PlaceholderTests
     [InlineData("Ω")]
     [InlineData("顧客")]
     [InlineData("🦊")]
-    public void What_a_shop_may_call_somebody_or_something_is_an_id(string id) =>
+    public void A_plausible_real_id_is_not_a_placeholder(string id) =>
         Assert.False(Placeholders.Contains(id));
 
     [Theory]
@@ -77,11 +77,11 @@ public sealed class PlaceholderTests
     [InlineData("""{"event":"Product Viewed","userId":"u","properties":{"sku":"NaN"}}""", "$.properties.sku")]
     [InlineData(
         """{"event":"Order Cancelled","userId":"u","properties":{"order_id":"None"}}""", "$.properties.order_id")]
-    public void An_event_that_needs_the_id_is_refused_with_its_path(string json, string path) =>
+    public void An_event_that_needs_the_id_is_rejected_with_its_path(string json, string path) =>
         Read.Rejected(Read.Json(json), "placeholder_id", path);
 
     [Fact]
-    public void An_event_that_names_somebody_all_the_same_goes_without_them()
+    public void An_event_with_another_valid_id_is_accepted_without_the_placeholder()
     {
         var read = Read.Json("""
             {"event":"Product Viewed","messageId":"null","userId":"u","anonymousId":"undefined",
@@ -104,7 +104,7 @@ public sealed class PlaceholderTests
     }
 
     [Fact]
-    public void A_refund_of_no_order_is_a_refund()
+    public void A_refund_with_a_placeholder_order_id_is_still_a_refund()
     {
         var read = Read.Track("Order Refunded", new { order_id = "null", refund_id = "None", total = 5 });
 

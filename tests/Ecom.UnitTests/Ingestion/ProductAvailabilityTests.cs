@@ -28,7 +28,7 @@ public sealed class ProductAvailabilityTests
     [InlineData("""{"attributes":["red"]}""", "$.attributes")]
     [InlineData("""{"attributes":{"a:b":"red"}}""", "$.attributes")]
     [InlineData("""{"attributes":{"colour":{"x":1}}}""", "$.attributes.colour")]
-    public void What_makes_no_sense_is_rejected(string fields, string path) => Assert.Equal(
+    public void Invalid_values_are_rejected(string fields, string path) => Assert.Equal(
         path, ReadProduct(JsonDocument.Parse(fields).RootElement).Rejection!.Path);
 
     private static ReadEvent ReadProduct(object fields)

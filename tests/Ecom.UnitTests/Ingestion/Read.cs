@@ -2,9 +2,11 @@ using System.Text;
 using System.Text.Json;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Ingestion.Events;
+using Ecom.Ingestion.Products;
 using Ecom.Ingestion.Vocabulary;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Shops;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.UnitTests.Ingestion;
 
@@ -13,7 +15,7 @@ internal static class Read
 {
     public static readonly DateTimeOffset Now = new(2026, 3, 2, 12, 0, 0, TimeSpan.Zero);
 
-    public const int DeepestEvent = 16;
+    public const int MaxDepth = 16;
 
     public static readonly PersonalData Personal = new(Encoding.UTF8.GetBytes("a key of thirty-two bytes, fixed"));
 
@@ -25,11 +27,11 @@ internal static class Read
     ]);
 
     private static readonly EventVocabulary _vocabulary =
-        new(_money, Personal, mostOrderLines: 2_000, keptTraits: ["loyalty_level", "newsletter"]);
+        new(_money, Personal, maxOrderLines: 2_000, keptTraits: ["loyalty_level", "newsletter"]);
 
-    private static readonly EventReader _reader = new(_vocabulary, Personal, 128 * 1024, DeepestEvent);
+    private static readonly EventReader _reader = new(_vocabulary, Personal, 128 * 1024, MaxDepth);
 
-    private static readonly ProductReader _products = new(_money, Personal, 128 * 1024, DeepestEvent);
+    private static readonly ProductReader _products = new(_money, Personal, 128 * 1024, MaxDepth);
 
     public static ReadEvent Json(string json, DateTimeOffset? sentAt = null, BatchContext? context = null) =>
         _reader.Read(Encoding.UTF8.GetBytes(json), new Receipt("shop", Now, sentAt, Context: context));

@@ -40,7 +40,7 @@ public sealed class SenderHabitsTests
     [InlineData("1,234.50", 123450)]
     [InlineData("1.234,50", 123450)]
     [InlineData("12,5", 1250)]
-    public void Amounts_count_as_printed_if_they_mean_one_thing(string price, long minor) => Assert.Equal(
+    public void Formatted_amounts_are_accepted_if_unambiguous(string price, long minor) => Assert.Equal(
         minor, Read.Message<OrderPlaced>(Read.Track(
             "Order Completed", new { order_id = "o1", products = new[] { new { sku = "MUG", price } } })).Total.Amount);
 
@@ -48,11 +48,11 @@ public sealed class SenderHabitsTests
     [InlineData("1,250")]
     [InlineData("1,2,3.4")]
     [InlineData("ten")]
-    public void Other_texts_are_no_amounts(string price) => Read.Rejected(
+    public void Other_texts_are_not_amounts(string price) => Read.Rejected(
         Read.Track("Product Added", new { sku = "MUG", quantity = price }), "not_a_number", "$.properties.quantity");
 
     [Fact]
-    public void Products_without_an_id_are_named()
+    public void Products_without_an_id_are_reported()
     {
         object?[] products = [new { sku = "MUG" }, new { name = "Tee" }, null];
         var read = Read.Track("Product List Viewed", new { products });
@@ -68,7 +68,7 @@ public sealed class SenderHabitsTests
         """{"type":"page","userId":"u","properties":{"url":"https://shop.example/mugs?mail=a"} }""")).PagePath);
 
     [Fact]
-    public void An_order_by_an_unknown_name_is_a_custom_event_and_the_answer_says_so() => Assert.Contains(
+    public void An_order_with_an_unknown_name_is_a_custom_event_and_the_result_says_so() => Assert.Contains(
         Read.Track("Order Placed", new { order_id = "o1", products = new[] { new { sku = "MUG", price = 5 } } })
             .LeftOut,
         one => one is { Path: "$.event", Reason: "value_unknown" });
@@ -81,7 +81,7 @@ public sealed class SenderHabitsTests
     [InlineData("discount")]
     [InlineData("shipping")]
     [InlineData("tax")]
-    public void An_update_says_what_it_leaves_as_it_was(string name) => Assert.Contains(
+    public void An_update_reports_what_it_leaves_unchanged(string name) => Assert.Contains(
         Read.Track("Order Updated", new Dictionary<string, object> { ["order_id"] = "o1", [name] = 30 }).LeftOut,
         one => one.Path == $"$.properties.{name}");
 
@@ -109,7 +109,7 @@ public sealed class SenderHabitsTests
     [InlineData("com.example.purchase-order.cancelled", "com.example.purchase-order.cancelled")]
     [InlineData("erp:PurchaseOrderCancelled", "erp:PurchaseOrderCancelled")]
     [InlineData("com.example.wishlist.product.added", "Product Added to Wishlist")]
-    public void A_type_names_an_event_by_its_last_whole_parts(string type, string name)
+    public void A_type_names_an_event_by_its_last_complete_segments(string type, string name)
     {
         var formats = new CloudEvents(new EventVocabulary(new MoneyConverter("GBP", []), Read.Personal, 10, []));
 

@@ -12,7 +12,7 @@ namespace Ecom.UnitTests.Ingestion;
 public sealed class SentConsentTests
 {
     [Fact]
-    public void Only_denied_is_a_refusal_and_other_values_are_named()
+    public void Only_denied_withdraws_consent_and_other_values_are_reported()
     {
         var read = Google("""
             "user_id":"u","consent":{"a":"Granted","b":"denied","c":"CONSENT_UNSPECIFIED","d":7,"e":true,"f":null}
@@ -26,7 +26,7 @@ public sealed class SentConsentTests
     }
 
     [Fact]
-    public void What_google_says_of_a_browser_is_kept_for_the_browser()
+    public void Google_consent_of_a_browser_is_stored_for_the_browser()
     {
         var read = Google("""
             "client_id":"41.17","consent":{"ad_user_data":"DENIED"},
@@ -40,20 +40,20 @@ public sealed class SentConsentTests
     }
 
     [Fact]
-    public void What_google_says_of_nobody_is_rejected() =>
+    public void Google_consent_without_an_identity_is_rejected() =>
         Read.Rejected(Google(""" "consent":{"ad_user_data":"DENIED"} """), "missing_user", "$");
 
     [Theory]
     [InlineData(""" "consent":"DENIED" """, "$.consent")]
     [InlineData(""" "user_properties":[{"city":"Cork"}] """, "$.traits.user_properties")]
     [InlineData(""" "user_properties":{"city":{"string_value":"Cork"}} """, "$.traits.city")]
-    public void Other_forms_than_that_of_google_are_named(string said, string path) =>
-        Assert.Equal(path, Assert.Single(Google($""" "user_id":"u",{said}""").LeftOut).Path);
+    public void Consent_in_another_format_is_reported(string sent, string path) =>
+        Assert.Equal(path, Assert.Single(Google($""" "user_id":"u",{sent}""").LeftOut).Path);
 
     [Theory]
     [InlineData("page", """{"traits":{"consents":[{"purpose":"a","granted":true}]}}""", "$.context.traits.consents")]
     [InlineData("identify", """{"consent":{"categoryPreferences":{"Advertising":true}}}""", "$.context.consent")]
-    public void Consent_where_it_has_no_effect_is_named(string type, string context, string path) => Assert.Equal(
+    public void Consent_where_it_has_no_effect_is_reported(string type, string context, string path) => Assert.Equal(
         path, Assert.Single(Read.Json($$"""{"type":"{{type}}","userId":"u","context":{{context}} }""").LeftOut).Path);
 
     [Fact]
@@ -66,8 +66,8 @@ public sealed class SentConsentTests
 
         var read = Read.Json(Encoding.UTF8.GetString(formats.Translate(json.ToArray()).Span));
 
-        var said = Read.Message<CustomerIdentified>(read);
-        Assert.Equal(("Cork", false), (said.City, Assert.Single(said.Consents).Granted));
+        var sent = Read.Message<CustomerIdentified>(read);
+        Assert.Equal(("Cork", false), (sent.City, Assert.Single(sent.Consents).Granted));
         Assert.Empty(read.LeftOut);
     }
 

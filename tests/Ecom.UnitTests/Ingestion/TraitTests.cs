@@ -43,7 +43,7 @@ public sealed class TraitTests
     [InlineData("1985-12-31T23:30:00-05:00", 1985)]
     [InlineData("2026-03-02", 2026)]
     [InlineData("1906-01-01", 1906)]
-    public void A_year_of_birth_is_the_stated_one(string birthday, int year) =>
+    public void The_year_of_birth_is_read_as_written(string birthday, int year) =>
         Assert.Equal(year, Read.Message<CustomerIdentified>(Identify(new { birthday })).BirthYear);
 
     [Theory]
@@ -53,7 +53,7 @@ public sealed class TraitTests
     [InlineData("0085-03-31", "is more than 120 years ago")]
     [InlineData("31/03/1985", "neither a year such as 1985 nor a date such as 1985-03-31")]
     [InlineData("1985-02-30", "neither a year such as 1985 nor a date such as 1985-03-31")]
-    public void A_birth_that_cannot_be_is_refused_and_says_why(string birthday, string why)
+    public void An_impossible_birth_date_is_rejected_with_the_reason(string birthday, string why)
     {
         var read = Identify(new { birthday, city = "Brest" });
 
@@ -63,7 +63,7 @@ public sealed class TraitTests
     }
 
     [Fact]
-    public void Every_trait_that_is_dropped_is_named()
+    public void Every_dropped_trait_is_reported()
     {
         var read = Identify(new
         {
@@ -81,7 +81,7 @@ public sealed class TraitTests
     }
 
     [Fact]
-    public void Thousands_of_dropped_traits_do_not_make_an_answer_of_thousands_of_lines()
+    public void The_report_of_dropped_traits_is_limited_in_length()
     {
         var read = Identify(Enumerable.Range(0, 3_000).ToDictionary(i => $"t{i}", i => i));
 
@@ -97,7 +97,7 @@ public sealed class TraitTests
     [InlineData(
         """{"purpose":"marketing","granted":true,"at":"2027-01-01"}""", "timestamp_in_future",
         "$.traits.consents[0].at")]
-    public void A_consent_that_cannot_be_read_is_named_and_allows_nothing(string consent, string reason, string path)
+    public void An_unreadable_consent_is_reported_and_grants_nothing(string consent, string reason, string path)
     {
         var read = Read.Json($$$"""
             {"type":"identify","userId":"u","traits":{"city":"Brest","consents":[{{{consent}}}]}}
@@ -113,7 +113,7 @@ public sealed class TraitTests
     [InlineData("""["email","sms"]""", 0)]
     [InlineData("\"yes\"", 0)]
     [InlineData("""[{"purpose":"marketing","granted":"no"}]""", 1)]
-    public void Consents_in_a_form_of_the_shops_own_cost_no_event(string consents, int withdrawn)
+    public void Consents_in_a_custom_format_do_not_reject_the_event(string consents, int withdrawn)
     {
         var read = Read.Json($$$"""{"type":"identify","userId":"u","traits":{"consents":{{{consents}}}}}""");
 
@@ -122,13 +122,13 @@ public sealed class TraitTests
     }
 
     [Fact]
-    public void What_was_masked_in_a_refused_event_is_not_taken_for_a_value()
+    public void A_masked_field_of_a_rejected_event_is_not_read_as_a_value()
     {
-        var refused = Read.Json("""
+        var rejected = Read.Json("""
             {"type":"identify","traits":{"city":"Brest","loyalty_level":"gold",
              "consents":[{"purpose":"marketing","granted":false}]}}
             """);
-        var mended = "{\"userId\":\"u\"," + refused.Payload![1..];
+        var mended = "{\"userId\":\"u\"," + rejected.Payload![1..];
 
         var read = Read.Json(mended);
 
@@ -144,7 +144,7 @@ public sealed class TraitTests
     [InlineData("birthday", false)]
     [InlineData("first_name", false)]
     [InlineData("shoe-size", false)]
-    public void Settings_keep_no_trait_that_is_personal_or_has_no_plain_name(string name, bool fits) =>
+    public void Settings_cannot_keep_a_trait_that_is_personal_or_has_an_invalid_name(string name, bool fits) =>
         Assert.Equal(fits, new IngestionOptions { Traits = [name] }.KeepsFitTraits);
 
     private static ReadEvent Identify(object traits) => Read.Event(new { type = "identify", userId = "u", traits });

@@ -22,7 +22,7 @@ public sealed class VocabularyTests
     [InlineData("Checkout Started", InteractionKind.CheckoutStarted)]
     [InlineData("Recommendation Shown", InteractionKind.RecommendationShown)]
     [InlineData("Recommendation Clicked", InteractionKind.RecommendationClicked)]
-    public void Each_name_of_behaviour_becomes_its_kind(string name, InteractionKind kind)
+    public void Each_behaviour_event_name_maps_to_its_kind(string name, InteractionKind kind)
     {
         var read = Read.Track(name, new { product_id = "85123A", query = "mug", rating = 4, recommendation_id = "r1" });
 
@@ -60,7 +60,7 @@ public sealed class VocabularyTests
     }
 
     [Fact]
-    public void Neighbours_share_the_network_hash_and_not_the_address_hash()
+    public void Addresses_in_one_network_share_the_network_hash_but_not_the_address_hash()
     {
         var one = Read.Personal.Ip("203.0.113.77")!;
         var other = Read.Personal.Ip("203.0.113.9")!;
@@ -75,7 +75,7 @@ public sealed class VocabularyTests
     [InlineData("Cart Viewed")]
     [InlineData("Checkout Started")]
     [InlineData("Product List Viewed")]
-    public void What_is_in_a_cart_or_list_is_kept_by_id(string name)
+    public void Products_in_a_cart_or_list_are_stored_by_id(string name)
     {
         object[] products =
             [new { product_id = "a" }, new { sku = "b" }, new { product_id = "a" }, new { name = "c" }, 5];
@@ -100,7 +100,7 @@ public sealed class VocabularyTests
     }
 
     [Fact]
-    public void An_empty_cart_is_told_apart_from_one_that_names_no_products()
+    public void An_empty_cart_is_distinguished_from_one_without_a_product_list()
     {
         Assert.Empty(Shown(new { products = Array.Empty<object>() })!);
         Assert.Null(Shown(new { cart_id = "c1" }));
@@ -121,7 +121,7 @@ public sealed class VocabularyTests
     }
 
     [Fact]
-    public void A_page_keeps_its_path_without_what_follows_the_question_mark()
+    public void A_page_keeps_its_path_without_the_query_string()
     {
         var read = Read.Event(new
         {
@@ -134,7 +134,7 @@ public sealed class VocabularyTests
     [Theory]
     [InlineData("Mozilla/5.0 (compatible; Googlebot/2.1)", true)]
     [InlineData("Mozilla/5.0 (Linux; Android 10; CUBOT X30) Chrome/120.0 Mobile Safari/537.36", false)]
-    public void A_robot_is_marked_by_its_user_agent_and_kept(string userAgent, bool isRobot)
+    public void A_bot_is_flagged_by_its_user_agent_and_kept(string userAgent, bool isRobot)
     {
         var read = Read.Track("Cart Viewed", new { }, new { userAgent });
 
@@ -188,7 +188,7 @@ public sealed class VocabularyTests
     }
 
     [Fact]
-    public void What_banks_check_is_kept_in_one_spelling_and_goods_that_cannot_be_read_cost_no_payment()
+    public void Bank_check_results_are_normalized_and_unreadable_items_do_not_reject_a_payment()
     {
         var read = Read.Track("Payment Attempted", new
         {
@@ -236,7 +236,7 @@ public sealed class VocabularyTests
     [InlineData("6430000000000000", "maestro")]
     [InlineData("2200000000000053", "mir")]
     [InlineData("1000000000000", null)]
-    public void A_card_is_of_the_scheme_whose_range_its_number_is_in(string number, string? scheme) =>
+    public void The_card_scheme_follows_from_the_number_range(string number, string? scheme) =>
         Assert.Equal(scheme, Read.Personal.CardNumber(number)!.Derived);
 
     [Fact]
@@ -271,7 +271,7 @@ public sealed class VocabularyTests
     }
 
     [Fact]
-    public void A_product_that_states_no_name_says_what_changes_of_it()
+    public void A_product_without_a_name_is_a_partial_update()
     {
         var read = Read.Product(new { stock = 3, backfill = true }, "p1");
 
@@ -303,7 +303,7 @@ public sealed class VocabularyTests
     }
 
     [Fact]
-    public void A_product_without_name_or_with_another_id_than_its_address_is_refused()
+    public void A_product_without_name_or_with_another_id_than_its_address_is_rejected()
     {
         Read.Rejected(Read.Product(new { product_id = "p1" }), "name_missing", "$.name");
         Read.Rejected(Read.Product(new { product_id = "p1", name = "Mug" }, "p2"), "out_of_range", "$.product_id");

@@ -1,4 +1,4 @@
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 
 namespace Ecom.UnitTests.Keys;
 
@@ -19,7 +19,7 @@ public sealed class OriginsTests
     [InlineData("http://localhost:*", "http://localhost.evil.example:80", false)]
     [InlineData("http://[::1]:*", "http://[::1]:3000", true)]
     [InlineData("https://shop.example", "null", false)]
-    public void An_origin_fits_as_a_whole(string allowed, string origin, bool fits) =>
+    public void An_origin_must_match_completely(string allowed, string origin, bool fits) =>
         Assert.Equal(fits, new Origins([allowed], wrong => Assert.Fail(wrong)).Allow(origin));
 
     [Theory]
@@ -29,13 +29,13 @@ public sealed class OriginsTests
     [InlineData("https://shop.example/cart")]
     [InlineData("https://shop.*")]
     [InlineData("")]
-    public void What_is_no_origin_is_reported_and_allows_nothing(string stated)
+    public void An_invalid_origin_is_reported_and_allows_nothing(string configured)
     {
         var reported = new List<string>();
 
-        var origins = new Origins([stated, "https://right.example"], reported.Add);
+        var origins = new Origins([configured, "https://right.example"], reported.Add);
 
-        Assert.Equal([stated], reported);
+        Assert.Equal([configured], reported);
         Assert.True(origins.Allow("https://right.example"));
         Assert.False(origins.Allow("https://shop.example"));
     }

@@ -1,4 +1,4 @@
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 
 namespace Ecom.UnitTests.Keys;
 
@@ -14,7 +14,7 @@ public sealed class RateLimitTests
     [InlineData(1_000_000)]
     public void A_key_gets_its_rate_and_neither_more_nor_less(int rate)
     {
-        var limit = ClientLimit.LimitOf(rate);
+        var limit = ClientRateLimiter.CreateOptions(rate);
 
         Assert.Equal(rate, limit.TokensPerPeriod / limit.ReplenishmentPeriod.TotalSeconds, tolerance: rate * 0.001);
         Assert.Equal(rate, limit.TokenLimit);

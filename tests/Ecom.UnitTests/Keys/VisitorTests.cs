@@ -1,5 +1,5 @@
 using System.Net;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 
 namespace Ecom.UnitTests.Keys;
 
@@ -11,7 +11,7 @@ public sealed class VisitorTests
     [InlineData("2001:db8:1:2::1", "2001:db8:1:2:ffff::9", true)]
     [InlineData("2001:db8:1:2::1", "2001:db8:1:3::1", false)]
     public void A_visitor_is_an_address_or_the_network_of_a_household(string one, string other, bool same) =>
-        Assert.Equal(same, VisitorOf(one) == VisitorOf(other));
+        Assert.Equal(same, GetVisitor(one) == GetVisitor(other));
 
-    private static UInt128 VisitorOf(string address) => VisitorLimit.VisitorOf(IPAddress.Parse(address));
+    private static UInt128 GetVisitor(string address) => VisitorRateLimiter.GetVisitorKey(IPAddress.Parse(address));
 }

@@ -1,4 +1,4 @@
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
 
 namespace Ecom.UnitTests.Messaging;
 

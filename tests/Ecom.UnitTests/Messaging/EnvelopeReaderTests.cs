@@ -1,6 +1,6 @@
 using System.Runtime.Serialization;
 using System.Text.Json;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
 using MassTransit;
 using MassTransit.Serialization;
 
@@ -51,7 +51,7 @@ public sealed class EnvelopeReaderTests
     [InlineData("""{"message":{"product":""")]
     [InlineData("""{"message":{},"sentTime":"soon"}""")]
     [InlineData("""{"message":{}} and more""")]
-    public void What_is_no_envelope_fails_as_it_does_in_MassTransit(string sent)
+    public void An_invalid_envelope_fails_as_it_does_in_MassTransit(string sent)
     {
         var expected = Assert.Throws<SerializationException>(
             () => Read(SystemTextJsonMessageSerializer.Instance, sent));

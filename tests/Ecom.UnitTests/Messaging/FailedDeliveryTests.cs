@@ -1,5 +1,5 @@
 using System.Text;
-using Ecom.ServiceDefaults.Messaging.Failures;
+using Ecom.Messaging.Failures;
 using RabbitMQ.Client;
 
 namespace Ecom.UnitTests.Messaging;
@@ -20,10 +20,10 @@ public sealed class FailedDeliveryTests
     }
 
     [Fact]
-    public void A_replayed_message_is_as_its_sender_made_it()
+    public void A_replayed_message_equals_the_original()
     {
         var parked = FailedDelivery.Read("fraud-order-placed", Properties(), "{}"u8.ToArray(), _now);
-        var properties = FailedDelivery.PropertiesOf(parked);
+        var properties = FailedDelivery.CreateProperties(parked);
 
         Assert.Equal("m-1", properties.MessageId);
         Assert.Equal("application/json", properties.ContentType);
@@ -40,7 +40,7 @@ public sealed class FailedDeliveryTests
     [InlineData("{\"messageType\":[],\"messageId\":null}")]
     [InlineData("{\"messageType\":[null]}")]
     [InlineData("\0")]
-    public void Whatever_the_body_is_it_is_kept(string body)
+    public void Any_body_is_preserved(string body)
     {
         var parked = FailedDelivery.Read("queue", new BasicProperties(), Encoding.UTF8.GetBytes(body), _now);
 
@@ -60,7 +60,7 @@ public sealed class FailedDeliveryTests
     [InlineData(5_400_000, "fraud_retry_90m")]
     [InlineData(3_600_000, "fraud_retry_1h")]
     public void A_delay_queue_is_named_by_its_delay(int milliseconds, string expected) =>
-        Assert.Equal(expected, FailureQueues.NameOf("fraud", TimeSpan.FromMilliseconds(milliseconds)));
+        Assert.Equal(expected, FailureQueues.GetDelayQueueName("fraud", TimeSpan.FromMilliseconds(milliseconds)));
 
     private static BasicProperties Properties() => new()
     {

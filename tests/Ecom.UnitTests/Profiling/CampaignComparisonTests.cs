@@ -1,6 +1,6 @@
 using Ecom.Algorithms.Evaluation;
-using Ecom.Profiling.Storage;
-using static Ecom.Profiling.Endpoints.ControlEndpoints;
+using Ecom.Profiling.Audiences;
+using static Ecom.Profiling.Audiences.ControlEndpoints;
 
 namespace Ecom.UnitTests.Profiling;
 
@@ -51,7 +51,7 @@ public sealed class CampaignComparisonTests
             (buyers, sum, squares) = (buyers + 1, sum + amount, squares + (amount * amount));
         }
 
-        var (orders, spent) = (ArmSample.Of(customers, buyers, buyers), ArmSample.Of(customers, sum, squares));
+        var (orders, spent) = (ArmSample.FromSums(customers, buyers, buyers), ArmSample.FromSums(customers, sum, squares));
         return new GroupResult
         {
             IsControl = false,

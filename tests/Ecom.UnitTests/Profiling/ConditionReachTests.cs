@@ -42,9 +42,9 @@ public sealed class ConditionReachTests
     [InlineData("number_level > 2 and number_level < 3", "Some")]
     [InlineData("orders >= 2 and country not in (\"FR\", \"DE\") and gender != \"male\"", "Some")]
     [InlineData("spent / orders > 5000", "Some")]
-    public void What_a_condition_can_take_is_known_without_data(string condition, string reach)
+    public void The_reach_of_a_condition_is_known_without_data(string condition, string reach)
     {
         Assert.True(_fields.Language.TryCompile(condition, out var rule, out _));
-        Assert.Equal(reach, ConditionReach.Of(_fields, rule).ToString());
+        Assert.Equal(reach, ConditionReach.Analyse(_fields, rule).ToString());
     }
 }

@@ -1,7 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using Ecom.Contracts.Customers;
-using Ecom.Profiling.Storage;
+using Ecom.Profiling.Predictions;
+using Ecom.Profiling.Profiles;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -39,14 +40,14 @@ public sealed class ProfileJsonTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task The_answer_of_what_is_stored_is_that_of_the_profile(bool isScored)
+    public async Task The_response_from_stored_JSON_equals_that_of_the_profile(bool isScored)
     {
         var whole = _ann with { Predictions = isScored ? _scored : null };
-        var stored = ProfileJson.Of(
+        var stored = ProfileJson.From(
             ProfileJson.Write(_ann), isScored ? ProfileJson.Write(_scored) : ReadOnlyMemory<byte>.Empty);
 
-        Assert.Equal(await AnswerOfAsync(TypedResults.Ok(whole)), await AnswerOfAsync(stored!));
-        Assert.Equal(await AnswerOfAsync(TypedResults.Ok(whole)), await AnswerOfAsync(ProfileJson.Of(whole)));
+        Assert.Equal(await RenderAsync(TypedResults.Ok(whole)), await RenderAsync(stored!));
+        Assert.Equal(await RenderAsync(TypedResults.Ok(whole)), await RenderAsync(ProfileJson.From(whole)));
         Assert.Equal(JsonSerializer.Serialize(whole), JsonSerializer.Serialize(stored!.Read() with
         {
             // Not part of the response.
@@ -57,10 +58,10 @@ public sealed class ProfileJsonTests
     [Theory]
     [InlineData("")]
     [InlineData("""{"customerId":"ann","orders":2}""")]
-    public void What_is_missing_or_had_less_is_not_answered(string stored) =>
-        Assert.Null(ProfileJson.Of(Encoding.UTF8.GetBytes(stored), default));
+    public void A_missing_or_incomplete_stored_profile_is_not_returned(string stored) =>
+        Assert.Null(ProfileJson.From(Encoding.UTF8.GetBytes(stored), default));
 
-    private static async Task<(string? Type, string Body)> AnswerOfAsync(IResult result)
+    private static async Task<(string? Type, string Body)> RenderAsync(IResult result)
     {
         using var body = new MemoryStream();
         await using var services = new ServiceCollection().AddLogging().BuildServiceProvider();

@@ -1,7 +1,7 @@
 using Ecom.Algorithms.Segmentation;
 using Ecom.Contracts.Profiles;
+using Ecom.Profiling.Profiles;
 using Ecom.Profiling.Segments;
-using Ecom.Profiling.Storage;
 
 namespace Ecom.UnitTests.Profiling;
 
@@ -29,7 +29,7 @@ public sealed class SegmentChangeTests
     }
 
     [Fact]
-    public void Whoever_stays_keeps_the_day_of_entry()
+    public void A_customer_who_stays_in_a_segment_keeps_the_day_of_entry()
     {
         var before = Profile(0) with { Segment = "Recent", SegmentSince = _now.AddDays(-9) };
 
@@ -53,7 +53,7 @@ public sealed class SegmentChangeTests
     {
         var before = Profile(0) with { Segment = segment, SegmentVersion = version };
 
-        var messages = SegmentChange.Announce(before, SegmentChange.Assign(before, _segments, _now), _now).ToArray();
+        var messages = SegmentChange.ToMessages(before, SegmentChange.Assign(before, _segments, _now), _now).ToArray();
 
         Assert.Equal("Recent", Assert.IsType<CustomerProfileChanged>(messages[0]).Segment);
         Assert.Equal(
@@ -62,7 +62,7 @@ public sealed class SegmentChangeTests
     }
 
     [Fact]
-    public void What_is_no_live_change_only_reaches_whoever_keeps_a_copy_of_segments()
+    public void A_change_that_is_not_live_only_reaches_services_that_copy_segments()
     {
         ProfileChange[] changes =
         [
@@ -72,7 +72,7 @@ public sealed class SegmentChangeTests
             Change("live", "Away", 2) with { Cause = new ProfileCause { CustomerId = "live", IsLive = true } },
         ];
 
-        var messages = SegmentChange.Announce(changes, _now).ToArray();
+        var messages = SegmentChange.ToMessages(changes, _now).ToArray();
 
         Assert.Equal("live", messages.OfType<CustomerProfileChanged>().Single().CustomerId);
         var assigned = messages.OfType<SegmentsAssigned>().ToArray();

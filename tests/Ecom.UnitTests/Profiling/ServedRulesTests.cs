@@ -1,6 +1,5 @@
 using Ecom.Profiling;
 using Ecom.Profiling.Rules;
-using Ecom.Profiling.Storage;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.UnitTests.Profiling;
@@ -10,7 +9,7 @@ public sealed class ServedRulesTests
     private static readonly RuleMiner _miner = new(Options.Create(new ProfilingOptions()));
 
     [Fact]
-    public void A_basket_gets_each_missing_product_once_by_its_best_rule_and_unknown_products_do_no_harm()
+    public void A_basket_gets_each_missing_product_once_by_its_best_rule_and_ignores_unknown_products()
     {
         string[][] baskets = [["a", "b", "c"], ["a", "b", "c"], ["a", "b"], ["a"], ["c"], ["d"], ["d"], ["d"]];
         var miner = new RuleMiner(Options.Create(new ProfilingOptions { MinimumBaskets = 2, MinimumConfidence = 0.4 }));
@@ -25,11 +24,11 @@ public sealed class ServedRulesTests
         Assert.Equal([0.75, 0.5], completed.Select(rule => rule.Confidence));
         Assert.Equal("c", Assert.Single(served.Complete(["b", "a"], 10)).Consequent);
         Assert.Empty(served.Complete(["d"], 10));
-        Assert.Equal(["Bread", "c"], completed.Select(rule => served.NameOf(rule, rule.Consequent)));
+        Assert.Equal(["Bread", "c"], completed.Select(rule => served.GetName(rule, rule.Consequent)));
     }
 
     [Fact]
-    public void Where_baskets_are_silent_customers_speak_and_the_answer_says_so()
+    public void Without_basket_rules_customer_rules_are_used_and_the_response_says_so()
     {
         // Two products often share a basket, two others rarely, and the last two never, though the same customers buy
         // them.
@@ -53,7 +52,7 @@ public sealed class ServedRulesTests
     }
 
     [Fact]
-    public void What_is_bought_within_a_month_after_an_order_becomes_a_rule_about_what_comes_later()
+    public void Purchases_within_a_month_after_an_order_become_sequential_rules()
     {
         // After a printer comes ink, three of four times within 20 days, and paper on day 99, the last one.
         PlacedOrder[] orders =

@@ -10,7 +10,7 @@ public sealed class CompactListTests
         var list = new CompactList(CompactList.Encode(
             7, [new(70_000, 12.5f, 3), new(2, 0.25f, -1), new(9, 0.125f, 3)]));
 
-        Assert.Equal((7, 3), (list.Ticket, list.Count));
+        Assert.Equal((7, 3), (list.Sequence, list.Count));
         Assert.Equal((70_000, 12.5f, 3), (list.ProductAt(0), list.ScoreAt(0), list.ReasonAt(0)));
         Assert.Equal((2, 0.25f, -1), (list.ProductAt(1), list.ScoreAt(1), list.ReasonAt(1)));
         Assert.Equal((9, 0.125f, 3), (list.ProductAt(2), list.ScoreAt(2), list.ReasonAt(2)));
@@ -49,7 +49,7 @@ public sealed class CompactListTests
     }
 
     [Fact]
-    public void The_largest_position_fits_and_one_more_is_refused()
+    public void The_largest_position_fits_and_one_more_is_rejected()
     {
         var list = new CompactList(CompactList.Encode(1, [new((1 << 24) - 1, 1, (1 << 24) - 1)]));
 
@@ -59,7 +59,7 @@ public sealed class CompactListTests
     }
 
     [Fact]
-    public void A_missing_foreign_or_cut_value_is_an_empty_list()
+    public void A_missing_foreign_or_truncated_value_is_an_empty_list()
     {
         var value = CompactList.Encode(1, [new(1, 1, 2), new(3, 0.5f, 4)]);
 
@@ -74,7 +74,7 @@ public sealed class CompactListTests
     }
 
     [Fact]
-    public void A_reason_that_is_not_there_is_none()
+    public void A_missing_reason_reads_as_none()
     {
         var value = CompactList.Encode(1, [new(1, 1, 2)]);
         value[^1] = 9;

@@ -10,28 +10,28 @@ public sealed class ExperimentTests
         new PlacementSettings { Sources = ["popular"] }.ToPlacement("home", 1);
 
     [Fact]
-    public void Visitors_are_shared_out_as_planned_and_always_get_the_same_arm()
+    public void Visitors_are_split_as_planned_and_always_get_the_same_arm()
     {
-        var running = new RunningExperiment(Of(share: 0.5, 1, 3), _home, []);
+        var running = new RunningExperiment(Create(share: 0.5, 1, 3), _home, []);
         var arms = Enumerable.Range(0, 20_000)
-            .Select(visitor => running.ArmOf(RunningExperiment.UnitOf(null, $"v{visitor}")!.Value)?.Name ?? "none")
+            .Select(visitor => running.FindArm(RunningExperiment.GetUnit(null, $"v{visitor}")!.Value)?.Name ?? "none")
             .ToArray();
 
         Assert.InRange(arms.Count(arm => arm == "none"), 9_700, 10_300);
         Assert.InRange(arms.Count(arm => arm == "arm0"), 2_300, 2_700);
         Assert.InRange(arms.Count(arm => arm == "arm1"), 7_200, 7_800);
         Assert.Equal(arms, Enumerable.Range(0, 20_000)
-            .Select(visitor => running.ArmOf(RunningExperiment.UnitOf(null, $"v{visitor}")!.Value)?.Name ?? "none"));
+            .Select(visitor => running.FindArm(RunningExperiment.GetUnit(null, $"v{visitor}")!.Value)?.Name ?? "none"));
     }
 
     [Fact]
-    public void Another_experiment_shares_out_again()
+    public void Another_experiment_splits_visitors_independently()
     {
-        var first = new RunningExperiment(Of(share: 1, 1, 1), _home, []);
-        var second = new RunningExperiment(Of(share: 1, 1, 1) with { Number = 8 }, _home, []);
+        var first = new RunningExperiment(Create(share: 1, 1, 1), _home, []);
+        var second = new RunningExperiment(Create(share: 1, 1, 1) with { Number = 8 }, _home, []);
         var both = Enumerable.Range(0, 10_000)
-            .Select(visitor => RunningExperiment.UnitOf($"c{visitor}", null)!.Value)
-            .Count(unit => first.ArmOf(unit)!.Index == 1 && second.ArmOf(unit)!.Index == 1);
+            .Select(visitor => RunningExperiment.GetUnit($"c{visitor}", null)!.Value)
+            .Count(unit => first.FindArm(unit)!.Index == 1 && second.FindArm(unit)!.Index == 1);
 
         Assert.InRange(both, 2_350, 2_650);
     }
@@ -39,22 +39,22 @@ public sealed class ExperimentTests
     [Fact]
     public void A_larger_share_moves_nobody_to_another_arm()
     {
-        var small = new RunningExperiment(Of(share: 0.2, 1, 1), _home, []);
-        var large = new RunningExperiment(Of(share: 0.9, 1, 1), _home, []);
+        var small = new RunningExperiment(Create(share: 0.2, 1, 1), _home, []);
+        var large = new RunningExperiment(Create(share: 0.9, 1, 1), _home, []);
 
         Assert.All(
-            Enumerable.Range(0, 2_000).Select(visitor => RunningExperiment.UnitOf($"c{visitor}", null)!.Value),
-            unit => Assert.True(small.ArmOf(unit) is not { } arm || large.ArmOf(unit)?.Name == arm.Name));
+            Enumerable.Range(0, 2_000).Select(visitor => RunningExperiment.GetUnit($"c{visitor}", null)!.Value),
+            unit => Assert.True(small.FindArm(unit) is not { } arm || large.FindArm(unit)?.Name == arm.Name));
     }
 
     [Fact]
-    public void Signing_in_changes_no_arm_while_the_browser_is_named() =>
-        Assert.Equal(RunningExperiment.UnitOf(null, "v"), RunningExperiment.UnitOf("ann", "v"));
+    public void Signing_in_keeps_the_arm_while_the_browser_id_is_sent() =>
+        Assert.Equal(RunningExperiment.GetUnit(null, "v"), RunningExperiment.GetUnit("ann", "v"));
 
     [Fact]
     public void An_arm_has_the_rules_that_it_names_at_this_placement_but_no_retired_one()
     {
-        var experiment = Of(share: 1, 1, 1);
+        var experiment = Create(share: 1, 1, 1);
         Rule Numbered(long number, string state, params string[] placements) => new()
         {
             Number = number,
@@ -87,7 +87,7 @@ public sealed class ExperimentTests
                 Numbered(5, "active", "cart"),
             ]);
         var arms = Enumerable.Range(0, 50)
-            .Select(visitor => running.ArmOf(RunningExperiment.UnitOf($"c{visitor}", null)!.Value)!)
+            .Select(visitor => running.FindArm(RunningExperiment.GetUnit($"c{visitor}", null)!.Value)!)
             .DistinctBy(arm => arm.Index)
             .OrderBy(arm => arm.Index)
             .ToArray();
@@ -102,54 +102,54 @@ public sealed class ExperimentTests
     [Fact]
     public void Visitors_of_a_stopped_arm_take_no_part()
     {
-        var running = new RunningExperiment(Of(share: 1, 1, 1) with { StoppedArms = ["arm1"] }, _home, []);
+        var running = new RunningExperiment(Create(share: 1, 1, 1) with { StoppedArms = ["arm1"] }, _home, []);
 
         Assert.DoesNotContain(
             Enumerable.Range(0, 1_000).Select(
-                visitor => running.ArmOf(RunningExperiment.UnitOf($"c{visitor}", null)!.Value)),
+                visitor => running.FindArm(RunningExperiment.GetUnit($"c{visitor}", null)!.Value)),
             arm => arm?.Index == 1);
     }
 
     [Fact]
     public void A_clear_winner_is_reported_and_a_broken_guard_rail_too()
     {
-        var experiment = Of(share: 1, 1, 1);
+        var experiment = Create(share: 1, 1, 1);
         experiment = experiment with
         {
             Plan = experiment.Plan with { GuardRails = [new GuardRail { Metric = "slowShare", Tolerance = 0.01 }] },
         };
 
-        var results = ExperimentResults.Of(experiment, [Counts(0, 5_000, 300, slow: 10), Counts(1, 5_000, 450, 900)]);
+        var results = ExperimentResults.Compute(experiment, [Counts(0, 5_000, 300, slow: 10), Counts(1, 5_000, 450, 900)]);
 
         Assert.Equal("arm1", results.Verdict);
         Assert.True(results.Arms[1].Differences["click"].Low > 0);
         Assert.Equal(("arm1", "slowShare"), (results.BrokenGuardRails[0].Arm, results.BrokenGuardRails[0].Metric));
-        Assert.Equal("running", ExperimentResults.Of(
+        Assert.Equal("running", ExperimentResults.Compute(
             experiment, [Counts(0, 5_000, 300, 0), Counts(1, 5_000, 305, 0)]).Verdict);
-        Assert.Equal("arm0", ExperimentResults.Of(
+        Assert.Equal("arm0", ExperimentResults.Compute(
             experiment, [Counts(0, 5_000, 450, 0), Counts(1, 5_000, 300, 0)]).Verdict);
     }
 
     [Fact]
     public void Arms_of_the_wrong_size_are_not_compared()
     {
-        var results = ExperimentResults.Of(Of(share: 1, 1, 1), [Counts(0, 5_000, 300, 0), Counts(1, 4_500, 450, 0)]);
+        var results = ExperimentResults.Compute(Create(share: 1, 1, 1), [Counts(0, 5_000, 300, 0), Counts(1, 4_500, 450, 0)]);
 
         Assert.True(results.SampleRatioMismatch);
         Assert.Equal("mismatch", results.Verdict);
     }
 
     [Fact]
-    public void Too_few_visitors_give_no_ends()
+    public void Too_few_visitors_give_no_interval()
     {
-        var results = ExperimentResults.Of(Of(share: 1, 1, 1), [Counts(0, 50, 1, 0), Counts(1, 50, 40, 0)]);
+        var results = ExperimentResults.Compute(Create(share: 1, 1, 1), [Counts(0, 50, 1, 0), Counts(1, 50, 40, 0)]);
 
         Assert.Equal("running", results.Verdict);
         Assert.Null(results.Arms[1].Differences["click"].Low);
     }
 
     [Fact]
-    public void A_wrong_plan_is_reported_place_by_place()
+    public void An_invalid_plan_is_reported_field_by_field()
     {
         var errors = new ExperimentPlan
         {
@@ -157,7 +157,7 @@ public sealed class ExperimentTests
             Share = 0,
             Arms = [new ArmPlan { Name = "a", Weight = double.NaN }, new ArmPlan { Name = "a", Settings = new() }],
             GuardRails = [new GuardRail { Metric = "luck", Tolerance = -1 }],
-        }.Check(longestAnswer: 50);
+        }.Validate(maxCount: 50);
 
         Assert.Equal(
             [
@@ -167,7 +167,7 @@ public sealed class ExperimentTests
             errors.Keys.Order(StringComparer.Ordinal));
     }
 
-    private static Experiment Of(double share, params double[] weights) => new()
+    private static Experiment Create(double share, params double[] weights) => new()
     {
         Number = 7,
         Name = "x",

@@ -1,12 +1,13 @@
 using System.Diagnostics.Metrics;
 using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Serving;
 
 namespace Ecom.UnitTests.Recommendation;
 
 public sealed class ItemCountsTests
 {
     [Fact]
-    public void Answers_are_counted_by_placement_and_list()
+    public void Responses_are_counted_by_placement_and_list()
     {
         using var meter = new Meter(nameof(ItemCountsTests));
         var counts = new ItemCounts(meter);

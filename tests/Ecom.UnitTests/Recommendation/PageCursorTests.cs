@@ -1,9 +1,8 @@
-using System.Text;
-using Ecom.Recommendation.Lists;
-using Ecom.Recommendation.Placements;
-using Ecom.Recommendation.Settings;
-using Ecom.Recommendation.Endpoints;
 using System.Collections.Frozen;
+using System.Text;
+using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Serving;
 
 namespace Ecom.UnitTests.Recommendation;
 
@@ -13,7 +12,7 @@ public sealed class PageCursorTests
         [.. Enumerable.Range(0, 600).Select(number => new Product($"product {number}", number))];
 
     [Fact]
-    public void A_cursor_knows_what_every_page_before_showed_and_nothing_else()
+    public void A_cursor_contains_exactly_the_products_of_all_earlier_pages()
     {
         var cursor = After(After(null, _products[..10]), _products[10..20]);
 
@@ -36,7 +35,7 @@ public sealed class PageCursorTests
     [InlineData("abc")]
     [InlineData("AAAAAAA")]
     [InlineData("AAAA AAA")]
-    public void What_no_answer_gave_is_refused_with_a_reason(string cursor)
+    public void A_cursor_that_no_response_issued_is_rejected_with_a_reason(string cursor)
     {
         var placement = new PlacementSettings { Sources = ["popular"] }.ToPlacement("home", 1);
         var settings = SettingsSnapshot.Empty with
@@ -44,14 +43,14 @@ public sealed class PageCursorTests
             Placements = new Dictionary<string, Placement> { ["home"] = placement }.ToFrozenDictionary(),
         };
 
-        var request = new RecommendationQuery { Cursor = cursor }.Check(settings, 50, out var errors);
+        var request = new RecommendationQuery { Cursor = cursor }.Validate(settings, 50, out var errors);
 
         Assert.Null(request);
         Assert.Equal(["Must be a value of next."], errors!["cursor"]);
     }
 
     [Fact]
-    public void A_cursor_longer_than_any_answer_gives_is_refused()
+    public void An_overlong_cursor_is_rejected()
     {
         Assert.NotNull(PageCursor.Parse(System.Buffers.Text.Base64Url.EncodeToString(new byte[2_000])));
         Assert.Null(PageCursor.Parse(System.Buffers.Text.Base64Url.EncodeToString(new byte[2_004])));
@@ -59,7 +58,7 @@ public sealed class PageCursorTests
 
     private static PageCursor? After(PageCursor? before, Product[] page)
     {
-        var text = new byte[PageCursor.LengthOf(before, page.Length)];
+        var text = new byte[PageCursor.GetLength(before, page.Length)];
         var length = PageCursor.Write(before, page, text);
         return length == 0 ? null : PageCursor.Parse(Encoding.UTF8.GetString(text, 0, length));
     }

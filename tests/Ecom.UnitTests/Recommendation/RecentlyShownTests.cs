@@ -1,4 +1,5 @@
-using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Visitors;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Ecom.UnitTests.Recommendation;
@@ -11,20 +12,20 @@ public sealed class RecentlyShownTests
     public RecentlyShownTests() => _shown = new RecentlyShown(_clock);
 
     [Fact]
-    public void What_was_shown_is_remembered_and_fades_within_the_hour()
+    public void Shown_products_are_remembered_and_fade_within_the_hour()
     {
         var (one, other) = (new Product("one", 1), new Product("other", 2));
         _shown.Add("c:ann", [one]);
 
-        Assert.Equal(1, _shown.Of("c:ann", one), 1e-4);
-        Assert.Equal(0, _shown.Of("c:ann", other));
-        Assert.Equal(0, _shown.Of("c:bea", one));
+        Assert.Equal(1, _shown.GetRecency("c:ann", one), 1e-4);
+        Assert.Equal(0, _shown.GetRecency("c:ann", other));
+        Assert.Equal(0, _shown.GetRecency("c:bea", one));
         _clock.Advance(TimeSpan.FromMinutes(15));
-        Assert.Equal(0.75, _shown.Of("c:ann", one), 1e-4);
+        Assert.Equal(0.75, _shown.GetRecency("c:ann", one), 1e-4);
         _shown.Add("c:ann", [one, other]);
-        Assert.Equal(1, _shown.Of("c:ann", one), 1e-4);
+        Assert.Equal(1, _shown.GetRecency("c:ann", one), 1e-4);
         _clock.Advance(TimeSpan.FromHours(2));
-        Assert.Equal(0, _shown.Of("c:ann", one));
+        Assert.Equal(0, _shown.GetRecency("c:ann", one));
     }
 
     [Fact]
@@ -34,12 +35,12 @@ public sealed class RecentlyShownTests
         _shown.Add("a:browser", products.AsSpan(0, 20));
         _shown.Add("a:browser", products.AsSpan(20));
 
-        Assert.All(products[..8], product => Assert.Equal(0, _shown.Of("a:browser", product)));
-        Assert.All(products[8..], product => Assert.InRange(_shown.Of("a:browser", product), 0.99f, 1));
+        Assert.All(products[..8], product => Assert.Equal(0, _shown.GetRecency("a:browser", product)));
+        Assert.All(products[8..], product => Assert.InRange(_shown.GetRecency("a:browser", product), 0.99f, 1));
     }
 
     [Fact]
-    public void What_is_shown_again_and_again_takes_one_place()
+    public void A_repeatedly_shown_product_takes_one_slot()
     {
         Product[] products = [.. Enumerable.Range(0, 32).Select(number => new Product($"p{number}", number))];
         _shown.Add("a:browser", products);
@@ -48,6 +49,6 @@ public sealed class RecentlyShownTests
             _shown.Add("a:browser", products.AsSpan(0, 1));
         }
 
-        Assert.All(products, product => Assert.InRange(_shown.Of("a:browser", product), 0.99f, 1));
+        Assert.All(products, product => Assert.InRange(_shown.GetRecency("a:browser", product), 0.99f, 1));
     }
 }

@@ -1,6 +1,5 @@
-using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Rules;
-using Ecom.Recommendation.Storage;
 
 namespace Ecom.UnitTests.Recommendation;
 
@@ -16,12 +15,12 @@ public sealed class RuleSetTests
         Assert.Equal("a e b", Arrange(3, new RulePlan { Pin = 2, When = new() { Products = ["e"] } }));
 
     [Fact]
-    public void A_rule_by_category_wants_the_most_popular_products_of_it_that_are_sold()
+    public void A_category_rule_selects_its_most_popular_available_products()
     {
         Product[] shelf = [.. "abcdef".Select((id, at) => new Product($"{id}", at) { Rank = 9 - at })];
         foreach (var (at, product) in shelf.Index())
         {
-            product.Facts = ProductFacts.Of(new CatalogueProduct
+            product.Facts = ProductFacts.From(new CatalogueProduct
             {
                 ProductId = product.Id,
                 Version = 1,
@@ -32,10 +31,10 @@ public sealed class RuleSetTests
             });
         }
 
-        var rules = RuleSet.Of(
-            [Of(1, new RulePlan { Pin = 1, When = new() { Categories = ["Tea/Green"] } })], "home", shelf);
+        var rules = RuleSet.Compile(
+            [Create(1, new RulePlan { Pin = 1, When = new() { Categories = ["Tea/Green"] } })], "home", shelf);
 
-        Assert.Equal(["c", "a"], rules.Wanted(isKnown: true, _now));
+        Assert.Equal(["c", "a"], rules.GetInjected(isKnown: true, _now));
     }
 
     [Fact]
@@ -54,7 +53,7 @@ public sealed class RuleSetTests
     }
 
     [Fact]
-    public void What_is_excluded_is_gone_even_where_it_is_pinned() =>
+    public void An_excluded_product_is_removed_even_if_it_is_pinned() =>
         Assert.Equal("a c d", Arrange(
             3,
             new RulePlan { Exclude = true, When = new() { Brands = ["BOLD"] } },
@@ -64,12 +63,12 @@ public sealed class RuleSetTests
     [InlineData(0.5, "a e b f")]
     [InlineData(0.25, "a b c e")]
     [InlineData(1, "e f a b")]
-    public void A_promotion_gets_its_share_in_every_beginning_of_the_list(double share, string expected) =>
+    public void A_promotion_gets_its_share_in_every_prefix_of_the_list(double share, string expected) =>
         Assert.Equal(expected, Arrange(
             4, new RulePlan { Promote = share, When = new() { Categories = ["home / lights"] } }));
 
     [Fact]
-    public void Conditions_hold_all_together_and_unknown_values_fit_no_bound()
+    public void All_conditions_must_hold_and_unknown_values_match_no_bound()
     {
         Assert.Equal("b c d e f", Arrange(6, new RulePlan { Exclude = true, When = new() { PriceTo = 100 } }));
         Assert.Equal("a c d e f", Arrange(6, new RulePlan
@@ -94,14 +93,14 @@ public sealed class RuleSetTests
     [Fact]
     public void A_rule_of_another_placement_is_not_in_the_set()
     {
-        var rule = Of(1, new RulePlan { Exclude = true, Placements = ["cart"], When = new() { Products = ["a"] } });
+        var rule = Create(1, new RulePlan { Exclude = true, Placements = ["cart"], When = new() { Products = ["a"] } });
 
-        Assert.True(RuleSet.Of([rule], "home").IsEmpty);
-        Assert.False(RuleSet.Of([rule], "cart").IsEmpty);
+        Assert.True(RuleSet.Compile([rule], "home").IsEmpty);
+        Assert.False(RuleSet.Compile([rule], "cart").IsEmpty);
     }
 
     [Fact]
-    public void Everything_excluded_gives_an_empty_answer() =>
+    public void Excluding_everything_gives_an_empty_response() =>
         Assert.Equal("", Arrange(3, new RulePlan
         {
             Exclude = true,
@@ -109,23 +108,23 @@ public sealed class RuleSetTests
         }));
 
     [Fact]
-    public void Each_rule_tells_its_verdict()
+    public void Each_rule_reports_its_result()
     {
-        var rules = RuleSet.Of(
+        var rules = RuleSet.Compile(
             [
-                Of(1, new RulePlan { Boost = 2, Title = "push", When = new() { Products = ["a"] } }),
-                Of(2, new RulePlan { Exclude = true, Title = "ban", Priority = 1, When = new() { Brands = ["acme"] } }),
-                Of(3, new RulePlan { Exclude = true, Title = "other", When = new() { Products = ["b"] } }),
+                Create(1, new RulePlan { Boost = 2, Title = "push", When = new() { Products = ["a"] } }),
+                Create(2, new RulePlan { Exclude = true, Title = "ban", Priority = 1, When = new() { Brands = ["acme"] } }),
+                Create(3, new RulePlan { Exclude = true, Title = "other", When = new() { Products = ["b"] } }),
             ],
             "home");
 
         var verdicts = rules.Explain(_candidates[0], isKnown: true, _now).ToArray();
 
-        Assert.Equal([(2, "exclude"), (1, "boost")], verdicts.Select(verdict => (verdict.Rule, verdict.Effect)));
+        Assert.Equal([(2, "exclude"), (1, "boost")], verdicts.Select(rule => (rule.Rule, rule.Effect)));
     }
 
     [Fact]
-    public void A_wrong_rule_is_reported_place_by_place()
+    public void An_invalid_rule_is_reported_field_by_field()
     {
         var errors = new RulePlan
         {
@@ -133,7 +132,7 @@ public sealed class RuleSetTests
             Boost = 1,
             Placements = ["home", "nowhere"],
             When = new() { Brands = ["ok", ""], PriceFrom = 2, PriceTo = 1, Visitor = "dog" },
-        }.Check(_now, ["home"]);
+        }.Validate(_now, ["home"]);
 
         Assert.Equal(
             [
@@ -144,18 +143,18 @@ public sealed class RuleSetTests
     }
 
     [Fact]
-    public void What_matches_a_product_is_looked_at_again_when_its_master_data_change()
+    public void Matches_are_recomputed_when_the_master_data_of_a_product_changes()
     {
         var plan = new RulePlan { Boost = 2, When = new() { Brands = ["Acme"] } };
-        var rules = RuleSet.Of([Of(1, plan with { When = new() { StockFrom = 5 } }), Of(2, plan)], "home");
+        var rules = RuleSet.Compile([Create(1, plan with { When = new() { StockFrom = 5 } }), Create(2, plan)], "home");
         var product = new Product("a", number: 3_000);
-        var bold = ProductFacts.Of(Candidate("a", "Bold", "Garden", 100, 9).Master!);
-        var acme = ProductFacts.Of(Candidate("a", "Acme", "Garden", 100, null).Master!);
+        var bold = ProductFacts.From(Candidate("a", "Bold", "Garden", 100, 9).Master!);
+        var acme = ProductFacts.From(Candidate("a", "Acme", "Garden", 100, null).Master!);
 
-        Assert.Equal(0b01ul, rules.MatchesOf(product, bold));
-        Assert.Equal(0b01ul, rules.MatchesOf(product, bold));
-        Assert.Equal(0b10ul, rules.MatchesOf(product, acme));
-        Assert.Equal(0ul, rules.MatchesOf(new Product("b", number: 2_999), ProductFacts.Unknown("b")));
+        Assert.Equal(0b01ul, rules.GetMatches(product, bold));
+        Assert.Equal(0b01ul, rules.GetMatches(product, bold));
+        Assert.Equal(0b10ul, rules.GetMatches(product, acme));
+        Assert.Equal(0ul, rules.GetMatches(new Product("b", number: 2_999), ProductFacts.Unknown("b")));
     }
 
     private static readonly RuleCandidate[] _candidates =
@@ -170,7 +169,7 @@ public sealed class RuleSetTests
 
     private static string Arrange(int count, params RulePlan[] plans)
     {
-        var rules = RuleSet.Of(plans.Select((plan, index) => Of(index + 1, plan)), "home");
+        var rules = RuleSet.Compile(plans.Select((plan, index) => Create(index + 1, plan)), "home");
         var ranked = _candidates.ToArray();
         ranked[5] = Candidate("f", "Acme", "Home / Lights", 300, 9);
         var places = new int[count];
@@ -178,7 +177,7 @@ public sealed class RuleSetTests
         return string.Join(' ', places.Take(placed).Select(at => ranked[at].ProductId));
     }
 
-    private static Rule Of(long number, RulePlan plan) => new()
+    private static Rule Create(long number, RulePlan plan) => new()
     {
         Number = number,
         Version = 1,

@@ -1,6 +1,6 @@
-using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Placements;
-using Ecom.Recommendation.Storage;
+using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Serving;
 
 namespace Ecom.UnitTests.Recommendation;
 
@@ -8,16 +8,16 @@ public sealed class SelectionTests
 {
     [Fact]
     public void Without_diversity_and_rotation_relevance_ranks_and_the_earlier_of_equals_comes_first() =>
-        Assert.Equal([1, 3, 0, 2], Rank(new(), Of(2.1f), Of(2.5f), Of(1.9f), Of(2.5f)));
+        Assert.Equal([1, 3, 0, 2], Rank(new(), Create(2.1f), Create(2.5f), Create(1.9f), Create(2.5f)));
 
     [Fact]
-    public void What_was_shown_lately_moves_down_by_the_strength_of_rotation()
+    public void Recently_shown_products_move_down_by_the_strength_of_rotation()
     {
-        var shown = Of(2.9f) with { Shown = 1 };
+        var shown = Create(2.9f) with { Shown = 1 };
 
-        Assert.Equal([0, 1], Rank(new() { Rotation = 0.3 }, shown, Of(2.5f)));
-        Assert.Equal([1, 0], Rank(new() { Rotation = 0.5 }, shown, Of(2.5f)));
-        Assert.Equal([0, 1], Rank(new() { Rotation = 0.5 }, shown with { Shown = 0.5f }, Of(2.5f)));
+        Assert.Equal([0, 1], Rank(new() { Rotation = 0.3 }, shown, Create(2.5f)));
+        Assert.Equal([1, 0], Rank(new() { Rotation = 0.5 }, shown, Create(2.5f)));
+        Assert.Equal([0, 1], Rank(new() { Rotation = 0.5 }, shown with { Shown = 0.5f }, Create(2.5f)));
     }
 
     [Fact]
@@ -25,7 +25,7 @@ public sealed class SelectionTests
     {
         Candidate[] candidates =
         [
-            Of(2.9f, "Lamps", "Acme"), Of(2.8f, "Lamps", "Acme"), Of(2.79f, "Garden"), Of(2.1f, "Garden"),
+            Create(2.9f, "Lamps", "Acme"), Create(2.8f, "Lamps", "Acme"), Create(2.79f, "Garden"), Create(2.1f, "Garden"),
         ];
 
         Assert.Equal([0, 1, 2, 3], Rank(new(), candidates));
@@ -33,12 +33,12 @@ public sealed class SelectionTests
     }
 
     [Fact]
-    public void What_most_people_want_makes_room_for_other_products()
+    public void Popular_products_make_room_for_other_products()
     {
         Candidate[] candidates =
         [
-            .. Enumerable.Range(0, 10).Select(place => Of(2.9f - (place / 100f)) with { IsPopular = true }),
-            .. Enumerable.Range(0, 10).Select(place => Of(2.8f - (place / 100f))),
+            .. Enumerable.Range(0, 10).Select(place => Create(2.9f - (place / 100f)) with { IsPopular = true }),
+            .. Enumerable.Range(0, 10).Select(place => Create(2.8f - (place / 100f))),
         ];
 
         Assert.Equal(10, Rank(new(), candidates).Take(10).Count(place => candidates[place].IsPopular));
@@ -48,9 +48,9 @@ public sealed class SelectionTests
     }
 
     [Fact]
-    public void An_answer_of_different_products_only_leaves_the_other_candidates_out()
+    public void A_fully_diversified_response_leaves_the_other_candidates_out()
     {
-        Candidate[] candidates = [Of(2.9f, "Lamps"), Of(2.8f, "Lamps"), Of(2.79f, "Garden"), Of(2.1f, "Toys")];
+        Candidate[] candidates = [Create(2.9f, "Lamps"), Create(2.8f, "Lamps"), Create(2.79f, "Garden"), Create(2.1f, "Toys")];
         var places = new int[2];
 
         Assert.Equal(2, Selection.Rank(candidates, Placed(new() { Diversity = 0.5 }), shown: 2, places));
@@ -59,9 +59,9 @@ public sealed class SelectionTests
     }
 
     [Fact]
-    public void Behind_the_answer_nothing_is_made_different()
+    public void Candidates_beyond_the_response_are_not_diversified()
     {
-        Candidate[] candidates = [Of(2.9f, "Lamps"), Of(2.8f, "Lamps"), Of(2.79f, "Garden"), Of(2.1f, "Toys")];
+        Candidate[] candidates = [Create(2.9f, "Lamps"), Create(2.8f, "Lamps"), Create(2.79f, "Garden"), Create(2.1f, "Toys")];
         var placement = Placed(new() { Diversity = 0.5 });
         var places = new int[4];
 
@@ -74,16 +74,16 @@ public sealed class SelectionTests
     public void A_list_that_comes_earlier_stays_ahead_whatever_its_deviation()
     {
         // Two lists with the same internal order. Their offset of one does not count as deviation.
-        Candidate[] candidates = [Of(3.5f, "Lamps"), Of(3.4f, "Lamps"), Of(2.5f, "Garden"), Of(2.4f, "Toys")];
+        Candidate[] candidates = [Create(3.5f, "Lamps"), Create(3.4f, "Lamps"), Create(2.5f, "Garden"), Create(2.4f, "Toys")];
 
         Assert.Equal([0, 1, 2, 3], Rank(new() { Diversity = 1 }, candidates));
     }
 
     [Fact]
-    public void Nothing_and_more_places_than_candidates_are_fine()
+    public void No_candidates_and_more_places_than_candidates_are_handled()
     {
         Assert.Empty(Rank(new() { Diversity = 1 }));
-        Assert.Equal(1, Selection.Rank(new[] { Of(1) }, Placed(new()), 5, new int[5]));
+        Assert.Equal(1, Selection.Rank(new[] { Create(1) }, Placed(new()), 5, new int[5]));
     }
 
     [Fact]
@@ -114,7 +114,7 @@ public sealed class SelectionTests
     }
 
     [Fact]
-    public void A_pinned_position_is_never_given_away_and_is_certain()
+    public void A_pinned_position_is_never_explored_and_has_propensity_one()
     {
         for (ulong seed = 0; seed < 200; seed++)
         {
@@ -128,32 +128,32 @@ public sealed class SelectionTests
     }
 
     [Fact]
-    public void What_rules_leave_out_is_never_drawn() =>
+    public void Products_that_rules_exclude_are_never_drawn() =>
         Assert.All(
             Enumerable.Range(0, 200),
             seed => Assert.DoesNotContain(3, Explore((ulong)seed, 0.5, [], order: [2, 0, 1], count: 2).Places));
 
     [Fact]
-    public void A_product_that_had_to_be_drawn_from_the_shelf_first_is_less_likely()
+    public void A_product_first_sampled_from_the_catalogue_has_a_lower_propensity()
     {
         for (ulong seed = 0; seed < 100; seed++)
         {
-            var candidates = new[] { Of(1), Of(0.1f) with { Source = ListSource.Catalogue } };
+            var candidates = new[] { Create(1), Create(0.1f) with { Source = ListSource.Catalogue } };
             var places = new int[1];
-            var random = new SeededDraw(seed);
-            Selection.Explore(candidates, [0, 1], [], 0.5, ref random, shelfShare: 0.2, places);
+            var random = new SeededRandom(seed);
+            Selection.Explore(candidates, [0, 1], [], 0.5, ref random, drawShare: 0.2, places);
 
             Assert.Equal(places[0] == 0 ? 0.75 : 0.25 * 0.2, candidates[places[0]].Propensity, 1e-9);
         }
     }
 
     [Fact]
-    public void The_same_draws_can_be_done_again()
+    public void Draws_are_reproducible()
     {
         var at = new DateTimeOffset(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
         double First(string? visitor, DateTimeOffset when)
         {
-            var draw = SeededDraw.Of(visitor, when);
+            var draw = SeededRandom.Create(visitor, when);
             return draw.Next();
         }
 
@@ -166,10 +166,10 @@ public sealed class SelectionTests
     private static (int[] Places, Candidate[] Candidates) Explore(
         ulong seed, double exploration, bool[] pinned, int[] order, int count)
     {
-        Candidate[] candidates = [Of(1), Of(1), Of(1), Of(1)];
+        Candidate[] candidates = [Create(1), Create(1), Create(1), Create(1)];
         var places = order[..count];
-        var random = new SeededDraw(seed);
-        Selection.Explore(candidates, order, pinned, exploration, ref random, shelfShare: 1, places);
+        var random = new SeededRandom(seed);
+        Selection.Explore(candidates, order, pinned, exploration, ref random, drawShare: 1, places);
         return (places, candidates);
     }
 
@@ -182,10 +182,10 @@ public sealed class SelectionTests
 
     private static Placement Placed(PlacementSettings settings) => settings.ToPlacement("home", 1);
 
-    private static Candidate Of(float relevance, string? category = null, string? brand = null) => new()
+    private static Candidate Create(float relevance, string? category = null, string? brand = null) => new()
     {
         Product = new Product("p", 0),
-        Facts = ProductFacts.Of(new CatalogueProduct
+        Facts = ProductFacts.From(new CatalogueProduct
         {
             ProductId = "p",
             Version = 1,

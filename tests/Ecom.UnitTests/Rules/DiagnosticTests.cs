@@ -39,7 +39,7 @@ public sealed class DiagnosticTests
     [InlineData(
         "country in list(blocked)", 1, 17,
         "Expected the name of a list, in double quotes, but found 'blocked'.")]
-    public void A_slip_in_writing_has_a_place(string rule, int line, int column, string message)
+    public void A_syntax_error_has_a_position(string rule, int line, int column, string message)
     {
         var error = Assert.Single(Vector.Errors(rule));
 
@@ -69,7 +69,7 @@ public sealed class DiagnosticTests
         "coalesce(amount, country) == 1", "type", 17, 7,
         "'coalesce' wants a number here, 'country' is a text.")]
     [InlineData("if(is_new, country, 1) == country", "type", 20, 1, "'if' wants a text here, '1' is a number.")]
-    public void What_cannot_be_meant_is_refused_at_its_place(
+    public void A_semantic_error_is_rejected_at_its_position(
         string rule, string code, int offset, int length, string message)
     {
         var error = Assert.Single(Vector.Errors(rule));
@@ -88,7 +88,7 @@ public sealed class DiagnosticTests
     }
 
     [Fact]
-    public void All_errors_of_a_rule_come_at_once() =>
+    public void All_errors_of_a_rule_are_reported_together() =>
         Assert.Equal(
             [("type", 0), ("unknown-feature", 21), ("division-by-zero", 43)],
             Vector.Errors("amount == country or amuont > 2 and mean / 0 > 1")
@@ -106,7 +106,7 @@ public sealed class DiagnosticTests
     [InlineData("abs(-(mean * 0))")]
     [InlineData("floor(0.9)")]
     [InlineData("length(\"\")")]
-    public void A_division_by_what_can_be_the_constant_zero_is_refused(string divisor)
+    public void A_division_by_a_possible_constant_zero_is_rejected(string divisor)
     {
         var error = Assert.Single(Vector.Errors($"amount / {divisor} > 1"));
 
@@ -121,11 +121,11 @@ public sealed class DiagnosticTests
     [InlineData("max(mean, 1)")]
     [InlineData("(mean - count)")]
     [InlineData("length(country)")]
-    public void A_division_by_what_may_only_happen_to_be_zero_passes(string divisor) =>
+    public void A_division_by_a_value_that_is_zero_only_at_run_time_passes(string divisor) =>
         Vector.Compile($"amount / {divisor} > 1");
 
     [Fact]
-    public void What_is_too_expensive_says_its_cost_and_the_limit()
+    public void An_overly_expensive_rule_reports_its_cost_and_the_limit()
     {
         var dear = string.Join(" or ", Enumerable.Repeat("contains(country, \"x\")", 30));
         var error = Assert.Single(Vector.Errors(dear));
@@ -164,7 +164,7 @@ public sealed class DiagnosticTests
         "$.operator", "The operators are")]
     [InlineData("""{"kind":"in","value":{"kind":"feature","name":"country"}}""", "$", "items or list")]
     [InlineData("""{"kind":"number","value":1e999}""", "$.value", "Expected a finite number.")]
-    public void A_slip_in_json_has_a_path(string json, string path, string message)
+    public void An_error_in_json_has_a_path(string json, string path, string message)
     {
         using var document = JsonDocument.Parse(json);
 
@@ -175,7 +175,7 @@ public sealed class DiagnosticTests
     }
 
     [Fact]
-    public void Deep_json_is_refused_and_a_wrong_type_in_it_has_a_place_in_its_text()
+    public void Deep_json_is_rejected_and_a_type_error_in_json_has_a_position_in_its_text()
     {
         var deep = string.Concat(Enumerable.Repeat("""{"kind":"not","of":""", 100))
             + """{"kind":"boolean","value":true}""" + new string('}', 100);
@@ -194,7 +194,7 @@ public sealed class DiagnosticTests
     [InlineData("a b")]
     [InlineData("list")]
     [InlineData("")]
-    public void A_schema_takes_no_name_that_rules_cannot_write(string name) =>
+    public void A_schema_rejects_names_that_rules_cannot_reference(string name) =>
         Assert.Throws<ArgumentException>(() => new FeatureSchema([new(name, RuleType.Number)]));
 
     private static string Message(string rule, RuleLimits limits) => Vector.Errors(rule, limits)[0].Message;

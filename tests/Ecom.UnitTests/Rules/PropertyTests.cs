@@ -8,11 +8,11 @@ namespace Ecom.UnitTests.Rules;
 public sealed class PropertyTests
 {
     private const int Rules = 6_000;
-    private const int VectorsOfRule = 12;
+    private const int VectorsPerRule = 12;
     private static readonly RuleLimits _wide = new() { Nodes = 20_000, Cost = 100_000, Characters = 200_000 };
 
     [Fact]
-    public void The_evaluator_agrees_with_a_plain_reading_of_the_tree()
+    public void The_evaluator_agrees_with_the_reference_evaluator()
     {
         var language = new RuleLanguage(Vector.Schema, _wide);
         var (judged, held) = (0, 0);
@@ -26,10 +26,10 @@ public sealed class PropertyTests
                 continue;
             }
 
-            for (var i = 0; i < VectorsOfRule; i++)
+            for (var i = 0; i < VectorsPerRule; i++)
             {
                 var vector = random.Vector();
-                var holds = rule.Holds(vector.ToFeatures());
+                var holds = rule.Matches(vector.ToFeatures());
                 Assert.True(
                     ReferenceEvaluator.Holds(tree, vector) == holds,
                     $"Seed {seed}: {ExpressionText.Write(tree)} should not be {holds}.");
@@ -40,7 +40,7 @@ public sealed class PropertyTests
         }
 
         // Both results must be common, or the agreement would prove little.
-        Assert.True(judged > Rules * VectorsOfRule / 2, $"Only {judged} were judged.");
+        Assert.True(judged > Rules * VectorsPerRule / 2, $"Only {judged} were judged.");
         Assert.InRange((double)held / judged, 0.2, 0.8);
     }
 
@@ -64,7 +64,7 @@ public sealed class PropertyTests
     }
 
     [Fact]
-    public void No_text_whatever_throws()
+    public void No_input_text_throws()
     {
         string[] words =
         [
@@ -99,22 +99,22 @@ public sealed class PropertyTests
             .ToArray();
         var features = new Vector().With("amount", 500).With("mean", 7).With("count", 3).With("country", "GB")
             .ToFeatures();
-        Judge(rules, features, 2_000);
+        Evaluate(rules, features, 2_000);
 
         var before = GC.GetAllocatedBytesForCurrentThread();
-        Judge(rules, features, 2_000);
+        Evaluate(rules, features, 2_000);
 
         Assert.Equal(before, GC.GetAllocatedBytesForCurrentThread());
     }
 
-    private static int Judge(CompiledRule[] rules, in FeatureVector features, int times)
+    private static int Evaluate(CompiledRule[] rules, in FeatureVector features, int times)
     {
         var held = 0;
         for (var i = 0; i < times; i++)
         {
             foreach (var rule in rules)
             {
-                held += rule.Holds(features) ? 1 : 0;
+                held += rule.Matches(features) ? 1 : 0;
             }
         }
 

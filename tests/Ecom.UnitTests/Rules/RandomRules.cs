@@ -106,8 +106,8 @@ internal sealed class RandomRules(int seed)
         };
     }
 
-    private Expression[] Some(int least, int most, Func<Expression> make) =>
-        [.. Enumerable.Range(0, _random.Next(least, most + 1)).Select(_ => make())];
+    private Expression[] Some(int min, int max, Func<Expression> make) =>
+        [.. Enumerable.Range(0, _random.Next(min, max + 1)).Select(_ => make())];
 
     private T Pick<T>(T[] from) => from[_random.Next(from.Length)];
 }

@@ -37,7 +37,7 @@ internal static class ReferenceEvaluator
             case Membership membership:
                 return Contains(membership, Value(membership.Value, vector), vector);
             case Call call:
-                return OfCall(call, vector);
+                return EvaluateCall(call, vector);
             default:
                 throw new NotSupportedException();
         }
@@ -98,7 +98,7 @@ internal static class ReferenceEvaluator
         return isThere != membership.IsNegated;
     }
 
-    private static object? OfCall(Call call, Vector vector)
+    private static object? EvaluateCall(Call call, Vector vector)
     {
         var arguments = call.Arguments.Select(argument => Value(argument, vector)).ToArray();
         switch (call.Function)
@@ -126,11 +126,11 @@ internal static class ReferenceEvaluator
             case "max":
                 return arguments.Max(argument => (double)argument!);
             default:
-                return Finite(OfNumber(call.Function, (double)arguments[0]!));
+                return Finite(ApplyFunction(call.Function, (double)arguments[0]!));
         }
     }
 
-    private static double OfNumber(string function, double number) => function switch
+    private static double ApplyFunction(string function, double number) => function switch
     {
         "abs" => Math.Abs(number),
         "floor" => Math.Floor(number),

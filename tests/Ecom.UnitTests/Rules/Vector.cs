@@ -40,7 +40,7 @@ internal sealed class Vector
 
     public bool IsListed(string list, string value) => _listed.Contains((list, value));
 
-    public bool Holds(string rule) => Compile(rule).Holds(ToFeatures());
+    public bool Holds(string rule) => Compile(rule).Matches(ToFeatures());
 
     public Explanation Explain(string rule) => Compile(rule).Explain(ToFeatures());
 

@@ -43,9 +43,9 @@ public sealed class PricedShopTests
                     && one.ListPrices[day - 7] == one.ListPrices[day - 1]
                     && one.ListPrices[day + 6] == one.ListPrices[day])
                 {
-                    var answer = one.Elasticity * change;
-                    expected += answer * answer;
-                    found += answer * Math.Log(one.Units[day..(day + 7)].Sum() / one.Units[(day - 7)..day].Sum());
+                    var response = one.Elasticity * change;
+                    expected += response * response;
+                    found += response * Math.Log(one.Units[day..(day + 7)].Sum() / one.Units[(day - 7)..day].Sum());
                 }
             }
         }
@@ -55,7 +55,7 @@ public sealed class PricedShopTests
     }
 
     [Fact]
-    public void Promotions_bring_what_their_price_and_their_advertising_do()
+    public void Promotions_have_the_combined_effect_of_their_price_and_advertising()
     {
         var shop = PricedShop.Generate(_busy, _last);
 

@@ -93,7 +93,7 @@ public sealed class ShopSimulatorTests
     }
 
     [Fact]
-    public void Customers_say_once_who_they_are_and_most_take_letters()
+    public void Customers_identify_once_and_most_consent_to_marketing()
     {
         var sayings = _shop.Value.Events
             .Where(e => e.Type == "identify" && e.CustomerId!.StartsWith("c-", StringComparison.Ordinal))

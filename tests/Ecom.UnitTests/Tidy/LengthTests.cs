@@ -16,8 +16,8 @@ public sealed class LengthTests
     [Fact]
     public void A_method_of_70_lines_passes_and_one_of_71_does_not()
     {
-        Assert.Empty(TooLong(MethodOf(lines: 70)));
-        Assert.Contains("71 lines", Assert.Single(TooLong(MethodOf(lines: 71))), StringComparison.Ordinal);
+        Assert.Empty(TooLong(CreateMethod(lines: 70)));
+        Assert.Contains("71 lines", Assert.Single(TooLong(CreateMethod(lines: 71))), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -48,13 +48,13 @@ public sealed class LengthTests
         Assert.Single(TooLong(new SourceFile("Planted.cs", "//" + new string('x', 119))));
     }
 
-    private static int LinesOf(SyntaxNode method)
+    private static int CountLines(SyntaxNode method)
     {
         var span = method.GetLocation().GetLineSpan();
         return span.EndLinePosition.Line - span.StartLinePosition.Line + 1;
     }
 
-    private static SourceFile MethodOf(int lines) =>
+    private static SourceFile CreateMethod(int lines) =>
         new("Planted.cs", $"class C\n{{\nvoid M()\n{{\n{Statements(lines - 3)}}}\n}}\n");
 
     private static string Statements(int count) => string.Concat(Enumerable.Repeat("x++;\n", count));
@@ -77,7 +77,7 @@ public sealed class LengthTests
 
         foreach (var method in file.Syntax.DescendantNodes().Where(IsMethod))
         {
-            var length = LinesOf(method);
+            var length = CountLines(method);
             if (length > MethodLines)
             {
                 yield return $"{file.At(method)}: a method of {length} lines, allowed are {MethodLines}: split it.";

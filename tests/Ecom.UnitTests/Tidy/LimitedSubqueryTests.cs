@@ -9,12 +9,12 @@ namespace Ecom.UnitTests.Tidy;
 public sealed partial class LimitedSubqueryTests
 {
     [Fact]
-    public void No_limited_subquery_runs_once_a_row() => Guard.Holds(Violations(Repository.Root));
+    public void No_limited_subquery_can_run_once_per_row() => Guard.Holds(Violations(Repository.Root));
 
     [Theory]
     [InlineData("delete from outbox where position in (\n select position from outbox limit 64 for update)")]
     [InlineData("where id not in (select id from (select id from kept) as newest order by id limit 2)")]
-    public void One_that_may_is_caught(string sql)
+    public void A_limited_subquery_that_can_run_per_row_is_caught(string sql)
     {
         using var tree = new PlantedTree().With("services/fraud/X.cs", $"first line\n{sql}\n");
         Assert.StartsWith("services/fraud/X.cs:2:", Assert.Single(Violations(tree.Root)), StringComparison.Ordinal);
@@ -23,7 +23,7 @@ public sealed partial class LimitedSubqueryTests
     [Theory]
     [InlineData("delete from outbox where position = any(array(select position from outbox limit 64))")]
     [InlineData("select * from a where id in (select id from b) order by id limit 5")]
-    public void Others_pass(string sql)
+    public void Other_subqueries_pass(string sql)
     {
         using var tree = new PlantedTree().With("services/fraud/X.cs", sql);
         Assert.Empty(Violations(tree.Root));

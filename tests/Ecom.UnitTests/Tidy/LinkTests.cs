@@ -23,7 +23,7 @@ public sealed partial class LinkTests
     [InlineData("[other](other.md), [part](other.md#part), [folder](../docs), [web](https://example.com/x)")]
     [InlineData("[here](#part), `[code](not-a-link.md)`")]
     [InlineData("```\n[code](not-a-link.md)\n```")]
-    public void A_right_link_passes(string text)
+    public void A_valid_link_passes(string text)
     {
         using var tree = new PlantedTree().With("docs/page.md", text).With("docs/other.md", "");
         Assert.Empty(Broken(tree.Root));

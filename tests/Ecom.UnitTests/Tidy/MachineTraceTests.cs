@@ -42,9 +42,9 @@ public sealed partial class MachineTraceTests
     private static IEnumerable<string> Violations(string root) =>
         Repository.FilesBelow(root)
             .Where(file => _text.Contains(Path.GetExtension(file)))
-            .SelectMany(file => In(file, File.ReadAllLines(Path.Combine(root, file))));
+            .SelectMany(file => InFile(file, File.ReadAllLines(Path.Combine(root, file))));
 
-    private static IEnumerable<string> In(string file, string[] lines)
+    private static IEnumerable<string> InFile(string file, string[] lines)
     {
         var builds = IsBuildFile(file);
         foreach (var (index, line) in lines.Index())
@@ -54,7 +54,7 @@ public sealed partial class MachineTraceTests
                 yield return $"{file}:{index + 1}: a path of one machine.";
             }
 
-            if (builds && Address().Matches(line).Any(address => !MayStand(address.Groups[1].Value)))
+            if (builds && Address().Matches(line).Any(address => !IsAllowed(address.Groups[1].Value)))
             {
                 yield return $"{file}:{index + 1}: an address in a build file; where packages come from is the "
                     + "machine's affair.";
@@ -67,7 +67,7 @@ public sealed partial class MachineTraceTests
         || Path.GetFileName(file) is "Dockerfile" or "global.json" or "packages.lock.json"
         || file.StartsWith(".ci/", StringComparison.Ordinal);
 
-    private static bool MayStand(string host) =>
+    private static bool IsAllowed(string host) =>
         host is "127.0.0.1" or "localhost" or "schemas.microsoft.com" or "www.w3.org";
 
     [GeneratedRegex(

@@ -11,14 +11,14 @@ public sealed class MessagesPageTests
 
     [Fact]
     public void The_page_lists_every_message_and_nothing_else() =>
-        Guard.Holds(Differences(Repository.Read(Page), [.. Messages.All.Select(Messages.NameOf)]));
+        Guard.Holds(Differences(Repository.Read(Page), [.. Messages.All.Select(Messages.GetName)]));
 
     [Fact]
     public void A_complete_page_passes() =>
         Assert.Empty(Differences("## Messages\n| `Orders.OrderPlaced` | x |\n| `Models.TrainModel` |", _messages));
 
     [Fact]
-    public void A_message_that_the_page_lacks_is_caught() =>
+    public void A_message_missing_from_the_page_is_caught() =>
         Assert.Contains(
             "| `Models.TrainModel` |",
             Assert.Single(Differences("## Messages\n| `Orders.OrderPlaced` |\nTrainModel", _messages)),

@@ -9,7 +9,7 @@ public sealed class ServiceSkeletonTests
     public void Every_service_has_the_same_skeleton() => Guard.Holds(Violations(Repository.Root));
 
     [Fact]
-    public void A_right_service_passes()
+    public void A_valid_service_passes()
     {
         using var tree = Planted();
         Assert.Empty(Violations(tree.Root));

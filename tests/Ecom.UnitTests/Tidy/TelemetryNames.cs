@@ -16,13 +16,13 @@ internal static class TelemetryNames
     public const string Spans = "Spans";
     public const string Metrics = "Metrics";
 
-    public static IReadOnlyList<TelemetryName> In(IReadOnlyCollection<SourceFile> files)
+    public static IReadOnlyList<TelemetryName> Find(IReadOnlyCollection<SourceFile> files)
     {
         var constants = files.SelectMany(Constants).ToLookup(constant => constant.Name, constant => constant.Value);
-        return [.. files.SelectMany(file => In(file, constants))];
+        return [.. files.SelectMany(file => Find(file, constants))];
     }
 
-    private static IEnumerable<TelemetryName> In(SourceFile file, ILookup<string, string> constants)
+    private static IEnumerable<TelemetryName> Find(SourceFile file, ILookup<string, string> constants)
     {
         foreach (var node in file.Syntax.DescendantNodes())
         {

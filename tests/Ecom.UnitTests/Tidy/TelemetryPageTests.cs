@@ -52,7 +52,7 @@ public sealed partial class TelemetryPageTests
     [InlineData("| `process planted` | x |", "## Spans", "`process planted`")]
     [InlineData("| `ecom.planted.assessments` | x |", "## Metrics", "`ecom.planted.assessments`")]
     [InlineData("| `ecom.planted.duration` | x |", "## Metrics", "`ecom.planted.duration`")]
-    public void A_name_that_the_page_lacks_is_caught_and_the_line_to_add_is_reported(
+    public void A_name_missing_from_the_page_is_caught_and_the_line_to_add_is_reported(
         string row, string section, string name)
     {
         Assert.Contains(row, Page, StringComparison.Ordinal);
@@ -63,7 +63,7 @@ public sealed partial class TelemetryPageTests
     }
 
     [Fact]
-    public void A_name_that_the_code_lacks_is_caught() =>
+    public void A_name_missing_from_the_code_is_caught() =>
         Assert.Contains(
             "ecom.planted.gone",
             Assert.Single(Check(Code, Page + "\n| `ecom.planted.gone` | x |")),
@@ -74,7 +74,7 @@ public sealed partial class TelemetryPageTests
 
     private static IEnumerable<string> Differences(string page, IReadOnlyCollection<SourceFile> files)
     {
-        var made = TelemetryNames.In(files);
+        var made = TelemetryNames.Find(files);
         foreach (var section in new[] { TelemetryNames.Sources, TelemetryNames.Spans, TelemetryNames.Metrics })
         {
             var listed = MarkdownTable.Names(page, section).Select(name => Hole().Replace(name, "{}")).ToHashSet();

@@ -1,22 +1,22 @@
 using Ecom.Algorithms.Recommendation;
 using Ecom.Testing;
-using Ecom.Training.Data;
+using Ecom.Training.Products;
 
 namespace Ecom.UnitTests.Training;
 
 public sealed class ColdProductTests
 {
-    private const int ProductsOfTaste = 12;
+    private const int ProductsPerTaste = 12;
 
     [Fact]
-    public async Task A_product_that_nobody_touched_is_recommended_to_those_who_buy_its_like()
+    public async Task A_product_without_interactions_is_recommended_to_buyers_of_similar_products()
     {
         CatalogueProduct[] catalogue =
         [
-            .. Enumerable.Range(0, 60).Select(product => Product($"p{product}", product / ProductsOfTaste)),
+            .. Enumerable.Range(0, 60).Select(product => Product($"p{product}", product / ProductsPerTaste)),
             Product("new-0", 0), Product("new-1", 1), Product("gone-0", 0) with { Active = false },
         ];
-        var (_, artefact) = await TrainingOf.RunAsync(
+        var (_, artefact) = await InProcessTraining.RunAsync(
             "blend",
             StubDataSource.With(PlantedTastes.ToBody(PlantedTastes.Lines())),
             new { searchSeconds = 1 },
@@ -24,14 +24,14 @@ public sealed class ColdProductTests
 
         var model = RecommenderFormat.Read(new MemoryStream(artefact));
         int[] bought = [.. Enumerable.Range(0, 8).Select(product => model.ItemIds.ToList().IndexOf($"p{product}"))];
-        var list = model.Recommend(bought, ProductsOfTaste, bought).Select(one => model.ItemIds[one.Item]).ToArray();
+        var list = model.Recommend(bought, ProductsPerTaste, bought).Select(one => model.ItemIds[one.Item]).ToArray();
         Assert.Contains("new-0", list);
         Assert.DoesNotContain("new-1", list);
         Assert.DoesNotContain("gone-0", model.ItemIds);
     }
 
     [Fact]
-    public void A_product_is_its_brand_the_levels_of_its_category_its_price_band_and_the_words_of_its_name()
+    public void Product_attributes_are_brand_category_levels_price_band_and_name_words()
     {
         var product = new CatalogueProduct
         {

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Ecom.Algorithms.Recommendation;
-using Ecom.FeatureStore.Storage;
 using Ecom.Features;
+using Ecom.FeatureStore.TrainingSets;
 using Ecom.Testing;
 
 namespace Ecom.UnitTests.Training;
@@ -15,27 +15,27 @@ public sealed class DislikeTests
     [InlineData(ShopEventKind.ProductReviewed, 3.0, 3)]
     [InlineData(ShopEventKind.ProductReviewed, 2.99, 0)]
     [InlineData(ShopEventKind.ProductReviewed, 1.0, 0)]
-    public void A_rating_below_3_counts_nothing(ShopEventKind kind, double? rating, double expected) =>
-        Assert.Equal(expected, InteractionHistory.WeightOf(kind, rating));
+    public void A_rating_below_3_has_zero_weight(ShopEventKind kind, double? rating, double expected) =>
+        Assert.Equal(expected, InteractionReader.GetWeight(kind, rating));
 
     [Theory]
     [InlineData("popularity", 5, 1, false)]
     [InlineData("popularity", 1, 5, true)]
     [InlineData("item-knn", 5, 1, false)]
     [InlineData("item-knn", 1, 5, true)]
-    public async Task A_product_is_learnt_by_the_newest_rating_of_those_who_bought_it(
+    public async Task Training_uses_the_newest_rating_of_each_buyer(
         string trainer, int first, int last, bool isLearnt)
     {
         var lines = Enumerable.Range(0, 60).SelectMany(customer => new[]
         {
             Line(customer, "good", "ProductBought", 5, 1),
             Line(customer, "rated", "ProductBought", 5, 2),
-            Line(customer, "rated", "ProductReviewed", WeightOf(first), 3),
-            Line(customer, "rated", "ProductReviewed", WeightOf(last), 4),
+            Line(customer, "rated", "ProductReviewed", GetWeight(first), 3),
+            Line(customer, "rated", "ProductReviewed", GetWeight(last), 4),
             Line(customer, $"late {customer % 7}", "ProductBought", 5, 50 + customer),
         });
 
-        var (_, artefact) = await TrainingOf.RunAsync(
+        var (_, artefact) = await InProcessTraining.RunAsync(
             trainer, StubDataSource.With(PlantedTastes.ToBody(lines)), new { testShare = 0.15 });
 
         var model = RecommenderFormat.Read(new MemoryStream(artefact));
@@ -44,7 +44,7 @@ public sealed class DislikeTests
         Assert.Equal(isLearnt, offered.Contains("rated"));
     }
 
-    private static double WeightOf(int rating) => InteractionHistory.WeightOf(ShopEventKind.ProductReviewed, rating);
+    private static double GetWeight(int rating) => InteractionReader.GetWeight(ShopEventKind.ProductReviewed, rating);
 
     private static string Line(int customer, string product, string kind, double weight, double day) =>
         JsonSerializer.Serialize(

@@ -11,7 +11,7 @@ public sealed class EventWeightTests
     [InlineData("blend")]
     public async Task Views_at_random_count_less_than_carts_of_the_customers_taste(string trainer)
     {
-        var (result, _) = await TrainingOf.RunAsync(trainer, Shop(), Small(trainer));
+        var (result, _) = await InProcessTraining.RunAsync(trainer, Shop(), Small(trainer));
 
         var weights = result.Settled!.EventWeights!;
         Assert.Equal(["cart", "purchase", "view"], weights.Keys.Order());
@@ -20,7 +20,7 @@ public sealed class EventWeightTests
     }
 
     [Fact]
-    public async Task What_was_only_looked_at_is_still_recommended_and_only_purchases_are_predicted()
+    public async Task Viewed_products_are_still_recommended_and_only_purchases_are_predicted()
     {
         // Everybody views the same product and then buys it. Nobody buys anything else twice.
         var lines = Enumerable.Range(0, 60).SelectMany(customer => new[]
@@ -29,7 +29,7 @@ public sealed class EventWeightTests
             Line(customer, customer % 3 == 0 ? "late" : $"q{customer}", "ProductBought", 5, 50 + customer),
         });
 
-        var (result, _) = await TrainingOf.RunAsync(
+        var (result, _) = await InProcessTraining.RunAsync(
             "popularity", StubDataSource.With(PlantedTastes.ToBody(lines)), new { testShare = 0.3 });
 
         Assert.True(result.Metrics["hitRate@10"] > 0.2, $"{result.Metrics["hitRate@10"]}");

@@ -2,8 +2,8 @@ using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Simulator;
 using Ecom.Training.Data;
-using Ecom.Training.Registry;
-using Ecom.Training.Runs;
+using Ecom.Training.Models;
+using Ecom.Training.Tasks;
 
 namespace Ecom.UnitTests.Training;
 
@@ -13,26 +13,26 @@ public sealed class FraudSpanTests
     [Fact]
     public async Task Spans_grow_until_they_have_enough_frauds()
     {
-        var (result, _) = await TrainingOf.RunAsync("fraud-trees", OneFraudPerDay(), new { trees = 5 });
+        var (result, _) = await InProcessTraining.RunAsync("fraud-trees", OneFraudPerDay(), new { trees = 5 });
 
         Assert.Equal((20, 20), (result.Metrics["frauds"], result.Metrics.GetValueOrDefault("testDays")));
         Assert.Equal(PlantedFraud.DayAt(70), result.DataSet.Cut!.Value, TimeSpan.FromHours(3));
     }
 
     [Fact]
-    public async Task A_span_with_enough_frauds_stays_as_it_is_given()
+    public async Task A_span_with_enough_frauds_is_unchanged()
     {
-        var (result, _) = await TrainingOf.RunAsync("fraud-trees", OneFraudPerDay(), new { trees = 5, testDays = 25 });
+        var (result, _) = await InProcessTraining.RunAsync("fraud-trees", OneFraudPerDay(), new { trees = 5, testDays = 25 });
 
         Assert.Equal((25, 25), (result.Metrics["frauds"], result.Metrics["testDays"]));
     }
 
     // A test span of 31 days would leave 49 frauds for fitting and calibration.
     [Fact]
-    public async Task A_span_stays_if_too_little_would_be_left()
+    public async Task A_span_does_not_grow_if_too_little_would_be_left()
     {
         var error = await Assert.ThrowsAsync<TrainingException>(
-            () => TrainingOf.RunAsync("fraud-trees", OneFraudPerDay(), new { minimumFrauds = 31 }));
+            () => InProcessTraining.RunAsync("fraud-trees", OneFraudPerDay(), new { minimumFrauds = 31 }));
 
         Assert.Contains("14 frauds are known among the 140 payments", error.Message, StringComparison.Ordinal);
         Assert.Contains("More days would leave too few to learn from", error.Message, StringComparison.Ordinal);
@@ -40,10 +40,10 @@ public sealed class FraudSpanTests
 
     // 35 frauds are known when the test begins. 20 days of calibration would leave 15 for fitting.
     [Fact]
-    public async Task The_days_of_calibration_stay_if_too_little_would_be_left()
+    public async Task The_calibration_span_does_not_grow_if_too_little_would_be_left()
     {
         var error = await Assert.ThrowsAsync<TrainingException>(
-            () => TrainingOf.RunAsync("fraud-trees", OneFraudPerDay(), new { testDays = 45 }));
+            () => InProcessTraining.RunAsync("fraud-trees", OneFraudPerDay(), new { testDays = 45 }));
 
         Assert.Contains("14 frauds among the 140 payments of the last 14", error.Message, StringComparison.Ordinal);
         Assert.Contains("More days would leave too few to learn from", error.Message, StringComparison.Ordinal);
@@ -53,10 +53,10 @@ public sealed class FraudSpanTests
     [Theory]
     [InlineData(95, 14, true)]
     [InlineData(20, 65, false)]
-    public async Task More_days_are_not_blamed_where_no_span_has_enough(int minimumFrauds, int testDays, bool isOfTest)
+    public async Task Span_length_is_not_blamed_when_no_span_has_enough(int minimumFrauds, int testDays, bool isOfTest)
     {
         var error = await Assert.ThrowsAsync<TrainingException>(
-            () => TrainingOf.RunAsync("fraud-trees", OneFraudPerDay(), new { minimumFrauds, testDays }));
+            () => InProcessTraining.RunAsync("fraud-trees", OneFraudPerDay(), new { minimumFrauds, testDays }));
 
         Assert.Equal(isOfTest, error.Message.Contains("would be measured on", StringComparison.Ordinal));
         Assert.Contains("No span of up to 365 days has enough", error.Message, StringComparison.Ordinal);
@@ -68,7 +68,7 @@ public sealed class FraudSpanTests
     {
         var shop = DemoShop(new DateTimeOffset(2026, 12, 26, 0, 0, 0, TimeSpan.Zero));
 
-        var (result, _) = await TrainingOf.RunAsync("fraud-trees", shop, DemoRun.Fraud.Options);
+        var (result, _) = await InProcessTraining.RunAsync("fraud-trees", shop, DemoRun.Fraud.Options);
 
         Assert.InRange(result.Metrics["frauds"], 10, 20);
     }
@@ -78,17 +78,17 @@ public sealed class FraudSpanTests
     {
         var (trees, fallback) = (DemoRun.Fraud, DemoRun.Fraud.Fallback!);
 
-        var (first, _) = await TrainingOf.RunAsync(trees.Trainer, OneFraudPerDay(days: 160), trees.Options);
-        var (second, _) = await TrainingOf.RunAsync(fallback.Trainer, OneFraudPerDay(days: 160), fallback.Options);
+        var (first, _) = await InProcessTraining.RunAsync(trees.Trainer, OneFraudPerDay(days: 160), trees.Options);
+        var (second, _) = await InProcessTraining.RunAsync(fallback.Trainer, OneFraudPerDay(days: 160), fallback.Options);
 
         Assert.Equal(first.Baselines[fallback.Trainer], second.Metrics);
-        var verdict = Gate.Decide(new GateCase
+        var result = Gate.Decide(new GateInput
         {
             Metric = "ap",
             Challenger = second.Metrics["ap"],
             Baselines = second.Baselines.ToDictionary(baseline => baseline.Key, baseline => baseline.Value["ap"]),
         });
-        Assert.True(verdict.Passed, verdict.Reason);
+        Assert.True(result.Passed, result.Reason);
     }
 
     // Only the times and labels come from the simulator.

@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Algorithms.Fraud;
 using Ecom.Training.Data;
-using Ecom.Training.Runs;
+using Ecom.Training.Tasks;
 
 namespace Ecom.UnitTests.Training;
 
@@ -15,9 +15,9 @@ public sealed class FraudTrainerTests
     private static readonly DateTimeOffset _cut = PlantedFraud.DayAt(66);
 
     [Fact]
-    public async Task Planted_frauds_are_found_better_than_by_rules_and_by_a_line()
+    public async Task Trees_find_planted_frauds_better_than_the_rules_and_a_linear_model()
     {
-        var (result, artefact) = await TrainingOf.RunAsync("fraud-trees", Planted(), _quick);
+        var (result, artefact) = await InProcessTraining.RunAsync("fraud-trees", Planted(), _quick);
 
         Assert.True(result.Metrics["ap"] > 0.7, $"{result.Metrics["ap"]}");
         Assert.True(result.Metrics["ap"] > 1.5 * result.Baselines["rules"]["ap"]);
@@ -37,23 +37,23 @@ public sealed class FraudTrainerTests
     }
 
     [Fact]
-    public async Task A_line_is_measured_against_the_rules_alone()
+    public async Task A_linear_model_is_measured_against_the_rules_alone()
     {
-        var (result, artefact) = await TrainingOf.RunAsync("fraud-logistic", Planted());
+        var (result, artefact) = await InProcessTraining.RunAsync("fraud-logistic", Planted());
 
         Assert.Equal("rules", Assert.Single(result.Baselines).Key);
         Assert.Equal(3, FraudModel.Read(new MemoryStream(artefact)).Names.Count);
     }
 
     [Fact]
-    public async Task Same_payments_and_seed_give_the_same_bytes_in_whatever_order_and_with_however_many_threads()
+    public async Task The_same_payments_and_seed_give_the_same_bytes_in_any_order_and_thread_count()
     {
         var payments = PlantedFraud.Payments();
         // Two payments at the same instant that differ only in their values.
         payments.Add(PlantedFraud.Payment(PlantedFraud.DayAt(5), 0.3, 0.3, card: 1));
         payments.Add(PlantedFraud.Payment(PlantedFraud.DayAt(5), 0.3, 0.4, card: 1));
-        var (first, bytes) = await TrainingOf.RunAsync("fraud-trees", PlantedFraud.Source(payments), _quick);
-        var (second, others) = await TrainingOf.RunAsync(
+        var (first, bytes) = await InProcessTraining.RunAsync("fraud-trees", PlantedFraud.Source(payments), _quick);
+        var (second, others) = await InProcessTraining.RunAsync(
             "fraud-trees", PlantedFraud.Source(Enumerable.Reverse(payments)), _quick, threads: 3);
 
         Assert.Equal(bytes, others);
@@ -61,13 +61,13 @@ public sealed class FraudTrainerTests
         Assert.Equal(first.Metrics, second.Metrics);
         Assert.Equal(first.Baselines["fraud-logistic"], second.Baselines["fraud-logistic"]);
 
-        var (_, seeded) = await TrainingOf.RunAsync(
+        var (_, seeded) = await InProcessTraining.RunAsync(
             "fraud-trees", PlantedFraud.Source(payments), new { trees = 40, leaves = 8, seed = 2 });
         Assert.NotEqual(bytes, seeded);
     }
 
     [Fact]
-    public async Task Labels_that_arrived_after_the_split_have_no_part_in_what_is_measured()
+    public async Task Labels_that_arrived_after_the_split_do_not_affect_the_measurement()
     {
         var before = await MeasureAsync(_ => { });
 
@@ -76,50 +76,50 @@ public sealed class FraudTrainerTests
         var after = await MeasureAsync(payments =>
         {
             LabelOldest(payments, _cut.AddDays(1));
-            payments.AddRange(ManyRefused(labelledAt: _cut.AddDays(1)));
+            payments.AddRange(ManyBlocked(labelledAt: _cut.AddDays(1)));
         });
         Assert.Equal(before, after);
 
         // As a negative control, the same changes before the split do affect it.
         Assert.NotEqual(before, await MeasureAsync(payments => LabelOldest(payments, _cut.AddDays(-1))));
         Assert.NotEqual(before, await MeasureAsync(payments =>
-            payments.AddRange(ManyRefused(labelledAt: _cut.AddDays(-1)))));
+            payments.AddRange(ManyBlocked(labelledAt: _cut.AddDays(-1)))));
     }
 
     [Fact]
-    public async Task The_champions_recipe_is_measured_on_the_same_days()
+    public async Task The_champion_configuration_is_measured_on_the_same_days()
     {
-        var recipe = new ChampionRecipe
+        var config = new ChampionConfig
         {
             Version = 1,
             Trainer = "fraud-logistic",
-            Options = TrainingOf.Json(new { }),
+            Options = InProcessTraining.Json(new { }),
         };
-        var (result, _) = await TrainingOf.RunAsync("fraud-trees", Planted(), _quick, recipe);
+        var (result, _) = await InProcessTraining.RunAsync("fraud-trees", Planted(), _quick, config);
         Assert.Equal(result.Baselines["fraud-logistic"], result.Champion);
 
-        var (same, _) = await TrainingOf.RunAsync(
+        var (same, _) = await InProcessTraining.RunAsync(
             "fraud-trees",
             Planted(),
             _quick,
-            recipe with { Trainer = "fraud-trees", Options = TrainingOf.Json(_quick) });
+            config with { Trainer = "fraud-trees", Options = InProcessTraining.Json(_quick) });
         Assert.Equal(same.Metrics, same.Champion);
     }
 
     [Fact]
-    public async Task Too_few_frauds_are_said_with_their_numbers()
+    public async Task Too_few_frauds_are_reported_with_their_counts()
     {
         var payments = PlantedFraud.Payments();
         var all = payments.Count(payment => payment["labels"]!.AsArray().Count > 0);
-        var held = payments.Count(payment => PlantedFraud.AtOf(payment) >= _cut
-            && PlantedFraud.AtOf(payment) < PlantedFraud.DayAt(80) && payment["labels"]!.AsArray().Count > 0);
+        var held = payments.Count(payment => PlantedFraud.GetTime(payment) >= _cut
+            && PlantedFraud.GetTime(payment) < PlantedFraud.DayAt(80) && payment["labels"]!.AsArray().Count > 0);
 
         var test = await FailAsync(PlantedFraud.Source(payments), new { minimumFrauds = 500 });
         Assert.StartsWith($"{held} frauds are known among the ", test, StringComparison.Ordinal);
         Assert.Contains("at least 500 are needed", test, StringComparison.Ordinal);
         Assert.Contains($"{all} are known as fraud", test, StringComparison.Ordinal);
 
-        var young = payments.Where(payment => PlantedFraud.AtOf(payment) >= PlantedFraud.DayAt(60));
+        var young = payments.Where(payment => PlantedFraud.GetTime(payment) >= PlantedFraud.DayAt(60));
         var fit = await FailAsync(PlantedFraud.Source(young), null);
         Assert.StartsWith(
             "Too little was known for fraud-trees on 2026-03-07: 0 frauds", fit, StringComparison.Ordinal);
@@ -129,15 +129,15 @@ public sealed class FraudTrainerTests
     }
 
     [Fact]
-    public async Task The_maturity_of_labels_is_the_fraud_services_unless_it_is_given()
+    public async Task Label_maturity_defaults_to_that_of_the_fraud_service()
     {
-        var (result, _) = await TrainingOf.RunAsync(
+        var (result, _) = await InProcessTraining.RunAsync(
             "fraud-trees", Planted(), new { trees = 5, labelMaturityDays = 20, testDays = 7 });
         Assert.Equal(PlantedFraud.DayAt(63), result.DataSet.Cut!.Value, TimeSpan.FromHours(1));
     }
 
     [Fact]
-    public async Task Lines_that_are_no_history_of_payments_are_refused()
+    public async Task Lines_that_are_not_a_payment_history_are_rejected()
     {
         Assert.Contains(
             "does not begin with the names",
@@ -151,7 +151,7 @@ public sealed class FraudTrainerTests
             StringComparison.Ordinal);
         Assert.StartsWith(
             "The fraud service cannot be reached",
-            await FailAsync(StubDataSource.Away(DataFeed.Payments), null),
+            await FailAsync(StubDataSource.Unavailable(DataFeed.Payments), null),
             StringComparison.Ordinal);
         Assert.StartsWith(
             "The fraud service refused this service's key for v1/history/payments",
@@ -160,22 +160,22 @@ public sealed class FraudTrainerTests
     }
 
     [Fact]
-    public async Task A_run_says_what_it_takes_and_one_that_does_not_fit_is_refused()
+    public async Task A_run_reports_its_resource_needs_and_is_rejected_if_it_does_not_fit()
     {
         using var reports = new MemoryStream();
-        await TrainingOf.RunAsync("fraud-trees", Planted(), _quick, reports: reports);
+        await InProcessTraining.RunAsync("fraud-trees", Planted(), _quick, reports: reports);
         var lines = System.Text.Encoding.UTF8.GetString(reports.ToArray()).Split('\n');
         Assert.Contains(lines, line => line.Contains("\"fraud-trees\"", StringComparison.Ordinal)
             && line.Contains("predictions", StringComparison.Ordinal));
         Assert.Contains(lines, line => line.Contains("fitting fraud-trees as of 2026-03-07", StringComparison.Ordinal));
 
         var error = await Assert.ThrowsAsync<TrainingException>(
-            () => TrainingOf.RunAsync("fraud-trees", Planted(), _quick, memoryLimitMegabytes: 1));
+            () => InProcessTraining.RunAsync("fraud-trees", Planted(), _quick, memoryLimitMegabytes: 1));
         Assert.Contains("Training:MemoryLimitMegabytes", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task New_rows_are_counted_without_the_head()
+    public async Task New_rows_are_counted_without_the_header()
     {
         var source = PlantedFraud.Source(PlantedFraud.Payments().Take(7));
         Assert.Equal(7, await source.CountAsync(PlantedFraud.Start, 100, default));
@@ -193,7 +193,7 @@ public sealed class FraudTrainerTests
         }
     }
 
-    private static IEnumerable<JsonObject> ManyRefused(DateTimeOffset labelledAt)
+    private static IEnumerable<JsonObject> ManyBlocked(DateTimeOffset labelledAt)
     {
         for (var at = 0; at < 50; at++)
         {
@@ -207,14 +207,14 @@ public sealed class FraudTrainerTests
     {
         var payments = PlantedFraud.Payments();
         change(payments);
-        var (result, _) = await TrainingOf.RunAsync("fraud-trees", PlantedFraud.Source(payments), _quick);
+        var (result, _) = await InProcessTraining.RunAsync("fraud-trees", PlantedFraud.Source(payments), _quick);
         return JsonSerializer.Serialize(new { result.Metrics, result.Baselines });
     }
 
     private static async Task<string> FailAsync(DataSource source, object? options)
     {
         var error = await Assert.ThrowsAsync<TrainingException>(
-            () => TrainingOf.RunAsync("fraud-trees", source, options));
+            () => InProcessTraining.RunAsync("fraud-trees", source, options));
         return error.Message;
     }
 }

@@ -1,18 +1,18 @@
 using Ecom.Algorithms.Evaluation;
-using Ecom.Training.Registry;
+using Ecom.Training.Models;
 
 namespace Ecom.UnitTests.Training;
 
 public sealed class GateTests
 {
-    private static readonly GateCase _first = new()
+    private static readonly GateInput _first = new()
     {
         Metric = "ndcg@10",
         Challenger = 0.2,
         Baselines = new Dictionary<string, double> { ["popularity"] = 0.1 },
     };
 
-    private static readonly GateCase _second = _first with { ChampionVersion = 3, Champion = 0.15 };
+    private static readonly GateInput _second = _first with { ChampionVersion = 3, Champion = 0.15 };
 
     [Fact]
     public void The_first_version_passes_when_it_is_no_worse_than_the_baseline()
@@ -32,14 +32,14 @@ public sealed class GateTests
     }
 
     [Fact]
-    public void A_gain_below_the_minimum_is_none()
+    public void A_gain_below_the_minimum_does_not_count()
     {
         Assert.True(Gate.Decide(_second with { MinimumGain = 0.04 }).Passed);
         AssertFails(_second with { MinimumGain = 0.06 }, "does not beat champion 3");
     }
 
     [Fact]
-    public void A_gain_that_may_be_chance_is_none()
+    public void A_gain_that_may_be_chance_does_not_count()
     {
         Assert.True(Gate.Decide(_second with { Gain = new ConfidenceInterval(0.05, 0.01, 0.09) }).Passed);
         AssertFails(
@@ -47,18 +47,18 @@ public sealed class GateTests
     }
 
     [Fact]
-    public void The_champions_recipe_does_not_pass_when_it_has_collapsed()
+    public void The_champion_configuration_does_not_pass_when_its_quality_has_collapsed()
     {
-        var refit = _second with { SameRecipe = true, ChampionThen = 0.24, Tolerance = 0.2 };
+        var refit = _second with { SameConfig = true, ChampionOriginal = 0.24, Tolerance = 0.2 };
         Assert.True(Gate.Decide(refit).Passed);
         AssertFails(
-            refit with { ChampionThen = 0.26 }, "does much worse on newer data: ndcg@10 0.2000 where it had 0.2600");
+            refit with { ChampionOriginal = 0.26 }, "does much worse on newer data: ndcg@10 0.2000 where it had 0.2600");
     }
 
     [Fact]
-    public void The_champions_recipe_on_newer_data_passes_without_gain_unless_nothing_changed()
+    public void The_champion_configuration_on_newer_data_passes_without_gain_unless_nothing_changed()
     {
-        var refit = _second with { Champion = 0.2, SameRecipe = true };
+        var refit = _second with { Champion = 0.2, SameConfig = true };
         Assert.True(Gate.Decide(refit).Passed);
         AssertFails(refit with { SameArtefact = true }, "nothing to promote");
         AssertFails(refit with { Challenger = 0.05, Champion = 0.05 }, "below baseline");
@@ -71,10 +71,10 @@ public sealed class GateTests
     [Fact]
     public void Not_a_number_never_passes() => AssertFails(_first with { Challenger = double.NaN }, "not a number");
 
-    private static void AssertFails(GateCase one, string because)
+    private static void AssertFails(GateInput one, string because)
     {
-        var verdict = Gate.Decide(one);
-        Assert.False(verdict.Passed);
-        Assert.Contains(because, verdict.Reason, StringComparison.Ordinal);
+        var result = Gate.Decide(one);
+        Assert.False(result.Passed);
+        Assert.Contains(because, result.Reason, StringComparison.Ordinal);
     }
 }

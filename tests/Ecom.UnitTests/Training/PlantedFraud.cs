@@ -13,12 +13,12 @@ namespace Ecom.UnitTests.Training;
 internal static class PlantedFraud
 {
     public const int MaturityDays = 10;
-    private const int ADay = 40;
+    private const int PerDay = 40;
     private const int Days = 90;
 
     public static readonly DateTimeOffset Start = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    public static JsonObject Head() => new()
+    public static JsonObject Header() => new()
     {
         ["names"] = new JsonArray("first", "second", "known_frauds"),
         ["unlabelled"] = new JsonArray("first", "second"),
@@ -30,12 +30,12 @@ internal static class PlantedFraud
     {
         var random = new Random(7);
         var payments = new List<JsonObject>();
-        for (var at = 0; at < Days * ADay; at++)
+        for (var at = 0; at < Days * PerDay; at++)
         {
             var (first, second) = (random.NextDouble(), random.NextDouble());
             var odd = (first > 0.75 && second > 0.75) || (first < 0.25 && second < 0.25);
             var isFraud = random.NextDouble() < (odd ? 0.8 : 0.01);
-            var (day, delay) = (at / (double)ADay, 2 + (6 * random.NextDouble()));
+            var (day, delay) = (at / (double)PerDay, 2 + (6 * random.NextDouble()));
             var payment = Payment(DayAt(day), first, second, random.Next(300));
             payments.Add(isFraud && day + delay < Days ? Labelled(payment, DayAt(day + delay), fraud: true) : payment);
         }
@@ -62,9 +62,9 @@ internal static class PlantedFraud
 
     public static DateTimeOffset DayAt(double day) => Start.AddDays(day);
 
-    public static DateTimeOffset AtOf(JsonObject payment) => payment["at"]!.GetValue<DateTimeOffset>();
+    public static DateTimeOffset GetTime(JsonObject payment) => payment["at"]!.GetValue<DateTimeOffset>();
 
-    public static DataSource Source(IEnumerable<JsonObject> payments) => Lines([Head(), .. payments]);
+    public static DataSource Source(IEnumerable<JsonObject> payments) => Lines([Header(), .. payments]);
 
     public static DataSource Lines(params IEnumerable<JsonObject> lines) => StubDataSource.With(
         Encoding.UTF8.GetBytes(string.Join('\n', lines.Select(line => line.ToJsonString(JsonSerializerOptions.Web)))),

@@ -14,10 +14,10 @@ public sealed class PurchasesTrainerTests
     public async Task Visits_are_learnt_from_as_well_as_orders()
     {
         var (orders, visits) = Shop();
-        var (alone, plain) = await TrainingOf.RunAsync("purchases", StubDataSource.With(orders, "visits", []));
-        var (both, artefact) = await TrainingOf.RunAsync("purchases", StubDataSource.With(orders, "visits", visits));
+        var (alone, plain) = await InProcessTraining.RunAsync("purchases", StubDataSource.With(orders, "visits", []));
+        var (both, artefact) = await InProcessTraining.RunAsync("purchases", StubDataSource.With(orders, "visits", visits));
 
-        Assert.Equal(CustomerRow.OfOrders, PurchaseModels.Read(new MemoryStream(plain)).Soon.Width);
+        Assert.Equal(CustomerRow.OrderFeatureCount, PurchaseModels.Read(new MemoryStream(plain)).Soon.Width);
         Assert.Equal(CustomerRow.Names.Count, PurchaseModels.Read(new MemoryStream(artefact)).Soon.Width);
         Assert.True(
             both.Metrics["auc"] > alone.Metrics["auc"] + 0.1, $"{both.Metrics["auc"]}, alone {alone.Metrics["auc"]}");

@@ -1,5 +1,5 @@
 using Ecom.Training;
-using Ecom.Training.Registry;
+using Ecom.Training.Monitoring;
 
 namespace Ecom.UnitTests.Training;
 
@@ -8,7 +8,7 @@ public sealed class QualityCheckTests
     private static readonly Dictionary<string, double> _none = [];
 
     [Fact]
-    public void A_metric_without_floor_and_past_is_not_judged() =>
+    public void A_metric_without_floor_or_history_is_not_evaluated() =>
         Assert.Empty(QualityCheck.Find(Measured("clickThroughRate", 0), _none, new TrainingOptions()));
 
     [Theory]
@@ -31,7 +31,7 @@ public sealed class QualityCheckTests
     }
 
     [Fact]
-    public void A_floor_goes_before_the_past()
+    public void A_floor_takes_precedence_over_history()
     {
         var options = new TrainingOptions { QualityFloors = Measured("clickThroughRate", 0.05) };
         var past = Measured("clickThroughRate", 0.2);

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Ecom.Algorithms.Recommendation;
 using Ecom.Testing;
 using Ecom.Training.Data;
-using Ecom.Training.Runs;
+using Ecom.Training.Tasks;
 
 namespace Ecom.UnitTests.Training;
 
@@ -11,9 +11,9 @@ public sealed class RatingsTrainerTests
     private const int Products = 40;
 
     [Fact]
-    public async Task Where_tastes_differ_vectors_predict_better_than_biases_and_these_better_than_the_mean()
+    public async Task When_tastes_differ_factors_beat_biases_and_biases_beat_the_mean()
     {
-        var (result, artefact) = await TrainingOf.RunAsync("ratings", Shop(customers: 150), new { factors = 8 });
+        var (result, artefact) = await InProcessTraining.RunAsync("ratings", Shop(customers: 150), new { factors = 8 });
 
         var (own, biases, mean) = (result.Metrics, result.Baselines["biases"], result.Baselines["global-mean"]);
         Assert.True(
@@ -27,31 +27,31 @@ public sealed class RatingsTrainerTests
         (string, float)[] even = [("p0", 5), ("p1", 1), ("p2", 5), ("p3", 1), ("p4", 5), ("p5", 1)];
         Assert.True(model.Predict(even, "p10") > 1 + model.Predict(even, "p11"));
         Assert.InRange(model.Predict([], "nobody rated it"), 2.5, 3.5);
-        Assert.False(model.Knows("nobody rated it"));
+        Assert.False(model.Contains("nobody rated it"));
     }
 
     [Fact]
-    public async Task Same_ratings_give_the_same_bytes_and_too_few_are_refused()
+    public async Task Same_ratings_give_the_same_bytes_and_too_few_are_rejected()
     {
-        var (_, first) = await TrainingOf.RunAsync("ratings", Shop(customers: 20), new { factors = 4 });
-        var (_, second) = await TrainingOf.RunAsync("ratings", Shop(customers: 20), new { factors = 4 });
+        var (_, first) = await InProcessTraining.RunAsync("ratings", Shop(customers: 20), new { factors = 4 });
+        var (_, second) = await InProcessTraining.RunAsync("ratings", Shop(customers: 20), new { factors = 4 });
         Assert.Equal(first, second);
 
-        var refused = await Assert.ThrowsAsync<TrainingException>(
-            () => TrainingOf.RunAsync("ratings", Shop(customers: 2)));
-        Assert.StartsWith("Only 40 ratings, at least 100", refused.Message, StringComparison.Ordinal);
+        var rejected = await Assert.ThrowsAsync<TrainingException>(
+            () => InProcessTraining.RunAsync("ratings", Shop(customers: 2)));
+        Assert.StartsWith("Only 40 ratings, at least 100", rejected.Message, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData(0, true)]
     [InlineData(8, false)]
-    public async Task A_gain_over_the_champion_is_certain_where_vectors_help_and_not_over_the_same_recipe(
+    public async Task A_gain_over_the_champion_is_significant_only_where_factors_help(
         int factors, bool isCertain)
     {
-        var options = TrainingOf.Json(new { factors });
-        var champion = new ChampionRecipe { Version = 4, Trainer = "ratings", Options = options };
+        var options = InProcessTraining.Json(new { factors });
+        var champion = new ChampionConfig { Version = 4, Trainer = "ratings", Options = options };
 
-        var (result, _) = await TrainingOf.RunAsync("ratings", Shop(customers: 150), new { factors = 8 }, champion);
+        var (result, _) = await InProcessTraining.RunAsync("ratings", Shop(customers: 150), new { factors = 8 }, champion);
 
         var gain = result.Gain!.Value;
         Assert.Equal(result.Metrics["r2"] - result.Champion!["r2"], gain.Mean, 1e-9);
@@ -70,7 +70,7 @@ public sealed class RatingsTrainerTests
                 {
                     customerId = $"c{customer}",
                     productId = $"p{product}",
-                    rating = RatingOf(customer, product) + (random.Next(2) / 2.0),
+                    rating = GetRating(customer, product) + (random.Next(2) / 2.0),
                     at = PlantedTastes.Start.AddDays(100 * random.NextDouble()),
                 },
                 JsonSerializerOptions.Web));
@@ -79,6 +79,6 @@ public sealed class RatingsTrainerTests
     }
 
     // Two tastes, and customers who are more or less strict.
-    private static double RatingOf(int customer, int product) =>
+    private static double GetRating(int customer, int product) =>
         (product % 2 == customer % 2 ? 4.5 : 3) - (customer % 3 * 0.9);
 }

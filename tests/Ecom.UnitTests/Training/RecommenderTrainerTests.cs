@@ -5,8 +5,7 @@ using Ecom.Algorithms.Recommendation;
 using Ecom.Algorithms.Recommendation.Tuning;
 using Ecom.Testing;
 using Ecom.Training.Data;
-using Ecom.Training.Runs;
-using Ecom.Training.Trainers;
+using Ecom.Training.Tasks;
 
 namespace Ecom.UnitTests.Training;
 
@@ -27,7 +26,7 @@ public sealed class RecommenderTrainerTests
     [InlineData("blend")]
     public async Task A_personal_trainer_beats_popularity_where_tastes_are_planted(string trainer)
     {
-        var (result, _) = await TrainingOf.RunAsync(trainer, Planted(), Small(trainer));
+        var (result, _) = await InProcessTraining.RunAsync(trainer, Planted(), Small(trainer));
 
         var popularity = result.Baselines["popularity"];
         Assert.True(result.Metrics["ndcg@10"] > 2 * popularity["ndcg@10"]);
@@ -38,7 +37,7 @@ public sealed class RecommenderTrainerTests
     [Fact]
     public async Task The_blend_is_measured_next_to_popularity_and_item_neighbours()
     {
-        var (result, artefact) = await TrainingOf.RunAsync("blend", Planted(), Small("blend"));
+        var (result, artefact) = await InProcessTraining.RunAsync("blend", Planted(), Small("blend"));
 
         Assert.Equal(["item-knn", "popularity"], result.Baselines.Keys.Order());
         Assert.Equal("blend", RecommenderFormat.Read(new MemoryStream(artefact)).Kind);
@@ -53,9 +52,9 @@ public sealed class RecommenderTrainerTests
     {
         var lines = PlantedTastes.Lines();
         var options = Small(trainer);
-        var (first, bytes) = await TrainingOf.RunAsync(
+        var (first, bytes) = await InProcessTraining.RunAsync(
             trainer, StubDataSource.With(PlantedTastes.ToBody(lines)), options);
-        var (second, bytesOfReversed) = await TrainingOf.RunAsync(
+        var (second, bytesOfReversed) = await InProcessTraining.RunAsync(
             trainer, StubDataSource.With(PlantedTastes.ToBody(lines.Reverse())), options, threads: 2);
 
         Assert.Equal(bytes, bytesOfReversed);
@@ -66,8 +65,8 @@ public sealed class RecommenderTrainerTests
     [Fact]
     public async Task Another_seed_gives_other_vectors()
     {
-        var (_, first) = await TrainingOf.RunAsync("als", Planted(), new { factors = 8, iterations = 2, seed = 1 });
-        var (_, second) = await TrainingOf.RunAsync("als", Planted(), new { factors = 8, iterations = 2, seed = 2 });
+        var (_, first) = await InProcessTraining.RunAsync("als", Planted(), new { factors = 8, iterations = 2, seed = 1 });
+        var (_, second) = await InProcessTraining.RunAsync("als", Planted(), new { factors = 8, iterations = 2, seed = 2 });
         Assert.NotEqual(first, second);
     }
 
@@ -75,7 +74,7 @@ public sealed class RecommenderTrainerTests
     public async Task The_artefact_is_fitted_on_everything_and_can_be_read()
     {
         var late = PlantedTastes.Lines().Append(Line("c1", "only-at-the-end", PlantedTastes.Start.AddDays(90)));
-        var (result, artefact) = await TrainingOf.RunAsync(
+        var (result, artefact) = await InProcessTraining.RunAsync(
             "item-knn", StubDataSource.With(PlantedTastes.ToBody(late)));
 
         var model = RecommenderFormat.Read(new MemoryStream(artefact));
@@ -84,49 +83,49 @@ public sealed class RecommenderTrainerTests
     }
 
     [Fact]
-    public async Task The_champion_is_measured_by_its_recipe_on_the_same_split()
+    public async Task The_champion_is_measured_with_its_configuration_on_the_same_split()
     {
-        var options = TrainingOf.Json(new { neighbours = 5 });
-        var champion = new ChampionRecipe { Version = 4, Trainer = "item-knn", Options = options };
-        var (challenger, _) = await TrainingOf.RunAsync("als", Planted(), _smallAls, champion);
-        var (alone, _) = await TrainingOf.RunAsync("item-knn", Planted(), new { neighbours = 5 });
+        var options = InProcessTraining.Json(new { neighbours = 5 });
+        var champion = new ChampionConfig { Version = 4, Trainer = "item-knn", Options = options };
+        var (challenger, _) = await InProcessTraining.RunAsync("als", Planted(), _smallAls, champion);
+        var (alone, _) = await InProcessTraining.RunAsync("item-knn", Planted(), new { neighbours = 5 });
 
         Assert.Equal(alone.Metrics, challenger.Champion);
     }
 
     [Fact]
-    public async Task A_champion_blend_is_fitted_from_what_it_settled_on_and_not_searched_for_again()
+    public async Task A_champion_blend_is_refitted_from_its_tuned_configuration_without_a_new_search()
     {
         // No search on this data would select a single member.
-        var settled = new SettledRecipe
+        var settled = new TunedConfig
         {
             Blend = new TunedBlend
             {
-                Members = [new Recipe("item-knn", new Dictionary<string, double> { ["neighbours"] = 5 })],
+                Members = [new MethodConfig("item-knn", new Dictionary<string, double> { ["neighbours"] = 5 })],
                 Weights = [1],
                 Recency = 1,
                 Ndcg = 0.5,
                 Single = [],
             },
         };
-        var champion = new ChampionRecipe
+        var champion = new ChampionConfig
         {
-            Version = 4, Trainer = "blend", Options = TrainingOf.Json(new { searchSeconds = 30 }),
-            Settled = TrainingOf.Json(settled).Deserialize<SettledRecipe>(JsonSerializerOptions.Web),
+            Version = 4, Trainer = "blend", Options = InProcessTraining.Json(new { searchSeconds = 30 }),
+            Settled = InProcessTraining.Json(settled).Deserialize<TunedConfig>(JsonSerializerOptions.Web),
         };
-        var (alone, _) = await TrainingOf.RunAsync("item-knn", Planted(), new { neighbours = 5 });
+        var (alone, _) = await InProcessTraining.RunAsync("item-knn", Planted(), new { neighbours = 5 });
 
-        var (challenger, _) = await TrainingOf.RunAsync("als", Planted(), _smallAls, champion);
+        var (challenger, _) = await InProcessTraining.RunAsync("als", Planted(), _smallAls, champion);
 
         Assert.Equal(alone.Metrics["ndcg@10"], challenger.Champion!["ndcg@10"]);
     }
 
     [Fact]
-    public async Task What_a_blend_settles_on_comes_with_its_result_and_survives_json()
+    public async Task The_tuned_configuration_of_a_blend_is_in_its_result_and_survives_json()
     {
-        var (result, artefact) = await TrainingOf.RunAsync("blend", Planted(), Small("blend"));
+        var (result, artefact) = await InProcessTraining.RunAsync("blend", Planted(), Small("blend"));
 
-        var read = TrainingOf.Json(result.Settled!).Deserialize<SettledRecipe>(JsonSerializerOptions.Web)!.Blend!;
+        var read = InProcessTraining.Json(result.Settled!).Deserialize<TunedConfig>(JsonSerializerOptions.Web)!.Blend!;
         var blend = Assert.IsType<Blend>(RecommenderFormat.Read(new MemoryStream(artefact)));
         Assert.Equal(blend.Weights, read.Weights);
         Assert.Equal(blend.Members.Select(member => member.Kind), read.Members.Select(member => member.Kind));
@@ -144,17 +143,17 @@ public sealed class RecommenderTrainerTests
 
         async Task<string> FirstAsync(object options)
         {
-            var (_, artefact) = await TrainingOf.RunAsync("popularity", StubDataSource.With(body), options);
+            var (_, artefact) = await InProcessTraining.RunAsync("popularity", StubDataSource.With(body), options);
             var model = RecommenderFormat.Read(new MemoryStream(artefact));
             return model.ItemIds[model.Recommend(History.Empty, 1, [])[0].Item];
         }
     }
 
     [Fact]
-    public async Task Time_and_memory_of_what_is_fitted_are_reported_before_it_is()
+    public async Task Time_and_memory_estimates_are_reported_before_fitting()
     {
         using var reports = new MemoryStream();
-        await TrainingOf.RunAsync("als", Planted(), _smallAls, reports: reports);
+        await InProcessTraining.RunAsync("als", Planted(), _smallAls, reports: reports);
 
         var lines = Encoding.UTF8.GetString(reports.ToArray()).Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => JsonSerializer.Deserialize<TrainingReport>(line, JsonSerializerOptions.Web)!).ToList();
@@ -168,10 +167,10 @@ public sealed class RecommenderTrainerTests
     [Theory]
     [InlineData("als")]
     [InlineData("blend")]
-    public async Task What_would_not_fit_into_memory_is_refused_and_says_what_to_do(string trainer)
+    public async Task A_model_that_would_not_fit_in_memory_is_rejected_with_advice(string trainer)
     {
         var error = await Assert.ThrowsAsync<TrainingException>(
-            () => TrainingOf.RunAsync(trainer, Planted(), memoryLimitMegabytes: 1));
+            () => InProcessTraining.RunAsync(trainer, Planted(), memoryLimitMegabytes: 1));
 
         Assert.Contains($"{trainer} would take about", error.Message, StringComparison.Ordinal);
         Assert.Contains("Training:MemoryLimitMegabytes", error.Message, StringComparison.Ordinal);
@@ -182,7 +181,7 @@ public sealed class RecommenderTrainerTests
     public async Task Too_few_interactions_fail_and_say_what_to_do()
     {
         var few = StubDataSource.With(PlantedTastes.ToBody(PlantedTastes.Lines().Take(99)));
-        var error = await Assert.ThrowsAsync<TrainingException>(() => TrainingOf.RunAsync("als", few));
+        var error = await Assert.ThrowsAsync<TrainingException>(() => InProcessTraining.RunAsync("als", few));
         Assert.Contains("Only 99 interactions, at least 100", error.Message, StringComparison.Ordinal);
         Assert.Contains("Import a history", error.Message, StringComparison.Ordinal);
     }
@@ -191,26 +190,26 @@ public sealed class RecommenderTrainerTests
     public async Task No_interactions_and_nothing_to_measure_on_fail_with_their_reasons()
     {
         var none = await Assert.ThrowsAsync<TrainingException>(
-            () => TrainingOf.RunAsync("popularity", StubDataSource.With([])));
+            () => InProcessTraining.RunAsync("popularity", StubDataSource.With([])));
         Assert.Contains("no interactions yet", none.Message, StringComparison.Ordinal);
 
         var strangers = Enumerable.Range(0, 200).Select(at => Line($"c{at}", "p", PlantedTastes.Start.AddHours(at)));
-        var nobody = await Assert.ThrowsAsync<TrainingException>(() => TrainingOf.RunAsync(
+        var nobody = await Assert.ThrowsAsync<TrainingException>(() => InProcessTraining.RunAsync(
             "popularity", StubDataSource.With(PlantedTastes.ToBody(strangers))));
         Assert.Contains("Nothing to measure on", nobody.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_feature_store_that_is_away_refuses_or_sends_rubbish_fails_with_its_reason()
+    public async Task An_unavailable_rejecting_or_malformed_feature_store_fails_with_its_reason()
     {
-        Assert.Contains("cannot be reached at http://features.test/", await ErrorAsync(StubDataSource.Away()));
+        Assert.Contains("cannot be reached at http://features.test/", await ErrorAsync(StubDataSource.Unavailable()));
         Assert.Contains("key", await ErrorAsync(StubDataSource.With(HttpStatusCode.Forbidden)));
         Assert.Contains("503", await ErrorAsync(StubDataSource.With(HttpStatusCode.ServiceUnavailable)));
         var rubbish = Encoding.UTF8.GetBytes(Line("c", "p", PlantedTastes.Start) + "\n{\"customerId\":\"c\"");
         Assert.Contains("cannot be read", await ErrorAsync(StubDataSource.With(rubbish)));
 
         static async Task<string> ErrorAsync(DataSource store) =>
-            (await Assert.ThrowsAsync<TrainingException>(() => TrainingOf.RunAsync("popularity", store))).Message;
+            (await Assert.ThrowsAsync<TrainingException>(() => InProcessTraining.RunAsync("popularity", store))).Message;
     }
 
     private static DataSource Planted() =>

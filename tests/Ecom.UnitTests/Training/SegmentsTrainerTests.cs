@@ -2,7 +2,7 @@ using System.Text.Json;
 using Ecom.Algorithms.Segmentation;
 using Ecom.Testing;
 using Ecom.Training.Data;
-using Ecom.Training.Runs;
+using Ecom.Training.Tasks;
 using Ecom.Training.Trainers;
 
 namespace Ecom.UnitTests.Training;
@@ -14,7 +14,7 @@ public sealed class SegmentsTrainerTests
     [Fact]
     public async Task Planted_kinds_of_customers_are_found_and_beat_cuts_by_spend()
     {
-        var (result, artefact) = await TrainingOf.RunAsync("segments", Store(Orders()), _quick);
+        var (result, artefact) = await InProcessTraining.RunAsync("segments", Store(Orders()), _quick);
 
         Assert.Equal(3, result.Metrics["segments"]);
         Assert.True(result.Metrics["silhouette"] > 0.6);
@@ -28,8 +28,8 @@ public sealed class SegmentsTrainerTests
     [Fact]
     public async Task Same_data_and_seed_give_the_same_bytes_in_whatever_order_rows_come()
     {
-        var (first, bytes) = await TrainingOf.RunAsync("segments", Store(Orders()), _quick);
-        var (second, others) = await TrainingOf.RunAsync("segments", Store(Orders().Reverse()), _quick, threads: 2);
+        var (first, bytes) = await InProcessTraining.RunAsync("segments", Store(Orders()), _quick);
+        var (second, others) = await InProcessTraining.RunAsync("segments", Store(Orders().Reverse()), _quick, threads: 2);
         Assert.Equal(bytes, others);
         Assert.Equal(first.DataSet, second.DataSet);
         Assert.Equal(first.Metrics, second.Metrics);
@@ -41,26 +41,26 @@ public sealed class SegmentsTrainerTests
         var more = Orders()
             .Append(Order("x", "c0", 5, 1_000_000, cancelled: true))
             .Append("""{"orderId":"y","at":"2026-01-03T00:00:00Z","amount":1,"cancelled":false}""");
-        var (_, with) = await TrainingOf.RunAsync("segments", Store(more), _quick);
-        var (_, without) = await TrainingOf.RunAsync("segments", Store(Orders()), _quick);
+        var (_, with) = await InProcessTraining.RunAsync("segments", Store(more), _quick);
+        var (_, without) = await InProcessTraining.RunAsync("segments", Store(Orders()), _quick);
         Assert.Equal(without, with);
     }
 
     [Fact]
-    public async Task What_was_sent_back_does_not_count_nor_does_whoever_kept_nothing()
+    public async Task Refunded_amounts_and_fully_refunded_customers_do_not_count()
     {
         var more = Orders(refunded: 500).Append(Order("x", "nobody", 5, 1_000, refunded: 1_000));
-        var (_, with) = await TrainingOf.RunAsync("segments", Store(more), _quick);
-        var (_, without) = await TrainingOf.RunAsync("segments", Store(Orders()), _quick);
+        var (_, with) = await InProcessTraining.RunAsync("segments", Store(more), _quick);
+        var (_, without) = await InProcessTraining.RunAsync("segments", Store(Orders()), _quick);
         Assert.Equal(without, with);
     }
 
     [Fact]
-    public async Task The_champions_recipe_is_measured_on_the_same_customers()
+    public async Task The_champion_configuration_is_measured_on_the_same_customers()
     {
-        var options = TrainingOf.Json(new { fewest = 5, most = 5 });
-        var recipe = new ChampionRecipe { Version = 1, Trainer = "segments", Options = options };
-        var (result, _) = await TrainingOf.RunAsync("segments", Store(Orders()), _quick, recipe);
+        var options = InProcessTraining.Json(new { fewest = 5, most = 5 });
+        var config = new ChampionConfig { Version = 1, Trainer = "segments", Options = options };
+        var (result, _) = await InProcessTraining.RunAsync("segments", Store(Orders()), _quick, config);
         Assert.Equal(5, result.Champion!["segments"]);
         Assert.True(result.Champion["silhouette"] < result.Metrics["silhouette"]);
     }
@@ -69,13 +69,13 @@ public sealed class SegmentsTrainerTests
     public async Task Too_few_customers_fail_and_say_what_to_do()
     {
         var few = Orders().Where(line => line.Contains("\"c1", StringComparison.Ordinal));
-        var error = await Assert.ThrowsAsync<TrainingException>(() => TrainingOf.RunAsync("segments", Store(few)));
+        var error = await Assert.ThrowsAsync<TrainingException>(() => InProcessTraining.RunAsync("segments", Store(few)));
         Assert.Contains("customers with orders, at least 50", error.Message, StringComparison.Ordinal);
-        await Assert.ThrowsAsync<TrainingException>(() => TrainingOf.RunAsync("segments", Store([])));
+        await Assert.ThrowsAsync<TrainingException>(() => InProcessTraining.RunAsync("segments", Store([])));
     }
 
     [Fact]
-    public void The_most_cannot_be_below_the_fewest()
+    public void The_maximum_cannot_be_below_the_minimum()
     {
         var error = Assert.Throws<TrainerOptionsException>(() => TrainerCatalogue.Find("segments")!.ReadOptions(
             JsonSerializer.Deserialize<JsonElement>("""{"fewest":5,"most":4}""")));

@@ -18,7 +18,7 @@ internal sealed class StubDataSource(HttpStatusCode status, params byte[] body) 
     public static DataSource With(HttpStatusCode status, DataFeed? feed = null) =>
         ToSource(new StubDataSource(status), feed);
 
-    public static DataSource Away(DataFeed? feed = null) => ToSource(new AwayHandler(), feed);
+    public static DataSource Unavailable(DataFeed? feed = null) => ToSource(new UnavailableHandler(), feed);
 
     protected override Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request, CancellationToken cancellationToken) =>
@@ -32,7 +32,7 @@ internal sealed class StubDataSource(HttpStatusCode status, params byte[] body) 
     private static DataSource ToSource(HttpMessageHandler handler, DataFeed? feed) => new(
         new HttpClient(handler) { BaseAddress = new Uri("http://features.test/") }, feed ?? DataFeed.Interactions);
 
-    private sealed class AwayHandler : HttpMessageHandler
+    private sealed class UnavailableHandler : HttpMessageHandler
     {
         protected override Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellationToken) =>

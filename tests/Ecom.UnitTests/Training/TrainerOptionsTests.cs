@@ -9,21 +9,21 @@ public sealed class TrainerOptionsTests
 
     [Theory]
     [MemberData(nameof(TrainerNames))]
-    public void Nothing_given_gives_the_defaults_and_they_survive_storage(string name)
+    public void Empty_options_give_the_defaults_and_they_survive_storage(string name)
     {
         var trainer = TrainerCatalogue.Find(name)!;
         var defaults = trainer.ReadOptions(null);
-        Assert.Equal(defaults, trainer.ReadOptions(TrainingOf.Json(new { })));
+        Assert.Equal(defaults, trainer.ReadOptions(InProcessTraining.Json(new { })));
         Assert.Equal(defaults, trainer.ReadOptions(JsonSerializer.Deserialize<JsonElement>(defaults.ToJson())));
         Assert.Equal(1, defaults.Seed);
     }
 
     [Theory]
     [MemberData(nameof(TrainerNames))]
-    public void An_option_that_does_not_exist_is_refused(string name)
+    public void An_option_that_does_not_exist_is_rejected(string name)
     {
         var error = Assert.Throws<TrainerOptionsException>(
-            () => TrainerCatalogue.Find(name)!.ReadOptions(TrainingOf.Json(new { sead = 3 })));
+            () => TrainerCatalogue.Find(name)!.ReadOptions(InProcessTraining.Json(new { sead = 3 })));
         Assert.Contains("sead", error.Message, StringComparison.Ordinal);
     }
 
@@ -45,7 +45,7 @@ public sealed class TrainerOptionsTests
     [InlineData("fraud-logistic", """{"labelMaturityDays":366}""", "labelMaturityDays")]
     [InlineData("fraud-logistic", """{"penalty":-1}""", "penalty")]
     [InlineData("fraud-logistic", """{"minimumFrauds":0}""", "minimumFrauds")]
-    public void A_value_out_of_range_is_refused_by_its_name(string name, string json, string field)
+    public void A_value_out_of_range_is_rejected_by_its_name(string name, string json, string field)
     {
         var error = Assert.Throws<TrainerOptionsException>(
             () => TrainerCatalogue.Find(name)!.ReadOptions(JsonSerializer.Deserialize<JsonElement>(json)));

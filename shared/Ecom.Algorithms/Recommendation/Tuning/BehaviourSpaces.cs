@@ -12,40 +12,40 @@ internal static class BehaviourSpaces
     /// </summary>
     public static SearchSpace Weights(IReadOnlyList<string> kinds) => new(
         RandomWalk.KindName,
-        [.. kinds.Skip(1).Select(kind => new SearchParameter(Recipe.WeightOf(kind), _values, Start))]);
+        [.. kinds.Skip(1).Select(kind => new SearchParameter(MethodConfig.WeightKey(kind), _values, Start))]);
 
     /// <summary>
     /// Extends a method's space with the behaviour weights, starting from the tuned ones, and with summed or separate
     /// kinds.
     /// </summary>
-    public static SearchSpace Widen(SearchSpace space, IReadOnlyList<string> kinds, Recipe weights)
+    public static SearchSpace Widen(SearchSpace space, IReadOnlyList<string> kinds, MethodConfig weights)
     {
         var own = kinds.Skip(1).Select(kind => new SearchParameter(
-            Recipe.WeightOf(kind), _values, Array.IndexOf(_values, weights.Parameters[Recipe.WeightOf(kind)])));
+            MethodConfig.WeightKey(kind), _values, Array.IndexOf(_values, weights.Parameters[MethodConfig.WeightKey(kind)])));
 
         // A dense matrix of all columns would be too large.
         double[] apart = space.Kind == LinearAutoencoder.KindName ? [0] : [0, 1];
-        return space with { Parameters = [new(Recipe.Apart, apart, 0), .. own, .. space.Parameters] };
+        return space with { Parameters = [new(MethodConfig.Apart, apart, 0), .. own, .. space.Parameters] };
     }
 
     /// <summary>
     /// Returns variants of a tuned method: purchases only, all kinds summed, all kinds separate, and trained on
     /// purchases but served with all kinds.
     /// </summary>
-    public static IEnumerable<Recipe> Views(Recipe tuned, IReadOnlyList<string> kinds, Recipe weights)
+    public static IEnumerable<MethodConfig> Variants(MethodConfig tuned, IReadOnlyList<string> kinds, MethodConfig weights)
     {
         var others = kinds.Skip(1).ToArray();
-        Recipe All(Recipe recipe, Func<string, double> value) => others.Aggregate(
-            recipe, (one, kind) => one.With(Recipe.WeightOf(kind), value(kind)));
-        var together = tuned.With(Recipe.Apart, 0);
+        MethodConfig All(MethodConfig config, Func<string, double> value) => others.Aggregate(
+            config, (one, kind) => one.With(MethodConfig.WeightKey(kind), value(kind)));
+        var together = tuned.With(MethodConfig.Apart, 0);
         var bought = All(together, _ => 0);
         yield return bought;
-        yield return All(together, kind => weights.Parameters[Recipe.WeightOf(kind)]);
+        yield return All(together, kind => weights.Parameters[MethodConfig.WeightKey(kind)]);
         yield return others.Aggregate(
-            bought, (one, kind) => one.With(Recipe.ReadingOf(kind), weights.Parameters[Recipe.WeightOf(kind)]));
+            bought, (one, kind) => one.With(MethodConfig.ReadingKey(kind), weights.Parameters[MethodConfig.WeightKey(kind)]));
         if (tuned.Kind != LinearAutoencoder.KindName)
         {
-            yield return All(tuned.With(Recipe.Apart, 1), _ => 1);
+            yield return All(tuned.With(MethodConfig.Apart, 1), _ => 1);
         }
     }
 }

@@ -9,13 +9,13 @@ namespace Ecom.Algorithms.Recommendation.Tuning;
 internal sealed class BlendWeights
 {
     /// <summary>The maximum number of candidates per member and user.</summary>
-    public const int CandidatesOfMember = 100;
-    private const int LeastCandidatesOfMember = 40;
-    private const int CandidatesInAll = 1_000;
-    private const double LeastGain = 1e-6;
+    public const int MaxCandidatesPerMember = 100;
+    private const int MinCandidatesPerMember = 40;
+    private const int TotalCandidates = 1_000;
+    private const double MinGain = 1e-6;
 
     // Steps up and down can leave a rounding residue in a weight that should be 0.
-    private const float LeastWeight = 1e-3f;
+    private const float MinWeight = 1e-3f;
 
     private readonly int _members;
     private readonly UserCandidates[] _users;
@@ -37,7 +37,7 @@ internal sealed class BlendWeights
     {
         const int BatchSize = 16;
         var each = Math.Clamp(
-            CandidatesInAll / Math.Max(1, members.Count), LeastCandidatesOfMember, CandidatesOfMember);
+            TotalCandidates / Math.Max(1, members.Count), MinCandidatesPerMember, MaxCandidatesPerMember);
         var users = new UserCandidates[heldOut.Users.Count];
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = cancellation };
 
@@ -46,7 +46,7 @@ internal sealed class BlendWeights
         Parallel.For(0, (users.Length + BatchSize - 1) / BatchSize, parallel, Buffers, (batch, _, buffers) =>
         {
             int[] some = [.. heldOut.Users.Skip(batch * BatchSize).Take(BatchSize)];
-            UserCandidates.Of(members, heldOut, some, each, buffers).CopyTo(users, batch * BatchSize);
+            UserCandidates.Create(members, heldOut, some, each, buffers).CopyTo(users, batch * BatchSize);
             return buffers;
         }, _ => { });
         return new BlendWeights(members.Count, users, threads);
@@ -72,7 +72,7 @@ internal sealed class BlendWeights
                         // Only one member's part changes: the other members' sum is kept.
                         var (moved, by) = (member, move);
                         var value = Mean(at => _users[at].Ndcg(sums[at], moved, by));
-                        if (value > best + LeastGain)
+                        if (value > best + MinGain)
                         {
                             weights[member] += move;
                             sums = Sums(weights);
@@ -85,7 +85,7 @@ internal sealed class BlendWeights
             }
         }
 
-        return (Array.ConvertAll(weights, weight => Math.Abs(weight) < LeastWeight ? 0 : weight), best);
+        return (Array.ConvertAll(weights, weight => Math.Abs(weight) < MinWeight ? 0 : weight), best);
     }
 
     /// <summary>Mean NDCG@20 with given weights.</summary>

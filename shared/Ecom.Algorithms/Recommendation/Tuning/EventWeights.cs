@@ -12,20 +12,20 @@ public static class EventWeights
     /// <summary>Learns the weights.</summary>
     /// <param name="start">Weight of each kind to begin with.</param>
     /// <param name="target">The kind that is predicted: its weight stays as it is.</param>
-    /// <param name="judge">The objective; higher is better.</param>
-    /// <param name="mostTries">The maximum number of evaluations, at least 1.</param>
+    /// <param name="evaluate">The objective; higher is better.</param>
+    /// <param name="maxTries">The maximum number of evaluations, at least 1.</param>
     /// <returns>The best weights and their objective value.</returns>
     public static (IReadOnlyDictionary<string, double> Weights, double Value) Learn(
         IReadOnlyDictionary<string, double> start,
         string target,
-        Func<IReadOnlyDictionary<string, double>, double> judge,
-        int mostTries = int.MaxValue)
+        Func<IReadOnlyDictionary<string, double>, double> evaluate,
+        int maxTries = int.MaxValue)
     {
         ArgumentNullException.ThrowIfNull(start);
-        ArgumentNullException.ThrowIfNull(judge);
+        ArgumentNullException.ThrowIfNull(evaluate);
         var kinds = start.Keys.Where(kind => kind != target).Order(StringComparer.Ordinal).ToArray();
         var weights = start.ToDictionary(StringComparer.Ordinal);
-        var best = judge(weights);
+        var best = evaluate(weights);
         var tries = 1;
         for (var improved = true; improved;)
         {
@@ -34,14 +34,14 @@ public static class EventWeights
             {
                 foreach (var value in _values.Where(value => value != weights[kind]).ToArray())
                 {
-                    if (tries++ >= mostTries)
+                    if (tries++ >= maxTries)
                     {
                         return (weights, best);
                     }
 
                     var before = weights[kind];
                     weights[kind] = value;
-                    var reached = judge(weights);
+                    var reached = evaluate(weights);
                     improved |= reached > best;
                     (best, weights[kind]) = reached > best ? (reached, value) : (best, before);
                 }

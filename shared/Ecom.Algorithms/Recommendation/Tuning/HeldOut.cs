@@ -6,30 +6,30 @@ namespace Ecom.Algorithms.Recommendation.Tuning;
 public sealed class HeldOut
 {
     /// <summary>The rank cutoff used for tuning.</summary>
-    public const int Places = 20;
+    public const int Cutoff = 20;
 
     private HistorySet _histories;
     private readonly Interactions _known;
-    private readonly Interactions _wanted;
+    private readonly Interactions _targets;
 
     /// <summary>Samples the users.</summary>
     /// <param name="known">The training data.</param>
-    /// <param name="wanted">The held-out interactions.</param>
+    /// <param name="targets">The held-out interactions.</param>
     /// <param name="excluded">
     /// The items never recommended to each user; null for their training items in the target behaviour.
     /// </param>
-    /// <param name="mostUsers">Maximum number of users to draw.</param>
+    /// <param name="maxUsers">Maximum number of users to draw.</param>
     /// <param name="seed">Seed of the draw.</param>
-    public HeldOut(TrainingSet known, Interactions wanted, Interactions? excluded, int mostUsers, int seed)
+    public HeldOut(TrainingSet known, Interactions targets, Interactions? excluded, int maxUsers, int seed)
     {
         ArgumentNullException.ThrowIfNull(known);
-        ArgumentNullException.ThrowIfNull(wanted);
+        ArgumentNullException.ThrowIfNull(targets);
         _histories = known.Histories;
-        _known = excluded ?? known.Predicted();
-        _wanted = wanted;
-        var users = Enumerable.Range(0, wanted.UserCount).Where(user => wanted.ItemsOf(user).Length > 0).ToArray();
+        _known = excluded ?? known.TargetInteractions();
+        _targets = targets;
+        var users = Enumerable.Range(0, targets.UserCount).Where(user => targets.GetItems(user).Length > 0).ToArray();
         new Random(seed).Shuffle(users);
-        Users = [.. users.Take(mostUsers).Order()];
+        Users = [.. users.Take(maxUsers).Order()];
     }
 
     /// <summary>The users, ascending.</summary>
@@ -39,16 +39,16 @@ public sealed class HeldOut
     internal float Recency { get; private set; } = 1;
 
     /// <summary>Items that are never recommended to a user.</summary>
-    internal ReadOnlySpan<int> ExcludedOf(int user) => _known.ItemsOf(user);
+    internal ReadOnlySpan<int> GetExcluded(int user) => _known.GetItems(user);
 
-    internal ReadOnlySpan<int> WantedOf(int user) => _wanted.ItemsOf(user);
+    internal ReadOnlySpan<int> GetTargets(int user) => _targets.GetItems(user);
 
     /// <summary>Returns a copy whose histories decay with the given recency.</summary>
-    internal HeldOut Fading(float recency)
+    internal HeldOut WithRecency(float recency)
     {
         var other = (HeldOut)MemberwiseClone();
         other.Recency = recency;
-        other._histories = _histories.Fade(recency);
+        other._histories = _histories.Decay(recency);
         return other;
     }
 
@@ -62,9 +62,9 @@ public sealed class HeldOut
         var gains = new double[Users.Count];
         void Measure(int at, ReadOnlySpan<float> scores)
         {
-            var best = TopItems.Select(scores, Places, floor: 0, ExcludedOf(Users[at]));
+            var best = TopItems.Select(scores, Cutoff, floor: 0, GetExcluded(Users[at]));
             gains[at] = RankingMetrics.Ndcg(
-                Array.ConvertAll(best, one => one.Item), new HashSet<int>([.. WantedOf(Users[at])]), Places);
+                Array.ConvertAll(best, one => one.Item), new HashSet<int>([.. GetTargets(Users[at])]), Cutoff);
         }
 
         Ranking.ForBatches(model, _histories, Users, threads, Measure, cancellation);

@@ -12,7 +12,7 @@ public static class RecommenderTuning
 
     /// <summary>Runs the search and returns the tuned blend.</summary>
     /// <param name="known">The training data.</param>
-    /// <param name="wanted">The held-out interactions, with the same users and items.</param>
+    /// <param name="targets">The held-out interactions, with the same users and items.</param>
     /// <param name="excluded">Items that are never recommended to each user; null for all that are known.</param>
     /// <param name="options">Settings.</param>
     /// <param name="progress">Receives progress messages; may be null.</param>
@@ -20,7 +20,7 @@ public static class RecommenderTuning
     /// <exception cref="ArgumentException">No user has a held-out item.</exception>
     public static TunedBlend Tune(
         TrainingSet known,
-        Interactions wanted,
+        Interactions targets,
         Interactions? excluded,
         TuningOptions options,
         IProgress<string>? progress = null,
@@ -28,29 +28,29 @@ public static class RecommenderTuning
     {
         ArgumentNullException.ThrowIfNull(known);
         ArgumentNullException.ThrowIfNull(options);
-        var heldOut = new HeldOut(known, wanted, excluded, options.MostUsers, options.Seed);
+        var heldOut = new HeldOut(known, targets, excluded, options.MostUsers, options.Seed);
         if (heldOut.Users.Count == 0)
         {
-            throw new ArgumentException("No user has an item in the held-out part.", nameof(wanted));
+            throw new ArgumentException("No user has an item in the held-out part.", nameof(targets));
         }
 
-        var recency = known.Histories.IsOrdered ? RecencyFor(known, heldOut, options, cancellation) : 1;
+        var recency = known.Histories.IsOrdered ? TuneRecency(known, heldOut, options, cancellation) : 1;
         progress?.Report($"recency {recency}");
-        heldOut = heldOut.Fading(recency);
-        var brake = new Brake(options.Brake);
+        heldOut = heldOut.WithRecency(recency);
+        var stop = new StopSignal(options.Brake);
         var behaviours = known.Kinds.Count > 1
-            ? WeightsFor(known, heldOut, options, brake, progress, cancellation)
+            ? TuneBehaviourWeights(known, heldOut, options, stop, progress, cancellation)
             : null;
-        var singles = Singles(known, heldOut, behaviours, options, brake, progress, cancellation);
-        var blendUsers = new HeldOut(known, wanted, excluded, options.MostBlendUsers, options.Seed).Fading(recency);
-        var blend = Blending.Of(known, blendUsers, singles, behaviours, options, progress, cancellation);
-        if (brake.WasUsed)
+        var singles = TuneMethods(known, heldOut, behaviours, options, stop, progress, cancellation);
+        var blendUsers = new HeldOut(known, targets, excluded, options.MostBlendUsers, options.Seed).WithRecency(recency);
+        var blend = Blending.Fit(known, blendUsers, singles, behaviours, options, progress, cancellation);
+        if (stop.WasTriggered)
         {
             progress?.Report("the search was cut short by the clock: another run on the same data may end at another "
                 + "model");
         }
 
-        return blend with { WasCutShort = brake.WasUsed };
+        return blend with { WasCutShort = stop.WasTriggered };
     }
 
     /// <summary>Estimates the cost of the search and its blend.</summary>
@@ -59,86 +59,86 @@ public static class RecommenderTuning
     /// <returns>
     /// The cost of one fit of each method, followed by that of the blend, which includes the search and its members.
     /// </returns>
-    public static IReadOnlyList<Prediction> Predict(DataShape shape, TuningOptions options)
+    public static IReadOnlyList<ModelCost> EstimateCost(DataShape shape, TuningOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
-        var spaces = SearchSpaces.For(shape, options.MostBytes);
+        var spaces = SearchSpaces.Create(shape, options.MostBytes);
         var starts = spaces.Select(space => space.Start).ToList();
         var members = Blending.MembersFrom(starts, hasAttributes: true, [], null);
         var users = Math.Min(options.MostBlendUsers, shape.Users);
         var candidates = members.Aggregate(
             // A member's best of each user, with the scores of all members.
-            new TrainingCost(0, (long)users * BlendWeights.CandidatesOfMember * members.Count * members.Count * 4),
-            (sum, member) => sum.And(RecipeCosts.OfScores(member, shape, users)));
+            new TrainingCost(0, (long)users * BlendWeights.MaxCandidatesPerMember * members.Count * members.Count * 4),
+            (sum, member) => sum.Add(MethodCosts.EstimateScoring(member, shape, users)));
         // On small data, the search finishes before the budget is used up.
         var search = new TrainingCost(
             Math.Min(
                 options.Budget.TotalSeconds * TrainingCost.ReferenceSpeed,
-                spaces.Sum(space => RecipeSearch.WorkOf(space, shape, options.MostUsers))),
+                spaces.Sum(space => ParameterSearch.EstimateWork(space, shape, options.MostUsers))),
             0);
         return
         [
-            .. starts.Select(start => new Prediction(start.Kind, RecipeCosts.OfFit(start, shape))),
-            new Prediction(Blend.KindName, search.And(candidates).And(OfMembers(members, shape))),
+            .. starts.Select(start => new ModelCost(start.Kind, MethodCosts.EstimateFit(start, shape))),
+            new ModelCost(Blend.KindName, search.Add(candidates).Add(EstimateMembers(members, shape))),
         ];
     }
 
     /// <summary>Estimates the cost of fitting a tuned blend.</summary>
-    public static TrainingCost Predict(DataShape shape, TunedBlend blend)
+    public static TrainingCost EstimateCost(DataShape shape, TunedBlend blend)
     {
         ArgumentNullException.ThrowIfNull(blend);
-        return OfMembers(blend.Members, shape);
+        return EstimateMembers(blend.Members, shape);
     }
 
-    private static TrainingCost OfMembers(IEnumerable<Recipe> members, DataShape shape) => members.Aggregate(
-        new TrainingCost(0, 0), (sum, member) => sum.And(RecipeCosts.OfFit(member, shape)));
+    private static TrainingCost EstimateMembers(IEnumerable<MethodConfig> members, DataShape shape) => members.Aggregate(
+        new TrainingCost(0, 0), (sum, member) => sum.Add(MethodCosts.EstimateFit(member, shape)));
 
-    private static float RecencyFor(
+    private static float TuneRecency(
         TrainingSet known, HeldOut heldOut, TuningOptions options, CancellationToken cancellation)
     {
-        var model = new Recipe(ItemNeighbours.KindName, new Dictionary<string, double>())
+        var model = new MethodConfig(ItemNeighbours.KindName, new Dictionary<string, double>())
             .Fit(known, options.Threads, options.Seed, cancellation);
         return _recencies.Prepend(1f)
-            .MaxBy(recency => heldOut.Fading(recency).Ndcg(model, options.Threads, cancellation));
+            .MaxBy(recency => heldOut.WithRecency(recency).Ndcg(model, options.Threads, cancellation));
     }
 
     // Tunes the weights of the other kinds of behaviour relative to the target kind.
-    private static Recipe WeightsFor(
+    private static MethodConfig TuneBehaviourWeights(
         TrainingSet known,
         HeldOut heldOut,
         TuningOptions options,
-        Brake brake,
+        StopSignal stop,
         IProgress<string>? progress,
         CancellationToken cancellation)
     {
-        var search = new RecipeSearch(known, known.Shape(), heldOut, options, brake, cancellation);
+        var search = new ParameterSearch(known, known.Shape(), heldOut, options, stop, cancellation);
         var tuned = search.Tune(
             BehaviourSpaces.Weights(known.Kinds), options.Budget.TotalSeconds * TrainingCost.ReferenceSpeed * 0.2);
         progress?.Report($"learnt weights: {tuned.Recipe}, NDCG@20 {tuned.Ndcg:F4}");
         return tuned.Recipe;
     }
 
-    private static List<TunedRecipe> Singles(
+    private static List<TunedMethod> TuneMethods(
         TrainingSet known,
         HeldOut heldOut,
-        Recipe? behaviours,
+        MethodConfig? behaviours,
         TuningOptions options,
-        Brake brake,
+        StopSignal stop,
         IProgress<string>? progress,
         CancellationToken cancellation)
     {
         var shape = known.Shape();
-        var spaces = SearchSpaces.For(shape, options.MostBytes).Select(space => behaviours is null
+        var spaces = SearchSpaces.Create(shape, options.MostBytes).Select(space => behaviours is null
             ? space
             : BehaviourSpaces.Widen(space, known.Kinds, behaviours)).ToList();
         // The blend gets a fifth.
         var left = options.Budget * 0.8;
-        var singles = new List<TunedRecipe>();
+        var singles = new List<TunedMethod>();
         for (var at = 0; at < spaces.Count; at++)
         {
             // Budget that a fast method leaves unused is shared by the remaining ones.
             var budget = left.TotalSeconds * TrainingCost.ReferenceSpeed / (spaces.Count - at);
-            var search = new RecipeSearch(known, shape, heldOut, options, brake, cancellation);
+            var search = new ParameterSearch(known, shape, heldOut, options, stop, cancellation);
             var tuned = search.Tune(spaces[at], budget);
             left -= tuned.Work;
             singles.Add(tuned);
@@ -185,7 +185,7 @@ public sealed record TuningOptions
 public sealed record TunedBlend
 {
     /// <summary>The configuration of each member with a non-zero weight.</summary>
-    public required IReadOnlyList<Recipe> Members { get; init; }
+    public required IReadOnlyList<MethodConfig> Members { get; init; }
 
     /// <summary>Weight of each member.</summary>
     public required IReadOnlyList<float> Weights { get; init; }
@@ -202,7 +202,7 @@ public sealed record TunedBlend
     public bool WasCutShort { get; init; }
 
     /// <summary>Each method's individual result, best first.</summary>
-    public required IReadOnlyList<TunedRecipe> Single { get; init; }
+    public required IReadOnlyList<TunedMethod> Single { get; init; }
 
     /// <summary>Fits the members.</summary>
     /// <param name="data">The training data.</param>
@@ -210,5 +210,5 @@ public sealed record TunedBlend
     /// <param name="seed">The random seed.</param>
     /// <param name="cancellation">Stops the fit.</param>
     public Blend Fit(TrainingSet data, int threads, int seed, CancellationToken cancellation = default) => new(
-        Recipe.FitAll(Members, data, threads, seed, cancellation), Weights, Recency);
+        MethodConfig.FitAll(Members, data, threads, seed, cancellation), Weights, Recency);
 }

@@ -7,11 +7,11 @@ internal static class SearchSpaces
     /// The maximum number of items for a dense items × items model. Beyond it, fits take minutes and artefacts half a
     /// gibibyte.
     /// </summary>
-    public const int MostItemsOfAutoencoder = 8_000;
+    public const int MaxAutoencoderItems = 8_000;
 
     /// <summary>Returns the spaces of the methods whose initial configuration fits in memory.</summary>
-    public static IReadOnlyList<SearchSpace> For(DataShape shape, long mostBytes) =>
-        [.. All(shape).Where(space => RecipeCosts.OfFit(space.Start, shape).Bytes <= mostBytes)];
+    public static IReadOnlyList<SearchSpace> Create(DataShape shape, long maxBytes) =>
+        [.. All(shape).Where(space => MethodCosts.EstimateFit(space.Start, shape).Bytes <= maxBytes)];
 
     private static IEnumerable<SearchSpace> All(DataShape shape)
     {
@@ -44,7 +44,7 @@ internal static class SearchSpaces
             new("rank", [32, 64, 128, 256, 384, 512], 3),
             new("exponent", [0, 0.25, 0.5], 2),
         ]);
-        if (shape.Items <= MostItemsOfAutoencoder)
+        if (shape.Items <= MaxAutoencoderItems)
         {
             yield return new(LinearAutoencoder.KindName,
             [

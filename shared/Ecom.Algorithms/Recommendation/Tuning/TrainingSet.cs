@@ -14,13 +14,13 @@ public sealed record TrainingSet(Interactions Matrix, HistorySet Histories, IRea
     public Interactions? Attributes { get; init; }
 
     /// <summary>Creates a training set without timestamps.</summary>
-    public static TrainingSet Of(Interactions matrix, IReadOnlyList<string> itemIds) =>
+    public static TrainingSet Create(Interactions matrix, IReadOnlyList<string> itemIds) =>
         new(matrix, HistorySet.Of(matrix), itemIds);
 
     /// <summary>Returns the data with the kinds of behaviour weighted and merged into one.</summary>
     /// <param name="weights">The weight of one event of each kind; 0 excludes the kind.</param>
     /// <param name="isApart">Whether each kind keeps columns of its own; else an item's kinds add up.</param>
-    internal TrainingSet Weighed(IReadOnlyList<float> weights, bool isApart)
+    internal TrainingSet WithWeights(IReadOnlyList<float> weights, bool isApart)
     {
         var items = ItemIds.Count;
         var (users, columns, values) = (new List<int>(), new List<int>(), new List<float>());
@@ -38,7 +38,7 @@ public sealed record TrainingSet(Interactions Matrix, HistorySet Histories, IRea
             }
         }
 
-        return Of(
+        return Create(
             Interactions.Create(
                 Matrix.UserCount, isApart ? items * Kinds.Count : items, [.. users], [.. columns], [.. values]),
             isApart ? BehaviourModel.ColumnIds(ItemIds, Kinds.Count) : ItemIds) with
@@ -48,11 +48,11 @@ public sealed record TrainingSet(Interactions Matrix, HistorySet Histories, IRea
     }
 
     /// <summary>Returns the size statistics for cost estimates, with all kinds summed.</summary>
-    internal DataShape Shape() => DataShape.Of(
-        Kinds.Count == 1 ? Matrix : Weighed([.. Enumerable.Repeat(1f, Kinds.Count)], isApart: false).Matrix);
+    internal DataShape Shape() => DataShape.Measure(
+        Kinds.Count == 1 ? Matrix : WithWeights([.. Enumerable.Repeat(1f, Kinds.Count)], isApart: false).Matrix);
 
     /// <summary>Returns the interactions of the target kind.</summary>
-    internal Interactions Predicted() => Kinds.Count == 1
+    internal Interactions TargetInteractions() => Kinds.Count == 1
         ? Matrix
-        : Weighed([1, .. Enumerable.Repeat(0f, Kinds.Count - 1)], isApart: false).Matrix;
+        : WithWeights([1, .. Enumerable.Repeat(0f, Kinds.Count - 1)], isApart: false).Matrix;
 }

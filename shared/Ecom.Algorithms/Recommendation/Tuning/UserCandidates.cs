@@ -7,23 +7,23 @@ namespace Ecom.Algorithms.Recommendation.Tuning;
 internal sealed class UserCandidates
 {
     private readonly float[] _scores;
-    private readonly int[] _wanted;
+    private readonly int[] _targets;
     private readonly int _count;
     private readonly double _ideal;
 
-    private UserCandidates(float[] scores, int[] wanted, int count, int wantedInAll)
+    private UserCandidates(float[] scores, int[] targets, int count, int targetCount)
     {
         _scores = scores;
-        _wanted = wanted;
+        _targets = targets;
         _count = count;
-        for (var place = 0; place < Math.Min(HeldOut.Places, wantedInAll); place++)
+        for (var place = 0; place < Math.Min(HeldOut.Cutoff, targetCount); place++)
         {
             _ideal += 1 / Math.Log2(place + 2);
         }
     }
 
     /// <summary>The candidates of some users.</summary>
-    public static UserCandidates[] Of(
+    public static UserCandidates[] Create(
         IReadOnlyList<IRecommender> members, HeldOut heldOut, int[] users, int each, float[][] scores)
     {
         var items = members[0].ItemIds.Count;
@@ -35,7 +35,7 @@ internal sealed class UserCandidates
             for (var at = 0; at < users.Length; at++)
             {
                 var part = own.Slice(at * items, items);
-                unions[at].UnionWith(TopItems.Select(part, each, floor: 0, heldOut.ExcludedOf(users[at]))
+                unions[at].UnionWith(TopItems.Select(part, each, floor: 0, heldOut.GetExcluded(users[at]))
                     .Select(one => one.Item));
                 TensorPrimitives.Multiply(part, Blend.InverseDeviation(part), part);
             }
@@ -45,15 +45,15 @@ internal sealed class UserCandidates
         for (var at = 0; at < users.Length; at++)
         {
             var from = at * items;
-            found[at] = Of([.. unions[at]], member => scores[member].AsSpan(from, items), members.Count,
-                heldOut.WantedOf(users[at]));
+            found[at] = Create([.. unions[at]], member => scores[member].AsSpan(from, items), members.Count,
+                heldOut.GetTargets(users[at]));
         }
 
         return found;
     }
 
-    private static UserCandidates Of(
-        int[] candidates, Func<int, ReadOnlySpan<float>> scoresOf, int members, ReadOnlySpan<int> wanted)
+    private static UserCandidates Create(
+        int[] candidates, Func<int, ReadOnlySpan<float>> scoresOf, int members, ReadOnlySpan<int> targets)
     {
         var kept = new float[members * candidates.Length];
         for (var member = 0; member < members; member++)
@@ -68,13 +68,13 @@ internal sealed class UserCandidates
         var places = new List<int>();
         for (var at = 0; at < candidates.Length; at++)
         {
-            if (wanted.Contains(candidates[at]))
+            if (targets.Contains(candidates[at]))
             {
                 places.Add(at);
             }
         }
 
-        return new UserCandidates(kept, [.. places], candidates.Length, wanted.Length);
+        return new UserCandidates(kept, [.. places], candidates.Length, targets.Length);
     }
 
     /// <summary>The weighted scores of all candidates.</summary>
@@ -95,7 +95,7 @@ internal sealed class UserCandidates
     /// <summary>NDCG@20 when one member's weight moves.</summary>
     public double Ndcg(ReadOnlySpan<float> sums, int member, float move)
     {
-        if (_wanted.Length == 0)
+        if (_targets.Length == 0)
         {
             return 0;
         }
@@ -103,10 +103,10 @@ internal sealed class UserCandidates
         Span<float> moved = _count <= 2_048 ? stackalloc float[_count] : new float[_count];
         TensorPrimitives.MultiplyAdd(Row(member), move, sums, moved);
         var gain = 0.0;
-        foreach (var at in _wanted)
+        foreach (var at in _targets)
         {
-            var place = Before(moved, at);
-            gain += place < HeldOut.Places ? 1 / Math.Log2(place + 2) : 0;
+            var place = Rank(moved, at);
+            gain += place < HeldOut.Cutoff ? 1 / Math.Log2(place + 2) : 0;
         }
 
         return gain / _ideal;
@@ -115,7 +115,7 @@ internal sealed class UserCandidates
     private ReadOnlySpan<float> Row(int member) => _scores.AsSpan(member * _count, _count);
 
     // A candidate's rank is the number of higher scores, so no sorting is needed. Ties are broken by index.
-    private static int Before(ReadOnlySpan<float> sums, int at)
+    private static int Rank(ReadOnlySpan<float> sums, int at)
     {
         var (own, before, other) = (sums[at], 0, 0);
         var all = new Vector<float>(own);

@@ -73,7 +73,7 @@ internal sealed class AlertOracle(TrialSystem trial, Findings findings)
     private async Task CheckAlertQueueAsync(HashSet<string> raising, CancellationToken cancellation)
     {
         var bodies = new Dictionary<string, (string? MessageId, string Body)>();
-        foreach (var message in await BusTap.EmptyAsync(trial.Broker, BusTap.Alerts, cancellation))
+        foreach (var message in await BusTap.DrainAsync(trial.Broker, BusTap.Alerts, cancellation))
         {
             var body = Encoding.UTF8.GetString(message.Body.Span);
             var content = JsonNode.Parse(body)!;

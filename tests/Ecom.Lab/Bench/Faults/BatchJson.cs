@@ -21,10 +21,10 @@ internal static class BatchJson
 
     /// <summary>Reads the result of each event, in order.</summary>
     public static async Task<IReadOnlyList<Result>> ReadResultsAsync(
-        HttpResponseMessage answer, CancellationToken cancellation) =>
-        (await answer.Content.ReadFromJsonAsync<Answer>(cancellation))?.Results ?? [];
+        HttpResponseMessage response, CancellationToken cancellation) =>
+        (await response.Content.ReadFromJsonAsync<BatchResponse>(cancellation))?.Results ?? [];
 
-    private sealed record Answer
+    private sealed record BatchResponse
     {
         public IReadOnlyList<Result> Results { get; init; } = [];
     }

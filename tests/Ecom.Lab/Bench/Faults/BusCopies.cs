@@ -12,11 +12,11 @@ namespace Ecom.Lab.Bench.Faults;
 /// <param name="seed">The seed for shuffling.</param>
 internal sealed class BusCopies(TrialSystem trial, int copies, int seed) : IAsyncDisposable
 {
-    private const double Kept = 0.05;
+    private const double LateShare = 0.05;
     private const string OrderPlaced = "Ecom.Contracts.Orders:OrderPlaced";
     private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(500);
     private readonly Random _random = new(seed);
-    private readonly List<BusMessage> _kept = [];
+    private readonly List<BusMessage> _late = [];
     private readonly HashSet<Guid> _messages = [];
     private readonly ConfirmedPublisher _publisher = new(trial);
 
@@ -27,7 +27,7 @@ internal sealed class BusCopies(TrialSystem trial, int copies, int seed) : IAsyn
     public int Poison { get; private set; }
 
     /// <summary>Reads the log from a cursor until it is told to stop, and then on to its end.</summary>
-    public async Task FollowAsync(string? cursor, Task stop, CancellationToken cancellation)
+    public async Task RedeliverAsync(string? cursor, Task stop, CancellationToken cancellation)
     {
         if (copies == 0)
         {
@@ -55,7 +55,7 @@ internal sealed class BusCopies(TrialSystem trial, int copies, int seed) : IAsyn
         }
 
         // Redeliver some messages once more, long after the rest.
-        await _publisher.PublishAsync(_kept, cancellation);
+        await _publisher.PublishAsync(_late, cancellation);
     }
 
     /// <summary>Sends messages that can never be processed.</summary>
@@ -81,7 +81,7 @@ internal sealed class BusCopies(TrialSystem trial, int copies, int seed) : IAsyn
     {
         var all = Enumerable.Range(0, copies).SelectMany(_ => found).ToArray();
         _random.Shuffle(all);
-        _kept.AddRange(found.Where(_ => _random.NextDouble() < Kept));
+        _late.AddRange(found.Where(_ => _random.NextDouble() < LateShare));
         return [.. all];
     }
 

@@ -30,7 +30,7 @@ internal static class BusTap
     }
 
     /// <summary>Removes and returns all messages of a queue.</summary>
-    public static async Task<IReadOnlyList<TappedMessage>> EmptyAsync(
+    public static async Task<IReadOnlyList<TappedMessage>> DrainAsync(
         Uri broker, string queue, CancellationToken cancellation)
     {
         await using var connection = await ConnectAsync(broker, cancellation);
@@ -45,6 +45,6 @@ internal static class BusTap
     }
 
     private static Task<IConnection> ConnectAsync(Uri broker, CancellationToken cancellation) =>
-        new ConnectionFactory { Uri = broker, Ssl = BrokerTls.For(broker), AutomaticRecoveryEnabled = false }
+        new ConnectionFactory { Uri = broker, Ssl = BrokerTls.CreateOptions(broker), AutomaticRecoveryEnabled = false }
             .CreateConnectionAsync(cancellation);
 }

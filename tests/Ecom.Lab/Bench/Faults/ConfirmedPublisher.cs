@@ -9,7 +9,7 @@ internal sealed record BusMessage(Guid MessageId, string Exchange, ReadOnlyMemor
 /// <summary>Publishes to a system's broker and retries until it confirms, even across broker restarts.</summary>
 internal sealed class ConfirmedPublisher(TrialSystem trial) : IAsyncDisposable
 {
-    private const int AtOnce = 64;
+    private const int BatchSize = 64;
     private const string ContentType = "application/vnd.masstransit+json";
     private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(500);
     private IConnection? _connection;
@@ -18,7 +18,7 @@ internal sealed class ConfirmedPublisher(TrialSystem trial) : IAsyncDisposable
     // Unconfirmed messages are sent again, because an extra copy is harmless.
     public async Task PublishAsync(IReadOnlyList<BusMessage> messages, CancellationToken cancellation)
     {
-        foreach (var chunk in messages.Chunk(AtOnce))
+        foreach (var chunk in messages.Chunk(BatchSize))
         {
             while (true)
             {
@@ -30,7 +30,7 @@ internal sealed class ConfirmedPublisher(TrialSystem trial) : IAsyncDisposable
                     await Task.WhenAll(chunk.Select(copy => PublishAsync(channel, copy, limit.Token)));
                     break;
                 }
-                catch (Exception lost) when (IsAway(lost, cancellation))
+                catch (Exception error) when (IsUnavailable(error, cancellation))
                 {
                     await Task.Delay(_pause, cancellation);
                 }
@@ -40,7 +40,7 @@ internal sealed class ConfirmedPublisher(TrialSystem trial) : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _connection?.DisposeAsync() ?? ValueTask.CompletedTask;
 
-    private static bool IsAway(Exception error, CancellationToken cancellation) =>
+    private static bool IsUnavailable(Exception error, CancellationToken cancellation) =>
         error is BrokerUnreachableException or OperationInterruptedException or PublishException or IOException
             or ObjectDisposedException
         || (error is OperationCanceledException && !cancellation.IsCancellationRequested);
@@ -75,7 +75,7 @@ internal sealed class ConfirmedPublisher(TrialSystem trial) : IAsyncDisposable
         var factory = new ConnectionFactory
         {
             Uri = trial.Broker,
-            Ssl = BrokerTls.For(trial.Broker),
+            Ssl = BrokerTls.CreateOptions(trial.Broker),
             AutomaticRecoveryEnabled = false,
         };
         _connection = await factory.CreateConnectionAsync(cancellation);

@@ -6,7 +6,7 @@ namespace Ecom.Lab.Bench.Faults;
 internal sealed record DecisionComparison
 {
     /// <summary>The maximum share of decisions that may differ without being marked as degraded.</summary>
-    public const double MostChanged = 0.001;
+    public const double MaxChangedShare = 0.001;
 
     private const int Examples = 6;
 
@@ -23,13 +23,13 @@ internal sealed record DecisionComparison
     public required IReadOnlyList<string> Lines { get; init; }
 
     /// <summary>The maximum number of differing decisions that are not degraded.</summary>
-    public int Most => (int)(MostChanged * Payments);
+    public int MaxChanged => (int)(MaxChangedShare * Payments);
 
     /// <summary>Whether the differences are within the limit. False if there was nothing to compare.</summary>
-    public bool IsClose => Payments > 0 && Changed - Degraded <= Most;
+    public bool IsClose => Payments > 0 && Changed - Degraded <= MaxChanged;
 
     /// <summary>Compares decisions by payment, excluding probe requests.</summary>
-    public static DecisionComparison Of(
+    public static DecisionComparison Create(
         IReadOnlyList<StoredDecision> broken, IReadOnlyList<StoredDecision> clean)
     {
         var expected = clean.ToDictionary(decision => decision.PaymentId);

@@ -9,13 +9,13 @@ namespace Ecom.Lab.Bench.Faults;
 /// </summary>
 internal sealed class EventSender : IDisposable
 {
-    private const int MostInFlight = 1_000;
-    private const double SentAgain = 0.05;
-    private const double SentTwiceAtOnce = 0.03;
-    private static readonly TimeSpan _longestPause = TimeSpan.FromSeconds(1);
+    private const int MaxInFlight = 1_000;
+    private const double ResendShare = 0.05;
+    private const double ConcurrentResendShare = 0.03;
+    private static readonly TimeSpan _maxDelay = TimeSpan.FromSeconds(1);
     private static readonly MediaTypeHeaderValue _json = new("application/json");
     private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(20) };
-    private readonly SemaphoreSlim _slots = new(MostInFlight);
+    private readonly SemaphoreSlim _slots = new(MaxInFlight);
     private readonly Ledger _ledger;
     private readonly Random _random;
     private readonly Uri _address;
@@ -65,7 +65,7 @@ internal sealed class EventSender : IDisposable
         for (var pause = TimeSpan.FromMilliseconds(100); !await TrySendAsync(batch, cancellation); pause *= 2)
         {
             _ledger.Retried();
-            await Task.Delay(pause < _longestPause ? pause : _longestPause, cancellation);
+            await Task.Delay(pause < _maxDelay ? pause : _maxDelay, cancellation);
         }
     }
 
@@ -79,14 +79,14 @@ internal sealed class EventSender : IDisposable
     {
         try
         {
-            if (draw < SentTwiceAtOnce)
+            if (draw < ConcurrentResendShare)
             {
                 await Task.WhenAll(SendAsync(batch, cancellation), SendAsync(batch, cancellation));
                 return;
             }
 
             await SendAsync(batch, cancellation);
-            if (draw < SentTwiceAtOnce + SentAgain)
+            if (draw < ConcurrentResendShare + ResendShare)
             {
                 await SendAsync(batch, cancellation);
             }
@@ -103,13 +103,13 @@ internal sealed class EventSender : IDisposable
         {
             using var content = new ByteArrayContent(BatchJson.Body(batch));
             content.Headers.ContentType = _json;
-            using var answer = await _http.PostAsync(_address, content, cancellation);
-            if (!answer.IsSuccessStatusCode)
+            using var response = await _http.PostAsync(_address, content, cancellation);
+            if (!response.IsSuccessStatusCode)
             {
                 return false;
             }
 
-            var results = await BatchJson.ReadResultsAsync(answer, cancellation);
+            var results = await BatchJson.ReadResultsAsync(response, cancellation);
             if (results.Count != batch.Count)
             {
                 return false;
@@ -117,12 +117,12 @@ internal sealed class EventSender : IDisposable
 
             foreach (var (planned, result) in batch.Zip(results))
             {
-                _ledger.Answer(planned.MessageId, result.Status, result.EventId);
+                _ledger.Record(planned.MessageId, result.Status, result.EventId);
             }
 
             return true;
         }
-        catch (Exception none) when (SystemClient.IsNoAnswer(none, cancellation))
+        catch (Exception error) when (SystemClient.IsNoResponse(error, cancellation))
         {
             return false;
         }

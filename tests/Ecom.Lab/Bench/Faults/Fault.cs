@@ -1,7 +1,7 @@
 namespace Ecom.Lab.Bench.Faults;
 
 /// <summary>The check that shows that the system serves again after a fault.</summary>
-internal enum Proof
+internal enum RecoveryCheck
 {
     /// <summary>An event is accepted.</summary>
     Accepts,
@@ -19,25 +19,25 @@ internal enum Proof
 /// <summary>A process that is killed with SIGKILL and restarted.</summary>
 /// <param name="Name">Its name on the command line.</param>
 /// <param name="Process">Name of its process.</param>
-/// <param name="Proof">The check for recovery.</param>
-internal sealed record Fault(string Name, string Process, Proof Proof)
+/// <param name="RecoveryCheck">The check for recovery.</param>
+internal sealed record Fault(string Name, string Process, RecoveryCheck RecoveryCheck)
 {
     public const string Redis = "redis";
 
     /// <summary>In the order in which they happen.</summary>
     public static readonly IReadOnlyList<Fault> All =
     [
-        new("broker", "rabbitmq", Proof.Features),
-        new("ingestion", "ingestion", Proof.Accepts),
-        new("feature-store", "feature-store", Proof.Features),
-        new("fraud", "fraud", Proof.Answers) { Path = null },
-        new("profiling", "profiling", Proof.Answers) { Path = "/v1/customers/c-1/profile" },
-        new("recommendation", "recommendation", Proof.Answers) { Path = "/v1/recommendations?customerId=c-1" },
-        new("forecasting", "forecasting", Proof.Answers) { Path = "/v1/forecast-runs" },
-        new("training", "training", Proof.Answers) { Path = "/v1/models" },
-        new("console", "console", Proof.Answers) { Path = "/health/live" },
-        new("postgres", "postgres", Proof.Accepts),
-        new(Redis, "redis", Proof.Reads),
+        new("broker", "rabbitmq", RecoveryCheck.Features),
+        new("ingestion", "ingestion", RecoveryCheck.Accepts),
+        new("feature-store", "feature-store", RecoveryCheck.Features),
+        new("fraud", "fraud", RecoveryCheck.Answers) { Path = null },
+        new("profiling", "profiling", RecoveryCheck.Answers) { Path = "/v1/customers/c-1/profile" },
+        new("recommendation", "recommendation", RecoveryCheck.Answers) { Path = "/v1/recommendations?customerId=c-1" },
+        new("forecasting", "forecasting", RecoveryCheck.Answers) { Path = "/v1/forecast-runs" },
+        new("training", "training", RecoveryCheck.Answers) { Path = "/v1/models" },
+        new("console", "console", RecoveryCheck.Answers) { Path = "/health/live" },
+        new("postgres", "postgres", RecoveryCheck.Accepts),
+        new(Redis, "redis", RecoveryCheck.Reads),
     ];
 
     /// <summary>The path to probe; null to request a fraud decision.</summary>
@@ -64,7 +64,7 @@ internal sealed record FaultOutcome
     /// <summary>
     /// Returns one outcome per fault, with the median times of its rounds and the first failure of any round.
     /// </summary>
-    public static IReadOnlyList<FaultOutcome> MediansOf(IEnumerable<FaultOutcome> outcomes) =>
+    public static IReadOnlyList<FaultOutcome> GetMedians(IEnumerable<FaultOutcome> outcomes) =>
     [
         .. outcomes.GroupBy(outcome => outcome.Fault).Select(rounds => new FaultOutcome
         {

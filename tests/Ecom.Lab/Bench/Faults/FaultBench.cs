@@ -13,13 +13,13 @@ namespace Ecom.Lab.Bench.Faults;
 /// </remarks>
 internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
 {
-    private const int LittleWaiting = 200;
+    private const int SettledBacklog = 200;
     private const int QuietReads = 3;
     private const int SlowestRebuildPerSecond = 5_000;
     private static readonly TimeSpan _poll = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan _longestDrain = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan _drainTimeout = TimeSpan.FromMinutes(4);
 
-    private readonly TimeSpan _longestWait = TimeSpan.FromSeconds(
+    private readonly TimeSpan _timeout = TimeSpan.FromSeconds(
         Math.Max(90, options.MostSeconds)
         + ((options.History + ((double)options.Events * options.Rounds)) / SlowestRebuildPerSecond));
 
@@ -43,7 +43,7 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         var clean = await new FaultBench(whole, clock) { Start = Start }.RunOnceAsync(
             line => report($"clean run: {line}"), cancellation);
         broken.Findings.AddAll(clean.Findings);
-        return broken with { Comparison = DecisionComparison.Of(broken.Decisions, clean.Decisions) };
+        return broken with { Comparison = DecisionComparison.Create(broken.Decisions, clean.Decisions) };
     }
 
     private async Task<FaultReport> RunOnceAsync(Action<string> report, CancellationToken cancellation)
@@ -78,13 +78,13 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         var watch = Stopwatch.StartNew();
         await BusTap.PrepareAsync(trial.Broker, cancellation);
         await new TrialModel(trial.Instance, trial.Broker, trial.Client, clock).ServeAsync(
-            TrialModel.Make(options.Seed, Start, cancellation), cancellation);
+            TrialModel.Create(options.Seed, Start, cancellation), cancellation);
         var ledger = new Ledger();
         using var sender = new EventSender(trial, ledger, options.Seed);
         var probes = new Probes(trial, sender, clock);
         await using var copies = new BusCopies(trial, options.Deliveries - 1, options.Seed);
         var stop = new TaskCompletionSource();
-        var following = copies.FollowAsync(history.Cursor, stop.Task, cancellation);
+        var following = copies.RedeliverAsync(history.Cursor, stop.Task, cancellation);
 
         var stream = new ShopStream(options.Seed, options.Events * options.Rounds, options.Rate, Start);
         var share = options.Events / (options.Faults.Count + 1);
@@ -111,7 +111,7 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         await ParkedMessages.CheckAsync(trial, copies.Poison, findings, cancellation);
         return new FaultReport
         {
-            Faults = FaultOutcome.MediansOf(outcomes),
+            Faults = FaultOutcome.GetMedians(outcomes),
             Findings = findings,
             Events = ledger.Sent,
             Rejected = ledger.Rejected,
@@ -150,24 +150,24 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         await trial.KillAsync(fault.Process, cancellation);
         if (fault.LosesData)
         {
-            trial.LoseRedis();
+            trial.DeleteRedisData();
         }
 
-        var starting = trial.StartAgainAsync(fault.Process, cancellation);
+        var starting = trial.RestartAsync(fault.Process, cancellation);
         var serving = await MeasureAsync(watch, limit => probes.WaitAsync(fault, limit), cancellation);
         report($"{fault.Name}: {(serving is null ? "does not serve" : $"serves after {serving:N1} s")}");
         await starting;
-        var wholeness = new Wholeness(trial.Client, "c-1", clock);
-        var whole = await MeasureAsync(watch, wholeness.WaitAsync, cancellation) - Wholeness.Stable.TotalSeconds;
+        var recovery = new RecoveryProbe(trial.Client, "c-1", clock);
+        var whole = await MeasureAsync(watch, recovery.WaitAsync, cancellation) - RecoveryProbe.Stable.TotalSeconds;
         report($"{fault.Name}: {(whole is null ? "is not recovered" : $"recovered after {whole:N1} s")}");
         await load;
         return new FaultOutcome
         {
             Fault = fault.Name,
-            Seconds = Math.Round(serving ?? _longestWait.TotalSeconds, 1),
-            WholeSeconds = Math.Round(whole ?? _longestWait.TotalSeconds, 1),
+            Seconds = Math.Round(serving ?? _timeout.TotalSeconds, 1),
+            WholeSeconds = Math.Round(whole ?? _timeout.TotalSeconds, 1),
             Failure = serving is null || whole is null
-                ? $"no recovery within {_longestWait.TotalSeconds:N0} s.\n{trial.Instance.LogTail(fault.Process)}"
+                ? $"no recovery within {_timeout.TotalSeconds:N0} s.\n{trial.Instance.LogTail(fault.Process)}"
                 : serving > options.MostSeconds ? $"{serving:N1} s, allowed are {options.MostSeconds}" : null,
         };
     }
@@ -177,7 +177,7 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         Stopwatch watch, Func<CancellationToken, Task> wait, CancellationToken cancellation)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(_longestWait);
+        limit.CancelAfter(_timeout);
         try
         {
             await wait(limit.Token);
@@ -193,10 +193,10 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
     {
         var backlog = new Backlog(trial.Client);
         var watch = Stopwatch.StartNew();
-        while (watch.Elapsed < _longestWait && await backlog.CountAsync(cancellation) > LittleWaiting)
+        while (watch.Elapsed < _timeout && await backlog.CountAsync(cancellation) > SettledBacklog)
         {
             await Task.Delay(_poll, cancellation);
-            report(await Waiting.DescribeAsync(trial, cancellation));
+            report(await BacklogReport.DescribeAsync(trial, cancellation));
         }
     }
 
@@ -209,9 +209,9 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         {
             var left = await backlog.CountAsync(cancellation);
             quiet = left == 0 ? quiet + 1 : 0;
-            if (watch.Elapsed > _longestDrain)
+            if (watch.Elapsed > _drainTimeout)
             {
-                var where = await Waiting.DescribeAsync(trial, cancellation);
+                var where = await BacklogReport.DescribeAsync(trial, cancellation);
                 findings.Add(Findings.Lost, Math.Max(1, left), () => $"for ever under way: {where}");
                 return;
             }
@@ -219,7 +219,7 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
             await Task.Delay(_poll, cancellation);
             if (left > 0)
             {
-                report(await Waiting.DescribeAsync(trial, cancellation));
+                report(await BacklogReport.DescribeAsync(trial, cancellation));
             }
         }
     }

@@ -43,7 +43,7 @@ internal sealed class Findings
 
     public bool IsClean => _counts.Values.All(count => count == 0);
 
-    public void Add(string column, long count, Func<string> inWords)
+    public void Add(string column, long count, Func<string> describe)
     {
         if (count == 0)
         {
@@ -53,7 +53,7 @@ internal sealed class Findings
         _counts[column] += count;
         if (_examples.Count < Examples)
         {
-            _examples.Add($"{column}: {inWords()}");
+            _examples.Add($"{column}: {describe()}");
         }
     }
 

@@ -59,7 +59,7 @@ internal sealed class FraudOracle(TrialSystem trial, TrialHistory history, IRead
     private async Task CheckAnnouncedAsync(IReadOnlyCollection<string> decided, CancellationToken cancellation)
     {
         var announced = new Dictionary<string, string>();
-        foreach (var message in await BusTap.EmptyAsync(trial.Broker, BusTap.Scored, cancellation))
+        foreach (var message in await BusTap.DrainAsync(trial.Broker, BusTap.Scored, cancellation))
         {
             var scored = JsonNode.Parse(message.Body.Span)!["message"]!;
             var payment = scored["paymentId"]!.GetValue<string>();

@@ -28,7 +28,7 @@ internal sealed class Ledger
     public int Sent => _entries.Count;
 
     /// <summary>The server-assigned ids of all events confirmed as stored.</summary>
-    public IReadOnlySet<Guid> Promised =>
+    public IReadOnlySet<Guid> Confirmed =>
         _entries.Values.Select(entry => entry.EventId).OfType<Guid>().ToHashSet();
 
     /// <summary>The expected effects of the accepted events.</summary>
@@ -39,12 +39,12 @@ internal sealed class Ledger
 
     public void Retried() => Interlocked.Increment(ref _retries);
 
-    public void Answer(string messageId, string status, Guid eventId)
+    public void Record(string messageId, string status, Guid eventId)
     {
         var entry = _entries[messageId];
         lock (entry)
         {
-            if (status == Verdict.Rejected)
+            if (status == ItemResult.Rejected)
             {
                 entry.Rejected = true;
             }

@@ -30,14 +30,14 @@ internal sealed class Oracle(TrialSystem trial, TrialHistory history, Ledger led
 
     private async Task CheckLogAsync(Findings findings, CancellationToken cancellation)
     {
-        var promised = ledger.Promised;
+        var confirmed = ledger.Confirmed;
         var seen = new HashSet<Guid>();
         var revenue = 0L;
         await trial.ReadLogAsync(history.Cursor, Count, cancellation);
         findings.Add(
             Findings.Lost,
-            promised.Count(id => !seen.Contains(id)),
-            () => $"{promised.First(id => !seen.Contains(id))} was accepted and is not in the log");
+            confirmed.Count(id => !seen.Contains(id)),
+            () => $"{confirmed.First(id => !seen.Contains(id))} was accepted and is not in the log");
         var sent = ledger.Facts.Where(fact => fact.Kind == FactKind.Order)
             .DistinctBy(fact => fact.Reference)
             .Sum(fact => fact.Amount);
@@ -46,24 +46,24 @@ internal sealed class Oracle(TrialSystem trial, TrialHistory history, Ledger led
 
         void Count(JsonArray messages)
         {
-            revenue += messages.Sum(RevenueOf);
-            foreach (var eventId in messages.SelectMany(EventIdsOf))
+            revenue += messages.Sum(GetRevenue);
+            foreach (var eventId in messages.SelectMany(GetEventIds))
             {
                 findings.Add(Findings.Doubled, seen.Add(eventId) ? 0 : 1, () => $"{eventId} is in the log twice");
                 findings.Add(
                     Findings.Doubled,
-                    promised.Contains(eventId) ? 0 : 1,
+                    confirmed.Contains(eventId) ? 0 : 1,
                     () => $"{eventId} is in the log, and was never accepted");
             }
         }
     }
 
-    private static long RevenueOf(JsonNode? message) =>
+    private static long GetRevenue(JsonNode? message) =>
         message!["type"]!.GetValue<string>().EndsWith(".OrderPlaced", StringComparison.Ordinal)
             ? message["body"]!["total"]!["baseAmount"]!.GetValue<long>()
             : 0;
 
-    private static IEnumerable<Guid> EventIdsOf(JsonNode? message)
+    private static IEnumerable<Guid> GetEventIds(JsonNode? message)
     {
         var body = message!["body"]!;
         return body["interactions"] is JsonArray interactions

@@ -10,7 +10,7 @@ internal static class ParkedMessages
     public static async Task CheckAsync(
         TrialSystem trial, int poison, Findings findings, CancellationToken cancellation)
     {
-        var expected = poison * Subscribers.Of("ingestion")
+        var expected = poison * Subscribers.GetQueues("ingestion")
             .Count(queue => queue.EndsWith("-order-placed", StringComparison.Ordinal));
         var found = await CountAsync(trial, cancellation);
 

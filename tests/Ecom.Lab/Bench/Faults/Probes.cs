@@ -13,24 +13,24 @@ internal sealed class Probes(TrialSystem trial, EventSender sender, TimeProvider
     private int _number;
 
     /// <summary>Waits until the system has recovered from a fault.</summary>
-    public Task WaitAsync(Fault fault, CancellationToken cancellation) => fault.Proof switch
+    public Task WaitAsync(Fault fault, CancellationToken cancellation) => fault.RecoveryCheck switch
     {
-        Proof.Accepts => SendAsync(cancellation),
-        Proof.Features => FeatureAsync(cancellation),
-        Proof.Reads => UntilAsync(
+        RecoveryCheck.Accepts => SendAsync(cancellation),
+        RecoveryCheck.Features => FeatureAsync(cancellation),
+        RecoveryCheck.Reads => UntilAsync(
             async () => await ReadFeaturesAsync("c-1", cancellation) is not null
                 && await AssessAsync(cancellation) is not null,
             cancellation),
         _ => UntilAsync(
             async () => await trial.Client.IsReadyAsync(fault.Process, cancellation)
                 && (fault.Path is { } path
-                    ? await AnswersAsync(fault, path, cancellation)
+                    ? await RespondsAsync(fault, path, cancellation)
                     : await AssessAsync(cancellation) is not null),
             cancellation),
     };
 
     // The console returns no JSON, so being ready is enough.
-    private async Task<bool> AnswersAsync(Fault fault, string path, CancellationToken cancellation) =>
+    private async Task<bool> RespondsAsync(Fault fault, string path, CancellationToken cancellation) =>
         path == "/health/live" || await trial.Client.TryGetAsync(fault.Process, path, cancellation) is not null;
 
     private async Task<string> SendAsync(CancellationToken cancellation)
@@ -60,14 +60,14 @@ internal sealed class Probes(TrialSystem trial, EventSender sender, TimeProvider
     }
 
     private Task<JsonNode?> ReadFeaturesAsync(string customer, CancellationToken cancellation) =>
-        Wholeness.ReadFeaturesAsync(trial.Client, customer, cancellation);
+        RecoveryProbe.ReadFeaturesAsync(trial.Client, customer, cancellation);
 
     private Task<JsonNode?> AssessAsync(CancellationToken cancellation) =>
-        Wholeness.AssessAsync(trial.Client, $"{Prefix}{Interlocked.Increment(ref _number)}", cancellation);
+        RecoveryProbe.AssessAsync(trial.Client, $"{Prefix}{Interlocked.Increment(ref _number)}", cancellation);
 
-    private static async Task UntilAsync(Func<Task<bool>> holds, CancellationToken cancellation)
+    private static async Task UntilAsync(Func<Task<bool>> condition, CancellationToken cancellation)
     {
-        while (!await holds())
+        while (!await condition())
         {
             await Task.Delay(_poll, cancellation);
         }

@@ -44,7 +44,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
             return Plan(id, draft);
         }
 
-        return _random.NextDouble() < 0.015 ? Faulty(id) : Plan(id, Draw());
+        return _random.NextDouble() < 0.015 ? Invalid(id) : Plan(id, Draw());
     }
 
     private Draft Draw() => _random.NextDouble() switch
@@ -66,7 +66,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
     private Draft Browse(FactKind kind, string name)
     {
         var product = Product();
-        return new Draft("track", name, Somebody(kind) with { Lines = [new FactLine(product, 1, 0)] }, new
+        return new Draft("track", name, NewFact(kind) with { Lines = [new FactLine(product, 1, 0)] }, new
         {
             product_id = product,
             quantity = kind == FactKind.Cart ? 1 : (int?)null,
@@ -88,7 +88,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
             .. Enumerable.Range(0, 1 + _random.Next(3)).Select(_ => Product()).Distinct()
                 .Select(product => new FactLine(product, 1 + _random.Next(3), 100 + _random.Next(5_000))),
         ];
-        var fact = Somebody(FactKind.Order) with
+        var fact = NewFact(FactKind.Order) with
         {
             Reference = $"o-{++_number}",
             Lines = lines,
@@ -117,7 +117,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
     private Draft Payment()
     {
         var ring = _random.NextDouble() < 0.15 ? _random.Next(1 + (_customers / 50)) : -1;
-        var fact = Somebody(FactKind.Payment, known: true);
+        var fact = NewFact(FactKind.Payment, known: true);
         fact = fact with
         {
             Reference = $"p-{++_number}",
@@ -194,9 +194,9 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
             null);
     }
 
-    private Fact Page() => Somebody(FactKind.Page);
+    private Fact Page() => NewFact(FactKind.Page);
 
-    private Fact Somebody(FactKind kind, bool known = false)
+    private Fact NewFact(FactKind kind, bool known = false)
     {
         var customer = _random.Next(_customers);
         return known || _random.NextDouble() < 0.85
@@ -243,9 +243,9 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
         }, _json), fact);
     }
 
-    private PlannedEvent Faulty(string id)
+    private PlannedEvent Invalid(string id)
     {
-        object faulty = _random.Next(4) switch
+        object invalid = _random.Next(4) switch
         {
             0 => new
             {
@@ -259,7 +259,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
                 properties = new { product_id = "x" },
             },
         };
-        return new PlannedEvent(id, JsonSerializer.SerializeToUtf8Bytes(faulty), null);
+        return new PlannedEvent(id, JsonSerializer.SerializeToUtf8Bytes(invalid), null);
     }
 
     // Each device has its own IP address, or every customer would look suspicious.

@@ -51,28 +51,28 @@ internal sealed class TrialModel(InstanceDirectory instance, Uri broker, SystemC
         throw new SetupException($"The model does not serve.\n{instance.LogTail("fraud")}");
     }
 
-    private static double ValueOf(string name, Random random) =>
+    private static double DrawValue(string name, Random random) =>
         random.NextDouble() < 0.1 ? double.NaN
         : name.Contains("amount", StringComparison.Ordinal) ? random.NextDouble() * 30_000
         : name.Contains("_since_", StringComparison.Ordinal) ? random.NextDouble() * 1_000_000
         : random.Next(6);
 
     /// <summary>A model of a hundred small trees.</summary>
-    public static FraudModel Make(int seed, DateTimeOffset now, CancellationToken cancellation)
+    public static FraudModel Create(int seed, DateTimeOffset now, CancellationToken cancellation)
     {
         var (random, names) = (new Random(seed), PaymentRisk.Names);
         var rows = Enumerable.Range(0, Rows)
-            .SelectMany(_ => names.Select(name => (float)ValueOf(name, random))).ToArray();
+            .SelectMany(_ => names.Select(name => (float)DrawValue(name, random))).ToArray();
         var labels = Enumerable.Range(0, Rows).Select(_ => random.NextDouble() < Frauds).ToArray();
         var trees = GradientBoosting.Fit(
             rows, names.Count, labels, new GradientBoostingOptions { Trees = 100, Leaves = 8 }, cancellation);
-        return Make(rows, trees, new PlattCalibration(1, 0), labels, now);
+        return Create(rows, trees, new PlattCalibration(1, 0), labels, now);
     }
 
     /// <summary>
     /// Creates a model that drift detection never suspends, since the traffic differs from its training data.
     /// </summary>
-    public static FraudModel Make(
+    public static FraudModel Create(
         float[] rows, TreeEnsemble trees, PlattCalibration calibration, bool[] labels, DateTimeOffset now)
     {
         var names = PaymentRisk.Names;
@@ -102,7 +102,7 @@ internal sealed class TrialModel(InstanceDirectory instance, Uri broker, SystemC
         var body = JsonSerializer.SerializeToUtf8Bytes(
             new { messageId = Guid.NewGuid(), messageType = new[] { $"urn:message:{exchange}" }, message = promoted },
             JsonSerializerOptions.Web);
-        var factory = new ConnectionFactory { Uri = broker, Ssl = BrokerTls.For(broker) };
+        var factory = new ConnectionFactory { Uri = broker, Ssl = BrokerTls.CreateOptions(broker) };
         await using var connection = await factory.CreateConnectionAsync(cancellation);
         await using var channel = await connection.CreateChannelAsync(
             new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true),

@@ -94,14 +94,14 @@ internal sealed class TrialSystem : IDisposable
 
     /// <summary>Kills a server or service and all its processes, as in a crash.</summary>
     public Task KillAsync(string name, CancellationToken cancellation) =>
-        Instance.Processes.StopAsync(name, OwnProcesses.Kill, TimeSpan.Zero, cancellation);
+        Instance.Processes.StopAsync(name, InstanceProcesses.Kill, TimeSpan.Zero, cancellation);
 
     /// <summary>Restarts a killed server or service as ./ecom up does.</summary>
-    public Task StartAgainAsync(string name, CancellationToken cancellation) =>
-        _system.StartAgainAsync(name, cancellation);
+    public Task RestartAsync(string name, CancellationToken cancellation) =>
+        _system.RestartAsync(name, cancellation);
 
     /// <summary>Deletes the Redis data on disk. Redis must be stopped.</summary>
-    public void LoseRedis()
+    public void DeleteRedisData()
     {
         var folder = Path.Combine(Instance.Root, RedisServer.Name);
         foreach (var path in Directory.GetFileSystemEntries(folder)
@@ -138,9 +138,9 @@ internal sealed class TrialSystem : IDisposable
     {
         for (var attempt = 0; attempt < 120; attempt++)
         {
-            if (await Client.TryGetAsync(service, path, cancellation) is { } answer)
+            if (await Client.TryGetAsync(service, path, cancellation) is { } response)
             {
-                return answer;
+                return response;
             }
 
             await Task.Delay(500, cancellation);

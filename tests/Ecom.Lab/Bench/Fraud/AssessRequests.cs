@@ -15,13 +15,13 @@ internal sealed class AssessRequests : IDisposable
     private readonly Uri _address;
     private readonly string _key;
     private readonly HttpLane[] _lanes;
-    private long _answers;
+    private long _responses;
 
     private AssessRequests(Uri address, string key, HttpLane[] lanes) =>
         (_address, _key, _lanes) = (address, key, lanes);
 
     /// <summary>The number of responses received.</summary>
-    public long Answers => Interlocked.Read(ref _answers);
+    public long Responses => Interlocked.Read(ref _responses);
 
     public static async Task<AssessRequests> OpenAsync(
         Uri address, string key, int lanes, CancellationToken cancellation)
@@ -46,19 +46,19 @@ internal sealed class AssessRequests : IDisposable
             perSecond,
             duration,
             (lane, number, stopped) =>
-                AskAsync(lane, stream.Next(part, number, TimeProvider.System.GetUtcNow()), stopped),
+                SendAsync(lane, stream.Next(part, number, TimeProvider.System.GetUtcNow()), stopped),
             cancellation);
 
     /// <summary>Requests one decision on one connection.</summary>
-    public async Task AskAsync(int lane, PaymentAttempted payment, CancellationToken cancellation)
+    public async Task SendAsync(int lane, PaymentAttempted payment, CancellationToken cancellation)
     {
-        await _lanes[lane].AskAsync(HttpLane.Post(_address, "/v1/assess", _key, BodyOf(payment)), cancellation);
-        Interlocked.Increment(ref _answers);
+        await _lanes[lane].SendAsync(HttpLane.Post(_address, "/v1/assess", _key, Serialize(payment)), cancellation);
+        Interlocked.Increment(ref _responses);
     }
 
     public void Dispose() => Array.ForEach(_lanes, lane => lane.Dispose());
 
-    private static byte[] BodyOf(PaymentAttempted payment) => JsonSerializer.SerializeToUtf8Bytes(
+    private static byte[] Serialize(PaymentAttempted payment) => JsonSerializer.SerializeToUtf8Bytes(
         new
         {
             payment.PaymentId,

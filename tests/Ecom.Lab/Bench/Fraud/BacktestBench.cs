@@ -19,7 +19,7 @@ internal sealed class BacktestBench
     private const int InFlight = 128;
     private const int Rules = 30;
     private const string Service = "fraud";
-    private static readonly TimeSpan _patience = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan _timeout = TimeSpan.FromMinutes(30);
 
     /// <param name="payments">Stored decisions, rounded up to whole copies.</param>
     /// <param name="report">Called with each stage.</param>
@@ -27,7 +27,7 @@ internal sealed class BacktestBench
     public static async Task<BenchResult> RunAsync(int payments, Action<string> report, CancellationToken cancellation)
     {
         var options = new FaultOptions { Folder = Repository.FaultInstance };
-        var gigaflops = Yardstick.MeasureGigaflops(Environment.ProcessorCount);
+        var gigaflops = MatrixBenchmark.MeasureGigaflops(Environment.ProcessorCount);
         try
         {
             report("starting a system for this run alone");
@@ -35,7 +35,7 @@ internal sealed class BacktestBench
             var run = RandomNumberGenerator.GetHexString(8, lowercase: true);
             await using var rules = new BenchRules(trial.Client, run);
             using var author = trial.ConnectAs("fraud-team");
-            author.Timeout = _patience;
+            author.Timeout = _timeout;
             await rules.StartAsync(Rules, author, cancellation);
             report($"{Decided:N0} payments are decided");
             await DecideAsync(trial, run, cancellation);
@@ -78,18 +78,18 @@ internal sealed class BacktestBench
             new { from = now.AddYears(-20), to = now }))["result"]!;
         var seconds = watch.Elapsed.TotalSeconds;
         var spent = meter.Stop(out var others);
-        return ResultOf(result, seconds, spent, others, gigaflops);
+        return ToResult(result, seconds, spent, others, gigaflops);
 
         async Task<JsonNode> PostAsync(string path, object body)
         {
-            using var answer = await author.PostAsJsonAsync(trial.Client.Address(Service, path), body, cancellation);
-            return answer.IsSuccessStatusCode
-                ? (await answer.Content.ReadFromJsonAsync<JsonNode>(cancellation))!
-                : throw new SetupException($"{path}: {await answer.Content.ReadAsStringAsync(cancellation)}");
+            using var response = await author.PostAsJsonAsync(trial.Client.Address(Service, path), body, cancellation);
+            return response.IsSuccessStatusCode
+                ? (await response.Content.ReadFromJsonAsync<JsonNode>(cancellation))!
+                : throw new SetupException($"{path}: {await response.Content.ReadAsStringAsync(cancellation)}");
         }
     }
 
-    private static BenchResult ResultOf(
+    private static BenchResult ToResult(
         JsonNode result, double seconds, IReadOnlyDictionary<string, double> spent, double others, double gigaflops)
     {
         var payments = result["payments"]!.GetValue<double>();

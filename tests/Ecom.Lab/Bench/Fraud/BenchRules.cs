@@ -14,7 +14,7 @@ internal sealed class BenchRules(SystemClient client, string run) : IAsyncDispos
     private const string Service = "fraud";
 
     // Replicas poll for changed rules every second.
-    private static readonly TimeSpan _untilFollowed = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan _refreshDelay = TimeSpan.FromSeconds(2);
 
     private static readonly string[] _features =
     [
@@ -66,7 +66,7 @@ internal sealed class BenchRules(SystemClient client, string run) : IAsyncDispos
             _paths.Add(path);
         }
 
-        await Task.Delay(_untilFollowed, cancellation);
+        await Task.Delay(_refreshDelay, cancellation);
     }
 
     public async ValueTask DisposeAsync()

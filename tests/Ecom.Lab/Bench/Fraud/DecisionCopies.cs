@@ -7,7 +7,7 @@ namespace Ecom.Lab.Bench.Fraud;
 /// <summary>Multiplies the stored decisions by copying their rows.</summary>
 internal static class DecisionCopies
 {
-    private const int CopiesAtOnce = 50;
+    private const int BatchSize = 50;
 
     // The column names of a decision, and the expression for each column in a copy.
     private const string Columns = """
@@ -45,9 +45,9 @@ internal static class DecisionCopies
 
         await RunAsync("create table fraud.bench_decided as select * from fraud.decisions");
         var copies = (payments + decided - 1) / decided;
-        for (var first = 1; first < copies; first += CopiesAtOnce)
+        for (var first = 1; first < copies; first += BatchSize)
         {
-            var last = Math.Min(first + CopiesAtOnce, copies) - 1;
+            var last = Math.Min(first + BatchSize, copies) - 1;
             await RunAsync(string.Create(
                 CultureInfo.InvariantCulture,
                 $"insert into fraud.decisions ({names}) select {values} "

@@ -20,7 +20,7 @@ internal sealed record DecisionRows(long Decisions, long Uncounted, long Alerts)
             where payment_id > $1 and payment_id < $2
             """;
 
-        var (first, last) = PaymentStream.IdsOf(run);
+        var (first, last) = PaymentStream.GetIdRange(run);
         await using var connection = new NpgsqlConnection(administrator);
         await connection.OpenAsync(cancellation);
         await using var command = new NpgsqlCommand(Sql, connection)

@@ -20,7 +20,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
     private const int Lanes = 1_024;
     private const int HttpLanes = 128;
     private const int Rules = 30;
-    private const int Alone = 300;
+    private const int SequentialRequests = 300;
     private const string RoundTrips = "ecom_features_redis_round_trips_total";
     private const int Verified = 2_000;
     private const int CustomersLoaded = 800;
@@ -40,7 +40,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
         FraudBenchOptions options, Action<string> report, CancellationToken cancellation)
     {
         report("references: a product of matrices; the bare endpoint for 3 s");
-        var gigaflops = Yardstick.MeasureGigaflops(Environment.ProcessorCount);
+        var gigaflops = MatrixBenchmark.MeasureGigaflops(Environment.ProcessorCount);
         var bare = await BareEndpoint.MeasureAsync(client.Address(Service), 0, lanes: 32, cancellation);
         var stream = new PaymentStream(_run, seed: 1);
         report("in process: 200 trees of 16 leaves with reasons and anomaly, 50 rules");
@@ -62,11 +62,11 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
         report($"history: {options.History:N0} payments of 60 days, over the bus");
         await SendHistoryAsync(bus, stream, options, cancellation);
         using var requests = await RequestsAsync(cancellation);
-        report($"requests: warming up, then Redis at {Alone} of them, one after the other");
+        report($"requests: warming up, then Redis at {SequentialRequests} of them, one after the other");
         await requests.RunAsync(stream, 'w', options.Rate, _warmUp, cancellation);
         var trips = await RoundTripsAsync(requests, stream, cancellation);
         report($"requests: {options.Rate:N0}/s for {options.Duration.TotalSeconds:0} s");
-        var asked = await requests.RunAsync(stream, 'a', options.Rate, options.Duration, cancellation);
+        var byRequest = await requests.RunAsync(stream, 'a', options.Rate, options.Duration, cancellation);
 
         report($"bus: {options.Rate:N0}/s for {options.Duration.TotalSeconds:0} s");
         await OnBusAsync(bus, stream, 'x', Lanes, options.Rate, _warmUp, cancellation);
@@ -80,21 +80,21 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
 
         report("counting decisions, and re-evaluating some");
         await new Backlog(client).DrainAsync(report, cancellation);
-        var rows = await DecisionRows.ReadAsync(DatabaseOf(), _run, cancellation);
+        var rows = await DecisionRows.ReadAsync(GetConnectionString(), _run, cancellation);
         var changed = await CountChangedAsync(cancellation);
         return new FraudOutcome
         {
             Gigaflops = gigaflops,
             Bare = bare,
             Scoring = scoring,
-            ByRequest = asked,
+            ByRequest = byRequest,
             Open = open,
             Full = full,
             AfterLoad = afterLoad,
             Trips = trips,
             Spent = spent,
             OtherSeconds = others,
-            Payments = bus.Published + requests.Answers,
+            Payments = bus.Published + requests.Responses,
             Rows = rows,
             Missing = bus.Missing,
             Doubled = bus.Doubled,
@@ -151,7 +151,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
     {
         foreach (var service in Rebuild.Comparable)
         {
-            await new ServiceGenerations(client, service).AwaitRestAsync(report, cancellation);
+            await new ServiceGenerations(client, service).WaitUntilIdleAsync(report, cancellation);
         }
     }
 
@@ -162,12 +162,12 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
         await new Backlog(client).DrainAsync(_ => { }, cancellation);
         using var http = client.Connect();
         var before = await CountAsync();
-        for (var number = 0; number < Alone; number++)
+        for (var number = 0; number < SequentialRequests; number++)
         {
-            await requests.AskAsync(0, stream.Next('r', number, Now), cancellation);
+            await requests.SendAsync(0, stream.Next('r', number, Now), cancellation);
         }
 
-        return Math.Round((await CountAsync() - before) / Alone, 2);
+        return Math.Round((await CountAsync() - before) / SequentialRequests, 2);
 
         async Task<double> CountAsync()
         {
@@ -184,7 +184,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
     private Task<AssessRequests> RequestsAsync(CancellationToken cancellation) =>
         AssessRequests.OpenAsync(client.Address(Service), _keys["console"], HttpLanes, cancellation);
 
-    private string DatabaseOf() =>
+    private string GetConnectionString() =>
         new NpgsqlConnectionStringBuilder(
             _given.Postgres ?? new PostgresServer(instance, durable: true).ConnectionString)
         {
@@ -194,7 +194,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
 
     private async Task<long> CountChangedAsync(CancellationToken cancellation)
     {
-        var (after, last) = PaymentStream.IdsOf(_run);
+        var (after, last) = PaymentStream.GetIdRange(_run);
         var changed = 0L;
         for (var seen = 0; seen < Verified;)
         {

@@ -16,7 +16,7 @@ internal sealed class PaymentBus : IAsyncDisposable
     private const string ScoredExchange = "Ecom.Contracts.Fraud:PaymentScored";
     private const string AttemptedExchange = "Ecom.Contracts.Payments:PaymentAttempted";
     private const string ContentType = "application/vnd.masstransit+json";
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(60);
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web);
 
     private readonly ConcurrentDictionary<string, TaskCompletionSource> _waiting = new();
@@ -45,7 +45,7 @@ internal sealed class PaymentBus : IAsyncDisposable
         var factory = new ConnectionFactory
         {
             Uri = broker,
-            Ssl = BrokerTls.For(broker),
+            Ssl = BrokerTls.CreateOptions(broker),
             AutomaticRecoveryEnabled = false,
         };
         var (sending, receiving) = (
@@ -71,7 +71,7 @@ internal sealed class PaymentBus : IAsyncDisposable
         _waiting[payment.PaymentId] = scored;
         await PublishAsync(payment, cancellation);
         Interlocked.Increment(ref _published);
-        await scored.Task.WaitAsync(_patience, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await scored.Task.WaitAsync(_timeout, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         cancellation.ThrowIfCancellationRequested();
         if (!scored.Task.IsCompleted)
         {
@@ -103,14 +103,14 @@ internal sealed class PaymentBus : IAsyncDisposable
         var consumer = new AsyncEventingBasicConsumer(_listener);
         consumer.ReceivedAsync += (_, delivery) =>
         {
-            Note(PaymentIn(delivery.Body.Span));
+            OnScored(ReadPaymentId(delivery.Body.Span));
             return Task.CompletedTask;
         };
         await _listener.BasicConsumeAsync(Queue, autoAck: true, consumer, cancellation);
     }
 
     // Ignore payments that this benchmark did not send.
-    private void Note(string? payment)
+    private void OnScored(string? payment)
     {
         if (payment is not null && _waiting.TryGetValue(payment, out var scored) && !scored.TrySetResult())
         {
@@ -134,7 +134,7 @@ internal sealed class PaymentBus : IAsyncDisposable
             cancellation).AsTask();
     }
 
-    private static string? PaymentIn(ReadOnlySpan<byte> envelope)
+    private static string? ReadPaymentId(ReadOnlySpan<byte> envelope)
     {
         var reader = new Utf8JsonReader(envelope);
         while (reader.Read())

@@ -44,7 +44,7 @@ internal sealed class PaymentStream
     }
 
     /// <summary>Returns the lowest and highest possible payment id of a run, in byte order.</summary>
-    public static (string First, string Last) IdsOf(string run) => ($"{run}-", $"{run}-~");
+    public static (string First, string Last) GetIdRange(string run) => ($"{run}-", $"{run}-~");
 
     /// <summary>Returns a live payment attempt.</summary>
     /// <param name="part">A letter for each part of the run.</param>

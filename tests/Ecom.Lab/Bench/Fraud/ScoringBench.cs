@@ -28,9 +28,9 @@ internal static class ScoringBench
     public static (Latencies Took, FraudModel Model) Measure(
         PaymentStream stream, DateTimeOffset now, CancellationToken cancellation)
     {
-        var rows = VectorsOf(stream, now);
-        var model = ModelOf(rows, now, cancellation);
-        var rules = RulesOf();
+        var rows = ComputeVectors(stream, now);
+        var model = TrainModel(rows, now, cancellation);
+        var rules = CompileRules();
         var took = new List<double>();
         var contributions = new double[_width];
         var columns = new int[_width];
@@ -46,7 +46,7 @@ internal static class ScoringBench
                 }
 
                 var began = Stopwatch.GetTimestamp();
-                Judge(model, rules, row, contributions, columns, new FeatureVector(numbers, texts));
+                Score(model, rules, row, contributions, columns, new FeatureVector(numbers, texts));
                 var microseconds = Stopwatch.GetElapsedTime(began).TotalMicroseconds;
                 if (round > 0)
                 {
@@ -58,7 +58,7 @@ internal static class ScoringBench
         return (new Latencies(took), model);
     }
 
-    private static double Judge(
+    private static double Score(
         FraudModel model,
         CompiledRule[] rules,
         ReadOnlySpan<float> row,
@@ -75,28 +75,28 @@ internal static class ScoringBench
 
         foreach (var rule in rules)
         {
-            score += rule.Holds(vector) ? rule.Measure(vector)?.Value ?? 1 : 0;
+            score += rule.Matches(vector) ? rule.Measure(vector)?.Value ?? 1 : 0;
         }
 
         return score;
     }
 
     // Computes feature vectors for a stream and its history with the live engine's code.
-    private static float[] VectorsOf(PaymentStream stream, DateTimeOffset now)
+    private static float[] ComputeVectors(PaymentStream stream, DateTimeOffset now)
     {
         var memory = new FeatureMemory(FraudFeatures.Set);
         foreach (var past in Enumerable.Range(0, Payments).Select(number => stream.Past(number, now))
             .OrderBy(payment => payment.AttemptedAt))
         {
-            memory.Add(EventOf(past));
+            memory.Add(ToEvent(past));
         }
 
         var rows = new float[Payments * _width];
         var vector = new double[_width];
         for (var payment = 0; payment < Payments; payment++)
         {
-            var tried = EventOf(stream.Next('i', payment, now.AddMilliseconds(payment)));
-            EntityState[] before = [.. FraudFeatures.Set.Touched(tried).Select(memory.Find).OfType<EntityState>()];
+            var tried = ToEvent(stream.Next('i', payment, now.AddMilliseconds(payment)));
+            EntityState[] before = [.. FraudFeatures.Set.GetAffectedEntities(tried).Select(memory.Find).OfType<EntityState>()];
             PaymentRisk.Fill(tried, before, vector);
             memory.Add(tried);
             for (var at = 0; at < _width; at++)
@@ -109,7 +109,7 @@ internal static class ScoringBench
     }
 
     // Trained on random labels, so that every tree grows to its full size. All its scores are low.
-    private static FraudModel ModelOf(float[] rows, DateTimeOffset now, CancellationToken cancellation)
+    private static FraudModel TrainModel(float[] rows, DateTimeOffset now, CancellationToken cancellation)
     {
         var random = new Random(1);
         var labels = Enumerable.Range(0, Payments).Select(_ => random.NextDouble() < 0.2).ToArray();
@@ -119,10 +119,10 @@ internal static class ScoringBench
             labels,
             new GradientBoostingOptions { Trees = 200, Leaves = 16, Threads = Environment.ProcessorCount },
             cancellation);
-        return TrialModel.Make(rows, trees, new PlattCalibration(1, -6), labels, now);
+        return TrialModel.Create(rows, trees, new PlattCalibration(1, -6), labels, now);
     }
 
-    private static CompiledRule[] RulesOf()
+    private static CompiledRule[] CompileRules()
     {
         var language = new RuleLanguage(new FeatureSchema(
         [
@@ -136,6 +136,6 @@ internal static class ScoringBench
                 : throw new InvalidOperationException($"{condition}: {problems[0]}"))];
     }
 
-    private static ShopEvent EventOf(PaymentAttempted payment) =>
+    private static ShopEvent ToEvent(PaymentAttempted payment) =>
         ShopEvents.From(payment with { EventId = Guid.NewGuid() })[0];
 }

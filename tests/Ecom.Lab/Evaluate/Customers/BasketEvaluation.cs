@@ -9,7 +9,7 @@ namespace Ecom.Lab.Evaluate.Customers;
 internal sealed class BasketEvaluation(
     string path, DateOnly? cut, Action<string> report, CancellationToken cancellation)
 {
-    private const int Places = 20;
+    private const int TopK = 20;
 
     // The minimum support of a pair rule in the published protocol.
     private const double PairSupport = 0.001;
@@ -34,7 +34,7 @@ internal sealed class BasketEvaluation(
         report($"{learnt.Exact.Count:N0} exact rules of sets in {learnt.MinimumCount} baskets, "
             + $"{learnt.Pairs.Count:N0} pairs");
         var completion = new BasketCompletion([.. learnt.Exact, .. learnt.Pairs]);
-        return basket => completion.Complete(basket, Places).Select(one => one.Item);
+        return basket => completion.Complete(basket, TopK).Select(one => one.Item);
     }
 
     private static Ranking Popular(int[][] baskets)
@@ -43,7 +43,7 @@ internal sealed class BasketEvaluation(
         [
             .. baskets.SelectMany(basket => basket).CountBy(item => item)
                 .OrderByDescending(pair => pair.Value).ThenBy(pair => pair.Key).Select(pair => pair.Key)
-                .Take(Places + BasketSplit.LongestBasket),
+                .Take(TopK + BasketSplit.MaxBasketSize),
         ];
         return basket => best.Except(basket);
     }
@@ -52,7 +52,7 @@ internal sealed class BasketEvaluation(
     {
         var options = new ItemSetOptions
         {
-            MinimumCount = ItemSetOptions.CountOf(PairSupport, baskets.Length),
+            MinimumCount = ItemSetOptions.SupportToCount(PairSupport, baskets.Length),
             MaximumLength = 2,
         };
         var rules = AssociationRules.Enumerate(FrequentItemSets.Mine(baskets, options, cancellation), 0)
@@ -72,7 +72,7 @@ internal sealed class BasketEvaluation(
         var ranking = fit(known);
         var (wall, cpu) = (meter.WallSeconds, meter.CpuSeconds);
         var scoring = new Meter();
-        var places = Array.ConvertAll(later, basket => 1 + ranking(basket.Rest).Take(Places).ToList()
+        var places = Array.ConvertAll(later, basket => 1 + ranking(basket.Rest).Take(TopK).ToList()
             .IndexOf(basket.Hidden));
         var (seconds, used) = (scoring.WallSeconds, scoring.CpuSeconds);
         int[] products = [.. known.SelectMany(basket => basket).Distinct()];

@@ -33,7 +33,7 @@ internal sealed class BasketFile
     public IReadOnlyList<string> Items => _items;
 
     /// <summary>A description of the file format, such as "commas".</summary>
-    public string Form { get; private set; } = "";
+    public string Format { get; private set; } = "";
 
     /// <exception cref="SetupException">The file is missing, damaged or holds no basket.</exception>
     public static BasketFile Read(string path)
@@ -52,14 +52,14 @@ internal sealed class BasketFile
         }
         else
         {
-            var separator = SeparatorOf(first);
+            var separator = DetectSeparator(first);
             first.ForEach(line => file.Add(line.Number, line.Text, separator));
             while (lines.MoveNext())
             {
                 file.Add(lines.Current.Number, lines.Current.Text, separator);
             }
 
-            file.Form = separator switch { ',' => "commas", ';' => "semicolons", '\t' => "tabs", _ => "blanks" };
+            file.Format = separator switch { ',' => "commas", ';' => "semicolons", '\t' => "tabs", _ => "blanks" };
         }
 
         return file._baskets.Count > 0
@@ -74,7 +74,7 @@ internal sealed class BasketFile
         header.Contains("Invoice", StringComparison.OrdinalIgnoreCase)
         && header.Contains("StockCode", StringComparison.OrdinalIgnoreCase);
 
-    private static char SeparatorOf(IReadOnlyCollection<(int Number, string Text)> lines)
+    private static char DetectSeparator(IReadOnlyCollection<(int Number, string Text)> lines)
     {
         var counts = new Dictionary<char, int> { [','] = 0, [';'] = 0, ['\t'] = 0 };
         foreach (var (_, text) in lines)
@@ -91,8 +91,8 @@ internal sealed class BasketFile
             }
         }
 
-        var most = counts.MaxBy(pair => pair.Value);
-        return most.Value > 0 ? most.Key : ' ';
+        var commonest = counts.MaxBy(pair => pair.Value);
+        return commonest.Value > 0 ? commonest.Key : ' ';
     }
 
     private void AddSales()
@@ -104,7 +104,7 @@ internal sealed class BasketFile
             End();
         }
 
-        Form = "sales of Online Retail";
+        Format = "sales of Online Retail";
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]

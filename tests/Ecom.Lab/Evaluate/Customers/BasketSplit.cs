@@ -7,7 +7,7 @@ namespace Ecom.Lab.Evaluate.Customers;
 internal static class BasketSplit
 {
     /// <summary>The maximum number of products in a test basket.</summary>
-    public const int LongestBasket = 200;
+    public const int MaxBasketSize = 200;
 
     private static readonly DateOnly _publishedCut = new(2011, 10, 1);
 
@@ -27,7 +27,7 @@ internal static class BasketSplit
                 Day: DateOnly.FromDateTime(invoice.First().InvoiceDate),
                 Codes: invoice.Select(line => line.StockCode).Distinct().Order(StringComparer.Ordinal).ToArray()))
             .ToArray();
-        var from = cut ?? CutOf([.. baskets.Select(basket => basket.Day).Order()]);
+        var from = cut ?? DefaultCut([.. baskets.Select(basket => basket.Day).Order()]);
         var index = new IdIndex();
         int[][] known =
         [
@@ -36,8 +36,8 @@ internal static class BasketSplit
         var products = index.Count;
         HeldBasket[] later =
         [
-            .. baskets.Where(basket => basket.Day >= from && basket.Codes.Length is >= 2 and <= LongestBasket)
-                .Select(basket => HeldBasket.Of(Array.ConvertAll(basket.Codes, index.Find), basket.Number)),
+            .. baskets.Where(basket => basket.Day >= from && basket.Codes.Length is >= 2 and <= MaxBasketSize)
+                .Select(basket => HeldBasket.Create(Array.ConvertAll(basket.Codes, index.Find), basket.Number)),
         ];
         return known.Length > 0 && later.Length > 0 && products > 0
             ? (known, later, index, from)
@@ -46,7 +46,7 @@ internal static class BasketSplit
     }
 
     // Use the date of the published protocol if the file covers it, and otherwise hold out the last fifth.
-    private static DateOnly CutOf(DateOnly[] days) =>
+    private static DateOnly DefaultCut(DateOnly[] days) =>
         days.Length == 0 || (days[0] < _publishedCut && days[^1] >= _publishedCut)
             ? _publishedCut
             : days[days.Length * 4 / 5];

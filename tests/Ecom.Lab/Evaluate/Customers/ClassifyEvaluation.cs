@@ -8,7 +8,7 @@ namespace Ecom.Lab.Evaluate.Customers;
 internal sealed class ClassifyEvaluation(
     string name, LabelledRows table, int folds, int threads, int seed, Action<string> report)
 {
-    private const int FewestOfAClass = 10;
+    private const int MinPerClass = 10;
 
     private readonly GradientBoostingOptions _trees = new()
     {
@@ -30,16 +30,16 @@ internal sealed class ClassifyEvaluation(
     public EvaluationResult Run(CancellationToken cancellation)
     {
         var positives = table.Labels.Count(label => label);
-        if (Math.Min(positives, table.Labels.Length - positives) < FewestOfAClass * folds
+        if (Math.Min(positives, table.Labels.Length - positives) < MinPerClass * folds
             || Enumerable.Range(0, folds).Any(fold => table.Labels.Where((_, row) => row % folds == fold)
                 .Distinct().Count() < 2))
         {
             throw new SetupException($"{name}: too few rows. {positives:N0} of {table.Labels.Length:N0} are "
-                + $"'{table.Positive}'; {folds} folds need {FewestOfAClass * folds} of both kinds.");
+                + $"'{table.Positive}'; {folds} folds need {MinPerClass * folds} of both kinds.");
         }
 
-        var texts = table.Features.Where(feature => feature.Contains(LabelledFile.Is, StringComparison.Ordinal))
-            .Select(feature => feature.Split(LabelledFile.Is)[0]).Distinct().ToArray();
+        var texts = table.Features.Where(feature => feature.Contains(LabelledFile.ValueSeparator, StringComparison.Ordinal))
+            .Select(feature => feature.Split(LabelledFile.ValueSeparator)[0]).Distinct().ToArray();
         if (texts.Length > 0)
         {
             report($"read as text: {string.Join(", ", texts)}");
@@ -49,38 +49,38 @@ internal sealed class ClassifyEvaluation(
             $"{name}: {table.Labels.Length:N0} rows, {positives:N0} '{table.Positive}', {Width} features",
             "boosted trees",
             [
-                Judge("logistic regression", (rows, labels) => LogisticTerms.Fit(rows, Width, labels)),
-                Judge("boosted trees", (rows, labels) => GradientBoosting.Fit(
+                Evaluate("logistic regression", (rows, labels) => LogisticTerms.Fit(rows, Width, labels)),
+                Evaluate("boosted trees", (rows, labels) => GradientBoosting.Fit(
                     rows, Width, labels, _trees, cancellation)),
             ]);
     }
 
-    private EvaluatedModel Judge(string model, Func<float[], bool[], IMarginModel> fit)
+    private EvaluatedModel Evaluate(string model, Func<float[], bool[], IMarginModel> fit)
     {
         var probabilities = new double[table.Labels.Length];
         var (auc, precision, wall, cpu, score) = (0.0, 0.0, 0.0, 0.0, 0.0);
         for (var fold = 0; fold < folds; fold++)
         {
-            var (known, judged) = Split(fold);
+            var (known, heldOut) = Split(fold);
             var meter = new Meter();
-            var fitted = fit(RowsOf(known), Array.ConvertAll(known, row => table.Labels[row]));
+            var fitted = fit(SelectRows(known), Array.ConvertAll(known, row => table.Labels[row]));
             (wall, cpu) = (wall + meter.WallSeconds, cpu + meter.CpuSeconds);
             var scoring = new Meter();
-            foreach (var row in judged)
+            foreach (var row in heldOut)
             {
                 probabilities[row] = 1 / (1 + Math.Exp(-fitted.Margin(table.Values.AsSpan(row * Width, Width))));
             }
 
             score += scoring.WallSeconds;
-            double[] judgedAs = Array.ConvertAll(judged, row => probabilities[row]);
-            bool[] truth = Array.ConvertAll(judged, row => table.Labels[row]);
-            var (aucOfFold, ofFold) = (
-                BinaryMetrics.Auc(judgedAs, truth), BinaryMetrics.AveragePrecision(judgedAs, truth));
-            report(FormattableString.Invariant($"{model}, fold {fold}: AUC {aucOfFold:F4}, AP {ofFold:F4}"));
-            (auc, precision) = (auc + (aucOfFold / folds), precision + (ofFold / folds));
+            double[] predicted = Array.ConvertAll(heldOut, row => probabilities[row]);
+            bool[] truth = Array.ConvertAll(heldOut, row => table.Labels[row]);
+            var (foldAuc, foldAp) = (
+                BinaryMetrics.Auc(predicted, truth), BinaryMetrics.AveragePrecision(predicted, truth));
+            report(FormattableString.Invariant($"{model}, fold {fold}: AUC {foldAuc:F4}, AP {foldAp:F4}"));
+            (auc, precision) = (auc + (foldAuc / folds), precision + (foldAp / folds));
         }
 
-        var metrics = ProbabilityMetrics.Of(probabilities, table.Labels);
+        var metrics = ProbabilityMetrics.Compute(probabilities, table.Labels);
         (metrics["auc"], metrics["ap"]) = (auc, precision);
         return new EvaluatedModel(model, metrics, wall, cpu, score);
     }
@@ -91,7 +91,7 @@ internal sealed class ClassifyEvaluation(
         return ([.. rows[false]], [.. rows[true]]);
     }
 
-    private float[] RowsOf(int[] chosen)
+    private float[] SelectRows(int[] chosen)
     {
         var rows = new float[chosen.Length * Width];
         for (var at = 0; at < chosen.Length; at++)

@@ -8,7 +8,7 @@ namespace Ecom.Lab.Evaluate.Customers;
 internal static class FeatureColumns
 {
     // A column with less than this share of non-numeric values is treated as numeric with typos.
-    private const double MostSlips = 0.1;
+    private const double MaxTypoShare = 0.1;
 
     private static readonly string[] _missing = ["", "na", "n/a", "nan", "null", "?"];
 
@@ -16,11 +16,11 @@ internal static class FeatureColumns
     public static IEnumerable<(string Name, float[] Values)> Expand(Table table, string name, List<string> fields)
     {
         var numeric = fields.FindAll(field => IsNumber(field, '.', out _) || IsNumber(field, ',', out _));
-        if (fields.Count - numeric.Count < MostSlips * fields.Count)
+        if (fields.Count - numeric.Count < MaxTypoShare * fields.Count)
         {
-            var spelling = new Spelling();
-            numeric.ForEach(field => spelling.SeeNumber(field));
-            var point = spelling.PointOf(table);
+            var formats = new FormatDetector();
+            numeric.ForEach(field => formats.ObserveNumber(field));
+            var point = formats.GetDecimalSeparator(table);
             float[] numbers = [.. fields.Select((field, row) => IsNumber(field, point, out var number) ? number
                 : throw new SetupException($"{table.Name} row {row + 1}: '{name}' is '{field}', and a "
                     + "number in nearly all other rows. Correct it, or leave the column out with --drop."))];
@@ -29,8 +29,8 @@ internal static class FeatureColumns
 
         return fields.GroupBy(field => field, StringComparer.OrdinalIgnoreCase)
             .OrderByDescending(group => group.Count()).ThenBy(group => group.Key, StringComparer.Ordinal)
-            .Take(LabelledFile.MostTexts)
-            .Select(group => (name + LabelledFile.Is + group.Key, fields.Select(
+            .Take(LabelledFile.MaxCategories)
+            .Select(group => (name + LabelledFile.ValueSeparator + group.Key, fields.Select(
                 field => field.Equals(group.Key, StringComparison.OrdinalIgnoreCase) ? 1f : 0).ToArray()));
     }
 
@@ -50,7 +50,7 @@ internal static class FeatureColumns
 
         // "SKU123" is text, even though it looks like an amount with a currency code.
         var isNumber = NumberText.TryReadDouble(field, point, out var number)
-            && !NumberText.UnitOf(field).ContainsAnyInRange('A', 'z');
+            && !NumberText.FindUnit(field).ContainsAnyInRange('A', 'z');
         value = (float)number;
         return isNumber && float.IsFinite(value);
     }

@@ -7,7 +7,7 @@ namespace Ecom.Lab.Evaluate.Customers;
 /// <param name="Rest">The other products that are in the training data.</param>
 internal readonly record struct HeldBasket(int Hidden, int[] Rest)
 {
-    public static HeldBasket Of(int[] items, long number)
+    public static HeldBasket Create(int[] items, long number)
     {
         var hidden = (int)(number % items.Length);
         return new HeldBasket(

@@ -6,12 +6,12 @@ namespace Ecom.Lab.Evaluate.Customers;
 internal static class LabelledFile
 {
     /// <summary>Separates the column name from the value in a feature name.</summary>
-    public const string Is = " = ";
+    public const string ValueSeparator = " = ";
 
     /// <summary>The maximum number of distinct values of a column that are encoded or shown.</summary>
-    public const int MostTexts = 30;
+    public const int MaxCategories = 30;
 
-    private const int MostRows = 5_000_000;
+    private const int MaxRows = 5_000_000;
 
     private static readonly string[] _yes = ["true", "yes", "y", "1"];
 
@@ -22,10 +22,10 @@ internal static class LabelledFile
     {
         var table = TableFile.Open(file.FullName)[0];
         var (header, rows) = ReadRows(file, table);
-        var label = ColumnOf(choice.Label);
-        int[] dropped = [label, .. choice.Drop.Select(ColumnOf)];
+        var label = FindColumn(choice.Label);
+        int[] dropped = [label, .. choice.Drop.Select(FindColumn)];
         var labels = rows.ConvertAll(row => row[label]);
-        var positive = PositiveOf(file, choice, labels);
+        var positive = FindPositive(file, choice, labels);
         var columns = header.Index().Where(column => !dropped.Contains(column.Index))
             .SelectMany(column => FeatureColumns.Expand(table, column.Item, rows.ConvertAll(row => row[column.Index])))
             .ToArray();
@@ -46,15 +46,15 @@ internal static class LabelledFile
             [.. labels.Select(value => value.Equals(positive, StringComparison.OrdinalIgnoreCase))],
             positive);
 
-        int ColumnOf(string name) => header.FindIndex(
+        int FindColumn(string name) => header.FindIndex(
             column => column.Equals(name.Trim(), StringComparison.OrdinalIgnoreCase)) is var at and >= 0
-                ? at : throw new SetupException($"{file.Name} has no column '{name}'. It has: {Some(header)}.");
+                ? at : throw new SetupException($"{file.Name} has no column '{name}'. It has: {ListNames(header)}.");
     }
 
     private static (List<string> Header, List<string[]> Rows) ReadRows(FileInfo file, Table source)
     {
         using var table = source.Open([]);
-        var header = table.Read() ? FieldsOf(table) : [];
+        var header = table.Read() ? ReadFields(table) : [];
         var rows = new List<string[]>();
         while (table.Read())
         {
@@ -63,25 +63,25 @@ internal static class LabelledFile
                 continue;
             }
 
-            if (table.Count != header.Count || rows.Count == MostRows)
+            if (table.Count != header.Count || rows.Count == MaxRows)
             {
-                throw new SetupException(rows.Count == MostRows ? $"{file.Name} has more than {MostRows:N0} rows."
+                throw new SetupException(rows.Count == MaxRows ? $"{file.Name} has more than {MaxRows:N0} rows."
                     : $"{file.Name} row {rows.Count + 1}: {table.Count} fields where the header has {header.Count}.");
             }
 
-            rows.Add([.. FieldsOf(table)]);
+            rows.Add([.. ReadFields(table)]);
         }
 
         return rows.Count > 0 ? (header, rows)
             : throw new SetupException($"{file.Name}: a header and rows below it are needed; there are no rows.");
     }
 
-    private static List<string> FieldsOf(TableReader row) =>
+    private static List<string> ReadFields(TableReader row) =>
         [.. Enumerable.Range(0, row.Count).Select(column => row[column].ToString())];
 
-    private static string PositiveOf(FileInfo file, LabelChoice choice, List<string> labels)
+    private static string FindPositive(FileInfo file, LabelChoice choice, List<string> labels)
     {
-        var values = labels.Distinct(StringComparer.OrdinalIgnoreCase).Take(MostTexts).ToArray();
+        var values = labels.Distinct(StringComparer.OrdinalIgnoreCase).Take(MaxCategories).ToArray();
         if (values.Contains(""))
         {
             throw new SetupException($"{file.Name} row {labels.IndexOf("") + 1}: '{choice.Label}' is empty.");
@@ -97,14 +97,14 @@ internal static class LabelledFile
         {
             return labels.Find(value => value.Equals(wanted.Trim(), StringComparison.OrdinalIgnoreCase))
                 ?? throw new SetupException(
-                    $"{file.Name}: no '{choice.Label}' is '{wanted}'. There are: {Some(values)}.");
+                    $"{file.Name}: no '{choice.Label}' is '{wanted}'. There are: {ListNames(values)}.");
         }
 
         var yes = values.Where(value => _yes.Contains(value, StringComparer.OrdinalIgnoreCase)).ToArray();
         return values.Length == 2 && yes.Length == 1 ? yes[0] : throw new SetupException(
-            $"{file.Name}: say with --positive which '{choice.Label}' counts as yes. There are: {Some(values)}.");
+            $"{file.Name}: say with --positive which '{choice.Label}' counts as yes. There are: {ListNames(values)}.");
     }
 
-    private static string Some(IReadOnlyList<string> names) =>
-        string.Join(", ", names.Take(MostTexts)) + (names.Count > MostTexts ? ", …" : "");
+    private static string ListNames(IReadOnlyList<string> names) =>
+        string.Join(", ", names.Take(MaxCategories)) + (names.Count > MaxCategories ? ", …" : "");
 }

@@ -9,8 +9,8 @@ namespace Ecom.Lab.Evaluate.Customers;
 internal sealed class LifetimeEvaluation(string name, IReadOnlyList<Purchase> purchases, Action<string> report)
 {
     private const double Week = 7;
-    private const int FewestCustomers = 100;
-    private const int FewestWhoCameBack = 20;
+    private const int MinCustomers = 100;
+    private const int MinRepeaters = 20;
 
     /// <param name="cut">The last day of training data; null for the middle of the period.</param>
     /// <exception cref="SetupException">Too few customers.</exception>
@@ -21,29 +21,29 @@ internal sealed class LifetimeEvaluation(string name, IReadOnlyList<Purchase> pu
         var customers = purchases.GroupBy(one => one.Customer)
             .Select(one => new Customer(one, now)).Where(one => one.IsKnown).ToArray();
         var returned = customers.Count(one => one.History.Repeats > 0);
-        if (customers.Length < FewestCustomers || returned < FewestWhoCameBack || now >= last)
+        if (customers.Length < MinCustomers || returned < MinRepeaters || now >= last)
         {
             throw new SetupException($"Too few customers for a lifetime model: {customers.Length:N0} bought until "
-                + $"{DateOnly.FromDayNumber(now):yyyy-MM-dd}, {returned:N0} of them again. At least {FewestCustomers} "
-                + $"and {FewestWhoCameBack} are needed, and days after that one.");
+                + $"{DateOnly.FromDayNumber(now):yyyy-MM-dd}, {returned:N0} of them again. At least {MinCustomers} "
+                + $"and {MinRepeaters} are needed, and days after that one.");
         }
 
         PurchaseHistory[] histories = [.. customers.Select(one => one.History)];
-        var sound = new List<string>();
+        var usable = new List<string>();
         var weeks = (last - now) / Week;
         EvaluatedModel[] rows =
         [
-            Judge(() => BetaGeometricModel.Fit(histories, leavesAfterFirst: false), customers, weeks, sound),
-            Judge(() => BetaGeometricModel.Fit(histories, leavesAfterFirst: true), customers, weeks, sound),
-            Judge(() => ParetoModel.Fit(histories), customers, weeks, sound),
+            Evaluate(() => BetaGeometricModel.Fit(histories, leavesAfterFirst: false), customers, weeks, usable),
+            Evaluate(() => BetaGeometricModel.Fit(histories, leavesAfterFirst: true), customers, weeks, usable),
+            Evaluate(() => ParetoModel.Fit(histories), customers, weeks, usable),
         ];
-        JudgeSpend(customers);
+        EvaluateSpend(customers);
         report($"BG/NBD calls all {customers.Length - returned:N0} who bought once alive: take another model to find "
             + "those who left.");
         return new EvaluationResult(
             $"{name}: {customers.Length:N0} customers until {DateOnly.FromDayNumber(now):yyyy-MM-dd}, "
             + $"{customers.Sum(one => one.Later):N0} purchases in the {weeks:0.#} weeks after",
-            sound.LastOrDefault() ?? "none, for no lifetime model suits this shop; learn from its orders instead: "
+            usable.LastOrDefault() ?? "none, for no lifetime model suits this shop; learn from its orders instead: "
                 + "./ecom evaluate propensity",
             rows)
         {
@@ -52,38 +52,38 @@ internal sealed class LifetimeEvaluation(string name, IReadOnlyList<Purchase> pu
     }
 
     // A model without a fitting problem is added to the usable ones.
-    private EvaluatedModel Judge(Func<ILifetimeModel> fit, Customer[] customers, double weeks, List<string> sound)
+    private EvaluatedModel Evaluate(Func<ILifetimeModel> fit, Customer[] customers, double weeks, List<string> usable)
     {
         var meter = new Meter();
         var model = fit();
         var (wall, cpu) = (meter.WallSeconds, meter.CpuSeconds);
-        Tell(model.Name, model.Parameters, model.LogLikelihood, model.Fault);
+        ReportFit(model.Name, model.Parameters, model.LogLikelihood, model.Fault);
         if (model.Fault is null)
         {
-            sound.Add(model.Name);
+            usable.Add(model.Name);
         }
 
         var scoring = new Meter();
         var expected = Array.ConvertAll(customers, one => model.ExpectedPurchases(one.History, weeks));
         return new EvaluatedModel(
-            model.Name, MetricsOf(model, customers, expected), wall, cpu, scoring.WallSeconds)
+            model.Name, ComputeMetrics(model, customers, expected), wall, cpu, scoring.WallSeconds)
         {
             Parameters = model.Parameters,
         };
     }
 
-    private void JudgeSpend(Customer[] customers)
+    private void EvaluateSpend(Customer[] customers)
     {
         var spend = SpendModel.Fit(customers.Select(one => (one.History.Repeats, one.MeanOfRepeats)));
-        Tell("Gamma-Gamma", spend.Parameters, spend.LogLikelihood, spend.Fault);
+        ReportFit("Gamma-Gamma", spend.Parameters, spend.LogLikelihood, spend.Fault);
     }
 
-    private void Tell(string model, IReadOnlyDictionary<string, double> parameters, double likelihood, string? fault) =>
+    private void ReportFit(string model, IReadOnlyDictionary<string, double> parameters, double likelihood, string? problem) =>
         report(FormattableString.Invariant($"{model}: log-likelihood {likelihood:F3}; ") + string.Join(
             ", ", parameters.Select(one => FormattableString.Invariant($"{one.Key} {one.Value:0.####}")))
-            + (fault is null ? "" : $"; {fault}"));
+            + (problem is null ? "" : $"; {problem}"));
 
-    private static Dictionary<string, double> MetricsOf(ILifetimeModel model, Customer[] customers, double[] expected)
+    private static Dictionary<string, double> ComputeMetrics(ILifetimeModel model, Customer[] customers, double[] expected)
     {
         var returns = Array.ConvertAll(customers, one => one.Later > 0);
         return new Dictionary<string, double>
@@ -107,7 +107,7 @@ internal sealed class LifetimeEvaluation(string name, IReadOnlyList<Purchase> pu
             (IsKnown, Later) = (known.Length > 0, days.Length - known.Length);
             if (IsKnown)
             {
-                History = PurchaseHistory.Of(known.Select(day => day.Day), now, Week);
+                History = PurchaseHistory.FromDays(known.Select(day => day.Day), now, Week);
                 MeanOfRepeats = known.Skip(1).Select(day => day.Value).DefaultIfEmpty().Average();
             }
         }

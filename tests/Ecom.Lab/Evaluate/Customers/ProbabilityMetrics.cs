@@ -7,7 +7,7 @@ internal static class ProbabilityMetrics
 {
     private const int Bins = 10;
 
-    public static Dictionary<string, double> Of(double[] probabilities, bool[] labels) => new()
+    public static Dictionary<string, double> Compute(double[] probabilities, bool[] labels) => new()
     {
         ["auc"] = BinaryMetrics.Auc(probabilities, labels),
         ["ap"] = BinaryMetrics.AveragePrecision(probabilities, labels),

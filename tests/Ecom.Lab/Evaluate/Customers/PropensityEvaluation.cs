@@ -5,7 +5,7 @@ using Ecom.Algorithms.Trees;
 namespace Ecom.Lab.Evaluate.Customers;
 
 /// <summary>Trains on a shop's orders up to a date and compares the predictions with the later orders.</summary>
-internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string> report)
+internal sealed class PropensityEvaluation(CustomerTrainingConfig config, Action<string> report)
 {
     private const long Day = 86_400_000;
     private const string BestTenth = "spend of best tenth";
@@ -15,7 +15,7 @@ internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string>
     /// <param name="cut">The first held-out day; null for one prediction horizon before the last day.</param>
     /// <param name="cancellation">Stops it between the fits.</param>
     /// <exception cref="SetupException">There is too little data.</exception>
-    public EvaluationResult Run(CustomerPasts shop, DateOnly? cut, CancellationToken cancellation)
+    public EvaluationResult Run(CustomerHistories shop, DateOnly? cut, CancellationToken cancellation)
     {
         if (shop.Customers.Count == 0)
         {
@@ -24,38 +24,38 @@ internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string>
 
         var lastDay = shop.Customers.Max(past => past.Orders[^1].AtMs) / Day;
         var nowMs = cut is { } day ? (day.DayNumber - DateOnly.FromDateTime(DateTime.UnixEpoch).DayNumber) * Day
-            : (lastDay - recipe.Days) * Day;
-        if (nowMs > (lastDay + 1 - recipe.Days) * Day)
+            : (lastDay - config.Days) * Day;
+        if (nowMs > (lastDay + 1 - config.Days) * Day)
         {
-            throw new SetupException($"{shop.Name} ends {DayOf(lastDay * Day):yyyy-MM-dd}: {recipe.Days} days must "
-                + $"follow the cut {DayOf(nowMs):yyyy-MM-dd}.");
+            throw new SetupException($"{shop.Name} ends {ToDate(lastDay * Day):yyyy-MM-dd}: {config.Days} days must "
+                + $"follow the cut {ToDate(nowMs):yyyy-MM-dd}.");
         }
 
         var meter = new Meter();
         var model = Fit(shop, nowMs, cancellation);
         var (wall, cpu) = (meter.WallSeconds, meter.CpuSeconds);
-        CustomerPast[] known = [.. shop.Customers.Where(past => past.Orders[0].AtMs < nowMs)];
+        CustomerActivity[] known = [.. shop.Customers.Where(past => past.Orders[0].AtMs < nowMs)];
         var scoring = new Meter();
         var forecasts = Array.ConvertAll(known, past => model.Score(past.Orders, past.Visits, nowMs)!);
         var score = scoring.WallSeconds;
         report(FormattableString.Invariant($"{1e6 * scoring.CpuSeconds / known.Length:F1} µs of processor time a ")
             + FormattableString.Invariant($"customer; season {model.Season:F2} of that learnt from"));
-        Tell(forecasts.MaxBy(forecast => forecast.Buys)!);
-        Tell(forecasts.MinBy(forecast => forecast.Buys)!);
+        ReportExample(forecasts.MaxBy(forecast => forecast.Buys)!);
+        ReportExample(forecasts.MinBy(forecast => forecast.Buys)!);
         var spent = Array.ConvertAll(known, past => past.Orders
-            .Where(order => order.AtMs >= nowMs && order.AtMs < nowMs + (recipe.Days * Day)).Sum(order => order.Value));
+            .Where(order => order.AtMs >= nowMs && order.AtMs < nowMs + (config.Days * Day)).Sum(order => order.Value));
         var last = Array.ConvertAll(known, past => (double)past.Orders.Last(order => order.AtMs < nowMs).AtMs);
-        var (ofModel, ofLatest) = (MetricsOf(forecasts, spent), RankingOf(last, last, spent));
+        var (ofModel, ofLatest) = (ComputeMetrics(forecasts, spent), RankingMetrics(last, last, spent));
         if (shop.LeftAtMs is { } left)
         {
             bool[] gone = [.. shop.Customers.Zip(left)
                 .Where(one => one.First.Orders[0].AtMs < nowMs).Select(one => one.Second < nowMs)];
-            ofModel[LeftForGood] = BinaryMetrics.Auc(Array.ConvertAll(known, StaysAway(known, nowMs)), gone);
+            ofModel[LeftForGood] = BinaryMetrics.Auc(Array.ConvertAll(known, ChurnScore(known, nowMs)), gone);
             ofLatest[LeftForGood] = BinaryMetrics.Auc(Array.ConvertAll(last, at => -at), gone);
         }
 
         return new EvaluationResult(
-            $"{shop.Name}: {known.Length:N0} customers, {recipe.Days} days from {DayOf(nowMs):yyyy-MM-dd}",
+            $"{shop.Name}: {known.Length:N0} customers, {config.Days} days from {ToDate(nowMs):yyyy-MM-dd}",
             "customer model",
             [
                 new EvaluatedModel("customer model", ofModel, wall, cpu, score),
@@ -63,11 +63,11 @@ internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string>
             ]);
     }
 
-    private CustomerModel Fit(CustomerPasts shop, long nowMs, CancellationToken cancellation)
+    private CustomerModel Fit(CustomerHistories shop, long nowMs, CancellationToken cancellation)
     {
         try
         {
-            return recipe.Fit(shop.Customers, nowMs, cancellation);
+            return config.Fit(shop.Customers, nowMs, cancellation);
         }
         catch (CustomerDataException tooFew)
         {
@@ -75,17 +75,17 @@ internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string>
         }
     }
 
-    private void Tell(CustomerForecast forecast) => report(
+    private void ReportExample(CustomerForecast forecast) => report(
         FormattableString.Invariant($"buys with {forecast.Buys:P0}: ") + string.Join("; ", forecast.WhyBuys.Select(
             reason => FormattableString.Invariant($"{reason.Name} {reason.Value:0.#} ({reason.Weight:+0.00;-0.00})"))));
 
     // As with a customer's "active" value, this uses each customer's own purchase rhythm rather than the overall rate.
-    private static Converter<CustomerPast, double> StaysAway(CustomerPast[] known, long nowMs)
+    private static Converter<CustomerActivity, double> ChurnScore(CustomerActivity[] known, long nowMs)
     {
-        var model = BetaGeometricModel.Fit(Array.ConvertAll(known, HistoryOf), leavesAfterFirst: true);
-        return past => 1 - model.ProbabilityAlive(HistoryOf(past));
+        var model = BetaGeometricModel.Fit(Array.ConvertAll(known, ToHistory), leavesAfterFirst: true);
+        return past => 1 - model.ProbabilityAlive(ToHistory(past));
 
-        PurchaseHistory HistoryOf(CustomerPast past)
+        PurchaseHistory ToHistory(CustomerActivity past)
         {
             long[] days =
             [
@@ -95,12 +95,12 @@ internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string>
         }
     }
 
-    private static Dictionary<string, double> MetricsOf(CustomerForecast[] forecasts, double[] spent)
+    private static Dictionary<string, double> ComputeMetrics(CustomerForecast[] forecasts, double[] spent)
     {
-        var metrics = ProbabilityMetrics.Of(
+        var metrics = ProbabilityMetrics.Compute(
             Array.ConvertAll(forecasts, forecast => forecast.Buys), Array.ConvertAll(spent, money => money > 0));
         var means = Array.ConvertAll(forecasts, forecast => forecast.MeanSpend);
-        metrics[BestTenth] = RankingOf(means, means, spent)[BestTenth];
+        metrics[BestTenth] = RankingMetrics(means, means, spent)[BestTenth];
         metrics["mae of median"] = forecasts.Zip(spent, (of, money) => Math.Abs(of.MedianSpend - money)).Average();
         metrics["spearman"] = RankCorrelation(means, spent);
         metrics["bias of mean"] = (means.Sum() / spent.Sum()) - 1;
@@ -108,7 +108,7 @@ internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string>
     }
 
     // The spend of the top-ranked tenth of customers, relative to a random tenth.
-    private static Dictionary<string, double> RankingOf(double[] buys, double[] spends, double[] spent) => new()
+    private static Dictionary<string, double> RankingMetrics(double[] buys, double[] spends, double[] spent) => new()
     {
         ["auc"] = BinaryMetrics.Auc(buys, Array.ConvertAll(spent, money => money > 0)),
         [BestTenth] = spends.Zip(spent).OrderByDescending(one => one.First).Select(one => one.Second)
@@ -117,13 +117,13 @@ internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string>
 
     private static double RankCorrelation(double[] one, double[] other)
     {
-        var (ofOne, ofOther, middle) = (RanksOf(one), RanksOf(other), (one.Length - 1) / 2.0);
+        var (ofOne, ofOther, middle) = (GetRanks(one), GetRanks(other), (one.Length - 1) / 2.0);
         double Product(double[] a, double[] b) => a.Zip(b, (x, y) => (x - middle) * (y - middle)).Sum();
         return Product(ofOne, ofOther) / Math.Sqrt(Product(ofOne, ofOne) * Product(ofOther, ofOther));
     }
 
     // Equal values share the mean of their ranks.
-    private static double[] RanksOf(double[] values)
+    private static double[] GetRanks(double[] values)
     {
         var ranks = new double[values.Length];
         var rank = 0;
@@ -141,5 +141,5 @@ internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string>
         return ranks;
     }
 
-    private static DateTime DayOf(long atMs) => DateTime.UnixEpoch.AddMilliseconds(atMs);
+    private static DateTime ToDate(long atMs) => DateTime.UnixEpoch.AddMilliseconds(atMs);
 }

@@ -11,7 +11,7 @@ internal sealed record Purchase(string Customer, DateOnly Day, double Value);
 /// </summary>
 internal static class PurchaseFile
 {
-    private const int FewestFields = 4;
+    private const int MinFields = 4;
 
     /// <exception cref="SetupException">
     /// The file is missing or invalid. The message names the file and line.
@@ -19,7 +19,7 @@ internal static class PurchaseFile
     public static List<Purchase> Read(FileInfo file)
     {
         var table = file is { Exists: true, Length: 0 } ? throw Empty(file) : TableFile.Open(file.FullName)[0];
-        var first = FieldRows.Of(table).FirstOrDefault().Fields ?? throw Empty(file);
+        var first = FieldRows.Read(table).FirstOrDefault().Fields ?? throw Empty(file);
         var purchases = first.Any(field => field.Contains("Invoice", StringComparison.OrdinalIgnoreCase))
             ? ReadRetail(file)
             : ReadRows(table, first.Any(field => field.Any(char.IsAsciiDigit)) ? [] : first);
@@ -38,20 +38,20 @@ internal static class PurchaseFile
     {
         var (customer, date, amount) =
             (Named(header, "customer") ?? 0, Named(header, "date") ?? ^3, Named(header, "value") ?? ^1);
-        var fewest = Math.Max(FewestFields, header.Length);
-        var rows = FieldRows.Of(table).Skip(header.Length > 0 ? 1 : 0).ToList();
-        var spelling = new Spelling();
-        foreach (var (_, fields) in rows.Where(row => row.Fields.Length >= fewest))
+        var min = Math.Max(MinFields, header.Length);
+        var rows = FieldRows.Read(table).Skip(header.Length > 0 ? 1 : 0).ToList();
+        var formats = new FormatDetector();
+        foreach (var (_, fields) in rows.Where(row => row.Fields.Length >= min))
         {
-            spelling.SeeTime(fields[date]);
-            spelling.SeeNumber(fields[amount]);
+            formats.ObserveTime(fields[date]);
+            formats.ObserveNumber(fields[amount]);
         }
 
-        var (point, dates) = (spelling.PointOf(table), spelling.DatesOf(table.Name));
+        var (point, dates) = (formats.GetDecimalSeparator(table), formats.GetDateOrder(table.Name));
         return [.. rows.Select(row => ToPurchase(row.Line, row.Fields))];
 
         Purchase ToPurchase(int line, string[] fields) =>
-            fields.Length >= fewest && fields[customer].Length > 0
+            fields.Length >= min && fields[customer].Length > 0
             && TimeText.TryRead(fields[date], dates, TimeZoneInfo.Utc, out var at)
             && NumberText.TryReadDouble(fields[amount], point, out var value) && value >= 0
                 ? new Purchase(fields[customer], DateOnly.FromDateTime(at.UtcDateTime), value)

@@ -31,11 +31,11 @@ internal sealed class RulesEvaluation(
         var reading = new Meter();
         var file = BasketFile.Read(path);
         var read = (Wall: reading.WallSeconds, Cpu: reading.CpuSeconds);
-        var least = ItemSetOptions.CountOf(options.Support, file.Baskets.Count);
-        Describe(file, least);
+        var minCount = ItemSetOptions.SupportToCount(options.Support, file.Baskets.Count);
+        Describe(file, minCount);
 
         var mining = new Meter();
-        var mined = FrequentItemSets.Mine(file.Baskets, SearchFor(least), cancellation);
+        var mined = FrequentItemSets.Mine(file.Baskets, CreateOptions(minCount), cancellation);
         var mine = (Wall: mining.WallSeconds, Cpu: mining.CpuSeconds);
         var metrics = new Dictionary<string, double>
         {
@@ -59,25 +59,25 @@ internal sealed class RulesEvaluation(
         return new EvaluationResult(Path.GetFileName(path), "eclat", [new EvaluatedModel(
             "eclat", metrics, read.Wall + mine.Wall, read.Cpu + mine.Cpu, 0)
         {
-            Parameters = new Dictionary<string, double> { ["minimumCount"] = least },
+            Parameters = new Dictionary<string, double> { ["minimumCount"] = minCount },
         }])
         {
             Use = "what the service mines with",
         };
     }
 
-    private ItemSetOptions SearchFor(int least) => new()
+    private ItemSetOptions CreateOptions(int minCount) => new()
     {
-        MinimumCount = least,
+        MinimumCount = minCount,
         MaximumLength = options.MaximumLength,
         MaximumItemSets = options.MaximumItemSets,
         Threads = options.Threads,
     };
 
-    private void Describe(BasketFile file, int least)
+    private void Describe(BasketFile file, int minCount)
     {
-        report($"{file.Baskets.Count:N0} baskets of {file.Items.Count:N0} items, separated by {file.Form}; "
-            + $"a set must be in {least:N0}.");
+        report($"{file.Baskets.Count:N0} baskets of {file.Items.Count:N0} items, separated by {file.Format}; "
+            + $"a set must be in {minCount:N0}.");
         if (file.Twins.ToList() is { Count: > 0 } twins)
         {
             report($"{twins.Count} items are written with and without a blank at the end, and counted as one: "
@@ -89,7 +89,7 @@ internal sealed class RulesEvaluation(
         Dictionary<string, double> metrics, BasketFile file, FrequentItemSetResult mined, double confidence)
     {
         var deriving = new Meter();
-        var (count, tried) = (0L, AssociationRules.CountTried(mined));
+        var (count, tried) = (0L, AssociationRules.CountCandidates(mined));
         var best = new PriorityQueue<AssociationRule, double>();
         foreach (var rule in AssociationRules.Enumerate(mined, confidence))
         {

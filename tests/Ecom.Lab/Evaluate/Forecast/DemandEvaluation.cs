@@ -15,7 +15,7 @@ internal sealed class DemandEvaluation(ShopDemand shop, int origins, int threads
     private const int Week = 7;
 
     // The maximum degree of parallelism in PLINQ.
-    private const int MostThreads = 512;
+    private const int MaxThreads = 512;
 
     public EvaluationResult Run()
     {
@@ -28,7 +28,7 @@ internal sealed class DemandEvaluation(ShopDemand shop, int origins, int threads
                 + "longer history is needed.");
         }
 
-        var served = new EvaluatedModel(Served, MetricsOf(often, all), meter.WallSeconds, meter.CpuSeconds, 0);
+        var served = new EvaluatedModel(Served, ComputeMetrics(often, all), meter.WallSeconds, meter.CpuSeconds, 0);
         var rows = often[0].Others.Keys.Select(name => Row(name, Accuracy(often, one => one.Others[name]))).ToList();
         if (shop.Promotions is not null)
         {
@@ -48,27 +48,27 @@ internal sealed class DemandEvaluation(ShopDemand shop, int origins, int threads
         return new EvaluationResult(
             $"{shop.Name}, totals of four weeks, {often.Length:N0} cases",
             Served,
-            [.. rows, served, .. JudgedForecast.ByDistance([.. often.Select(one => one.Days)], Served, Week)])
+            [.. rows, served, .. ScoredForecast.ByHorizon([.. often.Select(one => one.Days)], Served, Week)])
         {
             Use = "what the service does",
         };
     }
 
-    private static Dictionary<string, double> MetricsOf(DemandOutcome[] often, DemandOutcome[] all)
+    private static Dictionary<string, double> ComputeMetrics(DemandOutcome[] often, DemandOutcome[] all)
     {
         var metrics = Accuracy(often, one => one.Served)
-            .Concat(JudgedForecast.Coverage([.. often.Select(one => one.Days)])).ToDictionary();
+            .Concat(ScoredForecast.Coverage([.. often.Select(one => one.Days)])).ToDictionary();
         metrics["total in80"] = Share(
             often, one => one.Total.Sold >= one.Total.Forecast.Low80 && one.Total.Sold <= one.Total.Forecast.High80);
         metrics["total in95"] = Share(
             often, one => one.Total.Sold >= one.Total.Forecast.Low95 && one.Total.Sold <= one.Total.Forecast.High95);
         metrics[AboveReorderPoint] = Share(often, one => one.IsAboveReorderPoint);
         var totals = all.GroupBy(one => one.End, one => one.Total).ToArray();
-        (metrics["shop in80"], metrics["shop in95"]) = JudgedTotal.Coverage(
+        (metrics["shop in80"], metrics["shop in95"]) = ScoredTotal.Coverage(
             totals.Select(origin => origin.Select(total => total with { Category = null })));
         if (all.Any(one => one.Total.Category is not null))
         {
-            (metrics["category in80"], metrics["category in95"]) = JudgedTotal.Coverage(totals);
+            (metrics["category in80"], metrics["category in95"]) = ScoredTotal.Coverage(totals);
         }
 
         return metrics;
@@ -86,22 +86,22 @@ internal sealed class DemandEvaluation(ShopDemand shop, int origins, int threads
     {
         var products = sales.Products.Index().Where(one => one.Item.AsSpan(0, end).ContainsAnyExcept(0))
             .Select(one => (
-                Seen: SeenDemand.Of(sales, one.Index, [.. one.Item[..end].Cast<double?>()], Horizon),
+                Seen: ObservedDemand.Create(sales, one.Index, [.. one.Item[..end].Cast<double?>()], Horizon),
                 Future: one.Item[end..(end + Horizon)]))
             .ToArray();
         var known = new ShopAtOrigin([.. products.Select(one => one.Seen)], cancellation);
         return
         [
-            .. products.AsParallel().AsOrdered().WithDegreeOfParallelism(Math.Min(threads, MostThreads))
+            .. products.AsParallel().AsOrdered().WithDegreeOfParallelism(Math.Min(threads, MaxThreads))
                 .WithCancellation(cancellation)
-                .Select(one => DemandOutcome.Of(known, end, one.Seen, one.Future)).OfType<DemandOutcome>(),
+                .Select(one => DemandOutcome.Create(known, end, one.Seen, one.Future)).OfType<DemandOutcome>(),
         ];
     }
 
     private static EvaluatedModel Row(string name, Dictionary<string, double> metrics) => new(name, metrics, 0, 0, 0);
 
-    private static double Share(DemandOutcome[] outcomes, Func<DemandOutcome, bool> holds) =>
-        (double)outcomes.Count(holds) / outcomes.Length;
+    private static double Share(DemandOutcome[] outcomes, Func<DemandOutcome, bool> predicate) =>
+        (double)outcomes.Count(predicate) / outcomes.Length;
 
     private static Dictionary<string, double> Accuracy(DemandOutcome[] outcomes, Func<DemandOutcome, double> forecast)
     {

@@ -10,9 +10,9 @@ namespace Ecom.Lab.Evaluate.Forecast;
 /// <param name="Others">The four-week totals of the baseline methods, by name.</param>
 /// <param name="IsAboveReorderPoint">Whether stock would have run out before a delivery.</param>
 internal sealed record DemandOutcome(
-    int End, JudgedForecast Days, JudgedTotal Total, Dictionary<string, double> Others, bool IsAboveReorderPoint)
+    int End, ScoredForecast Days, ScoredTotal Total, Dictionary<string, double> Others, bool IsAboveReorderPoint)
 {
-    private const int FewestSellingDays = 20;
+    private const int MinSellingDays = 20;
     private const int NewDays = 42;
 
     private static readonly StockPolicyOptions _policy = new() { LeadTime = 7, CoverPeriods = 14 };
@@ -28,9 +28,9 @@ internal sealed record DemandOutcome(
     public double Served => Days.Forecast.Point.Sum();
 
     /// <returns>Null for a product that is neither new nor has sold often.</returns>
-    public static DemandOutcome? Of(ShopAtOrigin shop, int end, SeenDemand product, double[] future)
+    public static DemandOutcome? Create(ShopAtOrigin shop, int end, ObservedDemand product, double[] future)
     {
-        var hasSoldOften = product.Units.Count(sold => sold > 0) >= FewestSellingDays;
+        var hasSoldOften = product.Units.Count(sold => sold > 0) >= MinSellingDays;
         var isNew = product.Units.Length < NewDays;
         if (!hasSoldOften && !isNew)
         {
@@ -44,8 +44,8 @@ internal sealed record DemandOutcome(
         var (selected, stock, total) = shop.Plan(product, _policy);
         return new DemandOutcome(
             end,
-            new JudgedForecast(selected.Forecast, future),
-            new JudgedTotal(
+            new ScoredForecast(selected.Forecast, future),
+            new ScoredTotal(
                 product.Category, total, [.. selected.Winner.Errors.Select(row => row.Sum()).Reverse()], future.Sum()),
             others,
             future.Take(_policy.ProtectionPeriods).Sum() > stock.ReorderPoint)

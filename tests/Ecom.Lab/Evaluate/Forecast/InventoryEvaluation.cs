@@ -21,7 +21,7 @@ internal sealed class InventoryEvaluation(string name, double[][] units, int hor
     private const double Shortage = 9;
 
     // The textbook policy uses the mean and standard deviation of a year of weeks.
-    private const int Usual = 52;
+    private const int HistoryPeriods = 52;
 
     /// <summary>Simulates a policy and the textbook policy.</summary>
     /// <param name="model">Name of the policy.</param>
@@ -31,12 +31,12 @@ internal sealed class InventoryEvaluation(string name, double[][] units, int hor
     /// </param>
     public EvaluationResult Run(string model, string use, Func<int, int, double> orderUpTo)
     {
-        var textbook = Play("mean and deviation", (product, now) => Normal(units[product].AsSpan(0, now)));
+        var textbook = Simulate("mean and deviation", (product, now) => Normal(units[product].AsSpan(0, now)));
         var cost = textbook.Metrics["cost"];
         return new EvaluationResult(
             $"{name}: {units.Length:N0} products, {horizon} periods, holding 1, shortage 9",
             model,
-            [Scaled(textbook, cost), Scaled(Play(model, orderUpTo), cost)])
+            [Scaled(textbook, cost), Scaled(Simulate(model, orderUpTo), cost)])
         {
             Use = use,
         };
@@ -44,19 +44,19 @@ internal sealed class InventoryEvaluation(string name, double[][] units, int hor
 
     private static double Normal(ReadOnlySpan<double> known)
     {
-        var late = known[Math.Max(0, known.Length - Usual)..];
+        var recent = known[Math.Max(0, known.Length - HistoryPeriods)..];
         var (mean, squares) = (0.0, 0.0);
-        foreach (var sold in late)
+        foreach (var sold in recent)
         {
-            mean += sold / late.Length;
+            mean += sold / recent.Length;
         }
 
-        foreach (var sold in late)
+        foreach (var sold in recent)
         {
             squares += (sold - mean) * (sold - mean);
         }
 
-        var deviation = StockPolicy.DeviationOver(Protected, Math.Sqrt(squares / Math.Max(1, late.Length - 1)));
+        var deviation = StockPolicy.DeviationOver(Protected, Math.Sqrt(squares / Math.Max(1, recent.Length - 1)));
         return Newsvendor.Solve(1 - Level, Level, Protected * mean, deviation).Quantity;
     }
 
@@ -66,19 +66,19 @@ internal sealed class InventoryEvaluation(string name, double[][] units, int hor
             Metrics = new Dictionary<string, double>(model.Metrics) { ["cost"] = model.Metrics["cost"] / cost },
         };
 
-    private EvaluatedModel Play(string model, Func<int, int, double> orderUpTo)
+    private EvaluatedModel Simulate(string model, Func<int, int, double> orderUpTo)
     {
         var meter = new Meter();
         var (cost, sold, filled, stock, lasted, periods) = (0.0, 0.0, 0.0, 0.0, 0, 0);
         foreach (var (product, demand) in units.Index())
         {
             var onHand = orderUpTo(product, demand.Length - horizon);
-            var underWay = 0.0;
+            var onOrder = 0.0;
             for (var now = demand.Length - horizon; now < demand.Length; now++)
             {
-                var order = Math.Max(0, orderUpTo(product, now) - onHand - underWay);
-                onHand += underWay;
-                underWay = order;
+                var order = Math.Max(0, orderUpTo(product, now) - onHand - onOrder);
+                onHand += onOrder;
+                onOrder = order;
                 filled += Math.Min(demand[now], Math.Max(0, onHand));
                 onHand -= demand[now];
                 cost += (Holding * Math.Max(0, onHand)) + (Shortage * Math.Max(0, -onHand));

@@ -13,14 +13,14 @@ internal sealed class PlannedEvaluation(
 {
     private const string Planned = "planned";
     private const int BetweenFits = 10;
-    private const int Judged = 20;
+    private const int BiasWindow = 20;
     private const double HalfLife = 5;
 
     // Weight of the model of all series; the rest is the weight of each series' own regression.
     private const double ShareOfTrees = 0.6;
 
     // Smaller errors are clamped to this value.
-    private const double LeastMiss = 0.1;
+    private const double MinError = 0.1;
 
     private static readonly GradientBoostingOptions _options = new()
     {
@@ -40,21 +40,21 @@ internal sealed class PlannedEvaluation(
     {
         var meter = new Meter();
         var start = _last - horizon + 1;
-        const int FewestBefore = PlannedExample.FewestBefore;
-        var longer = series.Where(one => one.Periods.Length > FewestBefore).ToArray();
-        if (!longer.Any(one => one.Periods[FewestBefore] < start) || !longer.Any(one => one.Periods[^1] >= start))
+        const int MinHistory = PlannedExample.MinHistory;
+        var longer = series.Where(one => one.Periods.Length > MinHistory).ToArray();
+        if (!longer.Any(one => one.Periods[MinHistory] < start) || !longer.Any(one => one.Periods[^1] >= start))
         {
-            throw new SetupException($"{name}: no series has {FewestBefore} periods before the last {horizon}.");
+            throw new SetupException($"{name}: no series has {MinHistory} periods before the last {horizon}.");
         }
 
         var expectations = new PlannedExpectations(series, start - 1);
-        var examples = series.SelectMany(one => PlannedExample.Of(one, expectations.Of(one), start - 1)).ToArray();
+        var examples = series.SelectMany(one => PlannedExample.CreateAll(one, expectations.Predict(one), start - 1)).ToArray();
 
         // Out-of-sample forecasts, starting with the periods just before the test window.
         var made = new List<Forecast>();
-        for (var first = start - Judged; first <= _last; first += first < start ? Judged : BetweenFits)
+        for (var first = start - BiasWindow; first <= _last; first += first < start ? BiasWindow : BetweenFits)
         {
-            var next = first + (first < start ? Judged : BetweenFits);
+            var next = first + (first < start ? BiasWindow : BetweenFits);
             if (examples.Where(one => one.Period < first).ToArray() is { Length: > 0 } known)
             {
                 var model = Fit(known);
@@ -63,16 +63,16 @@ internal sealed class PlannedEvaluation(
             }
         }
 
-        var missed = Enumerable.Range(start, horizon).ToDictionary(
-            period => period, period => MissedBefore(made, period));
-        var outcomes = made.Where(one => one.Of.Period >= start)
-            .Select(one => one with { Mean = missed[one.Of.Period] * one.Median }).ToList();
+        var bias = Enumerable.Range(start, horizon).ToDictionary(
+            period => period, period => RecentBias(made, period));
+        var outcomes = made.Where(one => one.Example.Period >= start)
+            .Select(one => one with { Mean = bias[one.Example.Period] * one.Median }).ToList();
 
         return new EvaluationResult(
             $"{name}: {series.Count:N0} series, one period ahead, {outcomes.Count:N0} forecasts",
             Planned,
             [
-                Measure("last value", outcomes, one => one.Of.Before, one => one.Of.Before, 0, 0),
+                Measure("last value", outcomes, one => one.Example.Before, one => one.Example.Before, 0, 0),
                 Measure(Planned, outcomes, one => one.Median, one => one.Mean, meter.WallSeconds, meter.CpuSeconds),
             ])
         {
@@ -81,23 +81,23 @@ internal sealed class PlannedEvaluation(
     }
 
     // Returns the ratio of sales to forecast medians before a period, with more weight on recent periods.
-    private static double MissedBefore(IEnumerable<Forecast> made, int period)
+    private static double RecentBias(IEnumerable<Forecast> made, int period)
     {
-        var (sold, said) = (0.0, 0.0);
-        foreach (var one in made.Where(one => one.Of.Period < period && one.Of.Period >= period - Judged))
+        var (sold, predicted) = (0.0, 0.0);
+        foreach (var one in made.Where(one => one.Example.Period < period && one.Example.Period >= period - BiasWindow))
         {
-            var weight = Math.Pow(0.5, (period - one.Of.Period) / HalfLife);
-            (sold, said) = (sold + (weight * one.Of.Units), said + (weight * one.Median));
+            var weight = Math.Pow(0.5, (period - one.Example.Period) / HalfLife);
+            (sold, predicted) = (sold + (weight * one.Example.Units), predicted + (weight * one.Median));
         }
 
-        return said > 0 ? sold / said : 1;
+        return predicted > 0 ? sold / predicted : 1;
     }
 
     // Weights by expected units turn errors of the logarithm into errors of units. Trees minimise squares; a second fit
     // with weights by the errors of the first makes it a median.
     private Func<PlannedExample, double> Fit(PlannedExample[] known)
     {
-        TreeEnsemble Weighing(Func<PlannedExample, double> weight) => GradientBoosting.Fit(
+        TreeEnsemble FitWeighted(Func<PlannedExample, double> weight) => GradientBoosting.Fit(
             known.SelectMany(one => one.Row).ToArray(),
             known[0].Row.Length,
             [.. known.Select(one => (float)(Math.Log(one.Units) - one.Level))],
@@ -105,11 +105,11 @@ internal sealed class PlannedEvaluation(
             [.. known.Select(one => (float)weight(one))],
             cancellation);
 
-        var first = Weighing(one => Math.Exp(one.Expected));
-        var trees = Weighing(one =>
+        var first = FitWeighted(one => Math.Exp(one.Expected));
+        var trees = FitWeighted(one =>
         {
             var expected = one.Level + first.Margin(one.Row);
-            return Math.Exp(expected) / Math.Max(LeastMiss, Math.Abs(Math.Log(one.Units) - expected));
+            return Math.Exp(expected) / Math.Max(MinError, Math.Abs(Math.Log(one.Units) - expected));
         });
         return one => (ShareOfTrees * (one.Level + trees.Margin(one.Row))) + ((1 - ShareOfTrees) * one.Expected);
     }
@@ -122,14 +122,14 @@ internal sealed class PlannedEvaluation(
         double wall,
         double cpu)
     {
-        var sold = outcomes.Sum(one => one.Of.Units);
+        var sold = outcomes.Sum(one => one.Example.Units);
         return new EvaluatedModel(
             model,
             new Dictionary<string, double>
             {
-                ["wape"] = outcomes.Sum(one => Math.Abs(median(one) - one.Of.Units)) / sold,
-                ["mase"] = outcomes.Where(one => one.Of.Change > 0)
-                    .Average(one => Math.Abs(median(one) - one.Of.Units) / one.Of.Change),
+                ["wape"] = outcomes.Sum(one => Math.Abs(median(one) - one.Example.Units)) / sold,
+                ["mase"] = outcomes.Where(one => one.Example.Change > 0)
+                    .Average(one => Math.Abs(median(one) - one.Example.Units) / one.Example.Change),
                 ["bias of the mean"] = (outcomes.Sum(mean) / sold) - 1,
             },
             wall,
@@ -137,7 +137,7 @@ internal sealed class PlannedEvaluation(
             0);
     }
 
-    private sealed record Forecast(PlannedExample Of, double Median)
+    private sealed record Forecast(PlannedExample Example, double Median)
     {
         public double Mean { get; init; }
     }

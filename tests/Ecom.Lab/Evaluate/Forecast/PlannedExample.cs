@@ -12,7 +12,7 @@ internal sealed record PlannedExample(
     int Period, double Units, double Before, double Level, double Expected, double Change, float[] Row)
 {
     /// <summary>The minimum number of periods before the first example of a series.</summary>
-    public const int FewestBefore = 8;
+    public const int MinHistory = 8;
 
     private const int Recent = 12;
     private const int Year = 52;
@@ -24,14 +24,14 @@ internal sealed record PlannedExample(
     private static readonly double[] _widths = [0.05, 0.2];
 
     // The features of a period use only its own plan and earlier data.
-    public static IEnumerable<PlannedExample> Of(
+    public static IEnumerable<PlannedExample> CreateAll(
         PlannedSeries one, (double Value, double Variance)[] expected, int lastKnown)
     {
         var logs = Array.ConvertAll(one.Units, units => Math.Log(units));
-        double[] missed = [.. logs.Zip(expected, (log, said) => log - said.Value)];
+        double[] residuals = [.. logs.Zip(expected, (log, predicted) => log - predicted.Value)];
         var known = one.Units.Where((_, at) => one.Periods[at] <= lastKnown).ToArray();
         var change = known.Skip(1).Zip(known, (now, before) => Math.Abs(now - before)).DefaultIfEmpty().Average();
-        for (var at = FewestBefore; at < logs.Length; at++)
+        for (var at = MinHistory; at < logs.Length; at++)
         {
             var past = logs[Math.Max(0, at - Recent)..at];
             var level = past.Average();
@@ -46,13 +46,13 @@ internal sealed record PlannedExample(
                 one.Periods[at] % Year,
                 (float)(expected[at].Value - level),
                 (float)Math.Sqrt(expected[at].Variance),
-                (float)missed[at - 1],
-                (float)missed[(at - 4)..at].Average(),
+                (float)residuals[at - 1],
+                (float)residuals[(at - 4)..at].Average(),
             };
             AddPlans(row, one, at);
             foreach (var width in _widths)
             {
-                var (alike, weight) = Alike(one, logs, at, level, width);
+                var (alike, weight) = SimilarPeriods(one, logs, at, level, width);
                 row.AddRange([(float)(alike - level), (float)weight]);
             }
 
@@ -71,15 +71,15 @@ internal sealed record PlannedExample(
             row.AddRange(
             [
                 (float)now, (float)(now - usual), (float)(now - planned.Values[at - 1]),
-                (float)planned.OfOthers[at], (float)(now - planned.OfOthers[at]),
+                (float)planned.GroupMeans[at], (float)(now - planned.GroupMeans[at]),
                 (float)(now - year.Min()), (float)(now - year.Max()),
-                (float)(planned.OfOthers[at] - planned.OfOthers[Math.Max(0, at - Recent)..at].Average()),
+                (float)(planned.GroupMeans[at] - planned.GroupMeans[Math.Max(0, at - Recent)..at].Average()),
             ]);
         }
     }
 
     // Returns the mean log units of periods with similar plans in the last year, weighted by similarity and recency.
-    private static (double Level, double Weight) Alike(
+    private static (double Level, double Weight) SimilarPeriods(
         PlannedSeries one, double[] logs, int at, double level, double width)
     {
         var (sum, weight) = (WeightOfLevel * level, WeightOfLevel);
@@ -87,7 +87,7 @@ internal sealed record PlannedExample(
         {
             var distance = one.Planned.Sum(planned =>
                 Math.Pow((planned.Values[before] - planned.Values[at]) / width, 2)
-                + Math.Pow((planned.OfOthers[before] - planned.OfOthers[at]) / (2 * width), 2));
+                + Math.Pow((planned.GroupMeans[before] - planned.GroupMeans[at]) / (2 * width), 2));
             var near = Math.Exp((-distance / 2) - ((double)(at - before) / Year));
             sum += near * logs[before];
             weight += near;

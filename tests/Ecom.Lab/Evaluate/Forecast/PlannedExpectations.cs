@@ -14,10 +14,10 @@ internal sealed class PlannedExpectations(IReadOnlyList<PlannedSeries> all, int 
     /// <summary>Forecasts the log units of each period of a series, with the variance.</summary>
     /// <param name="one">The series.</param>
     /// <param name="ahead">The number of periods ahead. That many initial forecasts are 0.</param>
-    public (double Value, double Variance)[] Of(PlannedSeries one, int ahead = 1) =>
+    public (double Value, double Variance)[] Predict(PlannedSeries one, int ahead = 1) =>
     [
-        .. _curved.Of(one, ahead).Zip(
-            _straight.Of(one, ahead),
+        .. _curved.Predict(one, ahead).Zip(
+            _straight.Predict(one, ahead),
             (curved, straight) => ((curved.Value + straight.Value) / 2, curved.Variance)),
     ];
 }

@@ -7,14 +7,14 @@ namespace Ecom.Lab.Evaluate.Forecast;
 internal sealed class PlannedOrders
 {
     private const int Year = 52;
-    private const int FewestBefore = 8;
+    private const int MinHistory = 8;
 
     private readonly IReadOnlyList<PlannedSeries> _series;
     private readonly double _level;
     private readonly (double Value, double Variance)[][] _next;
     private readonly (double Value, double Variance)[][] _second;
-    private readonly ILookup<int, double> _misses;
-    private readonly Dictionary<int, double> _usualMisses = [];
+    private readonly ILookup<int, double> _errors;
+    private readonly Dictionary<int, double> _errorQuantiles = [];
 
     /// <param name="series">The products.</param>
     /// <param name="known">The last period known at the start.</param>
@@ -23,9 +23,9 @@ internal sealed class PlannedOrders
     {
         (_series, _level) = (series, level);
         var expectations = new PlannedExpectations(series, known);
-        _next = [.. series.Select(one => expectations.Of(one))];
-        _second = [.. series.Select(one => expectations.Of(one, ahead: 2))];
-        _misses = series.Index().SelectMany(one => Enumerable.Range(0, one.Item.Units.Length - 1).Skip(FewestBefore)
+        _next = [.. series.Select(one => expectations.Predict(one))];
+        _second = [.. series.Select(one => expectations.Predict(one, ahead: 2))];
+        _errors = series.Index().SelectMany(one => Enumerable.Range(0, one.Item.Units.Length - 1).Skip(MinHistory)
             .Select(at =>
             {
                 var (expected, deviation) = Expected(one.Index, at);
@@ -37,10 +37,10 @@ internal sealed class PlannedOrders
     /// <summary>Returns the order-up-to level of a product, based on the data before a period.</summary>
     /// <param name="product">Number of the product, from 0.</param>
     /// <param name="now">Number of the period in its series, from 0.</param>
-    public double LevelOf(int product, int now)
+    public double GetLevel(int product, int now)
     {
         var (expected, deviation) = Expected(product, now);
-        return expected * Math.Exp(UsualMiss(_series[product].Periods[now]) * deviation);
+        return expected * Math.Exp(ErrorQuantile(_series[product].Periods[now]) * deviation);
     }
 
     // Returns the expected units of a period and the next, and the standard deviation of their logarithm. The last
@@ -51,13 +51,13 @@ internal sealed class PlannedOrders
         return (Math.Exp(next.Value) + Math.Exp(second.Value), Math.Sqrt((next.Variance + second.Variance) / 2));
     }
 
-    private double UsualMiss(int period)
+    private double ErrorQuantile(int period)
     {
-        if (!_usualMisses.TryGetValue(period, out var miss))
+        if (!_errorQuantiles.TryGetValue(period, out var miss))
         {
-            double[] known = [.. Enumerable.Range(period - Year, Year).SelectMany(before => _misses[before]).Order()];
+            double[] known = [.. Enumerable.Range(period - Year, Year).SelectMany(before => _errors[before]).Order()];
             miss = known.Length == 0 ? 0 : known[(int)(_level * known.Length)];
-            _usualMisses.Add(period, miss);
+            _errorQuantiles.Add(period, miss);
         }
 
         return miss;

@@ -9,8 +9,8 @@ internal sealed record PlannedSeries(int[] Periods, double[] Units, IReadOnlyLis
     /// <summary>
     /// Returns the planned values of a period: the series' own, followed by the means of its competitors.
     /// </summary>
-    public double[] PlanOf(int at) =>
-        [.. Planned.Select(column => column.Values[at]), .. Planned.Select(column => column.OfOthers[at])];
+    public double[] GetPlan(int at) =>
+        [.. Planned.Select(column => column.Values[at]), .. Planned.Select(column => column.GroupMeans[at])];
 
     /// <summary>Reads lines 'unique_id,…', whose other columns are named.</summary>
     /// <param name="file">The file, plain or gzipped.</param>
@@ -60,5 +60,5 @@ internal sealed record PlannedSeries(int[] Periods, double[] Units, IReadOnlyLis
 
 /// <summary>A value that was known in advance, for each period of a series.</summary>
 /// <param name="Values">The values of the series.</param>
-/// <param name="OfOthers">The mean over all competing series.</param>
-internal sealed record PlannedColumn(double[] Values, double[] OfOthers);
+/// <param name="GroupMeans">The mean over all competing series.</param>
+internal sealed record PlannedColumn(double[] Values, double[] GroupMeans);

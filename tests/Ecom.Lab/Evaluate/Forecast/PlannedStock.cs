@@ -17,37 +17,37 @@ internal sealed class PlannedStock(StockPolicyOptions options, int threads, Canc
     private const int PlainDays = 56;
 
     /// <summary>Returns the policies that the service proposes.</summary>
-    public StockPolicy[] Served(SeenDemand[] seen)
+    public StockPolicy[] Served(ObservedDemand[] seen)
     {
         var shop = new ShopAtOrigin(seen, cancellation);
         return All(seen, one => shop.Plan(one, options).Stock);
     }
 
     /// <summary>Returns a spreadsheet baseline: the 56-day mean with normally distributed errors.</summary>
-    public StockPolicy[] OfPlainMean(SeenDemand[] seen) => All(seen, one =>
+    public StockPolicy[] FromPlainMean(ObservedDemand[] seen) => All(seen, one =>
     {
-        var late = one.Units.AsSpan(Math.Max(0, one.Units.Length - PlainDays));
+        var recent = one.Units.AsSpan(Math.Max(0, one.Units.Length - PlainDays));
         return StockPolicy.From(
-            [.. Enumerable.Repeat(TensorPrimitives.Average(late), Horizon)],
-            StockPolicy.DeviationOver(options.ProtectionPeriods, TensorPrimitives.StdDev(late)),
+            [.. Enumerable.Repeat(TensorPrimitives.Average(recent), Horizon)],
+            StockPolicy.DeviationOver(options.ProtectionPeriods, TensorPrimitives.StdDev(recent)),
             options);
     });
 
     /// <summary>
     /// Returns the policies of the first release: the better of two methods, with normally distributed past errors.
     /// </summary>
-    public StockPolicy[] AsReleased(SeenDemand[] seen) => All(seen, one =>
+    public StockPolicy[] AsReleased(ObservedDemand[] seen) => All(seen, one =>
     {
         var selected = MethodSelection.Choose(
             [new SeasonalNaive(Week), new Theta(Week)],
             one.Units,
             new BacktestOptions { Horizon = Horizon, Season = Week, Origins = 12 });
-        var deviation = selected.Winner.DeviationOfTotal(options.ProtectionPeriods)
+        var deviation = selected.Winner.TotalRmse(options.ProtectionPeriods)
             ?? StockPolicy.DeviationOver(options.ProtectionPeriods, TensorPrimitives.StdDev(one.Units));
         return StockPolicy.From(selected.Forecast.Point, deviation, options);
     });
 
-    private StockPolicy[] All(SeenDemand[] seen, Func<SeenDemand, StockPolicy> plan)
+    private StockPolicy[] All(ObservedDemand[] seen, Func<ObservedDemand, StockPolicy> plan)
     {
         var levels = new StockPolicy[seen.Length];
         Parallel.For(

@@ -16,9 +16,9 @@ internal sealed class PlannedView
     private const double DifferencesOfProducts = 0.005;
 
     private readonly bool _isCurved;
-    private readonly double[] _usual;
+    private readonly double[] _means;
     private readonly double[] _effects;
-    private readonly double[] _doubts;
+    private readonly double[] _priorVariances;
 
     /// <param name="all">The series.</param>
     /// <param name="last">Last period that is known.</param>
@@ -31,62 +31,62 @@ internal sealed class PlannedView
         _isCurved = isCurved;
         var known = all.Index().SelectMany(one => Enumerable.Range(0, one.Item.Periods.Length)
             .Where(at => one.Item.Periods[at] <= last).Select(at => (one.Index, one.Item, At: at))).ToArray();
-        _usual = MeanOf([.. known.Select(one => one.Item.PlanOf(one.At))]);
+        _means = ColumnMeans([.. known.Select(one => one.Item.GetPlan(one.At))]);
         PlannedObservation[] observations =
         [
             .. known.Select(one => new PlannedObservation(
                 one.Index,
                 isCurved ? one.Item.Periods[one.At] : 0,
-                Causes(one.Item, one.At),
+                Regressors(one.Item, one.At),
                 Math.Log(one.Item.Units[one.At]))),
         ];
         _effects = PlanEffects.Fit(observations);
-        _doubts = VariancesWithin(observations);
-        for (var column = 0; column < _doubts.Length; column++)
+        _priorVariances = VariancesWithin(observations);
+        for (var column = 0; column < _priorVariances.Length; column++)
         {
-            var differences = column >= _usual.Length ? DifferencesOfProducts
+            var differences = column >= _means.Length ? DifferencesOfProducts
                 : isCurved ? CurvedDifferences
                 : StraightDifferences;
-            _doubts[column] = differences / Math.Max(_doubts[column], 1e-6);
+            _priorVariances[column] = differences / Math.Max(_priorVariances[column], 1e-6);
         }
     }
 
     /// <summary>Forecasts the log units of each period of a series, with the variance.</summary>
     /// <param name="one">The series.</param>
     /// <param name="ahead">The number of periods ahead. That many initial forecasts are 0.</param>
-    public (double Value, double Variance)[] Of(PlannedSeries one, int ahead = 1)
+    public (double Value, double Variance)[] Predict(PlannedSeries one, int ahead = 1)
     {
         var expected = new (double, double)[one.Units.Length];
-        var regression = new PlannedRegression(_effects, _doubts);
+        var regression = new PlannedRegression(_effects, _priorVariances);
         for (var at = 0; at + ahead < expected.Length; at++)
         {
             var since = at == 0 ? 0 : one.Periods[at] - one.Periods[at - 1];
-            regression.Observe(Causes(one, at), Math.Log(one.Units[at]), since);
-            expected[at + ahead] = regression.Expect(
-                Causes(one, at + ahead), one.Periods[at + ahead] - one.Periods[at]);
+            regression.Observe(Regressors(one, at), Math.Log(one.Units[at]), since);
+            expected[at + ahead] = regression.Predict(
+                Regressors(one, at + ahead), one.Periods[at + ahead] - one.Periods[at]);
         }
 
         return expected;
     }
 
     // Returns the centred planned values and, for the quadratic model, the pairwise products of the series' own values.
-    private double[] Causes(PlannedSeries one, int at)
+    private double[] Regressors(PlannedSeries one, int at)
     {
-        double[] plan = [.. one.PlanOf(at).Zip(_usual, (value, usual) => value - usual)];
+        double[] plan = [.. one.GetPlan(at).Zip(_means, (value, usual) => value - usual)];
         var own = plan.AsSpan(0, one.Planned.Count);
-        var causes = new List<double>(plan);
+        var regressors = new List<double>(plan);
         for (var column = 0; _isCurved && column < own.Length; column++)
         {
             for (var other = column; other < own.Length; other++)
             {
-                causes.Add(own[column] * own[other]);
+                regressors.Add(own[column] * own[other]);
             }
         }
 
-        return [.. causes];
+        return [.. regressors];
     }
 
-    private static double[] MeanOf(double[][] rows) =>
+    private static double[] ColumnMeans(double[][] rows) =>
         [.. rows[0].Select((_, column) => rows.Average(row => row[column]))];
 
     private static double[] VariancesWithin(PlannedObservation[] observations)
@@ -95,7 +95,7 @@ internal sealed class PlannedView
         foreach (var series in observations.GroupBy(one => one.Series))
         {
             double[][] rows = [.. series.Select(one => one.Planned)];
-            var means = MeanOf(rows);
+            var means = ColumnMeans(rows);
             for (var column = 0; column < means.Length; column++)
             {
                 variances[column] += rows.Sum(row => Math.Pow(row[column] - means[column], 2)) / observations.Length;

@@ -15,7 +15,7 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
 
     // The unit cost as a share of the current list price, and the maximum price change (the service's default).
     private const double Cost = 0.6;
-    private const double MostChange = 0.2;
+    private const double MaxChange = 0.2;
 
     private const string Margin = "of best margin";
 
@@ -23,40 +23,40 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
 
     public EvaluationResult Run()
     {
-        var learnt = Judge("learnt", knowsPromotions: true);
+        var learnt = Evaluate("learnt", knowsPromotions: true);
         var today = shop.Products.Sum(one => Earned(one, 1)) / shop.Products.Sum(BestEarned);
         return new EvaluationResult(
             $"{name}, {shop.Products.Count} products, {_discounts.Length} promotions of each",
             learnt.Model,
             [
                 learnt,
-                Judge("promotions not entered", knowsPromotions: false),
+                Evaluate("promotions not entered", knowsPromotions: false),
                 new EvaluatedModel("prices of today", new Dictionary<string, double> { [Margin] = today }, 0, 0, 0),
             ]);
     }
 
-    private EvaluatedModel Judge(string model, bool knowsPromotions)
+    private EvaluatedModel Evaluate(string model, bool knowsPromotions)
     {
         var meter = new Meter();
         var responses = Learn(knowsPromotions);
         var (wall, cpu) = (meter.WallSeconds, meter.CpuSeconds);
-        var answers = shop.Products
-            .Select(one => (Truth: one, Learnt: responses.For(one.Product.ProductId, one.Product.Category)))
-            .Where(answer => answer.Learnt is not null)
-            .Select(answer => (answer.Truth, Learnt: answer.Learnt!)).ToArray();
+        var pairs = shop.Products
+            .Select(one => (Truth: one, Learnt: responses.Find(one.Product.ProductId, one.Product.Category)))
+            .Where(pair => pair.Learnt is not null)
+            .Select(pair => (pair.Truth, Learnt: pair.Learnt!)).ToArray();
         return new EvaluatedModel(
             model,
             new Dictionary<string, double>
             {
-                ["products"] = answers.Length,
-                ["in 90 %"] = Within(answers, Inner),
-                ["in 95 %"] = Within(answers, Outer),
-                ["error"] = Median.Of(answers.Select(
-                    answer => Math.Abs(answer.Learnt.Elasticity - answer.Truth.Elasticity))),
-                ["promotions off by"] = Median.Of(answers.SelectMany(answer => _discounts.Select(
-                    discount => ErrorOf(answer.Truth, answer.Learnt, discount)))),
-                [Margin] = answers.Sum(answer => Earned(answer.Truth, BestRatio(answer.Learnt.Elasticity)))
-                    / answers.Sum(answer => BestEarned(answer.Truth)),
+                ["products"] = pairs.Length,
+                ["in 90 %"] = Within(pairs, Inner),
+                ["in 95 %"] = Within(pairs, Outer),
+                ["error"] = Median.Of(pairs.Select(
+                    pair => Math.Abs(pair.Learnt.Elasticity - pair.Truth.Elasticity))),
+                ["promotions off by"] = Median.Of(pairs.SelectMany(pair => _discounts.Select(
+                    discount => UpliftError(pair.Truth, pair.Learnt, discount)))),
+                [Margin] = pairs.Sum(pair => Earned(pair.Truth, BestRatio(pair.Learnt.Elasticity)))
+                    / pairs.Sum(pair => BestEarned(pair.Truth)),
             },
             wall,
             cpu,
@@ -68,10 +68,10 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
         var days = shop.Products[0].Units.Length;
         var plan = new PromotionPlan(
             shop.Products.ToDictionary(one => one.Product.ProductId, one => one.Product.Category), shop.Promotions);
-        var learning = new PriceLearning();
+        var learning = new PriceResponseTrainer();
         foreach (var one in shop.Products)
         {
-            var promoted = plan.RatiosOf(one.Product.ProductId, shop.FirstDay, days);
+            var promoted = plan.GetRatios(one.Product.ProductId, shop.FirstDay, days);
             learning.Add(
                 one.Product.ProductId,
                 one.Product.Category,
@@ -83,12 +83,12 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
         return learning.Fit();
     }
 
-    private static double Within((PricedProduct Truth, PriceResponse Learnt)[] answers, double deviations) =>
-        answers.Average(answer => Math.Abs(answer.Learnt.Elasticity - answer.Truth.Elasticity)
-            <= deviations * answer.Learnt.Deviation ? 1.0 : 0.0);
+    private static double Within((PricedProduct Truth, PriceResponse Learnt)[] pairs, double deviations) =>
+        pairs.Average(pair => Math.Abs(pair.Learnt.Elasticity - pair.Truth.Elasticity)
+            <= deviations * pair.Learnt.Deviation ? 1.0 : 0.0);
 
     // Returns the relative error of the estimated promotion uplift.
-    private double ErrorOf(PricedProduct truth, PriceResponse estimate, double discount)
+    private double UpliftError(PricedProduct truth, PriceResponse estimate, double discount)
     {
         var really = (shop.Advertising * Math.Pow(1 - discount, truth.Elasticity)) - 1;
         return Math.Abs((estimate.FactorAt(1 - discount, isPromoted: true) - 1 - really) / really);
@@ -103,6 +103,6 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
 
     // In steps of a thousandth of today's price.
     private static double BestRatio(double elasticity) =>
-        Enumerable.Range(0, 401).Select(step => 1 - MostChange + (step / 1_000.0))
+        Enumerable.Range(0, 401).Select(step => 1 - MaxChange + (step / 1_000.0))
             .MaxBy(ratio => MarginAt(ratio, elasticity));
 }

@@ -9,7 +9,7 @@ internal sealed record PromotionPlan(
     IReadOnlyDictionary<string, string?> Categories, IReadOnlyList<Promotion> All)
 {
     /// <summary>Returns the ratio of a product's price to its list price for each day of a period.</summary>
-    public double[] RatiosOf(string product, DateOnly first, int days)
+    public double[] GetRatios(string product, DateOnly first, int days)
     {
         var ratios = new double[days];
         Array.Fill(ratios, 1);

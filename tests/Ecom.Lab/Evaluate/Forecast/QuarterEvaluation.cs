@@ -16,7 +16,7 @@ internal sealed class QuarterEvaluation(ShopDemand shop, int threads, Cancellati
     private const int ActiveDays = 180;
 
     // Larger shops are sampled by taking every nth product.
-    private const int MostProducts = 2_000;
+    private const int MaxProducts = 2_000;
 
     // The cost of holding a unit for a day, and of a unit of lost sales.
     private const double Holding = 1;
@@ -45,7 +45,7 @@ internal sealed class QuarterEvaluation(ShopDemand shop, int threads, Cancellati
                 + "needed.");
         }
 
-        var every = (products.Length + MostProducts - 1) / MostProducts;
+        var every = (products.Length + MaxProducts - 1) / MaxProducts;
         products = [.. products.Where((_, at) => at % every == 0)];
         var planned = new PlannedStock(_policy, threads, cancellation);
         return new EvaluationResult(
@@ -53,16 +53,16 @@ internal sealed class QuarterEvaluation(ShopDemand shop, int threads, Cancellati
                 + $"{_policy.ServiceLevel}, holding {Holding} and shortage {Shortage} a unit and day",
             Served,
             [
-                Play(products, Served, planned.Served),
-                Play(products, "mean of 56 days", planned.OfPlainMean),
-                Play(products, "first release", planned.AsReleased),
+                Simulate(products, Served, planned.Served),
+                Simulate(products, "mean of 56 days", planned.FromPlainMean),
+                Simulate(products, "first release", planned.AsReleased),
             ])
         {
             Use = "what the service does",
         };
     }
 
-    private EvaluatedModel Play(int[] products, string name, Func<SeenDemand[], StockPolicy[]> plan)
+    private EvaluatedModel Simulate(int[] products, string name, Func<ObservedDemand[], StockPolicy[]> plan)
     {
         var meter = new Meter();
         double?[][] sales = [.. products.Select(Before)];
@@ -73,7 +73,7 @@ internal sealed class QuarterEvaluation(ShopDemand shop, int threads, Cancellati
             if ((day - _start) % BetweenPlans == 0)
             {
                 levels = plan([.. products.Select((product, at) =>
-                    SeenDemand.Of(shop, product, sales[at].AsSpan(0, day), ShopAtOrigin.Horizon))]);
+                    ObservedDemand.Create(shop, product, sales[at].AsSpan(0, day), ShopAtOrigin.Horizon))]);
             }
 
             if (day == _start)
@@ -84,7 +84,7 @@ internal sealed class QuarterEvaluation(ShopDemand shop, int threads, Cancellati
             for (var at = 0; at < products.Length; at++)
             {
                 var (ledger, wanted) = (ledgers[at], shop.Products[products[at]][day]);
-                sales[at][day] = ledger.Pass(day, wanted);
+                sales[at][day] = ledger.SimulateDay(day, wanted);
                 ledger.Order(day, levels[at].Quantity(ledger.Position));
                 demand += wanted;
                 stock += ledger.OnHand;

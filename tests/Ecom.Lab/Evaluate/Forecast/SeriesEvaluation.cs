@@ -70,12 +70,12 @@ internal sealed class SeriesEvaluation(
             return [new EvaluatedModel(model, metrics, wall, cpu, 0)];
         }
 
-        JudgedForecast[] judged =
-            [.. pairs.Select(pair => new JudgedForecast(pair.Second.Intervals!, pair.First.Future))];
+        ScoredForecast[] scored =
+            [.. pairs.Select(pair => new ScoredForecast(pair.Second.Intervals!, pair.First.Future))];
         return
         [
-            new EvaluatedModel(model, metrics.Concat(JudgedForecast.Coverage(judged)).ToDictionary(), wall, cpu, 0),
-            .. JudgedForecast.ByDistance(judged, model, periods: 1),
+            new EvaluatedModel(model, metrics.Concat(ScoredForecast.Coverage(scored)).ToDictionary(), wall, cpu, 0),
+            .. ScoredForecast.ByHorizon(scored, model, periods: 1),
         ];
     }
 

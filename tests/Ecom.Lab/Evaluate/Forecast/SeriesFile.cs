@@ -23,7 +23,7 @@ internal static class SeriesFile
     {
         var known = Read(train);
         var seasons = info is null ? null : Columns(info, ["unique_id"], ["freq"])
-            .ToDictionary(row => row.Texts[0], row => Whole(info, row.Line, row.Numbers[0]));
+            .ToDictionary(row => row.Texts[0], row => ToInteger(info, row.Line, row.Numbers[0]));
         return [.. Read(test).Select(series => new HeldOutSeries(
             known.GetValueOrDefault(series.Key)
                 ?? throw new SetupException($"{train.Name} has no series {series.Key}, which is in {test.Name}."),
@@ -62,15 +62,15 @@ internal static class SeriesFile
     {
         string[] names = [.. texts, .. numbers];
         var lines = new List<(int Line, string[] Fields)>();
-        var spelling = new Spelling();
+        var formats = new FormatDetector();
         using var rows = NamedColumns.Open(file.FullName, names);
         while (rows.Read())
         {
             lines.Add((rows.Line, [.. names.Select((_, column) => rows[column].ToString())]));
-            Array.ForEach(lines[^1].Fields[texts.Length..], field => spelling.SeeNumber(field));
+            Array.ForEach(lines[^1].Fields[texts.Length..], field => formats.ObserveNumber(field));
         }
 
-        var point = lines.Count > 0 ? spelling.PointOf(rows.Table) : throw new SetupException(
+        var point = lines.Count > 0 ? formats.GetDecimalSeparator(rows.Table) : throw new SetupException(
             $"{file.Name}: the first line must name the columns {string.Join(", ", names)}, with lines below.");
         return lines.ConvertAll(row => (row.Line, row.Fields[..texts.Length],
             Array.ConvertAll(row.Fields[texts.Length..], field => Number(row.Line, field))));
@@ -79,7 +79,7 @@ internal static class SeriesFile
             ? value : throw new SetupException($"{file.Name} line {line}: '{text}' is not a number.");
     }
 
-    private static int Whole(FileInfo file, int line, double periods) =>
+    private static int ToInteger(FileInfo file, int line, double periods) =>
         double.IsInteger(periods) && periods is > 0 and <= int.MaxValue
             ? (int)periods
             : throw new SetupException($"{file.Name} line {line}: '{periods}' is not a number of periods.");

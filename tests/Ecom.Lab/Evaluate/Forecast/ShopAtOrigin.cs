@@ -13,50 +13,50 @@ internal sealed class ShopAtOrigin
     /// <summary>Days ahead.</summary>
     public const int Horizon = 28;
 
-    private readonly DemandRecipe _recipe = new(Horizon, origins: 56);
+    private readonly DemandPlanner _config = new(Horizon, origins: 56);
     private readonly PriceResponses _responses;
     private readonly DemandModel _model;
 
     /// <param name="products">Every product that has sold.</param>
     /// <param name="cancellation">Stops learning.</param>
-    public ShopAtOrigin(IReadOnlyList<SeenDemand> products, CancellationToken cancellation)
+    public ShopAtOrigin(IReadOnlyList<ObservedDemand> products, CancellationToken cancellation)
     {
-        var prices = new PriceLearning();
+        var prices = new PriceResponseTrainer();
         foreach (var one in products)
         {
             prices.Add(one.Id, one.Category, one.Units, one.Prices, [.. one.Prices.Select(price => price < 1)]);
         }
 
         _responses = prices.Fit();
-        var learning = new DemandLearning();
+        var learning = new DemandModelTrainer();
         foreach (var one in products)
         {
             learning.Add(AtListPrice(one));
         }
 
-        _model = learning.Fit(_recipe.JudgedDays, cancellation);
+        _model = learning.Fit(_config.BacktestDays, cancellation);
     }
 
     /// <summary>Returns a product's demand history with promotion effects removed.</summary>
-    public DemandHistory AtListPrice(SeenDemand product)
+    public DemandHistory AtListPrice(ObservedDemand product)
     {
         var sold = new DemandHistory(product.Units, product.Orders, product.Shop)
         {
             Kind = new ProductKind(product.Category, Price: null),
             Offers = product.Offers,
         };
-        return FactorsOf(product, product.Prices) is { } factors ? sold.Without(factors) : sold;
+        return GetFactors(product, product.Prices) is { } factors ? sold.Without(factors) : sold;
     }
 
     /// <summary>Forecasts a product with its planned promotions. Thread-safe.</summary>
-    public DemandPlan Plan(SeenDemand product, StockPolicyOptions policy)
+    public DemandPlan Plan(ObservedDemand product, StockPolicyOptions policy)
     {
         var usual = AtListPrice(product);
-        return _recipe.Plan(usual, _model.For(usual), policy, FactorsOf(product, product.Planned));
+        return _config.Plan(usual, _model.GetForecaster(usual), policy, GetFactors(product, product.Planned));
     }
 
-    private double[]? FactorsOf(SeenDemand product, double[] prices) =>
-        _responses.For(product.Id, product.Category) is { } response
+    private double[]? GetFactors(ObservedDemand product, double[] prices) =>
+        _responses.Find(product.Id, product.Category) is { } response
             ? [.. prices.Select(price => response.FactorAt(price, price < 1))]
             : null;
 }

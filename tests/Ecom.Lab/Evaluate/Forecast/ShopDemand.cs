@@ -13,7 +13,7 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<
     // An order is excluded as bulk if it exceeds ten times the product's 80th-percentile order size.
     private const int Bulk = 10;
     private const double UsualShare = 0.8;
-    private const int FewOrders = 5;
+    private const int MinOrders = 5;
 
     // The list price is the median of this many recent lines, because individual customers pay more or less.
     private const int PricedLines = 9;
@@ -35,26 +35,26 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<
 
     /// <summary>The sales of a file in the format of Online Retail.</summary>
     /// <exception cref="SetupException">The file is missing, not in the format, or holds no sale.</exception>
-    public static ShopDemand OfRetail(FileInfo file) => From(file.Name, ReadRetail(file));
+    public static ShopDemand FromRetail(FileInfo file) => From(file.Name, ReadRetail(file));
 
     /// <summary>
     /// Reads the sales without unusually large orders, as the forecasting service does. Bulk buyers arrange their
     /// orders in advance and are not served from stock.
     /// </summary>
     /// <exception cref="SetupException">The file is missing, not in the format, or holds no sale.</exception>
-    public static ShopDemand OfRetailShelves(FileInfo file) => From(
+    public static ShopDemand FromRetailWithoutBulk(FileInfo file) => From(
         file.Name,
         ReadRetail(file).GroupBy(line => line.Product).SelectMany(product =>
         {
             int[] sizes = [.. product.Select(line => line.Units).Order()];
-            var most = sizes.Length < FewOrders
+            var max = sizes.Length < MinOrders
                 ? int.MaxValue
                 : Bulk * sizes[(int)Math.Ceiling(UsualShare * sizes.Length) - 1];
-            return product.Where(line => line.Units <= most);
+            return product.Where(line => line.Units <= max);
         }));
 
     /// <summary>Returns the sales of the shop that <c>./ecom demo</c> simulates, up to an end date.</summary>
-    public static ShopDemand OfSimulation(ShopOptions options, DateOnly end)
+    public static ShopDemand FromSimulation(ShopOptions options, DateOnly end)
     {
         var shop = ShopSimulator.Generate(options, new DateTimeOffset(end, TimeOnly.MinValue, TimeSpan.Zero));
         var prices = shop.Products.ToDictionary(product => product.ProductId, product => (float)product.Price);
@@ -123,18 +123,18 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<
         {
             Ids = [.. products.Keys],
             Orders = [.. products.Values.Select(series => series.Orders)],
-            ListPrices = [.. products.Keys.Select(product => ListPricesOf(byProduct[product], first, days))],
+            ListPrices = [.. products.Keys.Select(product => GetListPrices(byProduct[product], first, days))],
         };
     }
 
-    private static float[] ListPricesOf(IEnumerable<Sale> product, DateOnly first, int days)
+    private static float[] GetListPrices(IEnumerable<Sale> product, DateOnly first, int days)
     {
         var (prices, paid) = (new float[days], new List<float>());
         foreach (var day in product.GroupBy(sale => sale.Day, sale => sale.Price).OrderBy(day => day.Key))
         {
             paid.AddRange(day);
-            float[] late = [.. paid.TakeLast(PricedLines).Order()];
-            prices.AsSpan(day.Key.DayNumber - first.DayNumber).Fill(late[late.Length / 2]);
+            float[] recent = [.. paid.TakeLast(PricedLines).Order()];
+            prices.AsSpan(day.Key.DayNumber - first.DayNumber).Fill(recent[recent.Length / 2]);
         }
 
         return prices;

@@ -5,14 +5,14 @@ namespace Ecom.Lab.Evaluate.Forecast;
 /// <param name="stock">Units on hand at the start.</param>
 internal sealed class StockLedger(int leadTime, double stock)
 {
-    private readonly Queue<(int Day, int Units)> _underWay = [];
+    private readonly Queue<(int Day, int Units)> _onOrder = [];
     private bool _ranOut;
 
     /// <summary>Units on hand.</summary>
     public double OnHand { get; private set; } = stock;
 
     /// <summary>The units on hand and on order.</summary>
-    public double Position => OnHand + _underWay.Sum(order => order.Units);
+    public double Position => OnHand + _onOrder.Sum(order => order.Units);
 
     /// <summary>The units of lost sales.</summary>
     public double Lost { get; private set; }
@@ -28,11 +28,11 @@ internal sealed class StockLedger(int leadTime, double stock)
 
     /// <summary>Simulates a day: due deliveries arrive first, and then demand is served.</summary>
     /// <returns>Units sold; null if there were none to sell.</returns>
-    public double? Pass(int day, double demand)
+    public double? SimulateDay(int day, double demand)
     {
-        while (_underWay.TryPeek(out var next) && next.Day <= day)
+        while (_onOrder.TryPeek(out var next) && next.Day <= day)
         {
-            OnHand += _underWay.Dequeue().Units;
+            OnHand += _onOrder.Dequeue().Units;
             Deliveries++;
             Lasted += _ranOut ? 0 : 1;
             _ranOut = false;
@@ -55,7 +55,7 @@ internal sealed class StockLedger(int leadTime, double stock)
     {
         if (units > 0)
         {
-            _underWay.Enqueue((day + leadTime + 1, units));
+            _onOrder.Enqueue((day + leadTime + 1, units));
             Orders++;
         }
     }

@@ -37,45 +37,45 @@ internal sealed class FraudEvaluation(FraudOptions options, Action<string> repor
         var meter = new Meter();
         var file = TransactionFile.Read(options.Transactions, report);
         report($"{file.Count:N0} payments read in {meter.WallSeconds:F1} s");
-        var weeks = WeeksOf(file);
+        var weeks = GetWeeks(file);
         meter = new Meter();
         var matrix = PaymentMatrix.Replay(file, report, cancellation);
         report($"{file.Count:N0} payments replayed in {meter.WallSeconds:F1} s, {meter.CpuSeconds:F1} CPU s");
         var training = new FraudTraining(file, matrix, options, cancellation);
         var constant = weeks.ToDictionary(week => week, week => training.BaseRate(week));
-        var (ranking, odd) = (new Dictionary<FraudWeek, double[]>(), new Dictionary<FraudWeek, double[]>());
+        var (ranking, anomalies) = (new Dictionary<FraudWeek, double[]>(), new Dictionary<FraudWeek, double[]>());
         return new EvaluationResult(
             Path.GetFileName(options.Transactions),
             Default,
             [
-                Measure(Parity, weeks, training.Logistic, (week, scores) => week.Judge.Ranking(scores)),
+                Measure(Parity, weeks, training.Logistic, (week, scores) => week.Evaluator.Ranking(scores)),
                 Measure("boosted trees, handbook's features and week", weeks, training.BoostedAsHandbook,
-                    (week, scores) => week.Judge.Ranking(scores)),
-                Measure(Default, weeks, week => Served(training.Calibrated(week), matrix, week, odd),
-                    (week, scores) => week.Judge.Probabilities(ranking[week] = scores)),
+                    (week, scores) => week.Evaluator.Ranking(scores)),
+                Measure(Default, weeks, week => Served(training.Calibrated(week), matrix, week, anomalies),
+                    (week, scores) => week.Evaluator.Probabilities(ranking[week] = scores)),
                 Measure("constant base rate in the default's order", weeks, week => () => Array.ConvertAll(
                     week.Test, _ => constant[week]),
-                    (week, scores) => week.Judge.Probabilities(scores, ranking[week])),
-                Measure("isolation forest, no labels", weeks, week => () => odd[week],
-                    (week, scores) => week.Judge.Ranking(scores)),
+                    (week, scores) => week.Evaluator.Probabilities(scores, ranking[week])),
+                Measure("isolation forest, no labels", weeks, week => () => anomalies[week],
+                    (week, scores) => week.Evaluator.Ranking(scores)),
             ]);
     }
 
     /// <summary>The default model of the first test week.</summary>
     public FraudModel FitDefault(TransactionFile file) =>
         new FraudTraining(file, PaymentMatrix.Replay(file, report, cancellation), options, cancellation)
-            .Calibrated(WeeksOf(file)[0]);
+            .Calibrated(GetWeeks(file)[0]);
 
     // Scores each payment with its reasons, as the service does.
     private Func<double[]> Served(
-        FraudModel model, PaymentMatrix matrix, FraudWeek week, Dictionary<FraudWeek, double[]> odd) => () =>
+        FraudModel model, PaymentMatrix matrix, FraudWeek week, Dictionary<FraudWeek, double[]> anomalies) => () =>
     {
         var contributions = new double[PaymentMatrix.Width];
         var meter = new Meter();
         var scores = Array.ConvertAll(week.Test, at => model.Explain(matrix.Row(at), contributions));
         report($"{week.Test.Length:N0} payments scored with their reasons, "
             + $"{1e6 * meter.WallSeconds / week.Test.Length:F2} µs each");
-        odd[week] = Array.ConvertAll(week.Test, at => model.Anomaly(matrix.Row(at))!.Value);
+        anomalies[week] = Array.ConvertAll(week.Test, at => model.Anomaly(matrix.Row(at))!.Value);
         return scores;
     };
 
@@ -83,10 +83,10 @@ internal sealed class FraudEvaluation(FraudOptions options, Action<string> repor
         string name,
         FraudWeek[] weeks,
         Func<FraudWeek, Func<double[]>> fit,
-        Func<FraudWeek, double[], Dictionary<string, double>> judge)
+        Func<FraudWeek, double[], Dictionary<string, double>> evaluate)
     {
         var (fitWall, fitCpu, scoreWall) = (0.0, 0.0, 0.0);
-        var judged = new List<WeekMetrics>();
+        var results = new List<WeekMetrics>();
         foreach (var week in weeks)
         {
             cancellation.ThrowIfCancellationRequested();
@@ -97,21 +97,21 @@ internal sealed class FraudEvaluation(FraudOptions options, Action<string> repor
             meter = new Meter();
             var scores = score();
             scoreWall += meter.WallSeconds;
-            judged.Add(new WeekMetrics(week.Name, judge(week, scores)));
+            results.Add(new WeekMetrics(week.Name, evaluate(week, scores)));
             report($"{name}, week {week.Name}: "
-                + string.Join(", ", judged[^1].Metrics.Select(metric => $"{metric.Key} {metric.Value:F3}")));
+                + string.Join(", ", results[^1].Metrics.Select(metric => $"{metric.Key} {metric.Value:F3}")));
         }
 
-        var means = judged[0].Metrics.Keys
-            .ToDictionary(key => key, key => judged.Average(week => week.Metrics[key]));
-        return new EvaluatedModel(name, means, fitWall, fitCpu, scoreWall) { Weeks = judged };
+        var means = results[0].Metrics.Keys
+            .ToDictionary(key => key, key => results.Average(week => week.Metrics[key]));
+        return new EvaluatedModel(name, means, fitWall, fitCpu, scoreWall) { Weeks = results };
     }
 
-    private FraudWeek[] WeeksOf(TransactionFile file)
+    private FraudWeek[] GetWeeks(TransactionFile file)
     {
-        var first = options.FirstWeek is { } asked ? DayOf(asked)
-            : Math.Min(DayOf(_handbook), file.DayOf(file.Count - 1) + 1 - (7 * Weeks));
-        if (first - DaysBefore < file.DayOf(0) || first + (7 * Weeks) > file.DayOf(file.Count - 1) + 1)
+        var first = options.FirstWeek is { } requested ? ToDay(requested)
+            : Math.Min(ToDay(_handbook), file.GetDay(file.Count - 1) + 1 - (7 * Weeks));
+        if (first - DaysBefore < file.GetDay(0) || first + (7 * Weeks) > file.GetDay(file.Count - 1) + 1)
         {
             throw new SetupException($"{options.Transactions}: the four weeks from "
                 + $"{DateOnly.FromDateTime(DateTime.UnixEpoch).AddDays(first):yyyy-MM-dd} and {DaysBefore} days before "
@@ -120,6 +120,6 @@ internal sealed class FraudEvaluation(FraudOptions options, Action<string> repor
 
         return [.. Enumerable.Range(0, Weeks).Select(week => new FraudWeek(file, first + (7 * week)))];
 
-        static int DayOf(DateOnly date) => date.DayNumber - DateOnly.FromDateTime(DateTime.UnixEpoch).DayNumber;
+        static int ToDay(DateOnly date) => date.DayNumber - DateOnly.FromDateTime(DateTime.UnixEpoch).DayNumber;
     }
 }

@@ -12,7 +12,7 @@ internal sealed class FraudTraining(
     /// <summary>The number of initial days that only fill the feature windows and are not used for training.</summary>
     public const int WarmDays = 37;
 
-    private readonly FraudRecipe _recipe = new()
+    private readonly FraudTrainingConfig _config = new()
     {
         LabelMaturity = PaymentMatrix.LabelDelay,
         Unlabelled = PaymentMatrix.Unlabelled,
@@ -24,8 +24,8 @@ internal sealed class FraudTraining(
     public Func<double[]> Logistic(FraudWeek week)
     {
         var columns = PaymentMatrix.Handbook;
-        var model = LogisticRegression.Fit(matrix.Take(week.Train, columns), columns.Length, LabelsOf(week.Train));
-        return () => Array.ConvertAll(week.Test, at => model.Margin(Some(matrix.Row(at), columns)));
+        var model = LogisticRegression.Fit(matrix.Take(week.Train, columns), columns.Length, GetLabels(week.Train));
+        return () => Array.ConvertAll(week.Test, at => model.Margin(SelectColumns(matrix.Row(at), columns)));
     }
 
     /// <summary>Boosted trees on the handbook's features and training week.</summary>
@@ -33,40 +33,40 @@ internal sealed class FraudTraining(
     {
         var columns = PaymentMatrix.Handbook;
         var trees = Fit(week.Train, columns);
-        return () => Array.ConvertAll(week.Test, at => trees.Margin(Some(matrix.Row(at), columns)));
+        return () => Array.ConvertAll(week.Test, at => trees.Margin(SelectColumns(matrix.Row(at), columns)));
     }
 
     /// <summary>
     /// Fits the default model: boosted trees on all available data, calibrated on its last two weeks.
     /// </summary>
     /// <remarks>This is the configuration that the training service uses.</remarks>
-    public FraudModel Calibrated(FraudWeek week) => _recipe.Fit(
-        matrix.ToTable(file, file.DayOf(0) + WarmDays),
+    public FraudModel Calibrated(FraudWeek week) => _config.Fit(
+        matrix.ToTable(file, file.GetDay(0) + WarmDays),
         week.FirstDay * TimeSpan.MillisecondsPerDay,
         report: null,
         cancellation);
 
     /// <summary>Returns the fraud rate in the available data, which is the baseline for calibration.</summary>
-    public double BaseRate(FraudWeek week) => LabelsOf(week.RowsOf(file.DayOf(0), week.FirstDay - 7))
+    public double BaseRate(FraudWeek week) => GetLabels(week.GetRows(file.GetDay(0), week.FirstDay - 7))
         .Average(isFraud => isFraud ? 1.0 : 0);
 
-    private static float[] Some(ReadOnlySpan<float> row, IReadOnlyList<int> columns)
+    private static float[] SelectColumns(ReadOnlySpan<float> row, IReadOnlyList<int> columns)
     {
-        var some = new float[columns.Count];
-        for (var at = 0; at < some.Length; at++)
+        var selected = new float[columns.Count];
+        for (var at = 0; at < selected.Length; at++)
         {
-            some[at] = row[columns[at]];
+            selected[at] = row[columns[at]];
         }
 
-        return some;
+        return selected;
     }
 
     private TreeEnsemble Fit(int[] rows, IReadOnlyList<int> columns) => GradientBoosting.Fit(
         matrix.Take(rows, columns),
         columns.Count,
-        LabelsOf(rows),
-        _recipe.Trees! with { Seed = options.Seed, Threads = options.Threads },
+        GetLabels(rows),
+        _config.Trees! with { Seed = options.Seed, Threads = options.Threads },
         cancellation);
 
-    private bool[] LabelsOf(int[] rows) => Array.ConvertAll(rows, at => file.Frauds[at]);
+    private bool[] GetLabels(int[] rows) => Array.ConvertAll(rows, at => file.Frauds[at]);
 }

@@ -18,19 +18,19 @@ internal sealed class FraudWeek
         _file = file;
         FirstDay = firstDay;
         var trainBegin = firstDay - (2 * Days);
-        Train = RowsOf(trainBegin, trainBegin + Days);
+        Train = GetRows(trainBegin, trainBegin + Days);
         var known = Train.Where(at => file.Frauds[at]).Select(at => file.Customers[at]).ToHashSet();
         var test = new List<int>();
         for (var day = firstDay; day < firstDay + Days; day++)
         {
-            known.UnionWith(RowsOf(day - Days - 1, day - Days).Where(at => file.Frauds[at])
+            known.UnionWith(GetRows(day - Days - 1, day - Days).Where(at => file.Frauds[at])
                 .Select(at => file.Customers[at]));
-            test.AddRange(RowsOf(day, day + 1).Where(at => !known.Contains(file.Customers[at])));
+            test.AddRange(GetRows(day, day + 1).Where(at => !known.Contains(file.Customers[at])));
         }
 
         Test = [.. test];
-        Judge = new FraudJudge(
-            Array.ConvertAll(Test, file.DayOf),
+        Evaluator = new FraudEvaluator(
+            Array.ConvertAll(Test, file.GetDay),
             Array.ConvertAll(Test, at => file.Customers[at]),
             Array.ConvertAll(Test, at => file.Frauds[at]));
     }
@@ -48,12 +48,12 @@ internal sealed class FraudWeek
     public int[] Test { get; }
 
     /// <summary>Computes metrics from the scores of the test payments.</summary>
-    public FraudJudge Judge { get; }
+    public FraudEvaluator Evaluator { get; }
 
     /// <summary>Returns the payments from one day (inclusive) to another (exclusive).</summary>
-    public int[] RowsOf(int fromDay, int toDay)
+    public int[] GetRows(int fromDay, int toDay)
     {
-        var (begin, end) = (_file.FirstOf(fromDay), _file.FirstOf(toDay));
+        var (begin, end) = (_file.FindFirst(fromDay), _file.FindFirst(toDay));
         return [.. Enumerable.Range(begin, Math.Max(0, end - begin))];
     }
 }

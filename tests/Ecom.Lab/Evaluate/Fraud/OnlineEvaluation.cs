@@ -8,7 +8,7 @@ namespace Ecom.Lab.Evaluate.Fraud;
 /// </summary>
 internal static class OnlineEvaluation
 {
-    private const int LeastControl = 20_000;
+    private const int ControlPayments = 20_000;
 
     /// <returns>Whether every vector and score was the same, and those of the control were not.</returns>
     public static async Task<bool> RunAsync(
@@ -19,7 +19,7 @@ internal static class OnlineEvaluation
         var model = evaluation.FitDefault(file);
         await using var redis = await TransientRedis.StartAsync(report, cancellation);
         var replay = new OnlineReplay(file, redis.Connection, model);
-        var count = options.Payments is { } most ? Math.Min(most, file.Count) : file.Count;
+        var count = options.Payments is { } max ? Math.Min(max, file.Count) : file.Count;
         var (meter, before) = (new Meter(), await CpuSecondsAsync(redis));
         var result = await replay.RunAsync(count, 1, lost: null, report, cancellation);
         var server = await CpuSecondsAsync(redis) - before;
@@ -29,7 +29,7 @@ internal static class OnlineEvaluation
             + $"{result.DifferingScores:N0} scores differ"));
         report(await SizesAsync(redis));
         var control = await replay.RunAsync(
-            Math.Min(count, LeastControl), 2, lost: Math.Min(count, LeastControl) / 20, _ => { }, cancellation);
+            Math.Min(count, ControlPayments), 2, lost: Math.Min(count, ControlPayments) / 20, _ => { }, cancellation);
         report($"control, one payment lost: {control.Differing:N0} of {control.Compared:N0} vectors and "
             + $"{control.DifferingScores:N0} scores differ");
         return result is { Differing: 0, DifferingScores: 0 } && control.Differing > 0;

@@ -19,7 +19,7 @@ namespace Ecom.Lab.Evaluate.Fraud;
 /// <param name="model">Scores both vectors.</param>
 internal sealed class OnlineReplay(TransactionFile file, ConnectionMultiplexer connection, FraudModel model)
 {
-    private const int MostPayments = 200;
+    private const int MaxPayments = 200;
     private readonly EventClock _clock = new();
 
     /// <summary>Replays payments from the start of the file.</summary>
@@ -40,11 +40,11 @@ internal sealed class OnlineReplay(TransactionFile file, ConnectionMultiplexer c
         {
             for (; file.AtMs[labelled] + (long)PaymentMatrix.LabelDelay.TotalMilliseconds <= file.AtMs[at]; labelled++)
             {
-                group.AddLabel(PaymentMatrix.LabelOf(file, labelled));
+                group.AddLabel(PaymentMatrix.ToLabel(file, labelled));
             }
 
-            var payment = PaymentMatrix.PaymentOf(file, at);
-            if (group.Payments.Count == MostPayments || group.Touches(payment))
+            var payment = PaymentMatrix.ToPayment(file, at);
+            if (group.Payments.Count == MaxPayments || group.Overlaps(payment))
             {
                 result = await PlayAsync(group, store, memory, lost, result, cancellation);
                 group = new Group();
@@ -69,10 +69,10 @@ internal sealed class OnlineReplay(TransactionFile file, ConnectionMultiplexer c
         OnlineResult result,
         CancellationToken cancellation)
     {
-        var asked = group.Payments.Select(PaymentMatrix.EntitiesOf).ToArray();
-        var read = await store.ReadAsync([.. asked.SelectMany(keys => keys)], cancellation);
+        var entities = group.Payments.Select(PaymentMatrix.GetEntities).ToArray();
+        var read = await store.ReadAsync([.. entities.SelectMany(keys => keys)], cancellation);
         var (vectors, scores, position) = (0, 0, 0);
-        foreach (var (payment, keys) in group.Payments.Zip(asked))
+        foreach (var (payment, keys) in group.Payments.Zip(entities))
         {
             var online = new double[PaymentRisk.Names.Count];
             var offline = new double[PaymentRisk.Names.Count];
@@ -92,7 +92,7 @@ internal sealed class OnlineReplay(TransactionFile file, ConnectionMultiplexer c
         await store.ApplyAsync(
             FraudFeatures.Set.Fold(
             [
-                .. group.Events.Where(e => lost is not { } gone || e.Id != PaymentMatrix.PaymentOf(file, gone).Id)
+                .. group.Events.Where(e => lost is not { } gone || e.Id != PaymentMatrix.ToPayment(file, gone).Id)
                     .Select(e => KeyValuePair.Create(e.Id, (IReadOnlyList<ShopEvent>)[e])),
             ]),
             cancellation);
@@ -118,19 +118,19 @@ internal sealed class OnlineReplay(TransactionFile file, ConnectionMultiplexer c
     // A run of consecutive events in which no payment depends on an earlier event of the run.
     private sealed class Group
     {
-        private readonly HashSet<EntityKey> _touched = [];
+        private readonly HashSet<EntityKey> _entities = [];
 
         /// <summary>In the order of time.</summary>
         public List<ShopEvent> Events { get; } = [];
 
         public List<ShopEvent> Payments { get; } = [];
 
-        public bool Touches(ShopEvent payment) => PaymentMatrix.EntitiesOf(payment).Any(_touched.Contains);
+        public bool Overlaps(ShopEvent payment) => PaymentMatrix.GetEntities(payment).Any(_entities.Contains);
 
         public void AddLabel(ShopEvent label)
         {
             Events.Add(label);
-            _touched.UnionWith(PaymentMatrix.EntitiesOf(label));
+            _entities.UnionWith(PaymentMatrix.GetEntities(label));
         }
 
         public void AddPayment(ShopEvent payment)

@@ -20,7 +20,7 @@ internal sealed class PaymentMatrix
 
     private static readonly int[] _columns =
     [
-        .. PaymentRisk.Of(EntityKind.Customer, EntityKind.Terminal).Where(column =>
+        .. PaymentRisk.GetPositions(EntityKind.Customer, EntityKind.Terminal).Where(column =>
             !_unknown.Any(word => PaymentRisk.Names[column].Contains(word, StringComparison.Ordinal))),
     ];
 
@@ -66,7 +66,7 @@ internal sealed class PaymentMatrix
     /// <summary>Returns the payments from a day onwards, with the arrival times of their labels.</summary>
     public FraudTable ToTable(TransactionFile file, int fromDay)
     {
-        var begin = file.FirstOf(fromDay);
+        var begin = file.FindFirst(fromDay);
         return new FraudTable
         {
             Names = Names,
@@ -98,11 +98,11 @@ internal sealed class PaymentMatrix
 
             for (; file.AtMs[labelled] + (long)LabelDelay.TotalMilliseconds <= file.AtMs[at]; labelled++)
             {
-                memory.Add(LabelOf(file, labelled));
+                memory.Add(ToLabel(file, labelled));
             }
 
-            var payment = PaymentOf(file, at);
-            PaymentRisk.Fill(payment, StatesOf(payment, memory), vector);
+            var payment = ToPayment(file, at);
+            PaymentRisk.Fill(payment, GetStates(payment, memory), vector);
             Select(vector, values.AsSpan(at * Width, Width));
             memory.Add(payment);
         }
@@ -111,7 +111,7 @@ internal sealed class PaymentMatrix
     }
 
     /// <summary>The entities of a payment.</summary>
-    public static EntityKey[] EntitiesOf(ShopEvent payment) =>
+    public static EntityKey[] GetEntities(ShopEvent payment) =>
         [new(EntityKind.Customer, payment.Customer!), new(EntityKind.Terminal, payment.Terminal!)];
 
     /// <summary>Picks the features of a row out of a payment's whole vector.</summary>
@@ -123,11 +123,11 @@ internal sealed class PaymentMatrix
         }
     }
 
-    private static EntityState[] StatesOf(ShopEvent payment, FeatureMemory memory) =>
-        [.. EntitiesOf(payment).Select(memory.Find).OfType<EntityState>()];
+    private static EntityState[] GetStates(ShopEvent payment, FeatureMemory memory) =>
+        [.. GetEntities(payment).Select(memory.Find).OfType<EntityState>()];
 
     /// <summary>The engine event of a payment.</summary>
-    public static ShopEvent PaymentOf(TransactionFile file, int at) => new()
+    public static ShopEvent ToPayment(TransactionFile file, int at) => new()
     {
         Kind = ShopEventKind.PaymentAttempted,
         Id = new Guid(at, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0),
@@ -138,7 +138,7 @@ internal sealed class PaymentMatrix
     };
 
     /// <summary>The engine event of the arrival of its label.</summary>
-    public static ShopEvent LabelOf(TransactionFile file, int at) => PaymentOf(file, at) with
+    public static ShopEvent ToLabel(TransactionFile file, int at) => ToPayment(file, at) with
     {
         Kind = file.Frauds[at] ? ShopEventKind.PaymentDisputed : ShopEventKind.PaymentCleared,
         Id = new Guid(at, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0),

@@ -33,10 +33,10 @@ internal sealed record TransactionFile
     public int Count => AtMs.Length;
 
     /// <summary>The UTC day of a payment, counted from 1970.</summary>
-    public int DayOf(int at) => (int)(AtMs[at] / TimeSpan.MillisecondsPerDay);
+    public int GetDay(int at) => (int)(AtMs[at] / TimeSpan.MillisecondsPerDay);
 
     /// <summary>Returns the index of the first payment on or after a day.</summary>
-    public int FirstOf(int day)
+    public int FindFirst(int day)
     {
         var at = Array.BinarySearch(AtMs, day * TimeSpan.MillisecondsPerDay);
         at = at < 0 ? ~at : at;
@@ -58,7 +58,7 @@ internal sealed record TransactionFile
     {
         var (customers, terminals) = (new IdIndex(), new IdIndex());
         var rows = new List<(long AtMs, int Customer, int Terminal, long Amount, bool IsFraud)>();
-        var spelling = PaymentSpelling.Find(path, _columns, time: 0, amount: 3, report);
+        var formats = PaymentFormats.Find(path, _columns, time: 0, amount: 3, report);
         using var file = NamedColumns.Open(path, _columns);
         while (file.Read())
         {
@@ -74,20 +74,20 @@ internal sealed record TransactionFile
             : throw new SetupException($"{path}: no transactions in it.");
 
         string Id(ReadOnlySpan<char> field) =>
-            field.IsEmpty ? throw file.Bad("an id is needed, this is ''") : field.ToString();
+            field.IsEmpty ? throw file.Error("an id is needed, this is ''") : field.ToString();
 
         long Time(ReadOnlySpan<char> field) =>
-            spelling.TryReadTime(field, out var at) && at > DateTimeOffset.UnixEpoch
+            formats.TryReadTime(field, out var at) && at > DateTimeOffset.UnixEpoch
                 ? at.ToUnixTimeMilliseconds()
-                : throw file.Bad($"a time is '2018-04-01 00:00:31' and after 1970, this is '{field}'");
+                : throw file.Error($"a time is '2018-04-01 00:00:31' and after 1970, this is '{field}'");
 
         long Amount(ReadOnlySpan<char> field) =>
-            NumberText.TryRead(field, spelling.Point, out var amount) && amount is >= 0 and <= 1_000_000_000_000
+            NumberText.TryRead(field, formats.DecimalSeparator, out var amount) && amount is >= 0 and <= 1_000_000_000_000
                 ? (long)decimal.Round(amount * 100)
-                : throw file.Bad($"an amount is a number from 0 to 1e12, this is '{field}'");
+                : throw file.Error($"an amount is a number from 0 to 1e12, this is '{field}'");
 
         bool Truth(ReadOnlySpan<char> field) => field is "0" or "1"
-            ? field is "1" : throw file.Bad($"fraud is 0 or 1, this is '{field}'");
+            ? field is "1" : throw file.Error($"fraud is 0 or 1, this is '{field}'");
     }
 
     private static TransactionFile Ordered(

@@ -10,7 +10,7 @@ public sealed class AssociationRulesTests
     [Fact]
     public void Support_confidence_and_lift_are_those_of_the_textbook()
     {
-        var rules = Rules(Textbook, least: 3, confidence: 0.8);
+        var rules = Rules(Textbook, min: 3, confidence: 0.8);
 
         var rule = Assert.Single(rules);
         Assert.Equal([3], rule.Antecedent);
@@ -25,7 +25,7 @@ public sealed class AssociationRulesTests
     public void Rules_equal_those_of_a_naive_search_and_come_best_first() =>
         Gen.Select(Gen.Int[0, 5].Array[0, 6].List[1, 40], Gen.Double[0, 1]).Sample((baskets, confidence) =>
         {
-            var rules = Rules(baskets, least: 2, confidence);
+            var rules = Rules(baskets, min: 2, confidence);
 
             var masks = baskets.ConvertAll(basket => basket.Distinct().Sum(item => 1 << item));
             var expected = new HashSet<(int, int)>();
@@ -57,7 +57,7 @@ public sealed class AssociationRulesTests
             .Select(items => items.Where(item => item >= 0).ToArray())
             .ToArray();
 
-        var rules = Rules(baskets, least: 10, confidence: 0.1);
+        var rules = Rules(baskets, min: 10, confidence: 0.1);
 
         var best = rules.First(rule => rule.Consequent == 2);
         Assert.Equal([0, 1], best.Antecedent);
@@ -68,42 +68,42 @@ public sealed class AssociationRulesTests
     [Fact]
     public void A_completion_is_the_best_rule_for_each_item_that_is_not_in_the_basket()
     {
-        var completion = new BasketCompletion(Rules(Textbook, least: 1, confidence: 0.1));
+        var completion = new BasketCompletion(Rules(Textbook, min: 1, confidence: 0.1));
 
-        var answers = completion.Complete([3, 1], 10);
+        var responses = completion.Complete([3, 1], 10);
 
-        Assert.DoesNotContain(answers, answer => answer.Item is 1 or 3);
-        Assert.Equal(2, answers[0].Item);
-        Assert.Equal(1, answers[0].Rule.Confidence);
-        Assert.Equal(answers.Count, answers.Select(answer => answer.Item).Distinct().Count());
+        Assert.DoesNotContain(responses, response => response.Item is 1 or 3);
+        Assert.Equal(2, responses[0].Item);
+        Assert.Equal(1, responses[0].Rule.Confidence);
+        Assert.Equal(responses.Count, responses.Select(response => response.Item).Distinct().Count());
         Assert.Empty(completion.Complete([], 10));
         Assert.Empty(completion.Complete([77], 10));
         Assert.Single(completion.Complete([3, 1], 1));
     }
 
     [Fact]
-    public void The_index_answers_what_a_scan_over_all_rules_would() =>
+    public void The_index_returns_the_same_as_a_scan_over_all_rules() =>
         Gen.Select(Gen.Int[0, 6].Array[0, 6].List[1, 40], Gen.Int[0, 6].HashSet[0, 5]).Sample((baskets, basket) =>
         {
-            var rules = Rules(baskets, least: 1, confidence: 0.3);
+            var rules = Rules(baskets, min: 1, confidence: 0.3);
 
-            var answers = new BasketCompletion(rules).Complete(basket, 3);
+            var responses = new BasketCompletion(rules).Complete(basket, 3);
 
             var expected = rules
                 .Where(rule => rule.Antecedent.All(basket.Contains) && !basket.Contains(rule.Consequent))
                 .GroupBy(rule => rule.Consequent)
                 .Select(group => (
                     Item: group.Key,
-                    Score: group.Sum(rule => Math.Pow(BasketCompletion.StrengthOf(rule), 6)),
-                    Reason: group.Max(BasketCompletion.StrengthOf)))
+                    Score: group.Sum(rule => Math.Pow(BasketCompletion.ComputeStrength(rule), 6)),
+                    Reason: group.Max(BasketCompletion.ComputeStrength)))
                 .ToDictionary(one => one.Item);
-            Assert.Equal(Math.Min(3, expected.Count), answers.Count);
+            Assert.Equal(Math.Min(3, expected.Count), responses.Count);
             Assert.Equal(
                 expected.Values.Select(one => one.Score).OrderDescending().Take(3),
-                answers.Select(answer => expected[answer.Item].Score),
+                responses.Select(response => expected[response.Item].Score),
                 (x, y) => Math.Abs(x - y) < 1e-9);
-            Assert.All(answers, answer =>
-                Assert.Equal(expected[answer.Item].Reason, BasketCompletion.StrengthOf(answer.Rule), 9));
+            Assert.All(responses, response =>
+                Assert.Equal(expected[response.Item].Reason, BasketCompletion.ComputeStrength(response.Rule), 9));
         });
 
     [Fact]
@@ -111,8 +111,8 @@ public sealed class AssociationRulesTests
     {
         var completion = new BasketCompletion([Rule(0, 8, 300), Rule(1, 9, 290), Rule(2, 9, 290)]);
 
-        Assert.Equal([9, 8], completion.Complete([0, 1, 2], 5).Select(answer => answer.Item));
-        Assert.Equal([8, 9], completion.Complete([0, 1], 5).Select(answer => answer.Item));
+        Assert.Equal([9, 8], completion.Complete([0, 1, 2], 5).Select(response => response.Item));
+        Assert.Equal([8, 9], completion.Complete([0, 1], 5).Select(response => response.Item));
 
         static AssociationRule Rule(int from, int to, int count) => new()
         {
@@ -127,20 +127,20 @@ public sealed class AssociationRulesTests
     }
 
     [Fact]
-    public void Conviction_and_the_test_against_chance_are_those_of_the_textbook()
+    public void Conviction_and_the_significance_test_match_the_textbook()
     {
         // Fisher's tea test: of 8 cups, 4 have milk first. The taster picks 4 and gets 3 right. 17 of 70 choices are at
         // least as good.
         int[][] cups = [[0, 1], [0, 1], [0, 1], [0], [1], [], [], []];
 
-        var rule = Rules(cups, least: 1, confidence: 0.1).Single(rule => rule.Consequent == 1);
+        var rule = Rules(cups, min: 1, confidence: 0.1).Single(rule => rule.Consequent == 1);
 
         Assert.Equal(17 / 70.0, rule.PValue(), 12);
         Assert.Equal(2, rule.Conviction, 12);
     }
 
     [Fact]
-    public void The_test_against_chance_equals_a_sum_over_all_tables() =>
+    public void The_significance_test_equals_a_sum_over_all_tables() =>
         Gen.Select(Gen.Int[1, 30], Gen.Int[0, 30], Gen.Int[0, 30], Gen.Int[0, 30]).Sample((both, one, other, none) =>
         {
             var (left, right, all) = (both + one, both + other, both + one + other + none);
@@ -164,14 +164,14 @@ public sealed class AssociationRulesTests
         });
 
     [Fact]
-    public void As_many_rules_were_tried_as_there_are_without_a_confidence()
+    public void The_number_of_tested_rules_ignores_the_confidence_threshold()
     {
         var mined = FrequentItemSets.Mine(Textbook, new ItemSetOptions { MinimumCount = 1 });
 
-        Assert.Equal(AssociationRules.Derive(mined, 0).Count, AssociationRules.CountTried(mined));
+        Assert.Equal(AssociationRules.Derive(mined, 0).Count, AssociationRules.CountCandidates(mined));
     }
 
-    private static IReadOnlyList<AssociationRule> Rules(IReadOnlyList<int[]> baskets, int least, double confidence) =>
+    private static IReadOnlyList<AssociationRule> Rules(IReadOnlyList<int[]> baskets, int min, double confidence) =>
         AssociationRules.Derive(
-            FrequentItemSets.Mine(baskets, new ItemSetOptions { MinimumCount = least }), confidence);
+            FrequentItemSets.Mine(baskets, new ItemSetOptions { MinimumCount = min }), confidence);
 }

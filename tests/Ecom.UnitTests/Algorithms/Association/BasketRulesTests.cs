@@ -43,7 +43,7 @@ public sealed class BasketRulesTests
     }
 
     [Fact]
-    public void A_stock_list_is_no_choice()
+    public void A_very_large_basket_is_ignored()
     {
         int[] list = [.. Enumerable.Range(0, 1_001)];
 
@@ -51,7 +51,7 @@ public sealed class BasketRulesTests
     }
 
     [Fact]
-    public void The_threshold_rises_until_the_sets_are_not_too_many()
+    public void The_threshold_rises_until_the_item_sets_fit_the_limit()
     {
         // 2^12 sets in 5 baskets each, and one pair in 40.
         int[][] baskets =

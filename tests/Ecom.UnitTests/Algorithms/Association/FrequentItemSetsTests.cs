@@ -25,8 +25,8 @@ public sealed class FrequentItemSetsTests
     public void Counts_equal_those_of_a_naive_search() =>
         Gen.Select(Gen.Int[0, 6].Array[0, 9].List[0, 90], Gen.Int[1, 6], Gen.Int[1, 8]).Sample(example =>
         {
-            var (baskets, least, length) = example;
-            var options = new ItemSetOptions { MinimumCount = least, MaximumLength = length };
+            var (baskets, min, length) = example;
+            var options = new ItemSetOptions { MinimumCount = min, MaximumLength = length };
 
             var mined = FrequentItemSets.Mine(baskets, options).ItemSets;
 
@@ -35,13 +35,13 @@ public sealed class FrequentItemSetsTests
             for (var set = 1; set < 1 << 7; set++)
             {
                 var count = masks.Count(basket => (basket & set) == set);
-                var frequent = count >= least && int.PopCount(set) <= length;
+                var frequent = count >= min && int.PopCount(set) <= length;
                 Assert.Equal(frequent ? count : 0, found.GetValueOrDefault(set));
             }
         });
 
     [Fact]
-    public void More_item_sets_than_allowed_end_the_search_with_a_signal()
+    public void Exceeding_the_item_set_limit_ends_the_search_with_a_flag()
     {
         // 2^20 − 1 subsets: must not be enumerated.
         int[][] baskets = [[.. Enumerable.Range(0, 20)]];
@@ -53,7 +53,7 @@ public sealed class FrequentItemSetsTests
     }
 
     [Fact]
-    public void Exactly_as_many_item_sets_as_allowed_give_no_signal()
+    public void Exactly_reaching_the_item_set_limit_sets_no_flag()
     {
         var options = new ItemSetOptions { MinimumCount = 3, MaximumItemSets = 8 };
 
@@ -62,10 +62,10 @@ public sealed class FrequentItemSetsTests
     }
 
     [Fact]
-    public void Threads_never_change_the_answer_even_when_the_limit_cuts_it() =>
-        Gen.Select(Gen.Int[0, 12].Array[0, 9].List[1, 60], Gen.Int[1, 200]).Sample((baskets, most) =>
+    public void Threads_never_change_the_result_even_when_the_limit_truncates_it() =>
+        Gen.Select(Gen.Int[0, 12].Array[0, 9].List[1, 60], Gen.Int[1, 200]).Sample((baskets, max) =>
         {
-            var options = new ItemSetOptions { MinimumCount = 1, MaximumItemSets = most, Threads = 1 };
+            var options = new ItemSetOptions { MinimumCount = 1, MaximumItemSets = max, Threads = 1 };
 
             var one = FrequentItemSets.Mine(baskets, options);
             var four = FrequentItemSets.Mine(baskets, options with { Threads = 4 });
@@ -104,5 +104,5 @@ public sealed class FrequentItemSetsTests
     [InlineData(0, 10, 1)]
     [InlineData(1, 10, 10)]
     public void A_share_becomes_the_smallest_count_that_reaches_it(double share, int baskets, int count) =>
-        Assert.Equal(count, ItemSetOptions.CountOf(share, baskets));
+        Assert.Equal(count, ItemSetOptions.SupportToCount(share, baskets));
 }

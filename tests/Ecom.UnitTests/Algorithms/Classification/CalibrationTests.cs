@@ -5,7 +5,7 @@ namespace Ecom.UnitTests.Algorithms.Classification;
 public sealed class CalibrationTests
 {
     [Fact]
-    public void The_curve_that_made_the_labels_is_found()
+    public void The_curve_that_generated_the_labels_is_recovered()
     {
         var random = new Random(11);
         var margins = Enumerable.Range(0, 40_000).Select(_ => (random.NextDouble() * 8) - 4).ToArray();
@@ -21,7 +21,7 @@ public sealed class CalibrationTests
     }
 
     [Fact]
-    public void Classes_that_the_margins_part_give_no_certainty()
+    public void Separable_classes_do_not_give_extreme_probabilities()
     {
         // 160 negatives below zero and 40 positives from zero on. Computed independently by Newton's method on Platt's
         // targets.
@@ -34,7 +34,7 @@ public sealed class CalibrationTests
     }
 
     [Fact]
-    public void A_curve_that_would_turn_the_order_is_not_taken() =>
+    public void A_curve_that_would_reverse_the_order_is_not_used() =>
         Assert.Equal(
             PlattCalibration.None, PlattCalibration.Fit([1, 2, 3, 4, 5, 6], [true, true, false, true, false, false]));
 }

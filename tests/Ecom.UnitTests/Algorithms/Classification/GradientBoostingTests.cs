@@ -53,7 +53,7 @@ public sealed class GradientBoostingTests
     [Theory]
     [InlineData(399, true)]
     [InlineData(1, false)]
-    public void Missing_values_go_the_way_of_those_that_they_are_like(float like, bool label)
+    public void Missing_values_follow_the_branch_of_the_rows_they_resemble(float like, bool label)
     {
         float[] rows = [.. Enumerable.Range(0, 400).Select(row => row % 4 == 0 ? float.NaN : row)];
         bool[] labels = [.. rows.Select(value => float.IsNaN(value) ? label : value >= 200)];
@@ -65,7 +65,7 @@ public sealed class GradientBoostingTests
     }
 
     [Fact]
-    public void Amounts_are_learnt_as_classes_are()
+    public void Regression_targets_are_learnt_like_classes()
     {
         var amounts = _planted.Rows.Chunk(Features)
             .Select(row => float.IsNaN(row[0]) ? 500 : (100 * row[0]) + (row[1] > 0.5f ? 50 : 0)).ToArray();
@@ -84,14 +84,14 @@ public sealed class GradientBoostingTests
             _planted.Rows, Features, _planted.Labels, _options, new CancellationToken(canceled: true)));
 
     [Fact]
-    public void Threads_change_no_bit_and_the_seed_does()
+    public void The_model_depends_on_the_seed_but_not_on_the_thread_count()
     {
         Assert.Equal(Bytes(_model), Bytes(Fit(_options with { Threads = 4 })));
         Assert.NotEqual(Bytes(_model), Bytes(Fit(_options with { Seed = 2 })));
     }
 
     [Fact]
-    public void Fits_of_other_numbers_of_threads_may_run_at_once()
+    public void Fits_with_different_thread_counts_can_run_concurrently()
     {
         // Mostly zeros, which LightGBM buffers per thread.
         var dice = new Random(5);
@@ -131,7 +131,7 @@ public sealed class GradientBoostingTests
     }
 
     [Fact]
-    public void The_limits_of_a_tree_are_kept()
+    public void Tree_size_limits_are_respected()
     {
         // One split per tree cannot capture an interaction.
         var stumps = Fit(_options with { Leaves = 2 });
@@ -142,7 +142,7 @@ public sealed class GradientBoostingTests
     }
 
     [Fact]
-    public void Reasons_add_up_to_the_margin_which_is_the_same_bits_as_without_them()
+    public void Reasons_add_up_to_the_margin_and_do_not_change_it()
     {
         var contributions = new double[Features];
         foreach (var row in _planted.Rows.Chunk(Features).Take(500))
@@ -156,7 +156,7 @@ public sealed class GradientBoostingTests
     }
 
     [Fact]
-    public void Only_features_that_were_asked_for_have_reasons()
+    public void Only_features_used_in_a_split_have_reasons()
     {
         var contributions = new double[2];
         var model = new TreeEnsemble(2, 0.5,
@@ -179,7 +179,7 @@ public sealed class GradientBoostingTests
     }
 
     [Fact]
-    public void Written_and_read_again_the_trees_are_the_same()
+    public void Trees_round_trip_through_serialization()
     {
         using var stream = new MemoryStream(Bytes(_model));
         using var reader = new BinaryReader(stream);
@@ -191,7 +191,7 @@ public sealed class GradientBoostingTests
     }
 
     [Fact]
-    public void Trees_that_lead_nowhere_are_refused()
+    public void Malformed_trees_are_rejected()
     {
         Assert.Throws<ArgumentException>(() => new TreeEnsemble(1, 0, [[new TreeNode(0, 1, false, 1, 0)]]));
         Assert.Throws<ArgumentException>(() => new TreeEnsemble(1, 0, [[new TreeNode(0, 1, false, 0, 0)]]));
@@ -203,7 +203,7 @@ public sealed class GradientBoostingTests
     }
 
     [Fact]
-    public void One_class_alone_is_refused() => Assert.Throws<ArgumentException>(
+    public void One_class_alone_is_rejected() => Assert.Throws<ArgumentException>(
         () => GradientBoosting.Fit((float[])[1, 2], 1, [true, true], new GradientBoostingOptions()));
 
     private static TreeEnsemble Fit(GradientBoostingOptions options) =>

@@ -41,7 +41,7 @@ public sealed class LogisticRegressionTests
     }
 
     [Fact]
-    public void A_constant_feature_and_classes_that_part_cleanly_do_no_harm()
+    public void A_constant_feature_and_separable_classes_are_handled()
     {
         var model = LogisticRegression.Fit([1, 5, 2, 5, 3, 5, 4, 5], 2, [false, false, true, true]);
 
@@ -50,6 +50,6 @@ public sealed class LogisticRegressionTests
     }
 
     [Fact]
-    public void One_class_alone_is_refused() =>
+    public void One_class_alone_is_rejected() =>
         Assert.Throws<ArgumentException>(() => LogisticRegression.Fit([1, 2], 1, [true, true]));
 }

@@ -19,7 +19,7 @@ public sealed class LogisticTermsTests
     }
 
     [Fact]
-    public void Reasons_are_against_the_mean_row_and_add_up()
+    public void Reasons_are_relative_to_the_mean_row_and_add_up()
     {
         var (rows, labels) = Sample();
         var terms = LogisticTerms.Fit(rows, 2, labels);
@@ -34,7 +34,7 @@ public sealed class LogisticTermsTests
     }
 
     [Fact]
-    public void That_a_value_is_missing_has_a_weight_of_its_own()
+    public void A_missing_value_has_its_own_weight()
     {
         var random = new Random(3);
         var labels = new bool[2_000];
@@ -55,17 +55,17 @@ public sealed class LogisticTermsTests
     }
 
     [Fact]
-    public void A_value_far_beyond_all_others_counts_as_five_deviations()
+    public void An_outlier_is_clipped_to_five_deviations()
     {
         var (rows, labels) = Sample();
         var terms = LogisticTerms.Fit(rows, 2, labels);
-        var edge = (float)(terms.Terms[0].Mean + (LogisticTerms.Reach * terms.Terms[0].Scale));
+        var edge = (float)(terms.Terms[0].Mean + (LogisticTerms.MaxDeviations * terms.Terms[0].Scale));
 
         Assert.Equal(terms.Margin([edge, 1]), terms.Margin([1e30f, 1]), 1e-4);
     }
 
     [Fact]
-    public void A_feature_that_is_always_missing_or_never_changes_says_nothing()
+    public void A_constant_or_always_missing_feature_contributes_nothing()
     {
         var terms = LogisticTerms.Fit([1, float.NaN, 1, float.NaN], 2, [true, false]);
 

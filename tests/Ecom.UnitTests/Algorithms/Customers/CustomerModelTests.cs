@@ -10,12 +10,12 @@ public sealed class CustomerModelTests
 {
     private const long Day = 86_400_000;
     private const long Now = 250 * Day;
-    private static readonly CustomerRecipe _recipe = new() { Days = 30, Origins = 3 };
-    private static readonly CustomerOrder[][] _shop = [.. Enumerable.Range(0, 900).Select(OrdersOf)];
+    private static readonly CustomerTrainingConfig _config = new() { Days = 30, Origins = 3 };
+    private static readonly CustomerOrder[][] _shop = [.. Enumerable.Range(0, 900).Select(CreateOrders)];
     private static readonly CustomerModel _model = Fit(_shop);
 
     [Fact]
-    public void Whoever_buys_often_is_expected_back_with_reasons()
+    public void A_frequent_buyer_is_predicted_to_return_with_reasons()
     {
         var (often, seldom) = (_model.Score(_shop[0], [], Now)!, _model.Score(_shop[1], [], Now)!);
 
@@ -29,7 +29,7 @@ public sealed class CustomerModelTests
     }
 
     [Fact]
-    public void Probabilities_and_means_add_up_to_what_comes()
+    public void Probabilities_and_means_add_up_to_the_actual_outcomes()
     {
         var forecasts = _shop.Select(orders => _model.Score(orders, [], Now)!).ToArray();
         var later = _shop.Select(orders => orders.Where(order => order.AtMs is >= Now and < Now + (30 * Day)).ToArray())
@@ -41,7 +41,7 @@ public sealed class CustomerModelTests
     }
 
     [Fact]
-    public void What_comes_later_changes_neither_model_nor_score()
+    public void Later_events_change_neither_model_nor_score()
     {
         CustomerOrder[][] known = [.. _shop.Select(orders => orders.Where(order => order.AtMs < Now).ToArray())];
 
@@ -51,7 +51,7 @@ public sealed class CustomerModelTests
     }
 
     [Fact]
-    public void A_model_comes_back_from_its_bytes()
+    public void A_model_round_trips_through_serialization()
     {
         var bytes = _model.ToBytes();
         var before = _model.Score(_shop[4], [], Now)!;
@@ -74,10 +74,10 @@ public sealed class CustomerModelTests
 
     // Customers who visit order within the month and the others do not. Both groups have the same order history.
     [Fact]
-    public void Visits_tell_what_orders_do_not_and_none_counts_before_it_is_known()
+    public void Visits_add_signal_beyond_orders_and_count_only_once_they_are_known()
     {
-        CustomerPast[] shop = [.. Enumerable.Range(0, 900).Select(VisitorOf)];
-        var model = _recipe.Fit(shop, Now);
+        CustomerActivity[] shop = [.. Enumerable.Range(0, 900).Select(CreateVisitor)];
+        var model = _config.Fit(shop, Now);
         var last = Now - Day;
         CustomerVisit[] looked = [new(last, last, 5, 1, 1)];
         double Buys(params CustomerVisit[] visits) => model.Score(shop[1].Orders, visits, Now)!.Buys;
@@ -86,7 +86,7 @@ public sealed class CustomerModelTests
         Assert.Equal(Buys(), Buys(looked[0] with { KnownMs = Now + Day }));
         Assert.Equal(Buys(), Buys(looked[0] with { AtMs = Now }));
         Assert.Equal(Buys(looked), CustomerModel.FromBytes(model.ToBytes()).Score(shop[1].Orders, looked, Now)!.Buys);
-        Assert.Equal(CustomerRow.OfOrders, _model.Width);
+        Assert.Equal(CustomerRow.OrderFeatureCount, _model.Width);
     }
 
     // Twice as many orders a day in the last 60 days of a year: the same days a year later are as busy.
@@ -113,10 +113,10 @@ public sealed class CustomerModelTests
     }
 
     private static CustomerModel Fit(CustomerOrder[][] shop) =>
-        _recipe.Fit([.. shop.Select(orders => new CustomerPast(orders, []))], Now);
+        _config.Fit([.. shop.Select(orders => new CustomerActivity(orders, []))], Now);
 
     // Every customer has one old order. In some months they visit, and order a week later.
-    private static CustomerPast VisitorOf(int customer)
+    private static CustomerActivity CreateVisitor(int customer)
     {
         var random = new Random(customer);
         var (orders, visits) = (new List<CustomerOrder> { new((10 + (customer % 5)) * Day, 100, 1, 1) },
@@ -131,10 +131,10 @@ public sealed class CustomerModelTests
             }
         }
 
-        return new CustomerPast([.. orders], [.. visits]);
+        return new CustomerActivity([.. orders], [.. visits]);
     }
 
-    private static CustomerOrder[] OrdersOf(int customer)
+    private static CustomerOrder[] CreateOrders(int customer)
     {
         var random = new Random(customer);
         var gap = customer % 3 == 0 ? 20 : 350;

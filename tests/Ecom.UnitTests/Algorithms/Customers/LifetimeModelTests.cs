@@ -20,7 +20,7 @@ public sealed class LifetimeModelTests
     }
 
     [Fact]
-    public void Whoever_bought_once_is_alive_by_one_model_only()
+    public void A_one_time_buyer_is_alive_in_only_one_of_the_models()
     {
         var once = new PurchaseHistory(0, 0, Weeks);
 
@@ -29,7 +29,7 @@ public sealed class LifetimeModelTests
     }
 
     [Fact]
-    public void Each_week_brings_less_than_the_one_before_since_customers_leave()
+    public void Expected_purchases_fall_each_week_as_customers_churn()
     {
         var history = new PurchaseHistory(3, 20, 30);
         foreach (var model in (ILifetimeModel[])[_betaGeometric, _pareto])
@@ -44,10 +44,10 @@ public sealed class LifetimeModelTests
     }
 
     [Fact]
-    public void A_fit_expects_what_a_cohort_then_buys()
+    public void A_fit_predicts_the_later_purchases_of_a_cohort()
     {
         var (histories, later) = Cohort(seed: 5, customers: 4_000, leaves: true);
-        foreach (var model in AllOf(histories))
+        foreach (var model in FitAll(histories))
         {
             var expected = histories.Sum(history => model.ExpectedPurchases(history, Weeks));
 
@@ -57,15 +57,15 @@ public sealed class LifetimeModelTests
     }
 
     [Fact]
-    public void Where_nobody_leaves_each_fit_says_that_it_is_degenerate()
+    public void Without_churn_each_fit_reports_that_it_is_degenerate()
     {
         var (histories, _) = Cohort(seed: 5, customers: 2_000, leaves: false);
 
-        Assert.All(AllOf(histories), model => Assert.Contains("no customer ever leaves", model.Fault));
+        Assert.All(FitAll(histories), model => Assert.Contains("no customer ever leaves", model.Fault));
     }
 
     [Fact]
-    public void Where_nobody_came_back_there_is_no_model()
+    public void Without_repeat_purchases_there_is_no_model()
     {
         PurchaseHistory[] histories = [new(0, 0, 3), new(0, 0, 9)];
 
@@ -75,17 +75,17 @@ public sealed class LifetimeModelTests
     }
 
     [Fact]
-    public void Purchases_of_one_day_are_one() =>
-        Assert.Equal(new PurchaseHistory(2, 2, 4), PurchaseHistory.Of([114, 100, 107, 107, 100], 128, 7));
+    public void Purchases_on_the_same_day_count_as_one() =>
+        Assert.Equal(new PurchaseHistory(2, 2, 4), PurchaseHistory.FromDays([114, 100, 107, 107, 100], 128, 7));
 
     [Fact]
-    public void Money_that_comes_later_is_worth_less()
+    public void Later_revenue_is_discounted()
     {
         var history = new PurchaseHistory(3, 20, 30);
-        var all = LifetimeValue.Of(_pareto, history, 10, Weeks, discount: 0);
+        var all = LifetimeValue.Compute(_pareto, history, 10, Weeks, discount: 0);
 
         Assert.Equal(10 * _pareto.ExpectedPurchases(history, Weeks), all, 9);
-        Assert.InRange(LifetimeValue.Of(_pareto, history, 10, Weeks, 0.01) / all, Math.Pow(1.01, -Weeks), 0.9);
+        Assert.InRange(LifetimeValue.Compute(_pareto, history, 10, Weeks, 0.01) / all, Math.Pow(1.01, -Weeks), 0.9);
     }
 
     [Theory]
@@ -96,7 +96,7 @@ public sealed class LifetimeModelTests
     public void The_gamma_function_is_exact(double x, double expected) =>
         Assert.Equal(expected, SpecialFunctions.GammaLn(x), 1e-12 * Math.Max(1, expected));
 
-    private static ILifetimeModel[] AllOf(PurchaseHistory[] histories) =>
+    private static ILifetimeModel[] FitAll(PurchaseHistory[] histories) =>
     [
         BetaGeometricModel.Fit(histories, leavesAfterFirst: false),
         BetaGeometricModel.Fit(histories, leavesAfterFirst: true),

@@ -18,11 +18,11 @@ public sealed class NeuralCollaborativeFilteringTests
     };
 
     [Fact]
-    public void Planted_tastes_are_found_for_a_stranger()
+    public void Planted_tastes_are_found_for_a_new_user()
     {
         var model = Fit(_small);
 
-        var list = model.Recommend(Shops.History(12, 15, 17), 6, exclude: [12, 15, 17]);
+        var list = model.Recommend(SampleShops.History(12, 15, 17), 6, exclude: [12, 15, 17]);
 
         Assert.NotEmpty(list);
         Assert.All(list, item => Assert.InRange(item.Item, 10, 19));
@@ -31,16 +31,16 @@ public sealed class NeuralCollaborativeFilteringTests
     [Fact]
     public void Our_scores_are_those_of_libtorch()
     {
-        var data = Shops.TwoTastes(1);
+        var data = SampleShops.TwoTastes(1);
         TorchRuntime.Load();
         using var network = new NeuralFactorsNetwork(data, _small);
         network.RunEpoch(default);
-        var theirs = network.ScoresOf([0, 1, 2]);
-        var model = network.Export(Shops.Ids(20));
+        var theirs = network.GetScores([0, 1, 2]);
+        var model = network.Export(SampleShops.Ids(20));
         var ours = new float[20];
         for (var user = 0; user < 3; user++)
         {
-            model.Score(History.Of(data, user), ours);
+            model.Score(History.Create(data, user), ours);
             for (var item = 0; item < 20; item++)
             {
                 // Our scores are relative to a random item, which adds log 4 for the four negatives per positive.
@@ -62,11 +62,11 @@ public sealed class NeuralCollaborativeFilteringTests
     {
         using var cancellation = new CancellationTokenSource();
         Assert.Throws<OperationCanceledException>(() => NeuralCollaborativeFiltering.Fit(
-            Shops.TwoTastes(1), Shops.Ids(20), _small, (_, _) => cancellation.Cancel(), cancellation.Token));
+            SampleShops.TwoTastes(1), SampleShops.Ids(20), _small, (_, _) => cancellation.Cancel(), cancellation.Token));
     }
 
     private static NeuralFactors Fit(NeuralCollaborativeFilteringOptions options) =>
-        NeuralCollaborativeFiltering.Fit(Shops.TwoTastes(1), Shops.Ids(20), options);
+        NeuralCollaborativeFiltering.Fit(SampleShops.TwoTastes(1), SampleShops.Ids(20), options);
 
     private static byte[] Bytes(NeuralFactors model)
     {

@@ -20,7 +20,7 @@ public sealed class TorchRuntimeTests
     public void Libtorch_loads_from_where_the_build_laid_it_out() => TorchRuntime.Load();
 
     [Fact]
-    public void A_library_that_is_none_is_named_with_the_cure_and_the_next_place_is_tried()
+    public void An_invalid_library_is_reported_with_a_remedy_and_the_next_location_is_tried()
     {
         using var broken = new PlantedFile("libLibTorchSharp.so", "not a library");
 
@@ -32,7 +32,7 @@ public sealed class TorchRuntimeTests
     }
 
     [Fact]
-    public void A_version_is_weakened_once_by_one_bit()
+    public void A_version_requirement_is_marked_weak_once_by_setting_one_bit()
     {
         const string Version = "GLIBCXX_3.4.11";
         var (before, after) = (Library, Library);
@@ -49,7 +49,7 @@ public sealed class TorchRuntimeTests
         Assert.Equal(0, WeakenVersion.Change(Library, "GLIBCXX_9.9.9"));
 
     [Fact]
-    public void The_build_has_weakened_what_this_system_lacks_and_left_the_rest()
+    public void The_build_marks_as_weak_only_the_versions_that_this_system_is_missing()
     {
         var system = WeakenVersion.SystemHas(_system, "libstdc++.so.6", "GLIBCXX_3.4.32");
 
@@ -75,7 +75,7 @@ public sealed class TorchRuntimeTests
     }
 
     [Fact]
-    public void What_is_no_library_is_refused() =>
+    public void A_file_that_is_not_a_library_is_rejected() =>
         Assert.Throws<InvalidDataException>(() => WeakenVersion.Change(new byte[100], "GLIBCXX_3.4.32"));
 
     private sealed class PlantedFile : IDisposable

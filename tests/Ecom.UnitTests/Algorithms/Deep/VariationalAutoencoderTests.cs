@@ -21,11 +21,11 @@ public sealed class VariationalAutoencoderTests
     [Theory]
     [InlineData(1)]
     [InlineData(3)]
-    public void Planted_tastes_are_found_from_one_item_of_a_stranger(int layers)
+    public void Planted_tastes_are_found_from_one_item_of_a_new_user(int layers)
     {
         var model = Fit(_small with { HiddenLayers = layers });
 
-        var list = model.Recommend(Shops.History(12), 8, exclude: [12]);
+        var list = model.Recommend(SampleShops.History(12), 8, exclude: [12]);
 
         Assert.All(list, item => Assert.InRange(item.Item, 10, 19));
         Assert.All(list, item => Assert.Equal(12, item.Because));
@@ -41,16 +41,16 @@ public sealed class VariationalAutoencoderTests
     public void Our_scores_are_those_of_libtorch(int layers)
     {
         var options = _small with { HiddenLayers = layers, Epochs = 3 };
-        var data = Shops.TwoTastes(1);
+        var data = SampleShops.TwoTastes(1);
         TorchRuntime.Load();
         using var network = new AutoencoderNetwork(data, options);
         network.RunEpoch(default);
-        var theirs = network.ScoresOf([0, 1, 2]);
-        var model = network.Export(Shops.Ids(20));
+        var theirs = network.GetScores([0, 1, 2]);
+        var model = network.Export(SampleShops.Ids(20));
         var ours = new float[20];
         for (var user = 0; user < 3; user++)
         {
-            model.Score(History.Of(data, user), ours);
+            model.Score(History.Create(data, user), ours);
             var logits = theirs.AsSpan(user * 20, 20);
             for (var item = 1; item < 20; item++)
             {
@@ -68,12 +68,12 @@ public sealed class VariationalAutoencoderTests
     }
 
     [Fact]
-    public void It_stops_when_the_hidden_items_are_no_longer_ranked_better()
+    public void Training_stops_early_when_the_held_out_ranking_stops_improving()
     {
         var stages = new List<string>();
         var options = _small with { Epochs = 500, Patience = 2 };
         VariationalAutoencoder.Fit(
-            Shops.TwoTastes(1), Shops.Ids(20), options, (_, stage) => stages.Add(stage));
+            SampleShops.TwoTastes(1), SampleShops.Ids(20), options, (_, stage) => stages.Add(stage));
 
         Assert.Contains(stages, stage => stage.Contains("validation ndcg@20", StringComparison.Ordinal));
         Assert.InRange(stages.Count, 3, 200);
@@ -84,14 +84,14 @@ public sealed class VariationalAutoencoderTests
     {
         using var cancellation = new CancellationTokenSource();
         Assert.Throws<OperationCanceledException>(() => VariationalAutoencoder.Fit(
-            Shops.TwoTastes(1), Shops.Ids(20), _small, (_, _) => cancellation.Cancel(), cancellation.Token));
+            SampleShops.TwoTastes(1), SampleShops.Ids(20), _small, (_, _) => cancellation.Cancel(), cancellation.Token));
     }
 
     [Fact]
     public void Its_cost_grows_with_the_data_and_is_in_proportion()
     {
-        var one = VariationalAutoencoder.Predict(1_000, 1_000, new VariationalAutoencoderOptions());
-        var two = VariationalAutoencoder.Predict(2_000, 1_000, new VariationalAutoencoderOptions());
+        var one = VariationalAutoencoder.EstimateCost(1_000, 1_000, new VariationalAutoencoderOptions());
+        var two = VariationalAutoencoder.EstimateCost(2_000, 1_000, new VariationalAutoencoderOptions());
 
         Assert.Equal(2, two.Operations / one.Operations, 1e-9);
         Assert.InRange(one.Bytes, 280_000_000, 330_000_000);
@@ -99,11 +99,11 @@ public sealed class VariationalAutoencoderTests
     }
 
     [Fact]
-    public void Settings_out_of_range_are_refused() =>
+    public void Settings_out_of_range_are_rejected() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => Fit(_small with { Dropout = 1 }));
 
     private static AutoencoderRecommender Fit(VariationalAutoencoderOptions options) =>
-        VariationalAutoencoder.Fit(Shops.TwoTastes(1), Shops.Ids(20), options);
+        VariationalAutoencoder.Fit(SampleShops.TwoTastes(1), SampleShops.Ids(20), options);
 
     private static byte[] Bytes(AutoencoderRecommender model)
     {

@@ -46,7 +46,7 @@ public sealed class OffPolicyTests
     }
 
     [Fact]
-    public void A_good_reward_model_narrows_the_doubly_robust_estimate_and_a_wrong_one_does_not_bend_it()
+    public void A_good_reward_model_narrows_the_doubly_robust_estimate_and_a_wrong_one_adds_no_bias()
     {
         var random = new Random(5);
         double Spread(double modelError, Func<OffPolicyEstimate, double> of)
@@ -63,7 +63,7 @@ public sealed class OffPolicyTests
     }
 
     [Fact]
-    public void A_log_without_the_judged_decisions_has_no_effective_size()
+    public void A_log_without_the_target_decisions_has_no_effective_size()
     {
         var found = OffPolicy.Estimate([new(1, 1, 0), new(0, 1, 0)]);
 
@@ -73,7 +73,7 @@ public sealed class OffPolicyTests
     }
 
     [Fact]
-    public void Large_weights_are_cut()
+    public void Large_weights_are_clipped()
     {
         var found = OffPolicy.Estimate([new(1, 0.001, 1), new(0, 1, 1)], largestWeight: 10);
 
@@ -86,7 +86,7 @@ public sealed class OffPolicyTests
     [InlineData(0.5, 1.1)]
     [InlineData(double.NaN, 1)]
     [InlineData(0.5, double.NaN)]
-    public void Numbers_that_are_no_probabilities_are_refused(double logged, double target) =>
+    public void Invalid_probabilities_are_rejected(double logged, double target) =>
         Assert.Throws<ArgumentException>(() => OffPolicy.Estimate([new(0, logged, target)]));
 
     private static LoggedDecision[] Log(Random random, double[] logging, int count, double modelError)

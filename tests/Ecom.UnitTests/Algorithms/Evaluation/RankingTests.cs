@@ -38,11 +38,11 @@ public sealed class RankingTests
     public void Training_items_are_not_ranked_and_users_without_test_items_do_not_count()
     {
         // Popularity: 0 (3), 1 (2), 2 (1), 3 (1). User 0 knows 0, so the list is 1, 2, 3.
-        var train = Shops.Of(4, [0], [0, 1], [0, 1, 2, 3]);
+        var train = SampleShops.From(4, [0], [0, 1], [0, 1, 2, 3]);
         var test = Interactions.Create(3, 4, [0, 1], [2, 3]);
 
         var report = RankingEvaluation.Evaluate(
-            Popularity.Fit(train, Shops.Ids(4)), TrainingSet.Of(train, Shops.Ids(4)), test, k: 2, threads: 2);
+            Popularity.Fit(train, SampleShops.Ids(4)), TrainingSet.Create(train, SampleShops.Ids(4)), test, k: 2, threads: 2);
 
         Assert.Equal([0, 1], report.Users);
         Assert.Equal(1 / Math.Log2(3), report.NdcgByUser[0], 12);
@@ -54,12 +54,12 @@ public sealed class RankingTests
     [Fact]
     public void Personal_models_beat_popularity_on_two_tastes()
     {
-        var (train, test) = HoldOut(Shops.TwoTastes(7));
-        var ids = Shops.Ids(20);
+        var (train, test) = HoldOut(SampleShops.TwoTastes(7));
+        var ids = SampleShops.Ids(20);
         var options = new AlternatingLeastSquaresOptions { Factors = 2, Regularisation = 1 };
 
         double Ndcg(IRecommender model) => RankingEvaluation.Evaluate(
-            model, TrainingSet.Of(train, Shops.Ids(train.ItemCount)), test, 5, threads: 2).Ndcg;
+            model, TrainingSet.Create(train, SampleShops.Ids(train.ItemCount)), test, 5, threads: 2).Ndcg;
 
         var popularity = Ndcg(Popularity.Fit(train, ids));
         Assert.True(Ndcg(ItemNeighbours.Fit(train, ids, new ItemNeighboursOptions())) > 1.3 * popularity);
@@ -67,12 +67,12 @@ public sealed class RankingTests
     }
 
     [Fact]
-    public void Nobody_to_test_gives_zeros()
+    public void No_test_users_give_zero_metrics()
     {
         var none = Interactions.Create(0, 0, [], []);
 
         var report = RankingEvaluation.Evaluate(
-            Popularity.Fit(none, []), TrainingSet.Of(none, []), none, 10, threads: 1);
+            Popularity.Fit(none, []), TrainingSet.Create(none, []), none, 10, threads: 1);
 
         Assert.Equal((0, 0, 0, 0), (report.Ndcg, report.HitRate, report.Recall, report.Coverage));
     }
@@ -94,7 +94,7 @@ public sealed class RankingTests
 
         Assert.Equal([0, 2], split.Train.Items);
         Assert.Equal([1f, 3f], split.Train.Weights);
-        Assert.Equal([1], split.Test.ItemsOf(0).ToArray());
+        Assert.Equal([1], split.Test.GetItems(0).ToArray());
         Assert.Equal(1, split.Test.Count);
     }
 
@@ -106,7 +106,7 @@ public sealed class RankingTests
         for (var trial = 0; trial < 200; trial++)
         {
             var values = Enumerable.Range(0, 60).Select(_ => random.NextDouble()).ToArray();
-            var interval = Bootstrap.OfMean(values, 0.9, resamples: 300, seed: trial);
+            var interval = Bootstrap.MeanInterval(values, 0.9, resamples: 300, seed: trial);
             held += interval.Low <= 0.5 && 0.5 <= interval.High ? 1 : 0;
         }
 
@@ -114,23 +114,23 @@ public sealed class RankingTests
     }
 
     [Fact]
-    public void A_bootstrap_is_repeatable_and_sure_of_constants()
+    public void A_bootstrap_is_repeatable_and_exact_for_constants()
     {
         double[] values = [1, 2, 3, 4, 10];
 
-        Assert.Equal(Bootstrap.OfMean(values, 0.95, 500, 1), Bootstrap.OfMean(values, 0.95, 500, 1));
-        Assert.Equal(new ConfidenceInterval(2, 2, 2), Bootstrap.OfMean([2, 2, 2, 2], 0.95, 100, 1));
-        Assert.Equal(default, Bootstrap.OfMean([], 0.95, 100, 1));
+        Assert.Equal(Bootstrap.MeanInterval(values, 0.95, 500, 1), Bootstrap.MeanInterval(values, 0.95, 500, 1));
+        Assert.Equal(new ConfidenceInterval(2, 2, 2), Bootstrap.MeanInterval([2, 2, 2, 2], 0.95, 100, 1));
+        Assert.Equal(default, Bootstrap.MeanInterval([], 0.95, 100, 1));
     }
 
     // The last item of each user is held out.
     private static (Interactions Train, Interactions Test) HoldOut(Interactions all)
     {
-        int[][] rows = [.. Enumerable.Range(0, all.UserCount).Select(user => all.ItemsOf(user).ToArray())];
+        int[][] rows = [.. Enumerable.Range(0, all.UserCount).Select(user => all.GetItems(user).ToArray())];
         var random = new Random(3);
         Array.ForEach(rows, row => random.Shuffle(row));
         return (
-            Shops.Of(all.ItemCount, [.. rows.Select(row => row[1..])]),
-            Shops.Of(all.ItemCount, [.. rows.Select(row => row[..1])]));
+            SampleShops.From(all.ItemCount, [.. rows.Select(row => row[1..])]),
+            SampleShops.From(all.ItemCount, [.. rows.Select(row => row[..1])]));
     }
 }

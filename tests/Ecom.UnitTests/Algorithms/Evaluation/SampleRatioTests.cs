@@ -35,7 +35,7 @@ public sealed class SampleRatioTests
     }
 
     [Fact]
-    public void Wrong_shares_are_refused()
+    public void Wrong_shares_are_rejected()
     {
         Assert.Throws<ArgumentException>(() => SampleRatio.PValue([1, 2], [1]));
         Assert.Throws<ArgumentException>(() => SampleRatio.PValue([1, 2], [1, 0]));

@@ -14,7 +14,7 @@ public sealed class SequentialTestTests
         var expected = Math.Sqrt(
             2 * ((1_000 * rho2) + 1) / (1_000_000 * rho2) * Math.Log(Math.Sqrt((1_000 * rho2) + 1) / Alpha));
 
-        var interval = SequentialTest.OfMean(new ArmSample(1_000, 0.2, 1), Alpha, planned: 1_000);
+        var interval = SequentialTest.MeanInterval(new ArmSample(1_000, 0.2, 1), Alpha, planned: 1_000);
 
         Assert.Equal(expected, interval.High - interval.Mean, 1e-9);
         Assert.Equal(expected, interval.Mean - interval.Low, 1e-9);
@@ -24,11 +24,11 @@ public sealed class SequentialTestTests
     }
 
     [Fact]
-    public void P_value_and_interval_say_the_same()
+    public void P_value_and_interval_agree()
     {
         for (var effect = 0.0; effect < 0.2; effect += 0.002)
         {
-            var found = SequentialTest.OfDifference(
+            var found = SequentialTest.DifferenceInterval(
                 new ArmSample(4_000, 0.1, 0.3), new ArmSample(5_000, 0.1 + effect, 0.4), Alpha, planned: 10_000);
             Assert.Equal(found.PValue < Alpha, found.IsDecided);
         }
@@ -37,7 +37,7 @@ public sealed class SequentialTestTests
     [Theory]
     [InlineData(0.05)]
     [InlineData(0.3)]
-    public void Without_a_difference_peeking_all_the_time_finds_one_in_at_most_five_percent(double rate)
+    public void Continuous_peeking_gives_at_most_five_percent_false_positives(double rate)
     {
         var random = new Random(7);
         var found = 0;
@@ -70,7 +70,7 @@ public sealed class SequentialTestTests
                 var revenue = random.NextDouble() < 0.01 ? Math.Exp(4 * random.NextDouble()) : 0;
                 ref var arm = ref arms[Math.Min(1, visitor % (weight + 1))];
                 arm = (arm.Count + 1, arm.Sum + revenue, arm.Squares + (revenue * revenue));
-                if (visitor % 100 == 0 && SequentialTest.OfDifference(Sample(0), Sample(1), Alpha, 5_000).IsDecided)
+                if (visitor % 100 == 0 && SequentialTest.DifferenceInterval(Sample(0), Sample(1), Alpha, 5_000).IsDecided)
                 {
                     return true;
                 }
@@ -78,7 +78,7 @@ public sealed class SequentialTestTests
 
             return false;
 
-            ArmSample Sample(int index) => ArmSample.Of(arms[index].Count, arms[index].Sum, arms[index].Squares);
+            ArmSample Sample(int index) => ArmSample.FromSums(arms[index].Count, arms[index].Sum, arms[index].Squares);
         }
     }
 
@@ -117,7 +117,7 @@ public sealed class SequentialTestTests
     [Fact]
     public void Too_few_units_give_no_interval()
     {
-        var found = SequentialTest.OfDifference(
+        var found = SequentialTest.DifferenceInterval(
             new ArmSample(99, 0, 0.1), new ArmSample(500, 1, 0.1), Alpha, planned: 1_000);
 
         Assert.False(found.IsDecided);
@@ -128,11 +128,11 @@ public sealed class SequentialTestTests
     [Fact]
     public void Sums_give_mean_and_unbiased_variance()
     {
-        var sample = ArmSample.Of(4, 10, 30);
+        var sample = ArmSample.FromSums(4, 10, 30);
 
         Assert.Equal(2.5, sample.Mean);
         Assert.Equal(5.0 / 3, sample.Variance, 1e-12);
-        Assert.Equal(0, ArmSample.Of(1, 3, 9).Variance);
+        Assert.Equal(0, ArmSample.FromSums(1, 3, 9).Variance);
     }
 
     [Theory]
@@ -140,8 +140,8 @@ public sealed class SequentialTestTests
     [InlineData(1, 100)]
     [InlineData(0.05, 0)]
     [InlineData(double.NaN, 100)]
-    public void Arguments_out_of_range_are_refused(double alpha, double planned) =>
-        Assert.ThrowsAny<ArgumentException>(() => SequentialTest.OfMean(new ArmSample(200, 0, 1), alpha, planned));
+    public void Arguments_out_of_range_are_rejected(double alpha, double planned) =>
+        Assert.ThrowsAny<ArgumentException>(() => SequentialTest.MeanInterval(new ArmSample(200, 0, 1), alpha, planned));
 
     // Checks the result after every tenth visitor. Returns null if it never becomes significant.
     private static SequentialDifference? Peek(
@@ -159,13 +159,13 @@ public sealed class SequentialTestTests
                 continue;
             }
 
-            var first = ArmSample.Of(counts[0], sums[0], sums[0]);
-            var second = ArmSample.Of(counts[1], sums[1], sums[1]);
-            var now = SequentialTest.OfDifference(first, second, Alpha, planned: 5_000);
+            var first = ArmSample.FromSums(counts[0], sums[0], sums[0]);
+            var second = ArmSample.FromSums(counts[1], sums[1], sums[1]);
+            var now = SequentialTest.DifferenceInterval(first, second, Alpha, planned: 5_000);
             if (fixedSize)
             {
                 var error = Math.Sqrt((first.Variance / first.Count) + (second.Variance / second.Count));
-                if (Math.Min(counts[0], counts[1]) >= SequentialTest.FewestUnits
+                if (Math.Min(counts[0], counts[1]) >= SequentialTest.MinUnits
                     && Math.Abs(now.Difference) > 1.96 * error)
                 {
                     return now;

@@ -41,7 +41,7 @@ public sealed class ArimaTests
     }
 
     [Fact]
-    public void A_series_is_differenced_until_it_keeps_to_a_level()
+    public void A_series_is_differenced_until_it_is_stationary()
     {
         var noise = Noise(200, seed: 3);
         var (walk, sum) = (new double[noise.Length], 0.0);
@@ -59,7 +59,7 @@ public sealed class ArimaTests
     }
 
     [Fact]
-    public void Differences_are_put_back()
+    public void Differencing_is_inverted()
     {
         double Truth(int t) => (t * t) + (30 * (t % 4));
         double[] series = [.. Enumerable.Range(0, 60).Select(Truth)];
@@ -74,7 +74,7 @@ public sealed class ArimaTests
     }
 
     [Fact]
-    public void Growth_by_shares_with_a_season_is_carried_on()
+    public void Exponential_growth_with_a_season_is_continued()
     {
         double[] season = [0.6, 0.7, 0.9, 1, 1.1, 1.3, 1.5, 1.4, 1.2, 0.9, 0.7, 0.7];
         var noise = Noise(120, seed: 4);

@@ -32,13 +32,13 @@ public sealed class BacktestTests
         var result = Backtest.Run(new SeasonalNaive(1), [2, 2, 3, 1, 3], options);
 
         Assert.Equal([[1.0, -1.0], [-2.0, 0.0]], result.Errors);
-        Assert.Equal(Math.Sqrt(2.5), result.DeviationOfTotal(1)!.Value, 12);
-        Assert.Equal(Math.Sqrt(2), result.DeviationOfTotal(2)!.Value, 12);
-        Assert.Equal((-2, 0), (result.ExcessOfTotal(2, 0.2), result.ExcessOfTotal(2, 0.9)));
+        Assert.Equal(Math.Sqrt(2.5), result.TotalRmse(1)!.Value, 12);
+        Assert.Equal(Math.Sqrt(2), result.TotalRmse(2)!.Value, 12);
+        Assert.Equal((-2, 0), (result.TotalErrorQuantile(2, 0.2), result.TotalErrorQuantile(2, 0.9)));
     }
 
     [Fact]
-    public void No_origin_knows_what_came_after_it()
+    public void No_origin_uses_later_data()
     {
         var spy = new Spy();
 
@@ -65,14 +65,14 @@ public sealed class BacktestTests
             Assert.Equal("seasonal-naive", selected.Forecast.Method);
             Assert.Empty(selected.Winner.Errors);
             Assert.Null(selected.Winner.Rmse);
-            Assert.Null(selected.Winner.DeviationOfTotal(3));
+            Assert.Null(selected.Winner.TotalRmse(3));
             Assert.Equal(7, selected.Forecast.High95.Length);
             Assert.Equal(series.Length > 0, selected.Forecast.High95[0] > selected.Forecast.Point[0]);
         }
     }
 
     [Fact]
-    public void A_series_of_zeros_or_of_one_value_is_certain()
+    public void A_zero_or_constant_series_has_no_uncertainty()
     {
         var options = new BacktestOptions { Horizon = 7, Season = 7 };
         foreach (var value in new[] { 0.0, 5.0 })
@@ -125,7 +125,7 @@ public sealed class BacktestTests
         });
 
     [Fact]
-    public void Intervals_hold_about_what_they_promise_on_fresh_data()
+    public void Intervals_have_about_their_nominal_coverage_on_new_data()
     {
         var random = new Random(21);
         var (within80, within95, all) = (0, 0, 0);
@@ -148,7 +148,7 @@ public sealed class BacktestTests
     }
 
     [Fact]
-    public void Intervals_hold_as_well_one_period_ahead_as_six_where_errors_grow_with_distance()
+    public void Intervals_have_the_same_coverage_one_and_six_periods_ahead_when_errors_grow()
     {
         const int Walks = 2_000;
         var random = new Random(5);
@@ -183,7 +183,7 @@ public sealed class BacktestTests
     }
 
     [Fact]
-    public void No_methods_and_values_that_are_not_finite_are_refused()
+    public void No_methods_and_values_that_are_not_finite_are_rejected()
     {
         var options = new BacktestOptions { Horizon = 1, Season = 1 };
 

@@ -7,7 +7,7 @@ namespace Ecom.UnitTests.Algorithms.Forecasting;
 /// <summary>Tests which methods a product gets, and how an unfinished day affects its forecast.</summary>
 public sealed class DemandMethodsTests
 {
-    private static readonly DemandRecipe _recipe = new(28, 56);
+    private static readonly DemandPlanner _config = new(28, 56);
     private static readonly StockPolicyOptions _policy = new() { LeadTime = 7, CoverPeriods = 14 };
     private static readonly double[] _week = [4, 6, 5, 7, 12, 20, 2];
 
@@ -17,38 +17,38 @@ public sealed class DemandMethodsTests
     [InlineData(1, 100, 100, "theta")]
     [InlineData(3, 10, 200, "sba,tsb,slow-demand")]
     [InlineData(3, 10, 40, "theta")]
-    public void The_kind_of_demand_decides_what_is_tried(int daysApart, int shopLines, int days, string suited)
+    public void The_kind_of_demand_selects_the_candidate_methods(int daysApart, int shopLines, int days, string suited)
     {
         var product = Product(days, day => day % daysApart == 0 ? _week[day % 7] : 0, shopLines);
 
         Assert.Equal(
             $"mean,mean-28,mean-56,seasonal-naive,{suited}",
-            string.Join(',', _recipe.Plan(product, null, _policy).Selected.Backtests.Select(one => one.Method)));
+            string.Join(',', _config.Plan(product, null, _policy).Selected.Backtests.Select(one => one.Method)));
     }
 
     [Fact]
     public void A_best_seller_that_grows_is_forecast_by_smoothing()
     {
-        var plan = _recipe.Plan(Product(200, day => _week[day % 7] + day), null, _policy);
+        var plan = _config.Plan(Product(200, day => _week[day % 7] + day), null, _policy);
 
         Assert.Equal("ets", plan.Selected.Winner.Method);
         Assert.Equal(Enumerable.Range(200, 28).Sum(day => _week[day % 7] + day), plan.FourWeeks.Expected, 30.0);
     }
 
     [Fact]
-    public void A_form_of_smoothing_that_could_not_be_fitted_does_not_win_by_the_later_days()
+    public void A_smoothing_variant_that_could_not_be_fitted_does_not_win_on_later_days()
     {
         var dice = new Random(1);
         double[] back = [.. Enumerable.Range(0, 730).Select(day => dice.Next(3, 12) * (day % 7 == 6 ? 2.0 : 1))];
 
-        var plan = _recipe.Plan(Product(730, day => back[^(day + 1)]), null, _policy, method: "ets");
+        var plan = _config.Plan(Product(730, day => back[^(day + 1)]), null, _policy, method: "ets");
 
         // Seven per day, and twice as many on one weekday.
         Assert.Equal(224, plan.FourWeeks.Expected, 12.0);
     }
 
     [Fact]
-    public void A_fixed_method_forecasts_as_it_does_alone()
+    public void A_pinned_method_forecasts_as_it_does_alone()
     {
         var product = Product(100, day => day % 3 == 0 ? _week[day % 7] : 0);
         IForecaster[] methods =
@@ -60,7 +60,7 @@ public sealed class DemandMethodsTests
 
         Assert.All(methods, method => Assert.Equal(
             method.Forecast(product.Units, 28),
-            _recipe.Plan(product, null, _policy, method: method.Name).Selected.Forecast.Point));
+            _config.Plan(product, null, _policy, method: method.Name).Selected.Forecast.Point));
     }
 
     [Theory]
@@ -68,9 +68,9 @@ public sealed class DemandMethodsTests
     [InlineData("arima")]
     [InlineData("mstl")]
     [InlineData("combined")]
-    public void A_method_that_is_fitted_seldom_keeps_weekdays_and_knows_nothing_after_an_origin(string name)
+    public void A_rarely_refitted_method_keeps_weekdays_and_uses_no_later_data(string name)
     {
-        double[] FirstErrors(double later) => _recipe
+        double[] FirstErrors(double later) => _config
             .Plan(Product(150, day => day < 95 ? _week[day % 7] : later * day), null, _policy, method: name)
             .Selected.Winner.Errors[0];
 
@@ -84,7 +84,7 @@ public sealed class DemandMethodsTests
         ForecasterConformanceTests.Demand.Where(units => units.Length > 0).Sample(
             units => Assert.All(DemandMethods.Names.Skip(3), name =>
             {
-                var plan = _recipe.Plan(Product(units.Length, day => units[day]), null, _policy, method: name);
+                var plan = _config.Plan(Product(units.Length, day => units[day]), null, _policy, method: name);
                 Assert.Equal(name, plan.Selected.Winner.Method);
                 Assert.True(double.IsFinite(plan.Stock.OrderUpTo + plan.FourWeeks.High95), name);
             }),
@@ -99,11 +99,11 @@ public sealed class DemandMethodsTests
     [InlineData(69, 17, 1, 1)]
     [InlineData(69, 17, 6, 0)]
     [InlineData(138, 34, 2, 1)]
-    public void Today_counts_only_beyond_chance_and_what_was_planned(int units, int orders, int factor, int rise)
+    public void Today_counts_only_beyond_noise_and_planned_effects(int units, int orders, int factor, int rise)
     {
         double[] factors = [factor, .. Enumerable.Repeat(1.0, 27)];
 
-        var plan = _recipe.Plan(Product(90, _ => 4), null, _policy, factors, today: new SalesSoFar(units, orders));
+        var plan = _config.Plan(Product(90, _ => 4), null, _policy, factors, today: new SalesSoFar(units, orders));
 
         Assert.Equal(4 + rise, plan.Selected.Forecast.Point[1], 1e-9);
         Assert.Equal(rise > 0, plan.IsRaised);

@@ -12,7 +12,7 @@ public sealed class FittedSmoothingTests
     [Theory]
     [InlineData(1)]
     [InlineData(7)]
-    public void Values_one_by_one_count_as_the_longer_series_does(int season)
+    public void Incremental_updates_equal_a_run_over_the_longer_series(int season)
     {
         var (single, together) = (FittedSmoothing.Fit(_series.AsSpan(..60), season),
             FittedSmoothing.Fit(_series.AsSpan(..60), season));
@@ -29,7 +29,7 @@ public sealed class FittedSmoothingTests
     }
 
     [Fact]
-    public void The_weight_of_a_new_value_stays_that_of_the_fit()
+    public void Updates_keep_the_fitted_smoothing_weight()
     {
         // The first form has a level and nothing else: its forecast moves by a fixed share of each error.
         var model = SmoothingModel.FitAll([.. _series.Select((value, t) => value - t)], 1).First();
@@ -56,7 +56,7 @@ public sealed class FittedSmoothingTests
     }
 
     [Fact]
-    public void A_product_that_no_longer_sells_is_forecast_as_that()
+    public void A_product_that_stops_selling_is_forecast_not_to_sell()
     {
         var fitted = FittedSmoothing.Fit(_series, 7);
 
@@ -66,7 +66,7 @@ public sealed class FittedSmoothingTests
     }
 
     [Fact]
-    public void What_cannot_be_fitted_or_taken_is_refused()
+    public void Invalid_series_and_values_are_rejected()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => FittedSmoothing.Fit([1, 2, 3, 4], 1));
         Assert.Throws<ArgumentOutOfRangeException>(() => FittedSmoothing.Fit(_series, 1).Observe(double.NaN));

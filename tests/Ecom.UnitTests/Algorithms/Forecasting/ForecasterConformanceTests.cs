@@ -13,7 +13,7 @@ public sealed class ForecasterConformanceTests
 
     [Theory]
     [MemberData(nameof(Methods))]
-    public void Forecasts_are_finite_never_negative_and_as_many_as_asked(string name) =>
+    public void Forecasts_are_finite_non_negative_and_of_the_requested_length(string name) =>
         Gen.Select(Demand, Gen.Int[1, 8], Gen.Int[0, 30]).Sample((series, season, horizon) =>
         {
             var forecast = Method(name, season).Forecast(series, horizon);
@@ -23,7 +23,7 @@ public sealed class ForecasterConformanceTests
 
     [Theory]
     [MemberData(nameof(Methods))]
-    public void A_constant_series_goes_on(string name) =>
+    public void A_constant_series_is_continued(string name) =>
         Gen.Select(Gen.Double[0, 1_000], Gen.Int[1, 60], Gen.Int[1, 8]).Sample((value, length, season) =>
         {
             var forecast = Method(name, season).Forecast([.. Enumerable.Repeat(value, length)], 10);
@@ -32,7 +32,7 @@ public sealed class ForecasterConformanceTests
 
     [Theory]
     [MemberData(nameof(Methods))]
-    public void Nothing_sold_and_no_history_forecast_nothing(string name)
+    public void A_series_of_zeros_and_an_empty_series_forecast_zero(string name)
     {
         Assert.All(Method(name, 7).Forecast(new double[50], 28), value => Assert.Equal(0, value));
         Assert.All(Method(name, 7).Forecast([], 28), value => Assert.Equal(0, value));

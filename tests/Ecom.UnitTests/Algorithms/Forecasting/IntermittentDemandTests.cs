@@ -32,7 +32,7 @@ public sealed class IntermittentDemandTests
     }
 
     [Fact]
-    public void All_sums_up_to_that_time_count_the_same()
+    public void All_aggregation_levels_up_to_that_time_have_equal_weight()
     {
         double[] history = [0, 0, 6, 0, 0, 2, 0];
 
@@ -44,7 +44,7 @@ public sealed class IntermittentDemandTests
 
     [Theory]
     [MemberData(nameof(Methods))]
-    public void What_no_longer_sells_is_forgotten_by_those_that_look_at_each_period(IntermittentMethod method)
+    public void Methods_that_update_every_period_decay_when_a_product_stops_selling(IntermittentMethod method)
     {
         double[] history = [.. Enumerable.Range(1, 30).Select(t => t % 3 == 0 ? 3.0 : 0), .. new double[60]];
 

@@ -6,19 +6,19 @@ namespace Ecom.UnitTests.Algorithms.Forecasting;
 public sealed class NewProductsTests
 {
     private static readonly ProductKind _tea = new("tea", 4);
-    private static readonly ProductKind _dearTea = new("tea", 40);
+    private static readonly ProductKind _expensiveTea = new("tea", 40);
     private static readonly ProductKind _cups = new("cups", 40);
 
     [Fact]
-    public void Before_its_first_day_a_product_is_expected_to_sell_as_its_likes_began()
+    public void A_new_product_is_forecast_from_the_launches_of_similar_products()
     {
         Assert.Equal(3, Expected(_tea, []), 12);
-        Assert.Equal(6, Expected(_dearTea, []), 12);
+        Assert.Equal(6, Expected(_expensiveTea, []), 12);
         Assert.Equal(9, Expected(_cups, []), 12);
     }
 
     [Fact]
-    public void Of_a_kind_never_seen_the_next_wider_one_tells()
+    public void An_unseen_kind_falls_back_to_the_next_broader_one()
     {
         Assert.Equal(4.5, Expected(new ProductKind("tea", 12), []), 12);
         Assert.Equal(7.5, Expected(new ProductKind("pots", 30), []), 12);
@@ -26,7 +26,7 @@ public sealed class NewProductsTests
     }
 
     [Fact]
-    public void Its_own_days_count_more_and_more_but_not_the_first()
+    public void Its_own_sales_gain_weight_over_time_except_for_the_first_day()
     {
         Assert.Equal(3, Expected(_tea, [50]), 12);
         Assert.Equal(
@@ -36,11 +36,11 @@ public sealed class NewProductsTests
     }
 
     [Fact]
-    public void What_sells_the_same_each_day_goes_on_to() =>
+    public void Constant_daily_sales_are_forecast_to_continue() =>
         Assert.Equal(10, Expected(_tea, [10, 10, 10, 10]), 12);
 
     [Fact]
-    public void Where_no_product_was_seen_to_begin_nothing_is_known()
+    public void Without_observed_launches_there_is_no_forecast()
     {
         var all = new NewProducts();
         for (var product = 0; product < 30; product++)
@@ -48,7 +48,7 @@ public sealed class NewProductsTests
             all.Add(_tea, Enumerable.Repeat(5.0, 300).ToArray());
         }
 
-        Assert.Null(all.For(_tea));
+        Assert.Null(all.GetForecaster(_tea));
     }
 
     private static double Expected(ProductKind kind, double[] history)
@@ -59,11 +59,11 @@ public sealed class NewProductsTests
             // Adds a product that predates the shop's history, and a value that occurs only on a first day.
             all.Add(_tea, Enumerable.Repeat(100.0, 300).ToArray());
             all.Add(_tea, [70, .. Enumerable.Repeat(3.0, 60)]);
-            all.Add(_dearTea, [70, .. Enumerable.Repeat(6.0, 60)]);
+            all.Add(_expensiveTea, [70, .. Enumerable.Repeat(6.0, 60)]);
             all.Add(_cups, [70, .. Enumerable.Repeat(9.0, 60)]);
         }
 
-        var forecast = all.For(kind)!.Forecast(history, 28);
+        var forecast = all.GetForecaster(kind)!.Forecast(history, 28);
         Assert.All(forecast, day => Assert.Equal(forecast[0], day));
         return forecast[0];
     }

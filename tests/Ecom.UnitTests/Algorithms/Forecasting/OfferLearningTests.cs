@@ -11,7 +11,7 @@ public sealed class OfferLearningTests
     private const int Products = 400;
     private const int Days = 200;
     private const int Horizon = 28;
-    private const int JudgedDays = 14;
+    private const int EvaluatedDays = 14;
     private const int Cycle = 70;
 
     private static readonly DateOnly _first = new(2026, 1, 1);
@@ -22,15 +22,15 @@ public sealed class OfferLearningTests
     [InlineData("holiday")]
     [InlineData("price")]
     [InlineData("category")]
-    public void The_trees_learn_what_follows(string cause)
+    public void The_trees_learn_the_delayed_effect_of_each_cause(string cause)
     {
-        var shop = ShopOf(cause);
+        var shop = CreateShop(cause);
 
         double Error(Func<DemandHistory, DemandHistory> seen)
         {
             var model = Learn(shop.Select(one => seen(one.Sold)));
             return shop.Sum(
-                one => Math.Abs(one.Expected - model.For(seen(one.Sold))!.Forecast(one.Sold.Units, Horizon).Sum()));
+                one => Math.Abs(one.Expected - model.GetForecaster(seen(one.Sold))!.Forecast(one.Sold.Units, Horizon).Sum()));
         }
 
         var share = Error(sold => sold) / Error(sold => sold with { Offers = [] });
@@ -40,7 +40,7 @@ public sealed class OfferLearningTests
     [Fact]
     public void A_forecast_of_the_past_knows_no_later_offers_and_no_later_sales_of_the_category()
     {
-        DemandHistory[] shop = [.. ShopOf("category").Select(one => one.Sold)];
+        DemandHistory[] shop = [.. CreateShop("category").Select(one => one.Sold)];
         const int Known = Days - 7;
         DemandHistory[] otherwise =
         [
@@ -54,45 +54,45 @@ public sealed class OfferLearningTests
         var (model, other) = (Learn(shop), Learn(otherwise));
 
         Assert.All(Enumerable.Range(0, 20), product => Assert.Equal(
-            model.For(shop[product])!.Forecast(shop[product].Units.AsSpan(0, Known), Horizon),
-            other.For(otherwise[product])!.Forecast(shop[product].Units.AsSpan(0, Known), Horizon)));
-        Assert.Equal("boosted-mean", other.For(otherwise[1])!.Name);
+            model.GetForecaster(shop[product])!.Forecast(shop[product].Units.AsSpan(0, Known), Horizon),
+            other.GetForecaster(otherwise[product])!.Forecast(shop[product].Units.AsSpan(0, Known), Horizon)));
+        Assert.Equal("boosted-mean", other.GetForecaster(otherwise[1])!.Name);
     }
 
     [Fact]
-    public void Offers_that_tell_nothing_change_no_forecast()
+    public void Uninformative_offers_change_no_forecast()
     {
-        DemandHistory[] plain = [.. ShopOf("promotion").Select(one => one.Sold with { Offers = [] })];
+        DemandHistory[] plain = [.. CreateShop("promotion").Select(one => one.Sold with { Offers = [] })];
         DemandHistory[] mixedUp =
-            [.. plain.Select((one, at) => one with { Offers = ProductOf("price", Products + at).Sold.Offers })];
+            [.. plain.Select((one, at) => one with { Offers = CreateProduct("price", Products + at).Sold.Offers })];
 
-        var (without, with) = (Learn(plain).For(plain[0])!, Learn(mixedUp).For(mixedUp[0])!);
+        var (without, with) = (Learn(plain).GetForecaster(plain[0])!, Learn(mixedUp).GetForecaster(mixedUp[0])!);
 
         Assert.Equal("boosted-mean", with.Name);
         Assert.Equal(without.Forecast(plain[0].Units, Horizon), with.Forecast(plain[0].Units, Horizon));
     }
 
     [Fact]
-    public void Offers_of_other_days_than_the_sales_are_refused() => Assert.Throws<ArgumentOutOfRangeException>(
-        () => new DemandLearning().Add(new DemandHistory([1, 1], [1, 1], [1, 1]) { Offers = [default] }));
+    public void Offers_that_do_not_cover_the_same_days_as_the_sales_are_rejected() => Assert.Throws<ArgumentOutOfRangeException>(
+        () => new DemandModelTrainer().Add(new DemandHistory([1, 1], [1, 1], [1, 1]) { Offers = [default] }));
 
     private static DemandModel Learn(IEnumerable<DemandHistory> products)
     {
-        var learning = new DemandLearning();
+        var learning = new DemandModelTrainer();
         foreach (var product in products)
         {
             learning.Add(product);
         }
 
-        return learning.Fit(JudgedDays);
+        return learning.Fit(EvaluatedDays);
     }
 
-    private static (DemandHistory Sold, double Expected)[] ShopOf(string cause) =>
-        [.. Enumerable.Range(0, Products).Select(product => ProductOf(cause, product))];
+    private static (DemandHistory Sold, double Expected)[] CreateShop(string cause) =>
+        [.. Enumerable.Range(0, Products).Select(product => CreateProduct(cause, product))];
 
     // The cause occurs for a week at random times, with its direct effect removed, and sales then halve for four weeks.
     // Categories rise and fall instead, and their products sell too little to show it.
-    private static (DemandHistory Sold, double Expected) ProductOf(string cause, int product)
+    private static (DemandHistory Sold, double Expected) CreateProduct(string cause, int product)
     {
         var random = new Random(product);
         var (rates, offers, since) = (new double[Days + Horizon], new OfferDay[Days], Cycle);

@@ -13,40 +13,40 @@ public sealed class PlannedRegressionTests
     {
         var regression = new PlannedRegression([0.5], [1]);
         regression.Observe(_usual, 4);
-        var first = regression.Expect(_promoted).Value;
+        var first = regression.Predict(_promoted).Value;
 
         Observe(regression, periods: 60);
 
         Assert.Equal(4.5, first, 1e-9);
-        Assert.Equal(5.5, regression.Expect(_promoted).Value, 0.05);
-        Assert.Equal(4, regression.Expect(_usual).Value, 0.05);
+        Assert.Equal(5.5, regression.Predict(_promoted).Value, 0.05);
+        Assert.Equal(4, regression.Predict(_usual).Value, 0.05);
     }
 
     [Fact]
-    public void One_wild_period_changes_little_and_many_change_the_level()
+    public void One_outlier_changes_little_and_many_change_the_level()
     {
         var regression = new PlannedRegression([0.5], [1]);
         Observe(regression, periods: 60);
 
         regression.Observe(_usual, 9);
-        var after = regression.Expect(_usual).Value;
+        var after = regression.Predict(_usual).Value;
         for (var period = 0; period < 60; period++)
         {
             regression.Observe(_usual, 9);
         }
 
         Assert.Equal(4, after, 0.2);
-        Assert.Equal(9, regression.Expect(_usual).Value, 0.5);
+        Assert.Equal(9, regression.Predict(_usual).Value, 0.5);
     }
 
     [Fact]
-    public void The_farther_ahead_the_less_is_certain()
+    public void Uncertainty_grows_with_the_horizon()
     {
         var regression = new PlannedRegression([0.5], [1]);
         Observe(regression, periods: 20);
 
-        Assert.True(regression.Expect(_usual, ahead: 10).Variance > 1.05 * regression.Expect(_usual).Variance);
-        Assert.True(regression.Expect(_promoted).Variance > regression.Expect(_usual).Variance);
+        Assert.True(regression.Predict(_usual, ahead: 10).Variance > 1.05 * regression.Predict(_usual).Variance);
+        Assert.True(regression.Predict(_promoted).Variance > regression.Predict(_usual).Variance);
     }
 
     private static void Observe(PlannedRegression regression, int periods)

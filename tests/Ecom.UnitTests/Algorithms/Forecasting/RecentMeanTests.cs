@@ -20,7 +20,7 @@ public sealed class RecentMeanTests
         weeks[50] = 500;
         weeks[3] = 8;
 
-        var forecast = new RecentMean(7, 56) { OneUnusualIn = 8 }.Forecast(weeks, 28);
+        var forecast = new RecentMean(7, 56) { CapOneSeasonIn = 8 }.Forecast(weeks, 28);
 
         // Week 1 has 14 units, the last one 506, the others 7: 8 weeks of 7, 14 and once more 14.
         Assert.Equal(4 * ((6 * 7) + 14 + 14) / 8.0, forecast.Sum(), 9);

@@ -7,7 +7,7 @@ public sealed class SeveralSeasonsTests
     private static readonly double[] _week = [10, 12, 11, 13, 20, 30, 5];
 
     [Fact]
-    public void The_week_and_the_year_of_daily_sales_are_carried_on()
+    public void Weekly_and_yearly_seasons_of_daily_sales_are_continued()
     {
         double Truth(int day) => 100 + (0.05 * day) + _week[day % 7] + (30 * Math.Sin(2 * Math.PI * day / 365));
         var random = new Random(5);
@@ -23,13 +23,13 @@ public sealed class SeveralSeasonsTests
     }
 
     [Fact]
-    public void The_parts_of_a_series_are_told_apart()
+    public void A_series_is_decomposed_into_its_components()
     {
         double Day(int hour) => 20 * Math.Sin(2 * Math.PI * hour / 24);
         double Week(int hour) => hour % 168 >= 120 ? 25 : -10;
         double[] series = [.. Enumerable.Range(0, 6 * 168).Select(hour => 200 + Day(hour) + Week(hour))];
 
-        var parts = SeasonalTrend.Of(series, 168, 24);
+        var parts = SeasonalTrend.Decompose(series, 168, 24);
 
         Assert.Equal([24, 168], parts.Seasons.Select(part => part.Season));
         for (var hour = 168; hour < series.Length - 168; hour++)
@@ -41,7 +41,7 @@ public sealed class SeveralSeasonsTests
     }
 
     [Fact]
-    public void A_line_is_smooth_already()
+    public void Smoothing_leaves_a_straight_line_unchanged()
     {
         double[] line = [.. Enumerable.Range(0, 30).Select(t => 5 + (2.0 * t))];
 

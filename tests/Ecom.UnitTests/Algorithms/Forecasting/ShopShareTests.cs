@@ -8,19 +8,19 @@ public sealed class ShopShareTests
     private const int Days = 140;
 
     [Fact]
-    public void A_steady_product_goes_on_as_it_was() => Assert.Equal(6, LevelOf(Shop(_ => 1)), 9);
+    public void A_steady_product_keeps_its_level() => Assert.Equal(6, GetLevel(Shop(_ => 1)), 9);
 
     [Fact]
     public void A_product_follows_a_shop_that_has_doubled_two_months_ago() =>
-        Assert.Equal(12, LevelOf(Shop(day => day >= Days - 56 ? 2 : 1)), 9);
+        Assert.Equal(12, GetLevel(Shop(day => day >= Days - 56 ? 2 : 1)), 9);
 
     [Fact]
     public void Two_days_of_six_times_the_traffic_move_the_forecast_by_less_than_a_twentieth() =>
-        Assert.InRange(LevelOf(Shop(day => day >= Days - 2 ? 6 : 1)), 6, 6.3);
+        Assert.InRange(GetLevel(Shop(day => day >= Days - 2 ? 6 : 1)), 6, 6.3);
 
     [Fact]
     public void Twelve_days_of_holidays_cost_no_more_than_their_share_of_the_history() =>
-        Assert.Equal(6 * 128.0 / Days, LevelOf(Shop(day => day >= Days - 12 ? 0 : 1)), 9);
+        Assert.Equal(6 * 128.0 / Days, GetLevel(Shop(day => day >= Days - 12 ? 0 : 1)), 9);
 
     [Fact]
     public void A_bulk_order_counts_as_one_order_more()
@@ -29,7 +29,7 @@ public sealed class ShopShareTests
         product.Units[^3] += 300;
         product.Orders[^3]++;
 
-        Assert.InRange(LevelOf(product), 6, 7);
+        Assert.InRange(GetLevel(product), 6, 7);
     }
 
     [Fact]
@@ -37,17 +37,17 @@ public sealed class ShopShareTests
     {
         var product = Shop(day => day >= 100 ? 5 : 1);
 
-        Assert.Equal(42, ShareOf(product).Forecast(product.Units.AsSpan(0, 100), 7).Sum(), 9);
+        Assert.Equal(42, CreateShare(product).Forecast(product.Units.AsSpan(0, 100), 7).Sum(), 9);
     }
 
     [Fact]
-    public void Nothing_is_expected_of_what_has_not_sold() => Assert.Equal(0, LevelOf(Shop(_ => 0)));
+    public void A_product_without_sales_is_forecast_as_zero() => Assert.Equal(0, GetLevel(Shop(_ => 0)));
 
     [Theory]
     [InlineData(false, 1.9, 2.2)]
     [InlineData(true, 4.9, 5.1)]
-    public void Five_orders_of_five_units_are_chance_unless_products_differ_in_size(
-        bool differ, double least, double most)
+    public void Five_orders_of_five_units_are_noise_unless_products_differ_in_size(
+        bool differ, double min, double max)
     {
         var (random, sizes) = (new Random(4), new OrderSizes());
         for (var product = 0; product < 300; product++)
@@ -56,13 +56,13 @@ public sealed class ShopShareTests
             sizes.Add(sold with { Units = [.. sold.Orders.Select(_ => pack * random.Next(1, 4))] });
         }
 
-        Assert.InRange(sizes.Fit()!.Pool(own: 5, orders: 5), least, most);
+        Assert.InRange(sizes.Fit()!.Pool(own: 5, orders: 5), min, max);
     }
 
-    private static double LevelOf(DemandHistory product) => ShareOf(product).Level(Days);
+    private static double GetLevel(DemandHistory product) => CreateShare(product).Level(Days);
 
-    private static ShopShare ShareOf(DemandHistory product) =>
-        new(product, new ShopOrderSize(Units: 1, Weight: 0), new FadingMemory(halfLife: 28));
+    private static ShopShare CreateShare(DemandHistory product) =>
+        new(product, new ShopOrderSize(Units: 1, Weight: 0), new ExponentialDecay(halfLife: 28));
 
     private static DemandHistory Shop(Func<int, double> traffic)
     {

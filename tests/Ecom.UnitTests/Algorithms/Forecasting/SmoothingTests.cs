@@ -35,7 +35,7 @@ public sealed class SmoothingTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void Trend_and_season_are_carried_on(bool isFactor)
+    public void Trend_and_season_are_continued(bool isFactor)
     {
         double[] season = [0.6, 0.7, 0.9, 1, 1.1, 1.3, 1.5, 1.4, 1.2, 0.9, 0.7, 0.7];
         double Truth(int t) => isFactor ? (100 + t) * season[t % 12] : 100 + t + (50 * season[t % 12]);
@@ -58,19 +58,19 @@ public sealed class SmoothingTests
     }
 
     [Fact]
-    public void A_minimum_is_found_without_slopes()
+    public void A_minimum_is_found_without_gradients()
     {
         double[] at = [-1.2, 1];
 
-        var least = NelderMead.Minimise(
+        var min = NelderMead.Minimise(
             point => (100 * Math.Pow(point[1] - (point[0] * point[0]), 2)) + Math.Pow(1 - point[0], 2),
             at, 0.5, 1e-12, 1_000);
 
-        Assert.Equal((0, 1, 1), (Math.Round(least, 4), Math.Round(at[0], 2), Math.Round(at[1], 2)));
+        Assert.Equal((0, 1, 1), (Math.Round(min, 4), Math.Round(at[0], 2), Math.Round(at[1], 2)));
     }
 
     [Fact]
-    public void Slow_sellers_have_the_quantiles_that_their_past_has()
+    public void Slow_sellers_get_their_empirical_quantiles()
     {
         var random = new Random(3);
         double[][] products = [.. Enumerable.Range(0, 400).Select(_ => Enumerable.Range(0, 48)

@@ -13,7 +13,7 @@ public sealed class ThetaTests
         Assert.Equal([2, 2], new SeasonalNaive(7).Forecast([1, 2], 2));
 
     [Fact]
-    public void A_straight_line_goes_on_with_half_its_slope_from_where_it_is()
+    public void A_straight_line_continues_from_its_last_value_with_half_its_slope()
     {
         // The best weight is near 1, so the level is the last value, and the drift half of 2.
         var forecast = new Theta(1).Forecast([.. Enumerable.Range(0, 40).Select(t => 100 + (2.0 * t))], 3);
@@ -30,7 +30,7 @@ public sealed class ThetaTests
         var random = new Random(2);
         var half = Enumerable.Range(0, 30).Select(t => 20 + t + (10 * random.NextDouble())).ToArray();
         double[] series = [.. half, .. half.Reverse()];
-        var (least, level) = (double.PositiveInfinity, 0.0);
+        var (min, level) = (double.PositiveInfinity, 0.0);
         for (var alpha = 0.005; alpha < 1; alpha += 0.005)
         {
             for (var first = 10.0; first < 40; first += 0.1)
@@ -42,7 +42,7 @@ public sealed class ThetaTests
                     state += alpha * (value - state);
                 }
 
-                (least, level) = error < least ? (error, state) : (least, level);
+                (min, level) = error < min ? (error, state) : (min, level);
             }
         }
 

@@ -5,13 +5,13 @@ namespace Ecom.UnitTests.Algorithms.Fraud;
 public sealed class CardPrecisionTests
 {
     [Fact]
-    public void A_card_has_its_greatest_score_and_counts_if_any_payment_is_fraud() =>
+    public void A_card_has_its_highest_score_and_counts_if_any_payment_is_fraud() =>
         Assert.Equal(
             0.5,
             CardPrecision.At([0, 0, 0, 0], [1, 1, 2, 3], [0.2, 0.9, 0.5, 0.1], [true, false, false, true], 2));
 
     [Fact]
-    public void A_card_that_was_found_leaves_the_days_that_follow()
+    public void A_detected_card_is_excluded_on_later_days()
     {
         int[] days = [0, 0, 1, 1];
         int[] cards = [1, 2, 1, 2];

@@ -11,10 +11,10 @@ public sealed class FraudModelTests
     private static readonly float[][] _vectors =
         [[200, 1, 7], [50, 3, 7], [float.NaN, float.NaN, float.NaN], [-1e30f, float.PositiveInfinity, 0]];
 
-    private static readonly FraudModel _ofTrees = Build(new TreeEnsemble(3, -1, [[
+    private static readonly FraudModel _treeModel = Build(new TreeEnsemble(3, -1, [[
         new TreeNode(0, 100, true, 1, 0.5), new TreeNode(-1, 0, false, 0, -2), new TreeNode(-1, 0, false, 0, 3)]]));
 
-    private static readonly FraudModel _ofTerms = Build(LogisticTerms.Fit(Rows(), 3, Labels()));
+    private static readonly FraudModel _linearModel = Build(LogisticTerms.Fit(Rows(), 3, Labels()));
 
     public static TheoryData<string> Kinds => ["trees", "terms"];
 
@@ -22,7 +22,7 @@ public sealed class FraudModelTests
     public void The_reasons_are_those_of_the_calibrated_log_odds()
     {
         var contributions = new double[3];
-        var probability = _ofTrees.Explain([200, 1, 7], contributions);
+        var probability = _treeModel.Explain([200, 1, 7], contributions);
 
         Assert.Equal(1 / (1 + Math.Exp(-((0.5 * 2) + 0.25))), probability);
         Assert.Equal([1.25, 0, 0], contributions);
@@ -30,19 +30,19 @@ public sealed class FraudModelTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void The_score_is_the_same_bits_with_and_without_reasons(string kind)
+    public void The_score_is_identical_with_and_without_reasons(string kind)
     {
         foreach (var vector in _vectors)
         {
-            AssertSameBits(Of(kind).Score(vector), Of(kind).Explain(vector, new double[3]));
+            AssertSameBits(GetModel(kind).Score(vector), GetModel(kind).Explain(vector, new double[3]));
         }
     }
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void Written_and_read_again_everything_it_says_is_the_same_bits(string kind)
+    public void All_outputs_are_identical_after_a_serialization_round_trip(string kind)
     {
-        var model = Of(kind);
+        var model = GetModel(kind);
         var read = FraudModel.Read(new MemoryStream(Bytes(model)));
 
         Assert.Equal(model.Names, read.Names);
@@ -68,9 +68,9 @@ public sealed class FraudModelTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void A_model_cut_short_anywhere_is_refused(string kind)
+    public void A_model_truncated_anywhere_is_rejected(string kind)
     {
-        var bytes = Bytes(Of(kind));
+        var bytes = Bytes(GetModel(kind));
 
         for (var length = 0; length < bytes.Length; length += 1 + (length / 100))
         {
@@ -79,9 +79,9 @@ public sealed class FraudModelTests
     }
 
     [Fact]
-    public void Something_else_is_refused()
+    public void A_file_of_another_format_is_rejected()
     {
-        var bytes = Bytes(_ofTrees);
+        var bytes = Bytes(_treeModel);
 
         Assert.Throws<InvalidDataException>(() => FraudModel.Read(new MemoryStream(new byte[100])));
         bytes[4] = 9;
@@ -91,9 +91,9 @@ public sealed class FraudModelTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void A_damaged_model_is_refused_or_read_but_never_breaks_the_reader(string kind)
+    public void A_damaged_model_is_rejected_or_read_but_never_breaks_the_reader(string kind)
     {
-        var bytes = Bytes(Of(kind));
+        var bytes = Bytes(GetModel(kind));
         var random = new Random(1);
         for (var trial = 0; trial < 500; trial++)
         {
@@ -110,40 +110,40 @@ public sealed class FraudModelTests
     }
 
     [Fact]
-    public void Odder_payments_are_odder_than_a_greater_share()
+    public void More_unusual_payments_get_a_higher_anomaly_percentile()
     {
-        var ordinary = _ofTrees.Anomaly([50, 5, 7])!.Value;
-        var odd = _ofTrees.Anomaly([5_000, 500, 7])!.Value;
+        var ordinary = _treeModel.Anomaly([50, 5, 7])!.Value;
+        var odd = _treeModel.Anomaly([5_000, 500, 7])!.Value;
 
         Assert.InRange(ordinary, 0, 0.9);
         Assert.InRange(odd, 0.99, 1);
     }
 
     [Fact]
-    public void Without_a_forest_nothing_is_said_of_anomalies() =>
+    public void Without_a_forest_there_is_no_anomaly_score() =>
         Assert.Null(new FraudModel(
             _names,
             new TreeEnsemble(3, 0, []),
             PlattCalibration.None,
-            _ofTrees.Reference,
-            _ofTrees.TrainedOn).Anomaly([1, 2, 3]));
+            _treeModel.Reference,
+            _treeModel.TrainedOn).Anomaly([1, 2, 3]));
 
     [Fact]
-    public void Parts_that_do_not_fit_each_other_are_refused() =>
+    public void Mismatched_parts_are_rejected() =>
         Assert.Throws<ArgumentException>(() => new FraudModel(
             ["amount", "amount", "constant"],
             new TreeEnsemble(3, 0, []),
             PlattCalibration.None,
-            _ofTrees.Reference,
-            _ofTrees.TrainedOn));
+            _treeModel.Reference,
+            _treeModel.TrainedOn));
 
-    private static FraudModel Of(string kind) => kind == "trees" ? _ofTrees : _ofTerms;
+    private static FraudModel GetModel(string kind) => kind == "trees" ? _treeModel : _linearModel;
 
     private static FraudModel Build(IMarginModel margins) => new(
         _names,
         margins,
         _calibration,
-        FraudReference.Of(Rows(), margins, _calibration),
+        FraudReference.Create(Rows(), margins, _calibration),
         new TrainedOn(DateTimeOffset.UnixEpoch.AddDays(1), DateTimeOffset.UnixEpoch.AddDays(9), 400, 40),
         AnomalyModel.Fit(Rows(), 3, [0, 1]));
 

@@ -24,7 +24,7 @@ public sealed class IsolationForestTests
     }
 
     [Fact]
-    public void The_seed_decides_every_bit()
+    public void The_seed_determines_the_forest_exactly()
     {
         var (rows, _) = Planted(1);
 
@@ -35,7 +35,7 @@ public sealed class IsolationForestTests
     }
 
     [Fact]
-    public void A_missing_value_is_unlike_all_that_are_there()
+    public void A_missing_value_is_an_anomaly_if_training_had_none()
     {
         var forest = IsolationForest.Fit(Planted(1).Rows, 2);
 

@@ -26,36 +26,36 @@ public sealed class ReferenceBinsTests
     }
 
     [Fact]
-    public void Bins_part_distinct_values_evenly()
+    public void Bins_split_distinct_values_evenly()
     {
-        var bins = ReferenceBins.Of(Enumerable.Range(1, 100).Select(value => (double)value).ToArray());
+        var bins = ReferenceBins.Create(Enumerable.Range(1, 100).Select(value => (double)value).ToArray());
 
         Assert.Equal([10, 20, 30, 40, 50, 60, 70, 80, 90], bins.Edges.ToArray());
         Assert.Equal([0, .. Enumerable.Repeat(0.1, 10)], bins.Shares.ToArray());
-        Assert.Equal((1, 2, 10), (bins.BinOf(10), bins.BinOf(10.5), bins.BinOf(1_000)));
+        Assert.Equal((1, 2, 10), (bins.FindBin(10), bins.FindBin(10.5), bins.FindBin(1_000)));
     }
 
     [Fact]
     public void Equal_values_share_a_bin_and_missing_ones_have_their_own()
     {
-        var bins = ReferenceBins.Of([0, 0, 0, 0, 0, 0, 0, 0, double.NaN, 3], bins: 4);
+        var bins = ReferenceBins.Create([0, 0, 0, 0, 0, 0, 0, 0, double.NaN, 3], bins: 4);
 
         Assert.Equal([0], bins.Edges.ToArray());
         Assert.Equal([0.1, 0.8, 0.1], bins.Shares.ToArray());
-        Assert.Equal((0, 1, 2), (bins.BinOf(double.NaN), bins.BinOf(0), bins.BinOf(1)));
+        Assert.Equal((0, 1, 2), (bins.FindBin(double.NaN), bins.FindBin(0), bins.FindBin(1)));
     }
 
     [Fact]
     public void Values_that_are_all_missing_have_bins_too()
     {
-        var bins = ReferenceBins.Of([double.NaN, double.NaN]);
+        var bins = ReferenceBins.Create([double.NaN, double.NaN]);
 
         Assert.Equal([1, 0], bins.Shares.ToArray());
         Assert.True(bins.Psi([0, 10]) > 1);
     }
 
     [Fact]
-    public void Edges_and_shares_that_do_not_fit_are_refused()
+    public void Edges_and_shares_that_do_not_fit_are_rejected()
     {
         Assert.Throws<ArgumentException>(() => new ReferenceBins([1, 1], [0, 0, 0.5, 0.5]));
         Assert.Throws<ArgumentException>(() => new ReferenceBins([1], [0, 1]));

@@ -8,12 +8,12 @@ public sealed class InventoryTests
     [Fact]
     public void The_newsvendor_equals_the_published_example()
     {
-        var answer = Newsvendor.Solve(holding: 2, shortage: 18, mean: 120, deviation: 10);
+        var result = Newsvendor.Solve(holding: 2, shortage: 18, mean: 120, deviation: 10);
 
-        Assert.Equal(0.9, answer.CriticalRatio, 12);
-        Assert.Equal(132.8155, answer.Quantity, 4);
-        Assert.Equal(35.0997, answer.ExpectedCost, 4);
-        Assert.Equal(answer.ExpectedCost, Newsvendor.ExpectedCost(answer.Quantity, 2, 18, 120, 10), 9);
+        Assert.Equal(0.9, result.CriticalRatio, 12);
+        Assert.Equal(132.8155, result.Quantity, 4);
+        Assert.Equal(35.0997, result.ExpectedCost, 4);
+        Assert.Equal(result.ExpectedCost, Newsvendor.ExpectedCost(result.Quantity, 2, 18, 120, 10), 9);
     }
 
     [Fact]
@@ -33,11 +33,11 @@ public sealed class InventoryTests
         Gen.Select(Gen.Double[0.1, 20], Gen.Double[0.1, 20], Gen.Double[0, 30], Gen.Double[-50, 50]).Sample(example =>
         {
             var (holding, shortage, deviation, off) = example;
-            var answer = Newsvendor.Solve(holding, shortage, 100, deviation);
+            var result = Newsvendor.Solve(holding, shortage, 100, deviation);
 
-            var other = Newsvendor.ExpectedCost(answer.Quantity + off, holding, shortage, 100, deviation);
+            var other = Newsvendor.ExpectedCost(result.Quantity + off, holding, shortage, 100, deviation);
 
-            Assert.True(other >= answer.ExpectedCost - 1e-9);
+            Assert.True(other >= result.ExpectedCost - 1e-9);
         });
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class InventoryTests
     }
 
     [Fact]
-    public void What_is_ordered_once_lasts_until_the_end_of_sale()
+    public void A_one_time_order_lasts_until_the_end_of_sale()
     {
         var options = new StockPolicyOptions { LeadTime = 2, LeadTimeDeviation = 1, LastPeriod = 5 };
 
@@ -108,7 +108,7 @@ public sealed class InventoryTests
         });
 
     [Fact]
-    public void The_promised_service_is_kept_in_a_simulation()
+    public void The_service_level_is_met_in_a_simulation()
     {
         var random = new Random(11);
         var options = new StockPolicyOptions { LeadTime = 2, ServiceLevel = 0.9 };
@@ -130,7 +130,7 @@ public sealed class InventoryTests
     }
 
     [Fact]
-    public void A_forecast_that_does_not_reach_is_refused()
+    public void A_forecast_that_is_too_short_is_rejected()
     {
         var options = new StockPolicyOptions { LeadTime = 2, CoverPeriods = 1 };
 

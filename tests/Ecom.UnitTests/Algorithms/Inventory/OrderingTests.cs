@@ -23,24 +23,24 @@ public sealed class OrderingTests
     }
 
     [Fact]
-    public void Orders_of_one_quantity_are_those_of_the_textbook()
+    public void The_fixed_quantity_policy_matches_the_textbook()
     {
-        Assert.Equal(78.07116250928294, _bars.CostOf(126.8, 328.5), 1e-6);
-        Assert.Equal(129.4272799, FixedOrders.For(300, _bars).ReorderPoint, 1e-5);
+        Assert.Equal(78.07116250928294, _bars.PolicyCost(126.8, 328.5), 1e-6);
+        Assert.Equal(129.4272799, FixedOrders.SolveForQuantity(300, _bars).ReorderPoint, 1e-5);
 
         var best = FixedOrders.Solve(_bars);
         Assert.Equal(126.8, best.ReorderPoint, 0.15);
         Assert.Equal(328.5, best.Quantity, 0.15);
         foreach (var (quantity, level) in new[] { (0.1, 0.0), (-0.1, 0.0), (0.0, 0.1), (0.0, -0.1) })
         {
-            Assert.True(_bars.CostOf(best.ReorderPoint + level, best.Quantity + quantity) > best.Cost);
+            Assert.True(_bars.PolicyCost(best.ReorderPoint + level, best.Quantity + quantity) > best.Cost);
         }
 
         Assert.Throws<ArgumentException>(() => FixedOrders.Solve(_bars with { Rate = 0 }));
     }
 
     [Fact]
-    public void Two_levels_are_those_of_the_textbook()
+    public void The_min_max_policy_matches_the_textbook()
     {
         var best = OrderLevels.Solve(5, 1, 4, Poisson(6));
 
@@ -53,7 +53,7 @@ public sealed class OrderingTests
     [InlineData(0.3, 20)]
     [InlineData(2, 60)]
     [InlineData(9, 3)]
-    public void No_other_two_levels_cost_less(double mean, double orderCost)
+    public void No_other_min_max_levels_cost_less(double mean, double orderCost)
     {
         var demand = Poisson(mean);
         var best = OrderLevels.Solve(orderCost, 1, 9, demand);

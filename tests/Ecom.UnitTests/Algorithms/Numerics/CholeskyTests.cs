@@ -51,7 +51,7 @@ public sealed class CholeskyTests
     [Theory]
     [InlineData(0)]
     [InlineData(21)]
-    public void A_matrix_that_is_not_positive_definite_is_refused_with_its_row(int row)
+    public void A_matrix_that_is_not_positive_definite_is_rejected_with_its_row(int row)
     {
         const int N = 32;
         var matrix = new float[N * N];
@@ -60,13 +60,13 @@ public sealed class CholeskyTests
             matrix[(at * N) + at] = at == row ? -1 : 1;
         }
 
-        var refused = Assert.Throws<ArithmeticException>(() => Cholesky.Factor(matrix, N));
+        var rejected = Assert.Throws<ArithmeticException>(() => Cholesky.Factor(matrix, N));
 
-        Assert.Contains($"row {row}", refused.Message, StringComparison.Ordinal);
+        Assert.Contains($"row {row}", rejected.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void A_size_that_no_register_divides_is_refused() =>
+    public void A_size_that_is_not_a_multiple_of_the_vector_width_is_rejected() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => Cholesky.Factor(new float[100], 10));
 
     private static float[] Row(float[] matrix, int n, int row) => matrix[(row * n)..((row + 1) * n)];

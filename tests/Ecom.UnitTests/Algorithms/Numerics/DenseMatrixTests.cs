@@ -33,7 +33,7 @@ public sealed class DenseMatrixTests
     [InlineData(1)]
     [InlineData(100)]
     [InlineData(300)]
-    public void A_matrix_times_its_inverse_is_one(int n)
+    public void A_matrix_times_its_inverse_is_the_identity(int n)
     {
         var matrix = PositiveDefinite(n);
         var inverse = (float[])matrix.Clone();
@@ -52,7 +52,7 @@ public sealed class DenseMatrixTests
     }
 
     [Fact]
-    public void What_is_not_positive_definite_is_refused() =>
+    public void A_matrix_that_is_not_positive_definite_is_rejected() =>
         Assert.Throws<ArithmeticException>(() => GaussJordan.Invert([1, 2, 2, 1], 2, threads: 1));
 
     [Fact]
@@ -72,7 +72,7 @@ public sealed class DenseMatrixTests
         const int N = 12;
         var matrix = Array.ConvertAll(PositiveDefinite(N), value => (double)value);
 
-        var (values, vectors) = SymmetricEigen.Of(matrix, N);
+        var (values, vectors) = SymmetricEigen.Decompose(matrix, N);
 
         Assert.Equal(values.OrderDescending(), values);
         for (var i = 0; i < N; i++)

@@ -17,6 +17,6 @@ public sealed class NegativeBinomialTests
     [InlineData(24, 0, 24)]
     [InlineData(24, 9, 24 + (3 * 1.6448536269514722))]
     [InlineData(10_000, 40_000, 10_000 + (200 * 1.6448536269514722))]
-    public void What_varies_little_or_is_much_is_normal(double mean, double variance, double expected) =>
+    public void Low_variance_or_a_large_mean_is_treated_as_normal(double mean, double variance, double expected) =>
         Assert.Equal(expected, NegativeBinomial.Quantile(mean, variance, 0.95), 9);
 }

@@ -49,6 +49,6 @@ public sealed class NormalDistributionTests
     [InlineData(0)]
     [InlineData(1)]
     [InlineData(double.NaN)]
-    public void A_probability_that_no_value_has_is_refused(double p) =>
+    public void A_probability_out_of_range_is_rejected(double p) =>
         Assert.Throws<ArgumentOutOfRangeException>(() => NormalDistribution.Quantile(p));
 }

@@ -7,7 +7,7 @@ public sealed class PlanEffectsTests
     private const int Periods = 40;
 
     [Fact]
-    public void Effects_are_told_apart_from_what_series_always_sell_and_from_what_happens_to_all_of_them()
+    public void Effects_are_separated_from_series_levels_and_from_shared_period_effects()
     {
         // All prices are high in good weeks, so that high prices would seem to increase sales.
         var random = new Random(3);
@@ -28,7 +28,7 @@ public sealed class PlanEffectsTests
     }
 
     [Fact]
-    public void What_is_the_same_for_all_series_has_no_effect_that_could_be_measured()
+    public void A_factor_shared_by_all_series_has_no_measurable_effect()
     {
         var effects = PlanEffects.Fit([.. Series().Select(one => one with
         {

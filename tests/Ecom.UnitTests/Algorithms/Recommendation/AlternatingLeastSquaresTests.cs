@@ -20,10 +20,10 @@ public sealed class AlternatingLeastSquaresTests
     {
         // Minimise (1 − xy)² + α0 (xy)² + λ (x² + y²) with x = y = v: 1 − v² = α0 v² + λ, so xy = (1 − λ) / (1 + α0).
         var options = Small with { Factors = 1, Iterations = 200 };
-        var model = AlternatingLeastSquares.Fit(Shops.Of(1, [0]), Shops.Ids(1), options);
+        var model = AlternatingLeastSquares.Fit(SampleShops.From(1, [0]), SampleShops.Ids(1), options);
         var scores = new float[1];
 
-        model.Score(Shops.History(0), scores);
+        model.Score(SampleShops.History(0), scores);
 
         Assert.Equal(0.5, scores[0], 1e-4);
     }
@@ -31,9 +31,9 @@ public sealed class AlternatingLeastSquaresTests
     [Fact]
     public void The_fit_explains_most_of_the_planted_structure()
     {
-        var data = Shops.TwoTastes(1);
+        var data = SampleShops.TwoTastes(1);
 
-        var (loss, zero) = Loss(AlternatingLeastSquares.Fit(data, Shops.Ids(20), Small), data);
+        var (loss, zero) = Loss(AlternatingLeastSquares.Fit(data, SampleShops.Ids(20), Small), data);
 
         Assert.True(loss < 0.5 * zero, $"loss {loss} against {zero} of the zero model");
     }
@@ -41,11 +41,11 @@ public sealed class AlternatingLeastSquaresTests
     [Fact]
     public void Conjugate_gradient_ends_where_the_exact_solution_does()
     {
-        var data = Shops.TwoTastes(1);
-        var (exact, _) = Loss(AlternatingLeastSquares.Fit(data, Shops.Ids(20), Small), data);
+        var data = SampleShops.TwoTastes(1);
+        var (exact, _) = Loss(AlternatingLeastSquares.Fit(data, SampleShops.Ids(20), Small), data);
         var steps = Small with { ConjugateGradientSteps = 3, Iterations = 40 };
 
-        var (improved, _) = Loss(AlternatingLeastSquares.Fit(data, Shops.Ids(20), steps), data);
+        var (improved, _) = Loss(AlternatingLeastSquares.Fit(data, SampleShops.Ids(20), steps), data);
 
         Assert.InRange(improved / exact, 0.99, 1.01);
     }
@@ -55,9 +55,9 @@ public sealed class AlternatingLeastSquaresTests
     {
         // Tastes do not overlap: an item of the second can only come from the second half of the history.
         var model = AlternatingLeastSquares.Fit(
-            Shops.TwoTastes(1), Shops.Ids(20), Small with { Factors = 2 });
+            SampleShops.TwoTastes(1), SampleShops.Ids(20), Small with { Factors = 2 });
 
-        var list = model.Recommend(Shops.History(1, 2, 11, 12), 16, exclude: [1, 2, 11, 12]);
+        var list = model.Recommend(SampleShops.History(1, 2, 11, 12), 16, exclude: [1, 2, 11, 12]);
 
         Assert.All(list, item => Assert.Equal(item.Item / 10, item.Because / 10));
     }
@@ -65,14 +65,14 @@ public sealed class AlternatingLeastSquaresTests
     [Fact]
     public void Another_seed_starts_elsewhere_but_ends_at_the_same_lists()
     {
-        var data = Shops.TwoTastes(1);
+        var data = SampleShops.TwoTastes(1);
         var options = Small with { Factors = 2, Iterations = 60 };
-        var one = AlternatingLeastSquares.Fit(data, Shops.Ids(20), options);
-        var two = AlternatingLeastSquares.Fit(data, Shops.Ids(20), options with { Seed = 99 });
+        var one = AlternatingLeastSquares.Fit(data, SampleShops.Ids(20), options);
+        var two = AlternatingLeastSquares.Fit(data, SampleShops.Ids(20), options with { Seed = 99 });
 
         var (first, second) = (new float[20], new float[20]);
-        one.Score(Shops.History(3, 4), first);
-        two.Score(Shops.History(3, 4), second);
+        one.Score(SampleShops.History(3, 4), first);
+        two.Score(SampleShops.History(3, 4), second);
 
         Assert.All(first.Zip(second), pair => Assert.Equal(pair.First, pair.Second, 1e-2));
     }
@@ -81,8 +81,8 @@ public sealed class AlternatingLeastSquaresTests
     public void The_parts_of_the_history_add_up_to_the_score()
     {
         var options = Small with { FrequencyExponent = 1 };
-        var model = AlternatingLeastSquares.Fit(Shops.TwoTastes(1), Shops.Ids(20), options);
-        var history = History.Of([1, 2, 11], [1, 0.5f, 2]);
+        var model = AlternatingLeastSquares.Fit(SampleShops.TwoTastes(1), SampleShops.Ids(20), options);
+        var history = History.Create([1, 2, 11], [1, 0.5f, 2]);
         var (scores, parts) = (new float[20], new float[3]);
 
         model.Score(history, scores);
@@ -92,7 +92,7 @@ public sealed class AlternatingLeastSquaresTests
     }
 
     [Fact]
-    public void The_defaults_find_tastes_in_a_catalogue_of_many_items_that_few_take_up()
+    public void The_defaults_find_tastes_in_a_large_sparse_catalogue()
     {
         // 100 tastes of 60 items, with 8 users per taste who have 8 items each. Missing pairs must not weigh so much
         // that nothing is learnt.
@@ -104,7 +104,7 @@ public sealed class AlternatingLeastSquaresTests
         }
 
         var model = AlternatingLeastSquares.Fit(
-            Shops.Of(6_000, baskets), Shops.Ids(6_000), new AlternatingLeastSquaresOptions { Threads = 2 });
+            SampleShops.From(6_000, baskets), SampleShops.Ids(6_000), new AlternatingLeastSquaresOptions { Threads = 2 });
 
         var own = 0;
         for (var user = 0; user < 100; user++)
@@ -117,9 +117,9 @@ public sealed class AlternatingLeastSquaresTests
     }
 
     [Fact]
-    public void Settings_without_sense_are_refused()
+    public void Invalid_settings_are_rejected()
     {
-        var data = Shops.Of(1, [0]);
+        var data = SampleShops.From(1, [0]);
         AlternatingLeastSquaresOptions[] bad =
         [
             Small with { Factors = 0 },
@@ -130,7 +130,7 @@ public sealed class AlternatingLeastSquaresTests
         ];
 
         Assert.All(bad, options => Assert.Throws<ArgumentOutOfRangeException>(
-            () => AlternatingLeastSquares.Fit(data, Shops.Ids(1), options)));
+            () => AlternatingLeastSquares.Fit(data, SampleShops.Ids(1), options)));
     }
 
     // Returns the weighted squared error over all cells with every user folded in, and that of a model that always
@@ -141,10 +141,10 @@ public sealed class AlternatingLeastSquaresTests
         var scores = new float[data.ItemCount];
         for (var user = 0; user < data.UserCount; user++)
         {
-            model.Score(data.ItemsOf(user), scores);
+            model.Score(data.GetItems(user), scores);
             for (var item = 0; item < data.ItemCount; item++)
             {
-                var bought = data.ItemsOf(user).Contains(item);
+                var bought = data.GetItems(user).Contains(item);
                 loss += (Small.UnobservedWeight * scores[item] * scores[item])
                     + (bought ? Math.Pow(1 - scores[item], 2) : 0);
                 zero += bought ? 1 : 0;

@@ -21,7 +21,7 @@ public sealed class AutoencoderRecommenderTests
         });
         var scores = new float[2];
 
-        model.Score(Shops.History(0), scores);
+        model.Score(SampleShops.History(0), scores);
 
         // swish(1) = 0.731059, swish(0) = 0; centred ±0.365529, variance 0.133612; first of the norm 0.756254.
         var latent = (0.3655293 / Math.Sqrt(0.1336117 + 0.1)) + 0.5;
@@ -31,15 +31,15 @@ public sealed class AutoencoderRecommenderTests
     }
 
     [Fact]
-    public void Many_items_are_explained_as_each_is_alone()
+    public void Explaining_many_items_equals_explaining_each_alone()
     {
         var model = Random(items: 9, hidden: 6, latent: 3, layers: 3);
-        var history = History.Of([7, 2, 4], [1, 2, 0.5f]);
+        var history = History.Create([7, 2, 4], [1, 2, 0.5f]);
         var (five, six, both) = (new float[3], new float[3], new float[6]);
         model.Contributions(history, 5, five);
         model.Contributions(history, 6, six);
 
-        model.ContributionsOfMany(history, [5, 6], both);
+        model.BatchContributions(history, [5, 6], both);
 
         Assert.Equal([.. five, .. six], both);
     }
@@ -47,10 +47,10 @@ public sealed class AutoencoderRecommenderTests
     [Theory]
     [InlineData(1)]
     [InlineData(3)]
-    public void Contributions_add_up_to_what_the_history_adds_to_the_score_before_it_is_compared(int layers)
+    public void Contributions_add_up_to_the_effect_of_the_history_on_the_raw_score(int layers)
     {
         var model = Random(items: 9, hidden: 6, latent: 3, layers);
-        var history = History.Of([7, 2, 4], [1, 2, 0.5f]);
+        var history = History.Create([7, 2, 4], [1, 2, 0.5f]);
         var (five, six) = (new float[3], new float[3]);
         model.Contributions(history, 5, five);
         model.Contributions(history, 6, six);
@@ -66,19 +66,19 @@ public sealed class AutoencoderRecommenderTests
     }
 
     [Fact]
-    public void A_stranger_without_history_gets_zeros_and_an_unknown_item_is_refused()
+    public void An_empty_history_gets_zeros_and_an_unknown_item_is_rejected()
     {
         var model = Random(items: 9, hidden: 6, latent: 3, layers: 1);
         var scores = new float[9];
 
-        model.Score(Shops.History(), scores);
+        model.Score(SampleShops.History(), scores);
 
         Assert.All(scores, score => Assert.Equal(0, score));
-        Assert.Throws<ArgumentOutOfRangeException>(() => model.Score(Shops.History(9), scores));
+        Assert.Throws<ArgumentOutOfRangeException>(() => model.Score(SampleShops.History(9), scores));
     }
 
     [Fact]
-    public void What_is_written_reads_back_and_a_cut_one_is_refused()
+    public void The_model_round_trips_and_a_truncated_file_is_rejected()
     {
         var model = Random(items: 9, hidden: 6, latent: 3, layers: 2);
         using var stream = new MemoryStream();
@@ -88,25 +88,25 @@ public sealed class AutoencoderRecommenderTests
 
         Assert.Equal("vae", back.Kind);
         Assert.Equal(
-            model.Recommend(Shops.History(4, 1), 9, []), back.Recommend(Shops.History(1, 4), 9, []));
+            model.Recommend(SampleShops.History(4, 1), 9, []), back.Recommend(SampleShops.History(1, 4), 9, []));
         Assert.Throws<InvalidDataException>(() => RecommenderFormat.Read(new MemoryStream(stream.ToArray()[..^1])));
     }
 
     [Fact]
-    public void Layers_that_do_not_fit_are_refused()
+    public void Layers_that_do_not_fit_are_rejected()
     {
         var weights = Weights(new Random(1), items: 9, hidden: 6, latent: 3, layers: 1);
-        Assert.Throws<ArgumentException>(() => new AutoencoderRecommender(Shops.Ids(8), weights));
+        Assert.Throws<ArgumentException>(() => new AutoencoderRecommender(SampleShops.Ids(8), weights));
     }
 
     private static AutoencoderRecommender Random(int items, int hidden, int latent, int layers) =>
-        new(Shops.Ids(items), Weights(new Random(1), items, hidden, latent, layers));
+        new(SampleShops.Ids(items), Weights(new Random(1), items, hidden, latent, layers));
 
     // Returns the same network with the history input disabled.
     private static AutoencoderRecommender Silent(int layers)
     {
         var weights = Weights(new Random(1), items: 9, hidden: 6, latent: 3, layers);
-        return new(Shops.Ids(9), weights with { Inputs = new float[weights.Inputs.Length] });
+        return new(SampleShops.Ids(9), weights with { Inputs = new float[weights.Inputs.Length] });
     }
 
     private static AutoencoderWeights Weights(Random random, int items, int hidden, int latent, int layers)

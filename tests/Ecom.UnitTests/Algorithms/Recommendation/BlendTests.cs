@@ -9,11 +9,11 @@ public sealed class BlendTests
     public void A_score_is_the_weighted_sum_of_standardised_scores()
     {
         // Popularity 2, 1, 1: deviation √(2/9).
-        var popularity = Popularity.Fit(Shops.Of(3, [0, 1], [0, 2]), Shops.Ids(3));
+        var popularity = Popularity.Fit(SampleShops.From(3, [0, 1], [0, 2]), SampleShops.Ids(3));
         var blend = new Blend([popularity, popularity], [1, 0.5f], recency: 1);
         var scores = new float[3];
 
-        blend.Score(Shops.History(1), scores);
+        blend.Score(SampleShops.History(1), scores);
 
         Assert.Equal(1.5 * 2 / Math.Sqrt(2.0 / 9), scores[0], 1e-4);
     }
@@ -21,18 +21,18 @@ public sealed class BlendTests
     [Fact]
     public void A_newer_item_counts_more_when_histories_fade()
     {
-        var data = Shops.Of(4, [0, 1], [0, 1], [2, 3], [2, 3]);
-        var model = ItemNeighbours.Fit(data, Shops.Ids(4), new ItemNeighboursOptions { Threads = 1 });
+        var data = SampleShops.From(4, [0, 1], [0, 1], [2, 3], [2, 3]);
+        var model = ItemNeighbours.Fit(data, SampleShops.Ids(4), new ItemNeighboursOptions { Threads = 1 });
         var blend = new Blend([model], [1], recency: 0.5f);
 
-        Assert.Equal(1, blend.Recommend(Shops.History(2, 0), 1, [2, 0])[0].Item);
-        Assert.Equal(3, blend.Recommend(Shops.History(0, 2), 1, [2, 0])[0].Item);
+        Assert.Equal(1, blend.Recommend(SampleShops.History(2, 0), 1, [2, 0])[0].Item);
+        Assert.Equal(3, blend.Recommend(SampleShops.History(0, 2), 1, [2, 0])[0].Item);
     }
 
     [Fact]
-    public void Many_users_get_what_each_gets_alone()
+    public void Batch_scores_equal_single_scores()
     {
-        var data = Shops.TwoTastes(3);
+        var data = SampleShops.TwoTastes(3);
         var blend = Fitted(data);
         int[] users = [0, 5, 17];
         var together = new float[users.Length * 20];
@@ -42,7 +42,7 @@ public sealed class BlendTests
 
         for (var at = 0; at < users.Length; at++)
         {
-            blend.Score(History.Of(data, users[at]), alone);
+            blend.Score(History.Create(data, users[at]), alone);
             Assert.All(
                 alone.Zip(together[(at * 20)..((at + 1) * 20)]),
                 pair => Assert.Equal(pair.First, pair.Second, 1e-3));
@@ -50,10 +50,10 @@ public sealed class BlendTests
     }
 
     [Fact]
-    public void Members_of_other_items_are_refused()
+    public void Members_with_different_items_are_rejected()
     {
-        var one = Popularity.Fit(Shops.Of(2, [0, 1]), Shops.Ids(2));
-        var two = Popularity.Fit(Shops.Of(3, [0, 1]), Shops.Ids(3));
+        var one = Popularity.Fit(SampleShops.From(2, [0, 1]), SampleShops.Ids(2));
+        var two = Popularity.Fit(SampleShops.From(3, [0, 1]), SampleShops.Ids(3));
 
         Assert.Throws<ArgumentException>(() => new Blend([one, two], [1, 1], 1));
         Assert.Throws<ArgumentException>(() => new Blend([one], [], 1));
@@ -62,24 +62,24 @@ public sealed class BlendTests
     [Fact]
     public void Tuning_finds_the_planted_structure_that_popularity_cannot()
     {
-        var (known, wanted) = Split(Shops.TwoTastes(2));
-        var data = TrainingSet.Of(known, Shops.Ids(20));
+        var (known, wanted) = Split(SampleShops.TwoTastes(2));
+        var data = TrainingSet.Create(known, SampleShops.Ids(20));
         var options = new TuningOptions { Budget = TimeSpan.FromSeconds(20), Threads = 1 };
 
         var tuned = RecommenderTuning.Tune(data, wanted, excluded: null, options);
 
         var heldOut = new HeldOut(data, wanted, excluded: null, 1_000, seed: 1);
-        var popular = heldOut.Ndcg(Popularity.Fit(known, Shops.Ids(20)), threads: 1);
+        var popular = heldOut.Ndcg(Popularity.Fit(known, SampleShops.Ids(20)), threads: 1);
         var blended = heldOut.Ndcg(tuned.Fit(data, threads: 1, seed: 1), threads: 1);
         Assert.True(blended > 1.2 * popular, $"{blended} against {popular}");
         Assert.True(tuned.Ndcg >= tuned.Single[0].Ndcg - 1e-6, "The blend is worse than its best member.");
     }
 
     [Fact]
-    public void A_slowed_search_ends_at_the_same_bytes()
+    public void A_slower_search_produces_the_same_bytes()
     {
-        var (known, wanted) = Split(Shops.TwoTastes(2));
-        var data = TrainingSet.Of(known, Shops.Ids(20));
+        var (known, wanted) = Split(SampleShops.TwoTastes(2));
+        var data = TrainingSet.Create(known, SampleShops.Ids(20));
         var options = new TuningOptions { Budget = TimeSpan.FromSeconds(0.02), Threads = 1 };
 
         var quick = RecommenderTuning.Tune(data, wanted, excluded: null, options);
@@ -115,11 +115,11 @@ public sealed class BlendTests
     [Fact]
     public void The_clock_stops_a_search_that_takes_many_times_its_budget_and_that_is_reported()
     {
-        var (known, wanted) = Split(Shops.TwoTastes(2));
+        var (known, wanted) = Split(SampleShops.TwoTastes(2));
         var reports = new List<string>();
 
         var tuned = RecommenderTuning.Tune(
-            TrainingSet.Of(known, Shops.Ids(20)),
+            TrainingSet.Create(known, SampleShops.Ids(20)),
             wanted,
             excluded: null,
             new TuningOptions { Threads = 1, Brake = () => true },
@@ -131,7 +131,7 @@ public sealed class BlendTests
     }
 
     [Fact]
-    public void What_is_predicted_grows_with_the_data_and_leaves_out_what_memory_does_not_hold()
+    public void The_predicted_cost_grows_with_the_data_and_omits_models_that_exceed_memory()
     {
         var small = new DataShape
         {
@@ -143,8 +143,8 @@ public sealed class BlendTests
         };
         var options = new TuningOptions { MostBytes = 100 << 20 };
 
-        var few = RecommenderTuning.Predict(small, options);
-        var many = RecommenderTuning.Predict(large, options);
+        var few = RecommenderTuning.EstimateCost(small, options);
+        var many = RecommenderTuning.EstimateCost(large, options);
 
         Assert.Equal("blend", few[^1].Model);
         Assert.Contains(few, one => one.Model == "ease");
@@ -158,7 +158,7 @@ public sealed class BlendTests
     }
 
     [Fact]
-    public void A_search_of_small_data_is_predicted_by_the_data_and_one_of_large_data_by_the_budget()
+    public void The_predicted_search_time_depends_on_data_when_small_and_on_the_budget_when_large()
     {
         var small = new DataShape
         {
@@ -168,7 +168,7 @@ public sealed class BlendTests
         {
             Users = 90_000, Items = 45_000, Entries = 2_000_000, PairsByUser = 2e8, PairsByItem = 5e8,
         };
-        TrainingCost CostOf(DataShape shape, int minutes) => RecommenderTuning.Predict(
+        TrainingCost CostOf(DataShape shape, int minutes) => RecommenderTuning.EstimateCost(
             shape, new TuningOptions { Budget = TimeSpan.FromMinutes(minutes) })[^1].Cost;
 
         Assert.Equal(CostOf(small, 5), CostOf(small, 2));
@@ -178,36 +178,36 @@ public sealed class BlendTests
     }
 
     [Fact]
-    public void Members_that_share_a_decomposition_say_what_each_fitted_alone_says()
+    public void Members_that_share_a_decomposition_score_as_if_fitted_alone()
     {
-        var data = TrainingSet.Of(Shops.TwoTastes(1), Shops.Ids(20));
-        var plain = new Recipe("spectral", new Dictionary<string, double> { ["rank"] = 4 });
-        Recipe[] recipes = [plain, plain.With("power", 4).With("exponent", 0), plain.With("rank", 5)];
+        var data = TrainingSet.Create(SampleShops.TwoTastes(1), SampleShops.Ids(20));
+        var plain = new MethodConfig("spectral", new Dictionary<string, double> { ["rank"] = 4 });
+        MethodConfig[] recipes = [plain, plain.With("power", 4).With("exponent", 0), plain.With("rank", 5)];
 
-        var members = Recipe.FitAll(recipes, data, 1, 1, CancellationToken.None);
+        var members = MethodConfig.FitAll(recipes, data, 1, 1, CancellationToken.None);
 
         for (var at = 0; at < recipes.Length; at++)
         {
             var (shared, alone) = (new float[20], new float[20]);
-            members[at].Score(Shops.History(3, 5, 12), shared);
-            recipes[at].Fit(data, 1, 1).Score(Shops.History(3, 5, 12), alone);
+            members[at].Score(SampleShops.History(3, 5, 12), shared);
+            recipes[at].Fit(data, 1, 1).Score(SampleShops.History(3, 5, 12), alone);
             Assert.Equal(alone, shared);
         }
     }
 
     [Fact]
-    public void Nothing_held_out_is_refused() => Assert.Throws<ArgumentException>(() => RecommenderTuning.Tune(
-        TrainingSet.Of(Shops.Of(2, [0, 1]), Shops.Ids(2)), Shops.Of(2, []), null, new TuningOptions()));
+    public void An_empty_holdout_set_is_rejected() => Assert.Throws<ArgumentException>(() => RecommenderTuning.Tune(
+        TrainingSet.Create(SampleShops.From(2, [0, 1]), SampleShops.Ids(2)), SampleShops.From(2, []), null, new TuningOptions()));
 
     [Fact]
-    public void One_user_and_one_item_are_survived()
+    public void One_user_and_one_item_are_handled()
     {
-        var data = TrainingSet.Of(Shops.Of(1, [0]), Shops.Ids(1));
-        var wanted = Shops.Of(1, [0]);
+        var data = TrainingSet.Create(SampleShops.From(1, [0]), SampleShops.Ids(1));
+        var wanted = SampleShops.From(1, [0]);
 
         var tuned = RecommenderTuning.Tune(data, wanted, null, new TuningOptions { Threads = 1 });
 
-        Assert.Empty(tuned.Fit(data, 1, 1).Recommend(Shops.History(0), 5, [0]));
+        Assert.Empty(tuned.Fit(data, 1, 1).Recommend(SampleShops.History(0), 5, [0]));
     }
 
     private sealed class Listener(List<string> reports) : IProgress<string>
@@ -217,7 +217,7 @@ public sealed class BlendTests
 
     internal static Blend Fitted(Interactions data, int threads = 1)
     {
-        var ids = Shops.Ids(data.ItemCount);
+        var ids = SampleShops.Ids(data.ItemCount);
         return new Blend(
             [
                 ItemNeighbours.Fit(data, ids, new ItemNeighboursOptions { Threads = threads }),
@@ -232,8 +232,8 @@ public sealed class BlendTests
     // Holds out the last item of each user.
     private static (Interactions Known, Interactions Wanted) Split(Interactions data)
     {
-        var rows = Enumerable.Range(0, data.UserCount).Select(user => data.ItemsOf(user).ToArray()).ToArray();
-        return (Shops.Of(20, Array.ConvertAll(rows, row => row[..^1])),
-            Shops.Of(20, Array.ConvertAll(rows, row => row[^1..])));
+        var rows = Enumerable.Range(0, data.UserCount).Select(user => data.GetItems(user).ToArray()).ToArray();
+        return (SampleShops.From(20, Array.ConvertAll(rows, row => row[..^1])),
+            SampleShops.From(20, Array.ConvertAll(rows, row => row[^1..])));
     }
 }

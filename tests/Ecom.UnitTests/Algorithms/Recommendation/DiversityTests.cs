@@ -5,7 +5,7 @@ namespace Ecom.UnitTests.Algorithms.Recommendation;
 public sealed class DiversityTests
 {
     [Fact]
-    public void At_no_strength_the_order_stays() =>
+    public void Zero_strength_keeps_the_order() =>
         Assert.Equal([4, 3, 2], Diversity.Rank(Candidates(5, 4, 3, 2, 1), Popular(5, 4, 3), strength: 0, count: 3));
 
     [Fact]
@@ -37,7 +37,7 @@ public sealed class DiversityTests
     }
 
     [Fact]
-    public void What_is_like_the_first_product_comes_later()
+    public void Products_similar_to_the_first_are_ranked_later()
     {
         // Items 3 and 2 are twins.
         float Likeness(int one, int other) => one + other == 5 ? 1 : 0;
@@ -50,7 +50,7 @@ public sealed class DiversityTests
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
-    public void It_equals_the_definition_written_down_plainly(int seed)
+    public void The_ranking_equals_a_naive_implementation(int seed)
     {
         var random = new Random(seed);
         var scores = Enumerable.Range(0, 30).Select(_ => random.NextSingle()).OrderDescending().ToArray();
@@ -62,7 +62,7 @@ public sealed class DiversityTests
         }
 
         Assert.Equal(
-            Plainly(Candidates(scores), popular, 0.7, alike),
+            RankNaively(Candidates(scores), popular, 0.7, alike),
             Diversity.Rank(Candidates(scores), popular, 0.7, 15, (one, other) => alike[one, other]));
     }
 
@@ -89,22 +89,22 @@ public sealed class DiversityTests
     }
 
     [Fact]
-    public void The_fewest_products_with_most_of_the_demand_are_popular()
+    public void The_smallest_set_of_products_with_most_of_the_demand_is_popular()
     {
-        Assert.Equal([false, true, false, true], Diversity.PopularOf([10, 50, 10, 30]));
-        Assert.Equal([true, true, false], Diversity.PopularOf([1, 1, 0]));
-        Assert.Equal([false, false], Diversity.PopularOf([0, 0]));
+        Assert.Equal([false, true, false, true], Diversity.FindPopular([10, 50, 10, 30]));
+        Assert.Equal([true, true, false], Diversity.FindPopular([1, 1, 0]));
+        Assert.Equal([false, false], Diversity.FindPopular([0, 0]));
     }
 
     [Theory]
     [InlineData(-0.1)]
     [InlineData(1.1)]
     [InlineData(double.NaN)]
-    public void A_strength_out_of_range_is_refused(double strength) =>
+    public void A_strength_out_of_range_is_rejected(double strength) =>
         Assert.Throws<ArgumentOutOfRangeException>(() => new Diversity(strength, 1));
 
     [Fact]
-    public void Nothing_and_equal_candidates_are_ranked_too()
+    public void Empty_and_equal_candidates_are_ranked_too()
     {
         Assert.Empty(Diversity.Rank([], [], 1, 10));
         Assert.Equal([1, 0], Diversity.Rank(Candidates(1, 1), new bool[2], 1, 10));
@@ -117,7 +117,7 @@ public sealed class DiversityTests
     private static bool[] Popular(int items, params int[] popular) =>
         [.. Enumerable.Range(0, items).Select(popular.Contains)];
 
-    private static int[] Plainly(ScoredItem[] candidates, bool[] popular, double strength, float[,] alike)
+    private static int[] RankNaively(ScoredItem[] candidates, bool[] popular, double strength, float[,] alike)
     {
         var mean = candidates.Average(one => one.Score);
         var deviation = Math.Sqrt(candidates.Average(one => (one.Score - mean) * (one.Score - mean)));

@@ -9,17 +9,17 @@ public sealed class EventWeightsTests
     [Fact]
     public void The_best_weights_of_the_list_are_found_and_the_target_keeps_its_own()
     {
-        var (weights, value) = EventWeights.Learn(_start, "buy", Judge);
+        var (weights, value) = EventWeights.Learn(_start, "buy", Evaluate);
 
         Assert.Equal((1.0, 0.1, 0.7), (weights["buy"], weights["view"], weights["cart"]));
         Assert.Equal(0, value, 1e-12);
     }
 
     [Fact]
-    public void It_ends_when_its_tries_are_used_up()
+    public void The_search_ends_when_its_attempts_are_used_up()
     {
         var tries = 0;
-        var (weights, _) = EventWeights.Learn(_start, "buy", trial => Judge(trial) + (0 * tries++), mostTries: 3);
+        var (weights, _) = EventWeights.Learn(_start, "buy", trial => Evaluate(trial) + (0 * tries++), maxTries: 3);
 
         Assert.Equal(3, tries);
         Assert.Equal(0, weights["view"]);
@@ -29,6 +29,6 @@ public sealed class EventWeightsTests
     public void With_one_kind_there_is_nothing_to_learn() => Assert.Equal(
         1, EventWeights.Learn(new Dictionary<string, double> { ["buy"] = 1 }, "buy", _ => 0.5).Weights["buy"]);
 
-    private static double Judge(IReadOnlyDictionary<string, double> weights) =>
+    private static double Evaluate(IReadOnlyDictionary<string, double> weights) =>
         -Math.Pow(weights["view"] - 0.1, 2) - Math.Pow(weights["cart"] - 0.7, 2);
 }

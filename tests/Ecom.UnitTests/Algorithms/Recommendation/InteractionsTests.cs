@@ -11,10 +11,10 @@ public sealed class InteractionsTests
         var matrix = Interactions.Create(3, 4, [2, 0, 2, 2], [3, 1, 0, 3], [1, 2, 5, 4]);
 
         Assert.Equal([0, 1, 1, 3], matrix.Starts);
-        Assert.Equal([1], matrix.ItemsOf(0).ToArray());
-        Assert.Empty(matrix.ItemsOf(1).ToArray());
-        Assert.Equal([0, 3], matrix.ItemsOf(2).ToArray());
-        Assert.Equal([5f, 5f], matrix.WeightsOf(2).ToArray());
+        Assert.Equal([1], matrix.GetItems(0).ToArray());
+        Assert.Empty(matrix.GetItems(1).ToArray());
+        Assert.Equal([0, 3], matrix.GetItems(2).ToArray());
+        Assert.Equal([5f, 5f], matrix.GetWeights(2).ToArray());
     }
 
     [Fact]
@@ -22,7 +22,7 @@ public sealed class InteractionsTests
         Assert.Equal(1, Interactions.Create(1, 2, [0, 0], [0, 1], [0, 1]).Count);
 
     [Fact]
-    public void A_matrix_equals_a_dense_one_and_its_transpose_turned_back() =>
+    public void A_matrix_equals_its_dense_form_and_its_double_transpose() =>
         Gen.Select(Gen.Int[0, 4], Gen.Int[0, 5], Gen.Int[0, 9]).List[0, 40].Sample(entries =>
         {
             var matrix = Interactions.Create(
@@ -37,9 +37,9 @@ public sealed class InteractionsTests
             Assert.Equal(dense.Cast<float>().Sum(), matrix.Weights.Sum());
             for (var user = 0; user < 5; user++)
             {
-                foreach (var (at, item) in matrix.ItemsOf(user).ToArray().Index())
+                foreach (var (at, item) in matrix.GetItems(user).ToArray().Index())
                 {
-                    Assert.Equal(dense[user, item], matrix.WeightsOf(user)[at]);
+                    Assert.Equal(dense[user, item], matrix.GetWeights(user)[at]);
                 }
             }
 
@@ -50,7 +50,7 @@ public sealed class InteractionsTests
         });
 
     [Fact]
-    public void Entries_outside_the_matrix_or_with_bad_weights_are_refused()
+    public void Entries_outside_the_matrix_or_with_bad_weights_are_rejected()
     {
         Assert.Throws<ArgumentException>(() => Interactions.Create(1, 1, [1], [0]));
         Assert.Throws<ArgumentException>(() => Interactions.Create(1, 1, [0], [-1]));
@@ -62,7 +62,7 @@ public sealed class InteractionsTests
     [Fact]
     public void Ids_keep_their_index_and_unknown_ones_have_none()
     {
-        var index = IdIndex.Of(["85123A", "b"]);
+        var index = IdIndex.Create(["85123A", "b"]);
 
         Assert.Equal(2, index.Add("c"));
         Assert.Equal(0, index.Add("85123A"));

@@ -17,7 +17,7 @@ public sealed class ItemNeighboursTests
     public void Similarity_is_the_share_of_common_buyers()
     {
         // Item 0: users 0, 1, 2. Item 1: users 0, 1. Item 2: user 2.
-        var model = ItemNeighbours.Fit(Shops.Of(3, [0, 1], [0, 1], [0, 2]), Shops.Ids(3), Plain);
+        var model = ItemNeighbours.Fit(SampleShops.From(3, [0, 1], [0, 1], [0, 2]), SampleShops.Ids(3), Plain);
 
         var similar = model.SimilarItems(0, 5);
 
@@ -28,12 +28,12 @@ public sealed class ItemNeighboursTests
     }
 
     [Fact]
-    public void Shrinkage_prefers_what_rests_on_many_buyers()
+    public void Shrinkage_prefers_pairs_with_many_buyers()
     {
         // 0 with 1: one of one buyer. 2 with 3: nine of ten.
         int[][] baskets = [[0, 1], .. Enumerable.Repeat<int[]>([2, 3], 9), [2], [3]];
-        var plain = ItemNeighbours.Fit(Shops.Of(4, baskets), Shops.Ids(4), Plain);
-        var shrunk = ItemNeighbours.Fit(Shops.Of(4, baskets), Shops.Ids(4), Plain with { Shrinkage = 5 });
+        var plain = ItemNeighbours.Fit(SampleShops.From(4, baskets), SampleShops.Ids(4), Plain);
+        var shrunk = ItemNeighbours.Fit(SampleShops.From(4, baskets), SampleShops.Ids(4), Plain with { Shrinkage = 5 });
 
         Assert.Equal(1, plain.SimilarItems(0, 1)[0].Score, 6);
         Assert.Equal(0.9, plain.SimilarItems(2, 1)[0].Score, 6);
@@ -46,8 +46,8 @@ public sealed class ItemNeighboursTests
     {
         int[][] baskets = [[0, 2], [0, 2], [1, 2], [1], [1]];
 
-        var model = ItemNeighbours.Fit(Shops.Of(3, baskets), Shops.Ids(3), Plain);
-        var list = model.Recommend(Shops.History(0, 1), 1, [0, 1]);
+        var model = ItemNeighbours.Fit(SampleShops.From(3, baskets), SampleShops.Ids(3), Plain);
+        var list = model.Recommend(SampleShops.History(0, 1), 1, [0, 1]);
 
         Assert.Equal(2, list[0].Item);
         Assert.Equal(0, list[0].Because);
@@ -59,7 +59,7 @@ public sealed class ItemNeighboursTests
     {
         var options = Plain with { Neighbours = 1 };
 
-        var model = ItemNeighbours.Fit(Shops.Of(3, [0, 1], [0, 1], [0, 2]), Shops.Ids(3), options);
+        var model = ItemNeighbours.Fit(SampleShops.From(3, [0, 1], [0, 1], [0, 2]), SampleShops.Ids(3), options);
 
         Assert.Equal([1], model.SimilarItems(0, 5).Select(other => other.Item));
     }
@@ -71,7 +71,7 @@ public sealed class ItemNeighboursTests
         int[][] baskets = [[0, 1], [0, 2, 3, 4], [1], [2]];
         var options = Plain with { Weighting = NeighbourWeighting.TfIdf };
 
-        var similar = ItemNeighbours.Fit(Shops.Of(6, baskets), Shops.Ids(6), options).SimilarItems(0, 5);
+        var similar = ItemNeighbours.Fit(SampleShops.From(6, baskets), SampleShops.Ids(6), options).SimilarItems(0, 5);
 
         // idf of a user of d items: ln 6 - ln (1 + d).
         var (two, four, one) = (Math.Log(6 / 3.0), Math.Log(6 / 5.0), Math.Log(6 / 2.0));
@@ -86,12 +86,12 @@ public sealed class ItemNeighboursTests
         int[][] baskets = [[0, 1], [0], [2]];
         var options = Plain with { Weighting = NeighbourWeighting.Bm25 };
 
-        var similar = ItemNeighbours.Fit(Shops.Of(3, baskets), Shops.Ids(3), options).SimilarItems(0, 5);
+        var similar = ItemNeighbours.Fit(SampleShops.From(3, baskets), SampleShops.Ids(3), options).SimilarItems(0, 5);
 
         // Lengths 2, 1, 1; mean 4/3; k1 100, b 0.8; idf of the user of two items is ln 3 - ln 3 = 0.
         Assert.Empty(similar);
         baskets = [[0, 1], [0], [2], [3]];
-        similar = ItemNeighbours.Fit(Shops.Of(4, baskets), Shops.Ids(4), options).SimilarItems(0, 5);
+        similar = ItemNeighbours.Fit(SampleShops.From(4, baskets), SampleShops.Ids(4), options).SimilarItems(0, 5);
         var idf = Math.Log(4 / 3.0);
         var (first, second) = (0.2 + (0.8 * 2 / 1.25), 0.2 + (0.8 * 1 / 1.25));
         var expected = 101 / ((100 * first) + 1) * (101 / ((100 * second) + 1)) * idf * idf;
@@ -102,7 +102,7 @@ public sealed class ItemNeighboursTests
     public void Similarities_are_symmetric_at_most_one_and_equal_a_naive_computation() =>
         Gen.Int[0, 7].HashSet[0, 8].Select(items => items.ToArray()).List[0, 20].Sample(baskets =>
         {
-            var model = ItemNeighbours.Fit(Shops.Of(8, [.. baskets]), Shops.Ids(8), Plain);
+            var model = ItemNeighbours.Fit(SampleShops.From(8, [.. baskets]), SampleShops.Ids(8), Plain);
             for (var item = 0; item < 8; item++)
             {
                 var similar = model.SimilarItems(item, 8).ToDictionary(other => other.Item, other => other.Score);

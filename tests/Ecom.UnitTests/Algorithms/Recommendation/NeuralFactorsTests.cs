@@ -21,7 +21,7 @@ public sealed class NeuralFactorsTests
     {
         var scores = new float[2];
 
-        new NeuralFactors(["a", "b"], _tiny).Score(Shops.History(0), scores);
+        new NeuralFactors(["a", "b"], _tiny).Score(SampleShops.History(0), scores);
 
         // User (2, 1). a: 0.5·2·3 = 3; first (1.5, 0), second 1.75, 3.5; 3 + 3.5 − 1 + 0.75.
         Assert.Equal(6.25, scores[0], 1e-5);
@@ -35,39 +35,39 @@ public sealed class NeuralFactorsTests
         var model = new NeuralFactors(["a", "b"], _tiny);
         var contributions = new float[1];
 
-        model.Contributions(Shops.History(0), 1, contributions);
+        model.Contributions(SampleShops.History(0), 1, contributions);
 
         // By the user's vector: −0.5 and 2 · (1·1 + 2·−1) = −2; times (2, 1).
         Assert.Equal(-3, contributions[0], 1e-5);
     }
 
     [Fact]
-    public void Many_items_are_explained_as_each_is_alone()
+    public void Explaining_many_items_equals_explaining_each_alone()
     {
         var model = new NeuralFactors(["a", "b"], _tiny);
         var (first, second, both) = (new float[2], new float[2], new float[4]);
-        model.Contributions(Shops.History(0, 1), 0, first);
-        model.Contributions(Shops.History(0, 1), 1, second);
+        model.Contributions(SampleShops.History(0, 1), 0, first);
+        model.Contributions(SampleShops.History(0, 1), 1, second);
 
-        model.ContributionsOfMany(Shops.History(0, 1), [0, 1], both);
+        model.BatchContributions(SampleShops.History(0, 1), [0, 1], both);
 
         Assert.Equal([.. first, .. second], both);
     }
 
     [Fact]
-    public void A_stranger_without_history_gets_zeros_and_an_unknown_item_is_refused()
+    public void An_empty_history_gets_zeros_and_an_unknown_item_is_rejected()
     {
         var model = new NeuralFactors(["a", "b"], _tiny);
         var scores = new float[] { 1, 1 };
 
-        model.Score(Shops.History(), scores);
+        model.Score(SampleShops.History(), scores);
 
         Assert.All(scores, score => Assert.Equal(0, score));
-        Assert.Throws<ArgumentOutOfRangeException>(() => model.Score(Shops.History(2), scores));
+        Assert.Throws<ArgumentOutOfRangeException>(() => model.Score(SampleShops.History(2), scores));
     }
 
     [Fact]
-    public void What_is_written_reads_back_and_a_cut_one_is_refused()
+    public void The_model_round_trips_and_a_truncated_file_is_rejected()
     {
         var model = new NeuralFactors(["a", "b"], _tiny);
         using var stream = new MemoryStream();
@@ -76,11 +76,11 @@ public sealed class NeuralFactorsTests
         var back = RecommenderFormat.Read(new MemoryStream(stream.ToArray()));
 
         Assert.Equal("ncf", back.Kind);
-        Assert.Equal(model.Recommend(Shops.History(0, 1), 2, []), back.Recommend(Shops.History(1, 0), 2, []));
+        Assert.Equal(model.Recommend(SampleShops.History(0, 1), 2, []), back.Recommend(SampleShops.History(1, 0), 2, []));
         Assert.Throws<InvalidDataException>(() => RecommenderFormat.Read(new MemoryStream(stream.ToArray()[..^1])));
     }
 
     [Fact]
-    public void Layers_that_do_not_fit_are_refused() =>
+    public void Layers_that_do_not_fit_are_rejected() =>
         Assert.Throws<ArgumentException>(() => new NeuralFactors(["a"], _tiny));
 }

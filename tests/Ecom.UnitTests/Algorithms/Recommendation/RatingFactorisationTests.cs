@@ -68,13 +68,13 @@ public sealed class RatingFactorisationTests
         static Ratings Scaled(Ratings ratings) => Ratings.Create(
             ratings.UserCount,
             ratings.ItemCount,
-            UsersOf(ratings),
+            GetUsers(ratings),
             ratings.Items,
             Array.ConvertAll(ratings.Values, value => 20 * value));
     }
 
     [Fact]
-    public void Which_items_were_rated_tells_something_where_taste_decides_it()
+    public void Implicit_feedback_helps_when_taste_decides_which_items_are_rated()
     {
         // Users of a taste rate only its items, and three ratings per user are too few by themselves.
         var random = new Random(3);
@@ -132,7 +132,7 @@ public sealed class RatingFactorisationTests
     }
 
     [Fact]
-    public void Unknown_users_and_items_and_no_ratings_at_all_are_survived()
+    public void Unknown_users_and_items_and_no_ratings_at_all_are_handled()
     {
         var (train, _) = Planted(seed: 7);
         var model = RatingFactorisation.Fit(train, new RatingFactorisationOptions { Factors = 4, Epochs = 3 });
@@ -149,15 +149,15 @@ public sealed class RatingFactorisationTests
     [Theory]
     [InlineData(float.NaN)]
     [InlineData(float.PositiveInfinity)]
-    public void A_rating_that_is_not_finite_is_refused_with_its_position(float value)
+    public void A_rating_that_is_not_finite_is_rejected_with_its_position(float value)
     {
-        var refused = Assert.Throws<ArgumentException>(() => Ratings.Create(2, 2, [0, 1], [0, 1], [4, value]));
+        var rejected = Assert.Throws<ArgumentException>(() => Ratings.Create(2, 2, [0, 1], [0, 1], [4, value]));
 
-        Assert.Contains("rating 1", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("rating 1", rejected.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Settings_without_sense_are_refused()
+    public void Invalid_settings_are_rejected()
     {
         var ratings = Ratings.Create(1, 1, [0], [0], [1]);
         var good = new RatingFactorisationOptions();
@@ -216,7 +216,7 @@ public sealed class RatingFactorisationTests
     private static (Ratings Train, Ratings Test) Split(Ratings all, int seed, double share)
     {
         var random = new Random(seed);
-        var users = UsersOf(all);
+        var users = GetUsers(all);
         var held = users.Select(_ => random.NextDouble() < share).ToArray();
         return (Part(false), Part(true));
 
@@ -232,7 +232,7 @@ public sealed class RatingFactorisationTests
         }
     }
 
-    private static int[] UsersOf(Ratings ratings) =>
+    private static int[] GetUsers(Ratings ratings) =>
         [.. Enumerable.Range(0, ratings.UserCount).SelectMany(
             user => Enumerable.Repeat(user, ratings.Starts[user + 1] - ratings.Starts[user]))];
 

@@ -13,9 +13,9 @@ public sealed class RecommenderConformanceTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void Lists_are_sorted_distinct_of_the_asked_length_and_without_what_is_excluded(string kind)
+    public void Lists_are_sorted_distinct_of_the_requested_length_and_respect_exclusions(string kind)
     {
-        var list = Fit(kind, Shops.TwoTastes(1)).Recommend(Shops.History(1, 2, 3), 5, exclude: [1, 2, 3, 4]);
+        var list = Fit(kind, SampleShops.TwoTastes(1)).Recommend(SampleShops.History(1, 2, 3), 5, exclude: [1, 2, 3, 4]);
 
         Assert.Equal(5, list.Count);
         Assert.Equal(5, list.Select(item => item.Item).Distinct().Count());
@@ -27,22 +27,22 @@ public sealed class RecommenderConformanceTests
     [MemberData(nameof(Kinds))]
     public void A_list_holds_the_scores_of_the_model(string kind)
     {
-        var model = Fit(kind, Shops.TwoTastes(1));
+        var model = Fit(kind, SampleShops.TwoTastes(1));
         var scores = new float[20];
 
-        model.Score(Shops.History(11, 12), scores);
+        model.Score(SampleShops.History(11, 12), scores);
 
-        Assert.All(model.Recommend(Shops.History(11, 12), 8, []), item => Assert.Equal(scores[item.Item], item.Score));
+        Assert.All(model.Recommend(SampleShops.History(11, 12), 8, []), item => Assert.Equal(scores[item.Item], item.Score));
     }
 
     [Theory]
     [MemberData(nameof(Kinds))]
     public void Order_and_repetition_in_a_history_change_nothing(string kind)
     {
-        var model = Fit(kind, Shops.TwoTastes(1));
+        var model = Fit(kind, SampleShops.TwoTastes(1));
 
-        var list = model.Recommend(Shops.History(3, 5, 7), 10, []);
-        var other = model.Recommend(Shops.History(7, 3, 5, 3), 10, []);
+        var list = model.Recommend(SampleShops.History(3, 5, 7), 10, []);
+        var other = model.Recommend(SampleShops.History(7, 3, 5, 3), 10, []);
 
         // Sums in another order may differ in the last bit.
         Assert.Equal(list.Select(item => item.Item), other.Select(item => item.Item));
@@ -51,17 +51,17 @@ public sealed class RecommenderConformanceTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void Many_items_are_explained_as_each_is_alone(string kind)
+    public void Explaining_many_items_equals_explaining_each_alone(string kind)
     {
-        var model = Fit(kind, Shops.TwoTastes(1));
+        var model = Fit(kind, SampleShops.TwoTastes(1));
         var (together, alone) = (new float[4 * 2], new float[2]);
         int[] items = [4, 5, 13, 6];
 
-        model.ContributionsOfMany(Shops.History(3, 12), items, together);
+        model.BatchContributions(SampleShops.History(3, 12), items, together);
 
         for (var at = 0; at < items.Length; at++)
         {
-            model.Contributions(Shops.History(3, 12), items[at], alone);
+            model.Contributions(SampleShops.History(3, 12), items[at], alone);
             Assert.All(
                 alone.Zip(together[(2 * at)..((2 * at) + 2)]),
                 pair => Assert.Equal(pair.First, pair.Second, 1e-4));
@@ -73,13 +73,13 @@ public sealed class RecommenderConformanceTests
     [MemberData(nameof(Kinds))]
     public void Explaining_a_list_costs_little_more_than_explaining_one_item(string kind)
     {
-        var model = Fit(kind, Shops.TwoTastes(1));
+        var model = Fit(kind, SampleShops.TwoTastes(1));
         long BytesFor(int[] items)
         {
             var parts = new float[items.Length * 2];
-            model.ContributionsOfMany(Shops.History(3, 12), items, parts);
+            model.BatchContributions(SampleShops.History(3, 12), items, parts);
             var before = GC.GetAllocatedBytesForCurrentThread();
-            model.ContributionsOfMany(Shops.History(3, 12), items, parts);
+            model.BatchContributions(SampleShops.History(3, 12), items, parts);
             return GC.GetAllocatedBytesForCurrentThread() - before;
         }
 
@@ -90,30 +90,30 @@ public sealed class RecommenderConformanceTests
     [MemberData(nameof(Kinds))]
     public void The_same_data_and_seed_give_the_same_bytes_with_any_number_of_threads(string kind)
     {
-        var data = Shops.TwoTastes(2);
+        var data = SampleShops.TwoTastes(2);
 
         Assert.Equal(Bytes(Fit(kind, data, threads: 1)), Bytes(Fit(kind, data, threads: 4)));
     }
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void What_is_written_reads_back_to_the_same_answers(string kind)
+    public void A_model_gives_the_same_results_after_a_round_trip(string kind)
     {
-        var model = Fit(kind, Shops.TwoTastes(3));
+        var model = Fit(kind, SampleShops.TwoTastes(3));
 
         var back = RecommenderFormat.Read(new MemoryStream(Bytes(model)));
 
         Assert.Equal(kind, back.Kind);
         Assert.Equal(model.ItemIds, back.ItemIds);
-        Assert.Equal(model.Recommend(Shops.History(4, 14), 20, []), back.Recommend(Shops.History(4, 14), 20, []));
+        Assert.Equal(model.Recommend(SampleShops.History(4, 14), 20, []), back.Recommend(SampleShops.History(4, 14), 20, []));
         Assert.Equal(model.SimilarItems(4, 20), back.SimilarItems(4, 20));
     }
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void An_artefact_that_is_cut_short_or_not_one_is_refused(string kind)
+    public void A_truncated_or_foreign_artefact_is_rejected(string kind)
     {
-        var bytes = Bytes(Fit(kind, Shops.TwoTastes(3)));
+        var bytes = Bytes(Fit(kind, SampleShops.TwoTastes(3)));
 
         Assert.Throws<InvalidDataException>(() => RecommenderFormat.Read(new MemoryStream(bytes[..^1])));
         Assert.Throws<InvalidDataException>(() => RecommenderFormat.Read(new MemoryStream(bytes[..10])));
@@ -125,7 +125,7 @@ public sealed class RecommenderConformanceTests
     [MemberData(nameof(Kinds))]
     public void Similar_items_never_hold_the_item_and_are_sorted(string kind)
     {
-        var similar = Fit(kind, Shops.TwoTastes(4)).SimilarItems(6, 7);
+        var similar = Fit(kind, SampleShops.TwoTastes(4)).SimilarItems(6, 7);
 
         Assert.NotEmpty(similar);
         Assert.DoesNotContain(similar, other => other.Item == 6);
@@ -134,15 +134,15 @@ public sealed class RecommenderConformanceTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void No_interactions_and_no_items_are_survived(string kind)
+    public void No_interactions_and_no_items_are_handled(string kind)
     {
-        var empty = Fit(kind, Shops.Of(0));
-        var silent = Fit(kind, Shops.Of(3, [], []));
+        var empty = Fit(kind, SampleShops.From(0));
+        var silent = Fit(kind, SampleShops.From(3, [], []));
 
-        Assert.Empty(empty.Recommend(Shops.History(), 5, []));
-        Assert.Empty(silent.Recommend(Shops.History(), 5, []));
+        Assert.Empty(empty.Recommend(SampleShops.History(), 5, []));
+        Assert.Empty(silent.Recommend(SampleShops.History(), 5, []));
         Assert.Empty(silent.SimilarItems(1, 5));
-        Assert.All(silent.Recommend(Shops.History(1), 5, []), item => Assert.Equal(0, item.Score));
+        Assert.All(silent.Recommend(SampleShops.History(1), 5, []), item => Assert.Equal(0, item.Score));
     }
 
     [Theory]
@@ -160,9 +160,9 @@ public sealed class RecommenderConformanceTests
     [InlineData("behaviours")]
     public void A_personal_model_stays_within_the_taste_of_a_new_visitor_and_names_a_reason(string kind)
     {
-        var model = Fit(kind, Shops.TwoTastes(5));
+        var model = Fit(kind, SampleShops.TwoTastes(5));
 
-        var list = model.Recommend(Shops.History(12, 15), 8, exclude: [12, 15]);
+        var list = model.Recommend(SampleShops.History(12, 15), 8, exclude: [12, 15]);
 
         Assert.All(list, item => Assert.InRange(item.Item, 10, 19));
         Assert.All(list, item => Assert.Contains(item.Because, new[] { 12, 15 }));
@@ -182,27 +182,27 @@ public sealed class RecommenderConformanceTests
     [InlineData("spectral")]
     [InlineData("blend")]
     [InlineData("behaviours")]
-    public void An_unknown_item_in_a_history_is_refused(string kind)
+    public void An_unknown_item_in_a_history_is_rejected(string kind)
     {
-        var model = Fit(kind, Shops.TwoTastes(5));
+        var model = Fit(kind, SampleShops.TwoTastes(5));
 
-        Assert.Throws<ArgumentOutOfRangeException>(() => model.Recommend(Shops.History(20), 1, []));
-        Assert.Throws<ArgumentOutOfRangeException>(() => model.Recommend(Shops.History(-1), 1, []));
+        Assert.Throws<ArgumentOutOfRangeException>(() => model.Recommend(SampleShops.History(20), 1, []));
+        Assert.Throws<ArgumentOutOfRangeException>(() => model.Recommend(SampleShops.History(-1), 1, []));
     }
 
     private static IRecommender Fit(string kind, Interactions data, int threads = 2)
     {
-        var ids = Shops.Ids(data.ItemCount);
+        var ids = SampleShops.Ids(data.ItemCount);
         return kind switch
         {
             "popularity" => Popularity.Fit(data, ids),
             "item-knn" => ItemNeighbours.Fit(data, ids, new ItemNeighboursOptions { Threads = threads }),
-            "session-knn" => SessionNeighbours.Fit(Shops.Sessions(data), ids, new SessionNeighboursOptions
+            "session-knn" => SessionNeighbours.Fit(SampleShops.Sessions(data), ids, new SessionNeighboursOptions
             {
                 HistoryDecay = float.PositiveInfinity,
                 SpreadDecay = float.PositiveInfinity,
             }),
-            "sequential-rules" => SequentialRules.Fit(Shops.Sessions(data), ids, new SequentialRulesOptions
+            "sequential-rules" => SequentialRules.Fit(SampleShops.Sessions(data), ids, new SequentialRulesOptions
             {
                 Backward = 1,
                 HistoryDecay = float.PositiveInfinity,

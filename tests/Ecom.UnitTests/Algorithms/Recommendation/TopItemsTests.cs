@@ -28,7 +28,7 @@ public sealed class TopItemsTests
     [InlineData(40, 1)]
     [InlineData(1_000_000, 1)]
     [InlineData(1_000_000, 50)]
-    public void Many_out_of_very_many_are_those_of_a_full_sort(int values, int onePositiveIn)
+    public void A_large_selection_from_a_very_large_list_matches_a_full_sort(int values, int onePositiveIn)
     {
         var random = new Random(values);
         var scores = Enumerable.Range(0, 10_000)
@@ -58,5 +58,5 @@ public sealed class TopItemsTests
         Assert.Single(TopItems.Select([1f, 2f], 5, floor: 0, exclude: [-1, 1, 77]));
 
     [Fact]
-    public void None_of_none() => Assert.Empty(TopItems.Select([1f], 0, floor: 0, exclude: []));
+    public void A_count_of_zero_selects_nothing() => Assert.Empty(TopItems.Select([1f], 0, floor: 0, exclude: []));
 }

@@ -84,7 +84,7 @@ public sealed class SegmentModelTests
     }
 
     [Fact]
-    public void A_name_is_true_of_every_customer_whom_it_is_given() =>
+    public void A_segment_name_is_true_of_every_customer_in_the_segment() =>
         Gen.Select(Gen.Int[0, 400], Gen.Int[1, 60], Gen.Int[0, 9_000], Gen.Int[0, 400]).List[1, 60]
             .Sample(values =>
             {
@@ -128,7 +128,7 @@ public sealed class SegmentModelTests
     }
 
     [Fact]
-    public void The_same_rows_give_the_same_model_and_it_reads_back()
+    public void The_same_rows_give_the_same_model_and_it_round_trips()
     {
         var model = SegmentModel.Train(Planted(), new SegmentModelOptions());
 
@@ -143,11 +143,11 @@ public sealed class SegmentModelTests
     [InlineData("null")]
     [InlineData("{}")]
     [InlineData("""{"Scaling":{"Means":[1],"Deviations":[1,1,1]},"Segments":[],"Choices":[]}""")]
-    public void What_is_no_model_is_refused(string json) => Assert.Throws<InvalidDataException>(
+    public void An_invalid_model_file_is_rejected(string json) => Assert.Throws<InvalidDataException>(
         () => SegmentModel.Read(new MemoryStream(Encoding.UTF8.GetBytes(json))));
 
     [Fact]
-    public void Few_customers_or_none_are_survived()
+    public void Few_customers_or_none_are_handled()
     {
         var one = SegmentModel.Train([new RfmValues(0, 1, 1, 1)], new SegmentModelOptions());
         var none = SegmentModel.Train([], new SegmentModelOptions());
@@ -159,10 +159,10 @@ public sealed class SegmentModelTests
     }
 
     [Fact]
-    public void Names_are_never_given_twice() =>
+    public void Segment_names_are_unique() =>
         Gen.Double[-3, 3].Array[3].List[0, 10].Sample(centres =>
         {
-            var names = SegmentNames.For(centres);
+            var names = SegmentNames.Assign(centres);
             Assert.Equal(centres.Count, names.Distinct().Count());
         });
 

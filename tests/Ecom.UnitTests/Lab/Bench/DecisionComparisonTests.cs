@@ -5,7 +5,7 @@ namespace Ecom.UnitTests.Lab.Bench;
 public sealed class DecisionComparisonTests
 {
     [Fact]
-    public void What_both_decided_is_compared_and_what_says_that_it_was_degraded_is_counted()
+    public void Decisions_of_both_runs_are_compared_and_degraded_ones_are_counted()
     {
         StoredDecision[] clean = [Decided("p-1", "Allow"), Decided("p-2", "Allow"), Decided("p-3", "Review"),
             Decided("p-5", "Block")];
@@ -18,7 +18,7 @@ public sealed class DecisionComparisonTests
             Decided($"{Probes.Prefix}p-5", "Review"),
         ];
 
-        var compared = DecisionComparison.Of(broken, clean);
+        var compared = DecisionComparison.Create(broken, clean);
 
         Assert.Equal((3, 2, 1), (compared.Payments, compared.Changed, compared.Degraded));
         Assert.Equal(
@@ -37,14 +37,14 @@ public sealed class DecisionComparisonTests
     [InlineData(6_951, 6, false, true)]
     [InlineData(6_951, 7, false, false)]
     [InlineData(6_951, 7, true, true)]
-    public void One_in_a_thousand_may_be_decided_otherwise_without_saying_so(
+    public void One_in_a_thousand_decisions_may_differ_without_being_marked_degraded(
         int payments, int changed, bool degraded, bool close)
     {
         var clean = Enumerable.Range(0, payments).Select(number => Decided($"p-{number}", "Allow")).ToList();
         var broken = clean.Select((decision, index) =>
             index < changed ? decision with { Decision = "Block", Degraded = degraded } : decision);
 
-        Assert.Equal(close, DecisionComparison.Of([.. broken], clean).IsClose);
+        Assert.Equal(close, DecisionComparison.Create([.. broken], clean).IsClose);
     }
 
     private static StoredDecision Decided(string payment, string decision, bool degraded = false) => new()

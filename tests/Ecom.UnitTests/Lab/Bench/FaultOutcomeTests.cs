@@ -7,7 +7,7 @@ public sealed class FaultOutcomeTests
     [Fact]
     public void Rounds_give_medians_and_one_failure_is_not_hidden_by_them()
     {
-        var medians = FaultOutcome.MediansOf(
+        var medians = FaultOutcome.GetMedians(
         [
             Outcome("broker", 9), Outcome("redis", 1),
             Outcome("broker", 40) with { Failure = "too slow" }, Outcome("redis", 3),

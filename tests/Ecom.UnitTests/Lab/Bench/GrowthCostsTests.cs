@@ -5,7 +5,7 @@ namespace Ecom.UnitTests.Lab.Bench;
 public sealed class GrowthCostsTests
 {
     [Fact]
-    public void Each_row_is_held_against_the_bar()
+    public void Each_row_is_compared_with_the_limit()
     {
         var results = Costs(read: [new(100, 110)], job: [new(5, 50)]).ToResults();
 
@@ -18,7 +18,7 @@ public sealed class GrowthCostsTests
     }
 
     [Fact]
-    public void A_machine_that_slows_down_is_not_taken_for_growth()
+    public void A_machine_that_slows_down_is_not_mistaken_for_growth()
     {
         Turn[] turns = [new(100, 100), new(100, 100), new(100, 200), new(200, 200), new(200, 200)];
 

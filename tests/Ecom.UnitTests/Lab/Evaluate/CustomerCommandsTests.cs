@@ -20,7 +20,7 @@ public sealed class CustomerCommandsTests : IDisposable
     [InlineData("\uFEFFwhole milk\r\n\r\n\"bread\",\"cream cheese \"\r\nbread, whole milk,,\r\n,,\r\n")]
     [InlineData("whole milk\nbread;cream cheese \nbread;whole milk;")]
     [InlineData("whole milk\nbread\tcream cheese \nbread\twhole milk")]
-    public void Baskets_are_read_as_people_save_them(string text)
+    public void Baskets_are_read_in_common_file_formats(string text)
     {
         var file = BasketFile.Read(Write("baskets.csv", text));
 
@@ -56,7 +56,7 @@ public sealed class CustomerCommandsTests : IDisposable
     [Theory]
     [InlineData("", "no basket")]
     [InlineData("a,b\na,\"b\n", "line 2")]
-    public void What_holds_no_baskets_is_refused(string text, string reason) => Assert.Contains(
+    public void A_file_without_baskets_is_rejected(string text, string reason) => Assert.Contains(
         reason,
         Assert.Throws<SetupException>(() => BasketFile.Read(Write("bad.csv", text))).Message,
         StringComparison.Ordinal);
@@ -89,7 +89,7 @@ public sealed class CustomerCommandsTests : IDisposable
     }
 
     [Fact]
-    public async Task Customers_of_two_kinds_cost_nothing_in_two_clusters()
+    public async Task Customers_of_two_kinds_form_two_clusters_without_error()
     {
         var sales = WriteSales(
             120, number => number < 60 ? [10001] : [10001, 10002, 10003, 10004], customers: 120);

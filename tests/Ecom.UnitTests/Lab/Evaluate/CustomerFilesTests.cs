@@ -23,7 +23,7 @@ public sealed class CustomerFilesTests : IDisposable
     [InlineData("customer date number value\n", "no purchases")]
     [InlineData("1 19970102 1 5\n2 19971399 1 5\n", "line 2")]
     [InlineData("1 19970102 1 NaN\n", "line 1")]
-    public void A_wrong_purchase_is_named(string text, string expected) =>
+    public void An_invalid_purchase_is_reported(string text, string expected) =>
         Assert.Contains(expected, Assert.Throws<SetupException>(() => PurchaseFile.Read(Write(text))).Message);
 
     [Fact]
@@ -47,7 +47,7 @@ public sealed class CustomerFilesTests : IDisposable
     [InlineData("a,b\n1,yes\n2,\n", "b", null, "row 2: 'b' is empty")]
     [InlineData("b\nyes\nno\n", "b", null, "no column is left")]
     [InlineData("a,b\n1,yes\n2,no\n3,no\n4,no\n5,no\n6,no\n7,no\n8,no\n9,no\n0,no\n-,no\n", "b", null, "row 11: 'a'")]
-    public void What_cannot_be_learnt_is_reported(string text, string label, string? positive, string expected)
+    public void Data_that_cannot_be_trained_on_is_reported(string text, string label, string? positive, string expected)
     {
         var choice = new LabelChoice(label, positive, []);
 

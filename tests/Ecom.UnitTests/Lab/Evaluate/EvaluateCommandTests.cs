@@ -96,7 +96,7 @@ public sealed class EvaluateCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task What_is_missing_is_named()
+    public async Task Missing_input_is_reported()
     {
         var gone = Path.Combine(_directory, "gone.txt");
         var missing = await Assert.ThrowsAsync<SetupException>(() => InvokeAsync("--train", gone, "--test", gone));

@@ -19,7 +19,7 @@ public sealed class FileKindTests : IDisposable
     }
 
     [Fact]
-    public void Ratings_are_no_lists_of_items()
+    public void Ratings_are_not_accepted_as_item_lists()
     {
         var lines = Enumerable.Range(0, 60).Select(i => $"{i / 4},{100 + i},{(i % 5) + 1},{965_000_000 + i}\n");
         string[] ratings =
@@ -37,7 +37,7 @@ public sealed class FileKindTests : IDisposable
     }
 
     [Fact]
-    public void Attributes_of_no_item_are_refused()
+    public void Attributes_that_match_no_item_are_rejected()
     {
         var sequences = Write("sequences.txt", "1 4 5 6\n2 4 6\n");
         var attributes = Write("attributes.json", """{"B4":[1,2],"B5":[2]}""");

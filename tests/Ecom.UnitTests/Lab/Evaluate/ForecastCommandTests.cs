@@ -17,7 +17,7 @@ public sealed class ForecastCommandTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public async Task What_sells_three_a_day_is_forecast_without_an_error()
+    public async Task Constant_sales_are_forecast_without_error()
     {
         var lines = new StringBuilder(Header);
         for (var day = 0; day < 120; day++)
@@ -40,14 +40,14 @@ public sealed class ForecastCommandTests : IDisposable
     [Fact]
     public async Task A_file_cannot_be_scaled()
     {
-        var refused = await Assert.ThrowsAsync<SetupException>(
+        var rejected = await Assert.ThrowsAsync<SetupException>(
             () => EvaluateAsync("--sales", Write("sales.csv", Header), "--scale", "2"));
 
-        Assert.StartsWith("--scale is for the simulated shop", refused.Message, StringComparison.Ordinal);
+        Assert.StartsWith("--scale is for the simulated shop", rejected.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task The_error_of_a_competition_is_that_of_its_definition()
+    public async Task The_competition_error_matches_its_definition()
     {
         // Forecasts 10, 20 for the actual 12, 22, scaled by the in-sample seasonal error of 1.
         var train = Write("train.csv", "unique_id,t,y\na,1,8\na,2,18\na,3,9\na,4,19\na,5,10\na,6,20\n");
@@ -77,7 +77,7 @@ public sealed class ForecastCommandTests : IDisposable
     [InlineData("", "the file is empty")]
     [InlineData("id,when,what\na,1,5\n", "unique_id, t, y")]
     [InlineData("unique_id,t,y\nb,1,5\n", "has no series a")]
-    public async Task A_wrong_series_is_named_with_its_line(string train, string problem)
+    public async Task An_invalid_series_is_reported_with_its_line(string train, string problem)
     {
         var test = Write("test.csv", "unique_id,t,y\na,3,5\n");
 
@@ -88,7 +88,7 @@ public sealed class ForecastCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Files_that_do_not_belong_together_and_short_histories_are_refused()
+    public async Task Files_that_do_not_belong_together_and_short_histories_are_rejected()
     {
         var series = Write("all.csv", "unique_id,t,y\na,1,5\n");
         var sales = Write("sales.csv", Header + "1,10001,tea,3,2026-01-01,2.5,17850,UK\n");

@@ -32,7 +32,7 @@ public sealed class ForecastMethodsTests : IDisposable
     [InlineData(1, "theta,croston", "'croston' is not a method for these series. They are: seasonal-naive, theta,")]
     [InlineData(5, "ets", "'ets' is not a method for these series. They are: always zero, croston,")]
     [InlineData(1, ",", "'' is not a method")]
-    public async Task An_unknown_method_is_refused_with_the_known_ones(int sellsEvery, string methods, string problem)
+    public async Task An_unknown_method_is_rejected_with_the_known_ones(int sellsEvery, string methods, string problem)
     {
         var failure = await Assert.ThrowsAsync<SetupException>(
             () => EvaluateAsync("--series", Write(sellsEvery), "--methods", methods));

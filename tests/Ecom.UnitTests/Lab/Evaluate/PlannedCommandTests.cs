@@ -14,7 +14,7 @@ public sealed class PlannedCommandTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public async Task Whoever_knows_the_coming_deals_needs_less_stock_for_the_same_service()
+    public async Task Knowing_future_deals_needs_less_stock_for_the_same_service_level()
     {
         var rows = await EvaluateAsync("inventory", WriteSales(weeks: 110), "price,deal", "--horizon", "20");
 
@@ -34,7 +34,7 @@ public sealed class PlannedCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task A_year_must_be_known_before_stock_is_played() =>
+    public async Task The_stock_simulation_needs_a_year_of_history() =>
         Assert.Contains(
             "no series has 52 periods before the last 20",
             (await Assert.ThrowsAsync<SetupException>(

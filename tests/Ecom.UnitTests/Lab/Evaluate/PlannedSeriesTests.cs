@@ -5,7 +5,7 @@ namespace Ecom.UnitTests.Lab.Evaluate;
 public sealed class PlannedSeriesTests
 {
     [Fact]
-    public void Known_prices_are_worth_more_than_the_past()
+    public void Known_prices_forecast_better_than_history_alone()
     {
         var path = Path.GetTempFileName();
         try

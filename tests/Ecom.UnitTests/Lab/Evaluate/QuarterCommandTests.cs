@@ -14,7 +14,7 @@ public sealed class QuarterCommandTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public async Task What_sells_three_a_day_never_runs_out()
+    public async Task Constant_sales_never_cause_a_stockout()
     {
         var sales = WriteSales(days: 200, _ => 3);
 
@@ -29,7 +29,7 @@ public sealed class QuarterCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Demand_that_grows_tenfold_overnight_is_lost_until_it_was_seen()
+    public async Task Demand_that_grows_tenfold_overnight_is_lost_until_it_is_observed()
     {
         var sales = WriteSales(days: 200, day => day < 150 ? 3 : 30);
 
@@ -40,7 +40,7 @@ public sealed class QuarterCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task A_history_shorter_than_a_quarter_is_refused()
+    public async Task A_history_shorter_than_a_quarter_is_rejected()
     {
         var failure = await Assert.ThrowsAsync<SetupException>(
             () => EvaluateAsync("quarter", "--sales", WriteSales(days: 90, _ => 1)));
@@ -49,7 +49,7 @@ public sealed class QuarterCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task What_is_learnt_of_prices_is_compared_with_the_truth()
+    public async Task Learnt_price_effects_are_compared_with_the_truth()
     {
         var rows = await EvaluateAsync("prices", "--seed", "2");
 

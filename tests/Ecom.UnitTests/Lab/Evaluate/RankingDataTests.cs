@@ -10,7 +10,7 @@ public sealed class RankingDataTests : IDisposable
     [Fact]
     public void Empty_rows_and_repeated_pairs_change_nothing()
     {
-        var data = RankingData.OfSplit(
+        var data = RankingData.FromSplit(
             Write("train", "u1 a b b", "u2", "", "u3 b c"), Write("valid", "u1 c"), Write("test", "u3 a a"), seed: 1);
 
         Assert.Equal(4, data.Known.Matrix.Count);
@@ -20,10 +20,10 @@ public sealed class RankingDataTests : IDisposable
     }
 
     [Fact]
-    public void Ids_of_a_hundred_characters_and_with_blanks_are_taken_as_they_are()
+    public void Ids_of_a_hundred_characters_and_with_blanks_are_unchanged()
     {
         var id = new string('x', 100);
-        var data = RankingData.OfSplit(
+        var data = RankingData.FromSplit(
             Write("train", $"u 1\t{id}\titem with blanks", "u2\tb\tc"),
             Write("valid", "u 1\tb"),
             Write("test", "u2\td"),
@@ -37,30 +37,30 @@ public sealed class RankingDataTests : IDisposable
     public void An_id_too_long_and_an_empty_file_name_file_and_line()
     {
         var tooLong = Write("train", "u1 a", "u2 " + new string('x', 101));
-        var error = Assert.Throws<SetupException>(() => RankingData.OfSplit(tooLong, null, tooLong, 1));
+        var error = Assert.Throws<SetupException>(() => RankingData.FromSplit(tooLong, null, tooLong, 1));
         Assert.Contains("line 2", error.Message, StringComparison.Ordinal);
 
         var empty = Write("empty", "u1", "");
-        Assert.Throws<SetupException>(() => RankingData.OfSplit(empty, null, empty, 1));
-        Assert.Throws<SetupException>(() => RankingData.OfSequences(Write("short", "u1 a b")));
+        Assert.Throws<SetupException>(() => RankingData.FromSplit(empty, null, empty, 1));
+        Assert.Throws<SetupException>(() => RankingData.FromSequences(Write("short", "u1 a b")));
     }
 
     [Fact]
     public void The_last_item_is_the_test_and_the_one_before_the_validation()
     {
-        var data = RankingData.OfSequences(Write("sequences", "u1 a b c d", "u2 d c"));
+        var data = RankingData.FromSequences(Write("sequences", "u1 a b c d", "u2 d c"));
 
         string Id(int item) => data.All.ItemIds[item];
-        Assert.Equal("d", Id(data.Test.ItemsOf(0)[0]));
-        Assert.Equal("c", Id(data.Wanted.ItemsOf(0)[0]));
+        Assert.Equal("d", Id(data.Test.GetItems(0)[0]));
+        Assert.Equal("c", Id(data.Validation.GetItems(0)[0]));
         Assert.Equal(["a", "b", "c"], data.All.Histories.Of(0).Items.ToArray().Select(Id));
-        Assert.Empty(data.Test.ItemsOf(1).ToArray());
+        Assert.Empty(data.Test.GetItems(1).ToArray());
     }
 
     [Fact]
-    public void One_user_with_one_item_a_part_is_evaluated()
+    public void One_user_with_one_item_per_split_is_evaluated()
     {
-        var data = RankingData.OfSplit(Write("train", "u a"), Write("valid", "u b"), Write("test", "u c"), 1);
+        var data = RankingData.FromSplit(Write("train", "u a"), Write("valid", "u b"), Write("test", "u c"), 1);
 
         var rows = new RankingRun(data, new TuningOptions { Threads = 1 }, _ => { }, default).Run();
 
@@ -91,7 +91,7 @@ public sealed class RankingDataTests : IDisposable
 
         double Value(RankingData part)
         {
-            var tuned = RecommenderTuning.Tune(part.Known, part.Wanted, part.ExcludedWhileTuning, options);
+            var tuned = RecommenderTuning.Tune(part.Known, part.Validation, part.ExcludedWhileTuning, options);
             return new HeldOut(part.All, part.Test, part.ExcludedInTest, 60, seed: 1)
                 .Ndcg(tuned.Fit(part.All, threads: 1, seed: 1), threads: 1);
         }
@@ -109,10 +109,10 @@ public sealed class RankingDataTests : IDisposable
 
         // Five items: purchases 0 to 4, views 5 to 9, favourites 10 to 14.
         Assert.Equal(["buy", "view", "fav"], known.Known.Kinds);
-        Assert.Equal([0, 1, 2, 5, 6, 7, 8, 10], known.Known.Matrix.ItemsOf(0).ToArray());
-        Assert.Equal([0, 1, 2, 3, 5, 6, 7, 8, 10], known.All.Matrix.ItemsOf(0).ToArray());
-        Assert.Equal([0, 1, 2], known.ExcludedWhileTuning!.ItemsOf(0).ToArray());
-        Assert.Equal([0, 1, 2], data.BuysOnly.Known.Matrix.ItemsOf(0).ToArray());
+        Assert.Equal([0, 1, 2, 5, 6, 7, 8, 10], known.Known.Matrix.GetItems(0).ToArray());
+        Assert.Equal([0, 1, 2, 3, 5, 6, 7, 8, 10], known.All.Matrix.GetItems(0).ToArray());
+        Assert.Equal([0, 1, 2], known.ExcludedWhileTuning!.GetItems(0).ToArray());
+        Assert.Equal([0, 1, 2], data.BuysOnly.Known.Matrix.GetItems(0).ToArray());
     }
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);

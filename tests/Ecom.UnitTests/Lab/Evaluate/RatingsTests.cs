@@ -44,11 +44,11 @@ public sealed class RatingsTests
     [InlineData("a b 4\na b\n", "line 2")]
     [InlineData("a b good\n", "line 1")]
     [InlineData("", "no ratings")]
-    public void Bad_lines_are_refused_with_their_number(string text, string expected)
+    public void Bad_lines_are_rejected_with_their_number(string text, string expected)
     {
-        var refused = Assert.Throws<SetupException>(() => Read(Encoding.UTF8.GetBytes(text)));
+        var rejected = Assert.Throws<SetupException>(() => Read(Encoding.UTF8.GetBytes(text)));
 
-        Assert.Contains(expected, refused.Message, StringComparison.Ordinal);
+        Assert.Contains(expected, rejected.Message, StringComparison.Ordinal);
     }
 
     [Fact]

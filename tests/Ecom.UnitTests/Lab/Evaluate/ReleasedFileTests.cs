@@ -11,7 +11,7 @@ public sealed class ReleasedFileTests : IDisposable
     private const string Header = "TX_DATETIME,CUSTOMER_ID,TERMINAL_ID,TX_AMOUNT,TX_FRAUD\n";
 
     private readonly ShopFiles _files = new();
-    private readonly List<string> _said = [];
+    private readonly List<string> _messages = [];
 
     public void Dispose() => _files.Dispose();
 
@@ -19,10 +19,10 @@ public sealed class ReleasedFileTests : IDisposable
     [InlineData("anna; lamp; 1.250\nben; lamp; 4\n")]
     [InlineData("anna;lamp;1.250\nben;lamp;4\n")]
     [InlineData("anna,lamp,1.250\nben,lamp,4\n")]
-    public void Nobody_rates_in_thousands(string text)
+    public void Ratings_never_have_a_thousands_separator(string text)
     {
-        Assert.Equal([1.25f, 4], RatingsFile.Read(Write(text), _said.Add).Values);
-        Assert.Contains("1.250 may be thousands", Assert.Single(_said), StringComparison.Ordinal);
+        Assert.Equal([1.25f, 4], RatingsFile.Read(Write(text), _messages.Add).Values);
+        Assert.Contains("1.250 may be thousands", Assert.Single(_messages), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -34,22 +34,22 @@ public sealed class ReleasedFileTests : IDisposable
     [InlineData("\"Lee, A\",7,3.5\n\"Lee, B\",7,4\n")]
     [InlineData("1;7;3,5;0,25\n2;7;4,0;0,75\n")]
     [InlineData("{\"user\":1,\"item\":7,\"rating\":3.5}\n{\"user\":2,\"item\":7,\"rating\":4}\n")]
-    public void What_ids_and_further_columns_hold_does_not_change_ratings(string text)
+    public void Ids_and_extra_columns_do_not_change_ratings(string text)
     {
-        var file = RatingsFile.Read(Write(text), _said.Add);
+        var file = RatingsFile.Read(Write(text), _messages.Add);
 
         Assert.Equal([3.5f, 4], file.Values);
-        Assert.Equal((2, 1, 0), (file.UserCount, file.ItemCount, _said.Count));
+        Assert.Equal((2, 1, 0), (file.UserCount, file.ItemCount, _messages.Count));
     }
 
     [Fact]
-    public void Payments_between_commas_have_a_decimal_point_and_the_month_first()
+    public void Comma_separated_payments_have_a_decimal_point_and_the_month_first()
     {
-        var file = TransactionFile.Read(Write(Header + "04/01/2018 10:00,c,t,57.160,0\n"), _said.Add);
+        var file = TransactionFile.Read(Write(Header + "04/01/2018 10:00,c,t,57.160,0\n"), _messages.Add);
 
         Assert.Equal((5_716, Milliseconds(hour: 10)), (file.Amounts[0], file.AtMs[0]));
         Assert.Collection(
-            _said,
+            _messages,
             line => Assert.Contains("57.160 may be thousands", line, StringComparison.Ordinal),
             line => Assert.Contains("the month is taken to come first", line, StringComparison.Ordinal));
     }
@@ -65,7 +65,7 @@ public sealed class ReleasedFileTests : IDisposable
     [InlineData(';', "04/01/2018;c;t;5;0", "may begin with day or month")]
     [InlineData(',', "13/04/2018,c,t,5,0\n04/13/2018,c,t,5,0", "some dates begin with the day")]
     [InlineData(',', "10:15,c,t,5,0", "a time is")]
-    public void Nothing_else_is_assumed_of_payments(char separator, string rows, string expected) => Assert.Contains(
+    public void No_other_payment_format_is_assumed(char separator, string rows, string expected) => Assert.Contains(
         expected,
         Assert.Throws<SetupException>(() => TransactionFile.Read(Write(Header.Replace(',', separator) + rows))).Message,
         StringComparison.Ordinal);

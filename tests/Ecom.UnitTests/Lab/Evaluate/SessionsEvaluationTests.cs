@@ -27,16 +27,16 @@ public sealed class SessionsEvaluationTests
     }
 
     [Fact]
-    public void A_session_of_one_item_is_refused_with_its_line()
+    public void A_session_of_one_item_is_rejected_with_its_line()
     {
         var path = Path.GetTempFileName();
         try
         {
             File.WriteAllText(path, "a b\nc\n");
 
-            var refused = Assert.Throws<SetupException>(() => SessionFile.Read(path, new(), grow: true));
+            var rejected = Assert.Throws<SetupException>(() => SessionFile.Read(path, new(), grow: true));
 
-            Assert.Contains("line 2", refused.Message, StringComparison.Ordinal);
+            Assert.Contains("line 2", rejected.Message, StringComparison.Ordinal);
         }
         finally
         {

@@ -28,11 +28,11 @@ internal static class FraudReplay
             RedirectStandardOutput = true,
         })!;
         await using var stopping = cancellation.Register(process.Kill);
-        var writing = Task.Run(() => Tell(process.StandardInput, lines), cancellation);
-        var answers = new List<string>();
+        var writing = Task.Run(() => WriteLines(process.StandardInput, lines), cancellation);
+        var output = new List<string>();
         while (await process.StandardOutput.ReadLineAsync(cancellation) is { } line)
         {
-            answers.Add(line);
+            output.Add(line);
         }
 
         await process.WaitForExitAsync(cancellation);
@@ -42,10 +42,10 @@ internal static class FraudReplay
         }
 
         await writing;
-        return answers;
+        return output;
     }
 
-    private static void Tell(StreamWriter input, IEnumerable<string> lines)
+    private static void WriteLines(StreamWriter input, IEnumerable<string> lines)
     {
         using (input)
         {

@@ -34,13 +34,13 @@ internal sealed record SituationFigures
     /// <param name="situation">The simulated situation.</param>
     /// <param name="variations">The payments of each variation.</param>
     /// <param name="decisions">Allow, Review or Block by payment.</param>
-    public static SituationFigures Of(
+    public static SituationFigures Create(
         Situation situation,
         IEnumerable<IReadOnlyList<StagedPayment>> variations,
         IReadOnlyDictionary<string, string> decisions)
     {
-        StagedPayment[][] judged = [.. variations.Select(all => all.Where(payment => payment.IsJudged).ToArray())];
-        var made = judged.SelectMany(payments => payments).Select(payment => decisions[payment.PaymentId]).ToArray();
+        StagedPayment[][] scored = [.. variations.Select(all => all.Where(payment => payment.IsEvaluated).ToArray())];
+        var made = scored.SelectMany(payments => payments).Select(payment => decisions[payment.PaymentId]).ToArray();
         var figures = new SituationFigures
         {
             Situation = situation.Name,
@@ -54,13 +54,13 @@ internal sealed record SituationFigures
             return figures;
         }
 
-        var passed = judged.Select(payments => payments.TakeWhile(p => decisions[p.PaymentId] == "Allow").ToArray())
+        var passed = scored.Select(payments => payments.TakeWhile(p => decisions[p.PaymentId] == "Allow").ToArray())
             .ToArray();
-        var caught = passed.Zip(judged).Where(pair => pair.First.Length < pair.Second.Length)
+        var caught = passed.Zip(scored).Where(pair => pair.First.Length < pair.Second.Length)
             .Select(pair => pair.First.Length + 1).Order().ToArray();
         return figures with
         {
-            Missed = 1 - (caught.Length / (double)judged.Length),
+            Missed = 1 - (caught.Length / (double)scored.Length),
             CaughtAt = caught.Length == 0 ? null : caught[caught.Length / 2],
             Lost = passed.Average(payments => payments.Where(p => p.Succeeds).Sum(p => (double)p.Amount)),
         };

@@ -14,21 +14,21 @@ internal static class SituationMessages
     private static readonly TimeSpan _confirmation = TimeSpan.FromSeconds(5);
 
     /// <summary>Contract messages in the order of time: checkouts, payments, orders, disputes.</summary>
-    public static IEnumerable<object> Of(IEnumerable<StagedPayment> payments) =>
-        payments.SelectMany(MessagesOf).OrderBy(timed => timed.At).Select(timed => timed.Message);
+    public static IEnumerable<object> Create(IEnumerable<StagedPayment> payments) =>
+        payments.SelectMany(ToMessages).OrderBy(timed => timed.At).Select(timed => timed.Message);
 
-    private static IEnumerable<(DateTimeOffset At, object Message)> MessagesOf(StagedPayment payment)
+    private static IEnumerable<(DateTimeOffset At, object Message)> ToMessages(StagedPayment payment)
     {
         var shopper = payment.Shopper;
         if (shopper.CustomerId is not null)
         {
-            yield return (payment.At - _checkout, CheckoutOf(payment, payment.At - _checkout));
+            yield return (payment.At - _checkout, ToCheckout(payment, payment.At - _checkout));
         }
 
-        yield return (payment.At, PaymentOf(payment));
+        yield return (payment.At, ToPayment(payment));
         if (payment.Succeeds && shopper.CustomerId is not null)
         {
-            yield return (payment.At + _confirmation, OrderOf(payment, payment.At + _confirmation));
+            yield return (payment.At + _confirmation, ToOrder(payment, payment.At + _confirmation));
         }
 
         if (payment.RefundedAt is { } refunded)
@@ -40,7 +40,7 @@ internal static class SituationMessages
                 OrderId = $"o-{payment.PaymentId}",
                 CustomerId = shopper.CustomerId,
                 Lines = [],
-                Total = MoneyOf(payment.Amount),
+                Total = ToMoney(payment.Amount),
                 RefundedAt = refunded,
                 ReceivedAt = refunded,
                 PartitionKey = shopper.CustomerId ?? payment.PaymentId,
@@ -62,13 +62,13 @@ internal static class SituationMessages
     }
 
     // Payments that are not evaluated are sent as backfill.
-    private static PaymentAttempted PaymentOf(StagedPayment payment) => new()
+    private static PaymentAttempted ToPayment(StagedPayment payment) => new()
     {
         EventId = Guid.NewGuid(),
         PaymentId = payment.PaymentId,
         OrderId = $"o-{payment.PaymentId}",
         CustomerId = payment.Shopper.CustomerId,
-        Amount = MoneyOf(payment.Amount),
+        Amount = ToMoney(payment.Amount),
         CardHash = payment.Shopper.Card,
         CardScheme = "visa",
         CardCountry = payment.Shopper.CardCountry,
@@ -79,14 +79,14 @@ internal static class SituationMessages
         BillingAddressHash = payment.Shopper.BillingAddress,
         ShippingAddressHash = payment.Shopper.ShippingAddress,
         Succeeded = payment.Succeeds,
-        Source = SourceOf(payment.Shopper),
+        Source = ToSource(payment.Shopper),
         AttemptedAt = payment.At,
         ReceivedAt = payment.At,
-        Backfill = !payment.IsJudged,
+        Backfill = !payment.IsEvaluated,
         PartitionKey = payment.Shopper.CustomerId ?? payment.PaymentId,
     };
 
-    private static InteractionsRecorded CheckoutOf(StagedPayment payment, DateTimeOffset at) => new()
+    private static InteractionsRecorded ToCheckout(StagedPayment payment, DateTimeOffset at) => new()
     {
         Interactions =
         [
@@ -95,7 +95,7 @@ internal static class SituationMessages
                 EventId = Guid.NewGuid(),
                 Kind = InteractionKind.CheckoutStarted,
                 CustomerId = payment.Shopper.CustomerId,
-                Source = SourceOf(payment.Shopper),
+                Source = ToSource(payment.Shopper),
                 OccurredAt = at,
                 ReceivedAt = at,
                 PartitionKey = payment.Shopper.CustomerId!,
@@ -103,21 +103,21 @@ internal static class SituationMessages
         ],
     };
 
-    private static OrderPlaced OrderOf(StagedPayment payment, DateTimeOffset at) => new()
+    private static OrderPlaced ToOrder(StagedPayment payment, DateTimeOffset at) => new()
     {
         EventId = Guid.NewGuid(),
         OrderId = $"o-{payment.PaymentId}",
         CustomerId = payment.Shopper.CustomerId,
         Lines = [],
-        Total = MoneyOf(payment.Amount),
+        Total = ToMoney(payment.Amount),
         Country = payment.Shopper.ShippingCountry,
-        Source = SourceOf(payment.Shopper),
+        Source = ToSource(payment.Shopper),
         PlacedAt = at,
         ReceivedAt = at,
         PartitionKey = payment.Shopper.CustomerId!,
     };
 
-    private static Source SourceOf(Shopper shopper) => new()
+    private static Source ToSource(Shopper shopper) => new()
     {
         DeviceId = shopper.DeviceId,
         IpHash = shopper.Ip,
@@ -125,6 +125,6 @@ internal static class SituationMessages
         IpCountry = shopper.IpCountry,
     };
 
-    private static Money MoneyOf(long amount) =>
+    private static Money ToMoney(long amount) =>
         new() { Amount = amount, Currency = Currency, BaseAmount = amount, BaseCurrency = Currency };
 }

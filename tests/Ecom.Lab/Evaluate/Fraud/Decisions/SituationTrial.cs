@@ -20,20 +20,20 @@ internal sealed class SituationTrial(int seed, int variations)
     /// each variation.
     /// </summary>
     public IEnumerable<string> Lines() =>
-        _played.SelectMany(one => one.Variations).Prepend(Situation.ShopBefore(seed))
-            .SelectMany(payments => SituationMessages.Of(payments).Select(LineOf).Append(string.Empty));
+        _played.SelectMany(one => one.Variations).Prepend(Situation.CreateHistory(seed))
+            .SelectMany(payments => SituationMessages.Create(payments).Select(ToLine).Append(string.Empty));
 
     /// <summary>Returns one row per situation.</summary>
-    /// <param name="answers">One output line per evaluated payment.</param>
-    public IReadOnlyList<SituationFigures> Read(IEnumerable<string> answers)
+    /// <param name="lines">One output line per evaluated payment.</param>
+    public IReadOnlyList<SituationFigures> Read(IEnumerable<string> lines)
     {
-        var decisions = answers.Select(answer => JsonElement.Parse(answer)).ToDictionary(
+        var decisions = lines.Select(line => JsonElement.Parse(line)).ToDictionary(
             decided => decided.GetProperty("paymentId").GetString()!,
             decided => decided.GetProperty("decision").GetString()!);
-        return [.. _played.Select(one => SituationFigures.Of(one.Situation, one.Variations, decisions))];
+        return [.. _played.Select(one => SituationFigures.Create(one.Situation, one.Variations, decisions))];
     }
 
-    private static string LineOf(object message) => JsonSerializer.Serialize(
+    private static string ToLine(object message) => JsonSerializer.Serialize(
         new { messageId = Guid.NewGuid(), type = message.GetType().FullName, body = message },
         JsonSerializerOptions.Web);
 }

@@ -5,35 +5,35 @@ namespace Ecom.UnitTests.Lab.Evaluate.Fraud;
 
 public sealed class FraudEvaluationTests
 {
-    private static readonly TransactionFile _file = GivenPayments.Made();
+    private static readonly TransactionFile _file = GivenPayments.Generate();
     private static readonly FraudOptions _options = new() { Transactions = "given", Threads = 2, Seed = 1 };
     private static readonly PaymentMatrix _matrix = Replay(_file);
-    private static readonly int _firstDay = _file.DayOf(0) + 72;
+    private static readonly int _firstDay = _file.GetDay(0) + 72;
 
     [Fact]
     public void The_default_ranks_better_than_the_baseline_and_is_calibrated_where_a_constant_is_not()
     {
-        var file = GivenPayments.Made(paymentsADay: 500);
+        var file = GivenPayments.Generate(paymentsPerDay: 500);
         var matrix = Replay(file);
         var training = new FraudTraining(file, matrix, _options, CancellationToken.None);
         var week = new FraudWeek(file, _firstDay);
         var model = training.Calibrated(week);
         var scores = Array.ConvertAll(week.Test, at => model.Score(matrix.Row(at)));
-        var judged = week.Judge.Probabilities(scores);
-        var constant = week.Judge.Probabilities(
+        var judged = week.Evaluator.Probabilities(scores);
+        var constant = week.Evaluator.Probabilities(
             Array.ConvertAll(week.Test, _ => training.BaseRate(week)), scores);
 
         Assert.InRange(judged["ap"], 0.7, 1);
         Assert.True(judged["logLoss"] < constant["logLoss"]);
-        Assert.True(judged[FraudJudge.TopError] < 0.3 * constant[FraudJudge.TopError]);
+        Assert.True(judged[FraudEvaluator.TopError] < 0.3 * constant[FraudEvaluator.TopError]);
     }
 
     [Fact]
     public void Rewriting_the_future_changes_no_score_before_it()
     {
         // Labels that had not arrived by tomorrow, and payments from tomorrow on.
-        var known = _file.FirstOf(_firstDay - 6);
-        var tomorrow = _file.FirstOf(_firstDay + 1);
+        var known = _file.FindFirst(_firstDay - 6);
+        var tomorrow = _file.FindFirst(_firstDay + 1);
         var rewritten = _file with
         {
             Frauds = [.. _file.Frauds.Select((fraud, at) => fraud != (at >= known))],
@@ -61,12 +61,12 @@ public sealed class FraudEvaluationTests
 
         Assert.NotEmpty(compromised);
         Assert.All(week.Test, at => Assert.DoesNotContain(_file.Customers[at], compromised));
-        Assert.All(week.Train, at => Assert.InRange(_file.DayOf(at), _firstDay - 14, _firstDay - 8));
-        Assert.All(week.Test, at => Assert.InRange(_file.DayOf(at), _firstDay, _firstDay + 6));
+        Assert.All(week.Train, at => Assert.InRange(_file.GetDay(at), _firstDay - 14, _firstDay - 8));
+        Assert.All(week.Test, at => Assert.InRange(_file.GetDay(at), _firstDay, _firstDay + 6));
     }
 
     [Fact]
-    public void A_file_that_is_too_short_is_refused()
+    public void A_file_that_is_too_short_is_rejected()
     {
         var path = Path.GetTempFileName();
         try

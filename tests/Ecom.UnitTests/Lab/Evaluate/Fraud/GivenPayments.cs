@@ -11,15 +11,15 @@ internal static class GivenPayments
 {
     public const int Days = 84;
 
-    public static TransactionFile Made(int seed = 3, int paymentsADay = 120)
+    public static TransactionFile Generate(int seed = 3, int paymentsPerDay = 120)
     {
         var random = new Random(seed);
         var lines = new StringBuilder("TRANSACTION_ID,TX_DATETIME,CUSTOMER_ID,TERMINAL_ID,TX_AMOUNT,TX_FRAUD\n");
         var begin = new DateTime(2020, 1, 1);
-        for (var at = 0; at < Days * paymentsADay; at++)
+        for (var at = 0; at < Days * paymentsPerDay; at++)
         {
-            var time = begin.AddSeconds((at * 86_400.0 / paymentsADay) + random.Next(300));
-            var (customer, terminal) = (random.Next(paymentsADay / 2), random.Next(40));
+            var time = begin.AddSeconds((at * 86_400.0 / paymentsPerDay) + random.Next(300));
+            var (customer, terminal) = (random.Next(paymentsPerDay / 2), random.Next(40));
             var amount = 10 + (customer % 7) + (random.NextDouble() * 20) + (random.Next(100) == 0 ? 250 : 0);
             var isBad = terminal == (time - begin).Days / 20 % 40;
             lines.Append(CultureInfo.InvariantCulture, $"{at},{time:yyyy-MM-dd HH:mm:ss},{customer},{terminal},")

@@ -7,7 +7,7 @@ namespace Ecom.UnitTests.Lab.Evaluate.Fraud;
 
 public sealed class PaymentMatrixTests
 {
-    private static readonly TransactionFile _file = GivenPayments.Made(paymentsADay: 40);
+    private static readonly TransactionFile _file = GivenPayments.Generate(paymentsPerDay: 40);
     private static readonly PaymentMatrix _matrix = Replay(_file);
 
     [Fact]
@@ -39,7 +39,7 @@ public sealed class PaymentMatrixTests
     public void Rewriting_the_future_of_the_file_changes_no_vector_before_it()
     {
         const int Kept = 1_500;
-        var future = GivenPayments.Made(seed: 4, paymentsADay: 40);
+        var future = GivenPayments.Generate(seed: 4, paymentsPerDay: 40);
         var rewritten = _file with
         {
             Customers = [.. _file.Customers[..Kept], .. future.Customers[Kept..]],
@@ -56,11 +56,11 @@ public sealed class PaymentMatrixTests
     }
 
     [Fact]
-    public void Served_vectors_are_the_replayed_ones_bit_for_bit() =>
+    public void Served_vectors_equal_the_replayed_ones_exactly() =>
         Assert.Equal(0, Differing(message => [message, message]));
 
     [Fact]
-    public void A_lost_message_would_be_seen() =>
+    public void A_lost_message_would_be_detected() =>
         Assert.True(Differing(message => message.Id.GetHashCode() % 100 == 0 ? [] : [message]) > 0);
 
     // As the services do: messages fold into deltas, states are stored and read again for each payment.
@@ -74,10 +74,10 @@ public sealed class PaymentMatrixTests
         {
             for (; _file.AtMs[labelled] + (7 * 86_400_000L) <= _file.AtMs[at]; labelled++)
             {
-                Deliver(PaymentMatrix.LabelOf(_file, labelled));
+                Deliver(PaymentMatrix.ToLabel(_file, labelled));
             }
 
-            var payment = PaymentMatrix.PaymentOf(_file, at);
+            var payment = PaymentMatrix.ToPayment(_file, at);
             PaymentRisk.Fill(
                 payment,
                 [Stored(EntityKind.Customer, payment.Customer!), Stored(EntityKind.Terminal, payment.Terminal!)],

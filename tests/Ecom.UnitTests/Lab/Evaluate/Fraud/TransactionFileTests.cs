@@ -15,7 +15,7 @@ public sealed class TransactionFileTests
         Assert.Equal([false, true], file.Frauds);
         Assert.Equal(["t8", "t9"], file.Terminals.Select(terminal => file.TerminalIds[terminal]));
         Assert.Equal(new DateTimeOffset(2018, 4, 2, 0, 0, 31, TimeSpan.Zero).ToUnixTimeMilliseconds(), file.AtMs[1]);
-        Assert.Equal(1, file.FirstOf(file.DayOf(1)));
+        Assert.Equal(1, file.FindFirst(file.GetDay(1)));
     }
 
     [Theory]
@@ -26,6 +26,6 @@ public sealed class TransactionFileTests
     [InlineData(Header + "2018-04-01,c,t,1,2\n", "line 2: fraud is 0 or 1")]
     [InlineData(Header + "2018-04-01,,t,1,0\n", "line 2: an id")]
     [InlineData(Header + "2018-04-01,c,t\n", "line 2: 5 fields")]
-    public void Wrong_input_is_named_by_file_and_line(string text, string reason) =>
+    public void Invalid_input_is_reported_with_file_and_line(string text, string reason) =>
         Assert.Contains(reason, Assert.Throws<SetupException>(() => GivenPayments.Read(text)).Message);
 }

@@ -1,0 +1,85 @@
+using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
+using RabbitMQ.Client;
+using RabbitMQ.Client.Exceptions;
+using StackExchange.Redis;
+
+namespace Ecom.Cli.Backup;
+
+/// <summary>
+/// Deletes stale data from Redis and the broker, so that it does not mix with restored data. Only the platform's own
+/// keys and queues are deleted.
+/// </summary>
+internal static class StaleState
+{
+    private const int KeyBatchSize = 1_000;
+    private static readonly string[] _delays = ["10s", "1m", "10m", "1h"];
+
+    /// <summary>Verifies that both servers are usable before anything is changed.</summary>
+    /// <exception cref="SetupException">A server does not respond or rejects the password.</exception>
+    public static async Task CheckAsync(InfrastructureAddresses servers, CancellationToken cancellation)
+    {
+        try
+        {
+            await using var redis = await ConnectionMultiplexer.ConnectAsync(servers.Redis);
+            await redis.GetDatabase().PingAsync();
+            await using var broker = await ConnectAsync(servers.RabbitMq, cancellation);
+        }
+        catch (BrokerUnreachableException failure) when (BrokerTls.DescribeFailure(failure) is { } reason)
+        {
+            throw new SetupException($"{reason} Check ECOM_RABBITMQ. No data was changed.", failure);
+        }
+        catch (Exception failure) when (failure is RedisException or TimeoutException or BrokerUnreachableException)
+        {
+            var (server, variable) =
+                failure is BrokerUnreachableException ? ("RabbitMQ", "ECOM_RABBITMQ") : ("Redis", "ECOM_REDIS");
+            throw new SetupException(
+                $"{server} does not answer, or refuses the password: check {variable}. No data was changed.", failure);
+        }
+    }
+
+    /// <summary>Deletes the keys and queues. All services must be stopped.</summary>
+    public static async Task DeleteAsync(InfrastructureAddresses servers, CancellationToken cancellation)
+    {
+        await DeleteKeysAsync(servers.Redis, cancellation);
+        await DeleteQueuesAsync(servers.RabbitMq, cancellation);
+    }
+
+    private static Task<IConnection> ConnectAsync(Uri address, CancellationToken cancellation) =>
+        new ConnectionFactory { Uri = address, Ssl = BrokerTls.CreateOptions(address) }.CreateConnectionAsync(cancellation);
+
+    private static async Task DeleteKeysAsync(string configuration, CancellationToken cancellation)
+    {
+        await using var redis = await ConnectionMultiplexer.ConnectAsync(configuration);
+        var database = redis.GetDatabase();
+        foreach (var server in redis.GetServers().Where(server => !server.IsReplica))
+        {
+            foreach (var service in ServiceDefinition.All)
+            {
+                var keys = server.KeysAsync(database.Database, $"{service.Name}:*", KeyBatchSize);
+                await foreach (var batch in keys.Chunk(KeyBatchSize).WithCancellation(cancellation))
+                {
+                    // Delete one by one, because a cluster may keep the keys on different nodes.
+                    await Task.WhenAll(batch.Select(key => database.KeyDeleteAsync(key)));
+                }
+            }
+        }
+    }
+
+    // The services declare their queues again at start-up. Deleting a missing queue is harmless.
+    private static async Task DeleteQueuesAsync(Uri address, CancellationToken cancellation)
+    {
+        var consumed = ServiceDefinition.All.SelectMany(service => Subscribers.GetQueues(service.Name)).ToArray();
+        string[] queues =
+        [
+            .. consumed, .. consumed.Select(queue => $"{queue}_error"),
+            .. ServiceDefinition.All.SelectMany(service => _delays.Select(delay => $"{service.Name}_retry_{delay}")),
+        ];
+        await using var connection = await ConnectAsync(address, cancellation);
+        await using var channel = await connection.CreateChannelAsync(cancellationToken: cancellation);
+        foreach (var queue in queues)
+        {
+            await channel.QueueDeleteAsync(queue, ifUnused: false, ifEmpty: false, cancellationToken: cancellation);
+        }
+    }
+}

@@ -1,0 +1,159 @@
+using Ecom.Contracts.Customers;
+using Ecom.Features;
+using Ecom.Features.Online;
+using Ecom.FeatureStore.Events;
+using Ecom.Messaging;
+using Ecom.Storage.Erasure;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.FeatureStore.Customers;
+
+/// <summary>
+/// Erases a customer's history, sign-ins and online state, and records keyed hashes so that late messages cannot
+/// restore them.
+/// </summary>
+internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures online, ErasedIds erased)
+{
+    private const string AffectedEntities = """
+        select 'Product' as kind, product as id from gone where product is not null
+        union select 'Session', session from gone where session is not null
+        union select 'Device', device from gone where device is not null
+        union select 'Ip', ip from gone where ip is not null
+        union select 'IpNetwork', ip_network from gone where ip_network is not null
+        union select 'Card', card from gone where card is not null
+        """;
+
+    // Entities that a person shares with others are recomputed from the remaining events. Products keep their anonymous
+    // counts.
+    private static readonly EntityKind[] _recomputed =
+    [
+        EntityKind.Session, EntityKind.Device, EntityKind.Ip, EntityKind.IpNetwork, EntityKind.Card, EntityKind.Visitor,
+    ];
+
+    public async Task EraseAsync(InboxEntry entry, CustomerErased message, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await WriterLockStore.AcquireExclusiveAsync(connection, cancellation);
+        if (!await entry.TryRecordAsync(connection, cancellation))
+        {
+            return;
+        }
+
+        var anonymous = message.AnonymousIds.ToArray();
+        await erased.RecordAsync(connection, [message.CustomerId, .. anonymous], cancellation);
+        var affected = (await FindAffectedAsync(connection, message.CustomerId, anonymous, cancellation)).ToHashSet();
+        foreach (var period in message.SharedBrowsers)
+        {
+            affected.UnionWith(await ErasePeriodAsync(connection, period, cancellation));
+        }
+
+        await DeleteAsync(connection, message.CustomerId, anonymous, cancellation);
+        await online.RemoveAsync(
+            [
+                new EntityKey(EntityKind.Customer, message.CustomerId),
+                .. anonymous.Select(id => new EntityKey(EntityKind.Visitor, id)),
+            ],
+            cancellation);
+        var products = affected.Where(entity => entity.Kind == EntityKind.Product).ToArray();
+        await online.RemoveMemberAsync(products, message.CustomerId, cancellation);
+        var customers = affected.Where(entity => entity.Kind == EntityKind.Customer).ToArray();
+        foreach (var id in anonymous)
+        {
+            await online.RemoveMemberAsync(customers, id, cancellation);
+        }
+
+        foreach (var kind in _recomputed)
+        {
+            var ids = affected.Where(entity => entity.Kind == kind).Select(entity => entity.Id).ToArray();
+            await RecomputeAsync(connection, kind, ids, cancellation);
+        }
+
+        await transaction.CommitAsync(cancellation);
+    }
+
+    // Returns the entities that the erased events affected. Refunds and disputes are erased with their order or
+    // payment.
+    private async Task<IEnumerable<EntityKey>> ErasePeriodAsync(
+        NpgsqlConnection connection, BrowserPeriod period, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            with origins as materialized (
+                select kind, reference, at from shop_events
+                where anonymous = @AnonymousId and kind in ('OrderPlaced', 'PaymentAttempted')
+            ), gone as (
+                delete from shop_events e
+                where customer is null and anonymous = @AnonymousId and tstzrange(@From, @Until) @> coalesce(
+                    (select min(o.at) from origins o
+                     where (e.kind in ('OrderRefunded', 'ProductReturned')
+                            and o.kind = 'OrderPlaced' and o.reference = e.order_id)
+                        or (e.kind = 'PaymentDisputed' and o.kind = 'PaymentAttempted' and o.reference = e.reference)),
+                    e.at)
+                returning *)
+            {AffectedEntities}
+            union select 'Visitor', @AnonymousId
+            """;
+
+        await erased.RecordPeriodAsync(connection, period.AnonymousId, period.From, period.Until, cancellation);
+        var rows = await connection.QueryAsync<(string Kind, string Id)>(Sql, period, cancellation);
+        return rows.Select(row => new EntityKey(Enum.Parse<EntityKind>(row.Kind), row.Id));
+    }
+
+    // Writers are blocked until the erasure ends, so nothing is added between removal and recomputation.
+    private async Task RecomputeAsync(
+        NpgsqlConnection connection, EntityKind kind, string[] ids, CancellationToken cancellation)
+    {
+        if (ids.Length == 0)
+        {
+            return;
+        }
+
+        await online.RemoveAsync([.. ids.Select(id => new EntityKey(kind, id))], cancellation);
+        if (online.Set.GetDefinitions(kind).Count == 0)
+        {
+            // This kind has no features, so its history, which then has no index, need not be read.
+            return;
+        }
+
+        var wanted = ids.ToHashSet();
+        await foreach (var message in EventHistoryReader.EntityMessagesAsync(connection, kind, ids, cancellation))
+        {
+            var deltas = online.FoldForNow([KeyValuePair.Create(message.MessageId, message.Events)])
+                .Where(delta => delta.Entity.Kind == kind && wanted.Contains(delta.Entity.Id));
+            await online.ApplyAsync([.. deltas], cancellation);
+        }
+    }
+
+    private static async Task<IReadOnlyList<EntityKey>> FindAffectedAsync(
+        NpgsqlConnection connection, string customer, string[] anonymous, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            with gone as (
+                select * from shop_events where customer = @customer
+                union all
+                select * from shop_events where customer is null and anonymous = any(@anonymous))
+            {AffectedEntities}
+            union select 'Customer', customer from shop_events
+            where kind = 'CustomerIdentified' and anonymous = any(@anonymous)
+            """;
+
+        var rows = await connection.QueryAsync<(string Kind, string Id)>(
+            Sql, new { customer, anonymous }, cancellation);
+        return [.. rows.Select(row => new EntityKey(Enum.Parse<EntityKind>(row.Kind), row.Id))];
+    }
+
+    private static async Task DeleteAsync(
+        NpgsqlConnection connection, string customer, string[] anonymous, CancellationToken cancellation)
+    {
+        const string Sql = """
+            delete from profiling_consents where customer = @customer;
+            delete from shop_events where customer = @customer;
+            delete from shop_events where customer is null and anonymous = any(@anonymous);
+            update shop_events set anonymous = null where anonymous = any(@anonymous);
+            delete from sign_ins where customer_id = @customer or anonymous_id = any(@anonymous);
+            """;
+
+        await connection.ExecuteAsync(Sql, new { customer, anonymous }, cancellation);
+    }
+}

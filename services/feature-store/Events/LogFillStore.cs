@@ -1,0 +1,66 @@
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.FeatureStore.Events;
+
+/// <summary>A fill of history from ingestion's log.</summary>
+internal sealed record LogFill
+{
+    /// <summary>The sequence number of the fill.</summary>
+    public required int Fill { get; init; }
+
+    /// <summary>The cursor of the next page, or null at the start of the log.</summary>
+    public string? Cursor { get; init; }
+
+    /// <summary>The number of messages read so far, including those that were already known.</summary>
+    public required long Messages { get; init; }
+
+    /// <summary>Whether the end of the log has been reached.</summary>
+    public required bool Done { get; init; }
+
+    public required DateTimeOffset StartedAt { get; init; }
+
+    public required DateTimeOffset ChangedAt { get; init; }
+}
+
+/// <summary>Tracks log fills in the table <c>log_fills</c>. Only one fill is open at a time.</summary>
+internal sealed class LogFillStore(NpgsqlDataSource database)
+{
+    /// <summary>Starts a fill, unless one is already open.</summary>
+    public async Task BeginAsync(CancellationToken cancellation)
+    {
+        const string Sql = "insert into log_fills default values on conflict do nothing";
+
+        await database.ExecuteAsync(Sql, null, cancellation);
+    }
+
+    /// <summary>Returns the newest fill, or null if there is none.</summary>
+    public async Task<LogFill?> FindNewestAsync(CancellationToken cancellation) =>
+        await ListAsync(cancellation) is [var newest, ..] ? newest : null;
+
+    /// <summary>Lists the ten newest fills, newest first.</summary>
+    public async Task<IReadOnlyList<LogFill>> ListAsync(CancellationToken cancellation)
+    {
+        const string Sql = """
+            select fill, cursor, messages, done, started_at, changed_at
+            from log_fills
+            order by fill desc
+            limit 10
+            """;
+
+        return await database.QueryAsync<LogFill>(Sql, null, cancellation);
+    }
+
+    /// <summary>Records a fill's progress.</summary>
+    public async Task AdvanceAsync(
+        int fill, string? cursor, int messages, bool done, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update log_fills
+            set cursor = @cursor, messages = messages + @messages, done = @done, changed_at = now()
+            where fill = @fill
+            """;
+
+        await database.ExecuteAsync(Sql, new { fill, cursor, messages, done }, cancellation);
+    }
+}

@@ -1,0 +1,205 @@
+using System.ComponentModel.DataAnnotations;
+using Ecom.Features;
+using Ecom.Features.Online;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.OnlineState;
+using Ecom.Shops.Cleaning;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.FeatureStore.Features;
+
+/// <summary>Serves the current features of one or many entities.</summary>
+internal static class FeatureEndpoints
+{
+    private const int MaxEntities = 500;
+    private const int MaxIdLength = 100;
+
+    public static void MapFeatures(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/features/{entity}/{id}", GetFeatures)
+            .WithName(nameof(GetFeatures))
+            .WithParameter("entity", "customer, visitor, product, session, device, ip or card.")
+            .WithParameter("names", "The feature names, separated by commas. The default is all.")
+            .WithSummary("Current features of one entity; all, or those in names=a,b.")
+            .RequireScope(Scopes.Read, Scopes.Fraud, Scopes.Ops);
+        app.MapPost("/v1/features/read", ReadFeatures)
+            .WithBodyLimit(BodyLimits.MiB)
+            .WithName(nameof(ReadFeatures))
+            .WithSummary("Current features of up to 500 entities, in their order.")
+            .RequireScope(Scopes.Read, Scopes.Fraud, Scopes.Ops);
+    }
+
+    private static async Task<Results<Ok<EntityFeatures>, ValidationProblem>> GetFeatures(
+        string entity,
+        string id,
+        string? names,
+        OnlineFeatures online,
+        Generations generations,
+        TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        var wanted = names?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        if (Validate(online.Set, new RequestedEntity(entity, id), wanted) is { } problem)
+        {
+            return problem;
+        }
+
+        var read = await ReadAsync([new RequestedEntity(entity, id)], wanted, online, generations, clock, cancellation);
+        return TypedResults.Ok(read[0]);
+    }
+
+    private static async Task<Results<Ok<IReadOnlyList<EntityFeatures>>, ValidationProblem>> ReadFeatures(
+        FeaturesRequest asked,
+        OnlineFeatures online,
+        Generations generations,
+        TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        if (asked.Entities is not { Count: > 0 and <= MaxEntities })
+        {
+            return EntityQuery.Problem("entities", $"Must be 1 to {MaxEntities}.");
+        }
+
+        foreach (var entity in asked.Entities)
+        {
+            // With several kinds, each entity gets the named features that belong to its kind.
+            if (Validate(online.Set, entity, null) is { } problem)
+            {
+                return problem;
+            }
+        }
+
+        var kinds = asked.Entities.Select(entity => EntityQuery.Kind(entity.Entity)!.Value).Distinct();
+        var known = kinds.SelectMany(kind => online.Set.GetFeatures(kind)).Select(feature => feature.Name).ToHashSet();
+        if (asked.Names?.Where(name => !known.Contains(name)).ToArray() is { Length: > 0 } unknown)
+        {
+            return EntityQuery.UnknownFeatures(unknown);
+        }
+
+        return TypedResults.Ok(await ReadAsync(asked.Entities, asked.Names, online, generations, clock, cancellation));
+    }
+
+    private static ValidationProblem? Validate(
+        FeatureSet set, RequestedEntity asked, IReadOnlyCollection<string>? names)
+    {
+        if (EntityQuery.Kind(asked.Entity ?? string.Empty) is not { } kind)
+        {
+            return EntityQuery.UnknownKind(asked.Entity ?? string.Empty);
+        }
+
+        if (string.IsNullOrEmpty(asked.Id) || asked.Id.Length > MaxIdLength)
+        {
+            return EntityQuery.Problem("id", $"Must have 1 to {MaxIdLength} characters.");
+        }
+
+        var (_, unknown) = EntityQuery.Features(set, kind, names);
+        return unknown.Count > 0 ? EntityQuery.UnknownFeatures(unknown) : null;
+    }
+
+    private static async Task<IReadOnlyList<EntityFeatures>> ReadAsync(
+        IReadOnlyList<RequestedEntity> asked,
+        IReadOnlyCollection<string>? names,
+        OnlineFeatures online,
+        Generations generations,
+        TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        var isDegraded = generations.Active.IsLost;
+        var store = online.Active;
+        var keys = asked
+            .Select(entity => new EntityKey(EntityQuery.Kind(entity.Entity)!.Value, CleanText.ForLookup(entity.Id)))
+            .ToArray();
+        var states = await store.ReadAsync(keys, cancellation);
+        Telemetry.Reads.Add(keys.Length);
+        var at = clock.GetUtcNow();
+        return
+        [
+            .. keys.Zip(states, (key, state) => new EntityFeatures
+            {
+                Entity = EntityQuery.GetName(key.Kind),
+                Id = key.Id,
+                At = at,
+                EventAt = state.NewestAt,
+                Definitions = online.Set.Version,
+                Generation = store.Generation,
+                Degraded = isDegraded,
+                Features = [.. online.Set.GetFeatures(key.Kind)
+                    .Where(feature => names is null || names.Count == 0 || names.Contains(feature.Name))
+                    .Select(feature => FeatureResult.From(state.Read(feature, at)))],
+            }),
+        ];
+    }
+}
+
+/// <summary>An entity to read.</summary>
+/// <param name="Entity">The kind of entity: customer, visitor, product, session, device, ip or card.</param>
+/// <param name="Id">The id of the entity.</param>
+internal sealed record RequestedEntity(string Entity, string Id);
+
+/// <summary>A request for the features of several entities.</summary>
+/// <example>{"entities": [{"entity": "customer", "id": "ann"}], "names": ["customer_orders_30d"]}</example>
+internal sealed record FeaturesRequest
+{
+    /// <summary>1 to 500 entities, of one kind or several.</summary>
+    [Required]
+    public IReadOnlyList<RequestedEntity>? Entities { get; init; }
+
+    /// <summary>The names of the features to return. Empty or absent means all.</summary>
+    public IReadOnlyList<string>? Names { get; init; }
+}
+
+/// <summary>The features of an entity.</summary>
+internal sealed record EntityFeatures
+{
+    /// <summary>The kind of entity, such as customer.</summary>
+    public required string Entity { get; init; }
+
+    public required string Id { get; init; }
+
+    /// <summary>The instant of the read.</summary>
+    public required DateTimeOffset At { get; init; }
+
+    /// <summary>
+    /// The time of the entity's newest event, which indicates freshness. Null if the entity is unknown.
+    /// </summary>
+    public DateTimeOffset? EventAt { get; init; }
+
+    /// <summary>Version of the definitions.</summary>
+    public required string Definitions { get; init; }
+
+    /// <summary>Generation of online state that was read.</summary>
+    public required int Generation { get; init; }
+
+    /// <summary>
+    /// True if Redis lost data of this generation and it has not been recovered yet. Values may then be too small or be
+    /// defaults.
+    /// </summary>
+    public required bool Degraded { get; init; }
+
+    public required IReadOnlyList<FeatureResult> Features { get; init; }
+}
+
+/// <summary>The value of one feature.</summary>
+internal sealed record FeatureResult
+{
+    public required string Name { get; init; }
+
+    /// <summary>The number or text, or null if the value is missing.</summary>
+    public object? Value { get; init; }
+
+    /// <summary>The time of the newest contributing event, or null if the default was used.</summary>
+    public DateTimeOffset? EventAt { get; init; }
+
+    /// <summary>Whether no event was in the window.</summary>
+    public required bool IsDefault { get; init; }
+
+    public static FeatureResult From(FeatureValue value) => new()
+    {
+        Name = value.Name,
+        Value = value.Number is { } number ? number : value.Text,
+        EventAt = value.EventAt,
+        IsDefault = value.IsDefault,
+    };
+}

@@ -1,0 +1,105 @@
+using Ecom.Contracts.Behaviour;
+using Ecom.Contracts.Catalogue;
+using Ecom.Contracts.Customers;
+using Ecom.Contracts.Orders;
+using Ecom.Contracts.Payments;
+using Ecom.Features;
+using Ecom.Features.Online;
+using Ecom.FeatureStore.Customers;
+using Ecom.FeatureStore.Events;
+using Ecom.Hosting;
+using Ecom.Messaging;
+using Ecom.OnlineState;
+using Ecom.Storage.Jobs;
+using MassTransit;
+
+namespace Ecom.FeatureStore.Recovery;
+
+/// <summary>
+/// Fills history from ingestion's log, for a store that was added late or lost its tables. When the fill has caught up,
+/// a new generation of online state is built. Responses are degraded until then.
+/// </summary>
+/// <remarks>
+/// Messages go through the recorder with the inbox entry that they would have on the bus, so a message that arrives
+/// both ways counts once. Online state is left to the rebuild, because a message whose inbox row and applied ids were
+/// pruned long ago adds nothing to history but would count in Redis again.
+/// </remarks>
+internal sealed partial class LogFillJob(
+    LogFillStore fills,
+    ObjectionStore objections,
+    Generations generations,
+    OnlineFeatures online,
+    ServiceIdentity identity,
+    IServiceProvider services,
+    Leases leases,
+    ILogger<LogFillJob> logger) : LeasedJob("log-fill", TimeSpan.FromSeconds(2), leases, logger)
+{
+    private const int MaxConcurrency = 64;
+    private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(500);
+
+    protected override async Task RunAsync(CancellationToken cancellation)
+    {
+        if ((await fills.ListAsync(cancellation)).FirstOrDefault(fill => !fill.Done) is not { } open)
+        {
+            return;
+        }
+
+        // Resolved only when needed, so that ingestion's address is required only for a fill.
+        var log = services.GetRequiredService<MessageLog>();
+        var recorder = ActivatorUtilities.CreateInstance<EventWriter>(services, online.WithoutWriting());
+        await generations.MarkLostAsync(cancellation);
+        var cursor = open.Cursor;
+        var isDone = false;
+        while (!isDone)
+        {
+            var page = await log.ReadAsync(cursor, cancellation);
+            await Parallel.ForEachAsync(
+                page.Messages,
+                new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrency, CancellationToken = cancellation },
+                async (message, token) => await RecordAsync(recorder, message, token));
+            (cursor, isDone) = (page.Next, page.CaughtUp);
+            if (isDone)
+            {
+                // A rebuild that finished just as this fill started has activated a generation without the fill's data.
+                await generations.MarkLostAsync(cancellation);
+            }
+
+            await fills.AdvanceAsync(open.Fill, cursor, page.Messages.Count, isDone, cancellation);
+            if (page.Messages.Count == 0 && !isDone)
+            {
+                await Task.Delay(_pause, cancellation);
+            }
+        }
+
+        LogDone(open.Fill);
+    }
+
+    private Task RecordAsync(EventWriter recorder, LogMessage message, CancellationToken cancellation)
+    {
+        var names = new KebabCaseEndpointNameFormatter(identity.Name, includeNamespace: false);
+        var entry = new InboxEntry($"{identity.Name}-{names.SanitizeName(message.Name)}", message.MessageId);
+        return message.Name switch
+        {
+            nameof(InteractionsRecorded) => Record(ShopEvents.From(message.As<InteractionsRecorded>())),
+            nameof(CustomEventsRecorded) => Record(ShopEvents.From(message.As<CustomEventsRecorded>())),
+            nameof(OrderPlaced) => Record(ShopEvents.From(message.As<OrderPlaced>())),
+            nameof(OrderCancelled) => Record(ShopEvents.From(message.As<OrderCancelled>())),
+            nameof(OrderRefunded) => Record(ShopEvents.From(message.As<OrderRefunded>())),
+            nameof(ProductChanged) => Record(ShopEvents.From(message.As<ProductChanged>())),
+            nameof(CustomerIdentified) => Identify(message.As<CustomerIdentified>()),
+            nameof(PaymentAttempted) =>
+                recorder.RecordPaymentAsync(entry, message.As<PaymentAttempted>(), cancellation),
+            nameof(PaymentDisputed) => recorder.RecordDisputeAsync(entry, message.As<PaymentDisputed>(), cancellation),
+            _ => throw new InvalidOperationException(
+                $"Ingestion's log contains an unknown message, {message.Type}."),
+        };
+
+        Task Record(IReadOnlyList<ShopEvent> events) => recorder.RecordAsync(entry, events, cancellation);
+
+        Task Identify(CustomerIdentified identified) =>
+            Task.WhenAll(objections.RecordAsync(identified, cancellation), Record(ShopEvents.From(identified)));
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Fill {Fill} from ingestion's log has caught up")]
+    private partial void LogDone(int fill);
+}

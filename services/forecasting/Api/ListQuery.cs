@@ -1,0 +1,55 @@
+using Ecom.Forecasting.Sales;
+using Ecom.Forecasting.Suppliers;
+using Ecom.Hosting.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Forecasting.Api;
+
+/// <summary>Validates the query parameters of list endpoints.</summary>
+internal static class ListQuery
+{
+    private const int MaxPageSize = 10_000;
+    private const int DefaultPageSize = 50;
+
+    /// <summary>Returns the maximum number of rows. A CSV file contains all rows unless a limit is provided.</summary>
+    public static int MaxRows(string format, int? limit, int defaultSize = DefaultPageSize) =>
+        limit ?? (format == CsvFile.Csv ? int.MaxValue : defaultSize);
+
+    /// <returns>The validation problem, or null if the parameters are valid.</returns>
+    public static ValidationProblem? Validate(
+        IReadOnlyList<string> states, string? state, string format, int skip, int? limit)
+    {
+        var isValid = skip >= 0 && limit is null or (>= 1 and <= MaxPageSize) && format is CsvFile.Json or CsvFile.Csv
+            && (state is null || states.Contains(state));
+        return isValid ? null : TypedResults.ValidationProblem(new Dictionary<string, string[]>
+        {
+            ["query"] =
+            [
+                $"limit 1 to {MaxPageSize}, skip at least 0, format {CsvFile.Json} or {CsvFile.Csv}, state one of "
+                    + $"{string.Join(", ", states)}.",
+            ],
+        });
+    }
+
+    /// <returns>The validation problem, or null if the parameters are valid.</returns>
+    public static ValidationProblem? ValidatePage(string format, int skip, int? limit, int maxSize) =>
+        skip < 0 || limit < 1 || limit > maxSize
+            ? Invalid.Field("limit", $"limit must be between 1 and {maxSize}, skip at least 0.")
+        : format is CsvFile.Json or CsvFile.Csv ? null
+        : Invalid.Field("format", $"{CsvFile.Json} or {CsvFile.Csv}.");
+
+    /// <returns>Null if no category is requested, or if it or a subcategory contains a product.</returns>
+    public static async Task<ValidationProblem?> ValidateCategoryAsync(
+        StockStore catalogue, string? category, CancellationToken cancellation) =>
+        category is null || await catalogue.HasCategoryAsync(category, cancellation)
+            ? null
+            : Invalid.Field(
+                "category", $"No product is in the category \"{category}\": see GET /v1/demand?by=category.");
+
+    /// <returns>Null if no supplier is requested or the supplier exists.</returns>
+    public static async Task<ValidationProblem?> ValidateSupplierAsync(
+        SupplierStore suppliers, string? supplier, CancellationToken cancellation) =>
+        supplier is null || await suppliers.FindAsync(supplier, cancellation) is not null
+            ? null
+            : Invalid.Field("supplier", $"No supplier is called \"{supplier}\": see GET /v1/suppliers.");
+}

@@ -1,0 +1,154 @@
+using System.ComponentModel.DataAnnotations;
+using System.Security.Claims;
+using Ecom.Algorithms.Forecasting;
+using Ecom.Forecasting.Api;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Sales;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Forecasting.Demand;
+
+/// <summary>Endpoints to compare all forecasting methods on a product and to fix one for it.</summary>
+internal static class MethodEndpoints
+{
+    private static readonly string _names = string.Join(", ", DemandMethods.Names);
+
+    public static void MapMethods(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/products/{productId}/methods", GetMethods)
+            .WithName(nameof(GetMethods))
+            .ProducesErrors(404)
+            .WithSummary("Back-test, forecast with intervals and stock levels of a product by every method, the least "
+                + "error (rmse) first. Changes nothing.")
+            .WithDescription("automatic is what back-tests choose. A small lead in a back-test is mostly chance. In "
+                + "their back-tests, slow methods are fitted once or once a week. It takes about a second; a replica "
+                + "that did not make the last run first learns the shop, as a run does.")
+            .RequireScope(Scopes.Read);
+        app.MapPut("/v1/products/{productId}/method", PutMethod)
+            .WithName(nameof(PutMethod))
+            .WithSummary("Fixes the method of a product. Its forecast and proposal follow as after a sale.")
+            .WithDescription($"method is one of {_names}. The first three are learnt from the whole shop, and at most "
+                + "one applies to a product at a time; while the fixed one does not, back-tests choose and the "
+                + "forecast has a warning. arima, mstl and combined add tenths of a second per product to each run.")
+            .RequireScope(Scopes.Ops);
+        app.MapDelete("/v1/products/{productId}/method", DeleteMethod)
+            .WithName(nameof(DeleteMethod))
+            .WithSummary("Lets back-tests choose the method of a product again.")
+            .RequireScope(Scopes.Ops);
+    }
+
+    private static async Task<Results<Ok<MethodsResponse>, ProblemHttpResult>> GetMethods(
+        string productId,
+        ForecastStore forecasts,
+        FixedMethodStore methods,
+        MethodComparison comparison,
+        CancellationToken cancellation)
+    {
+        if (await forecasts.FindAsync(productId, cancellation) is not { } stored
+            || await comparison.CompareAsync(stored, cancellation) is not var (automatic, all))
+        {
+            return ForecastEndpoints.NoForecast();
+        }
+
+        return TypedResults.Ok(new MethodsResponse(
+            productId,
+            all[0].Origin,
+            automatic,
+            (await methods.ReadAsync([productId], cancellation)).GetValueOrDefault(productId),
+            [.. all.Select(ForecastResponse.From).Select(MethodForecast.From).OrderBy(one => one.Backtest.Rmse)]));
+    }
+
+    private static async Task<Results<Ok<FixedMethod>, ValidationProblem>> PutMethod(
+        string productId,
+        MethodRequest sent,
+        FixedMethodStore methods,
+        SalesStore sales,
+        ClaimsPrincipal user,
+        TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        if (sent.Method is not { } name || !DemandMethods.Names.Contains(name))
+        {
+            return Invalid.Field("method", $"One of {_names}.");
+        }
+
+        if (await ValidateAsync(productId, sales, cancellation) is { } problem)
+        {
+            return problem;
+        }
+
+        var method = new FixedMethod
+        {
+            ProductId = productId,
+            Method = name,
+            UpdatedAt = clock.GetUtcNow(),
+            UpdatedBy = user.Identity?.Name ?? "unknown",
+        };
+        await methods.SaveAsync(method, cancellation);
+        return TypedResults.Ok(method);
+    }
+
+    private static async Task<Results<NoContent, ValidationProblem>> DeleteMethod(
+        string productId, FixedMethodStore methods, SalesStore sales, CancellationToken cancellation)
+    {
+        if (await ValidateAsync(productId, sales, cancellation) is { } problem)
+        {
+            return problem;
+        }
+
+        await methods.DeleteAsync(productId, cancellation);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<ValidationProblem?> ValidateAsync(
+        string productId, SalesStore sales, CancellationToken cancellation) =>
+        (await sales.FindUnknownAsync([productId], cancellation)).Count > 0
+            ? Invalid.Field("productId", "This product is not in the catalogue or in any order.")
+            : null;
+}
+
+/// <summary>The forecasting method to use for a product.</summary>
+/// <param name="Method">Name of the method.</param>
+/// <example>{"method": "arima"}</example>
+internal sealed record MethodRequest([property: Required] string? Method = null);
+
+/// <summary>A comparison of all forecasting methods on one product.</summary>
+/// <param name="ProductId">The product.</param>
+/// <param name="Origin">The last complete day of sales that the forecasts use.</param>
+/// <param name="Automatic">The method that back-tests choose.</param>
+/// <param name="Fixed">The method that a planner has fixed, or null if there is none.</param>
+/// <param name="Methods">The forecast of each method, lowest error first.</param>
+internal sealed record MethodsResponse(
+    string ProductId, DateOnly Origin, string Automatic, FixedMethod? Fixed, IReadOnlyList<MethodForecast> Methods);
+
+/// <summary>A product's forecast by one method.</summary>
+/// <param name="Method">The name of the forecasting method.</param>
+/// <param name="Backtest">The method's accuracy on past sales.</param>
+/// <param name="Next28Days">The expected demand of the next 28 days, in units.</param>
+/// <param name="Next28DaysIntervals">The intervals of that total.</param>
+/// <param name="SafetyStock">The units kept in reserve against uncertain demand and late deliveries.</param>
+/// <param name="ReorderPoint">The stock level, in units, at which an order is due.</param>
+/// <param name="OrderUpTo">The stock level, in units, that an order restores.</param>
+/// <param name="Days">The forecast for each day.</param>
+internal sealed record MethodForecast(
+    string Method,
+    MethodBacktest Backtest,
+    double Next28Days,
+    TotalIntervals? Next28DaysIntervals,
+    double SafetyStock,
+    double ReorderPoint,
+    double OrderUpTo,
+    IReadOnlyList<ForecastDay> Days)
+{
+    public static MethodForecast From(ForecastResponse forecast) => new(
+        forecast.Method,
+        forecast.Backtest,
+        forecast.Next28Days,
+        forecast.Next28DaysIntervals,
+        forecast.SafetyStock,
+        forecast.ReorderPoint,
+        forecast.OrderUpTo,
+        forecast.Days);
+}

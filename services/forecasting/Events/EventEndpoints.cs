@@ -1,0 +1,143 @@
+using System.Security.Claims;
+using System.Text.Json.Serialization;
+using Ecom.Forecasting.Api;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Shops.Cleaning;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Forecasting.Events;
+
+/// <summary>
+/// Endpoints for days with unusual sales. Forecasts include their effect, and models are learnt without it.
+/// </summary>
+internal static class EventEndpoints
+{
+    private const int MaxPageSize = 500;
+
+    public static void MapEvents(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/events", GetEvents)
+            .WithName(nameof(GetEvents))
+            .WithSummary("Events by their first day; from leaves out those that ended before.")
+            .RequireScope(Scopes.Read);
+        app.MapGet("/v1/events/{eventId}", GetEvent)
+            .WithName(nameof(GetEvent))
+            .WithSummary("One event.")
+            .RequireScope(Scopes.Read);
+        app.MapPut("/v1/events/{eventId}", PutEvent)
+            .WithName(nameof(PutEvent))
+            .WithSummary("Adds or replaces an event, past or planned: holiday, closed or other. "
+                + "What it does to sales is learnt from past days of its name and kind. Forecasts follow with the next "
+                + "run, which this request starts.")
+            .RequireScope(Scopes.Ops);
+        app.MapDelete("/v1/events/{eventId}", DeleteEvent)
+            .WithName(nameof(DeleteEvent))
+            .WithSummary("Deletes an event.")
+            .RequireScope(Scopes.Ops);
+    }
+
+    private static async Task<Results<Ok<IReadOnlyList<SalesEvent>>, ValidationProblem>> GetEvents(
+        EventStore events,
+        [AsParameters] OffsetPaging paging,
+        CancellationToken cancellation,
+        DateOnly? from = null,
+        int limit = 50) =>
+        paging.Offset < 0 || limit is < 1 or > MaxPageSize
+            ? Invalid.Field("limit", $"limit must be between 1 and {MaxPageSize}, skip at least 0.")
+            : TypedResults.Ok(paging.Page(await events.ReadAsync(from, paging.Offset, limit, cancellation), limit));
+
+    private static async Task<Results<Ok<SalesEvent>, NotFound>> GetEvent(
+        string eventId, EventStore events, CancellationToken cancellation) =>
+        await events.FindAsync(eventId, cancellation) is { } found ? TypedResults.Ok(found) : TypedResults.NotFound();
+
+    private static async Task<Results<Ok<SalesEvent>, ValidationProblem>> PutEvent(
+        string eventId,
+        EventRequest sent,
+        EventStore events,
+        ForecastStore forecasts,
+        ClaimsPrincipal user,
+        TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        if (sent.Validate(eventId) is var (field, problem))
+        {
+            return Invalid.Field(field, problem);
+        }
+
+        var saved = sent.ToEvent(eventId, user.Identity?.Name ?? "unknown", clock.GetUtcNow());
+        if (!await events.SaveAsync(saved, cancellation))
+        {
+            return Invalid.Field("category", EventRequest.NoProduct);
+        }
+
+        await forecasts.RequestFreshRunAsync(cancellation);
+        return TypedResults.Ok(saved);
+    }
+
+    private static async Task<Results<NoContent, NotFound>> DeleteEvent(
+        string eventId, EventStore events, ForecastStore forecasts, CancellationToken cancellation)
+    {
+        if (!await events.DeleteAsync(eventId, cancellation))
+        {
+            return TypedResults.NotFound();
+        }
+
+        await forecasts.RequestFreshRunAsync(cancellation);
+        return TypedResults.NoContent();
+    }
+}
+
+/// <summary>A request to add or replace an event.</summary>
+/// <example>
+/// {"name": "Christmas closure", "kind": "closed", "firstDay": "2030-12-24", "lastDay": "2030-12-26"}
+/// </example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record EventRequest
+{
+    /// <summary>The error for an event with an unknown category.</summary>
+    public const string NoProduct = "There is no product in this category.";
+
+    private const int MaxIdLength = 100;
+    private const int MaxDays = 366;
+
+    /// <summary>
+    /// The name, which should be the same every year, because the effect is learnt from past events with this name. The
+    /// default is the ID.
+    /// </summary>
+    public string? Name { get; init; }
+
+    /// <summary>The kind of event: holiday, closed or other.</summary>
+    public required string Kind { get; init; }
+
+    /// <summary>First day, in the shop's time zone.</summary>
+    public required DateOnly FirstDay { get; init; }
+
+    /// <summary>The last day, inclusive. The default is the first day.</summary>
+    public DateOnly? LastDay { get; init; }
+
+    /// <summary>The category that the event applies to, including subcategories. The default is all products.</summary>
+    public string? Category { get; init; }
+
+    /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
+    public (string Field, string Problem)? Validate(string eventId) =>
+        eventId.Length > MaxIdLength ? ("eventId", $"At most {MaxIdLength} characters.")
+        : Name is { Length: 0 or > MaxIdLength } ? ("name", $"1 to {MaxIdLength} characters.")
+        : !SalesEvent.Kinds.Contains(Kind) ? ("kind", $"One of {string.Join(", ", SalesEvent.Kinds)}.")
+        : (LastDay ?? FirstDay).DayNumber - FirstDay.DayNumber is < 0 or >= MaxDays
+            ? ("lastDay", $"1 to {MaxDays} days, not before the first.")
+        : null;
+
+    public SalesEvent ToEvent(string eventId, string by, DateTimeOffset at) => new()
+    {
+        EventId = eventId,
+        Name = Name ?? eventId,
+        Kind = Kind,
+        Category = CategoryPath.CleanFilter(Category),
+        FirstDay = FirstDay,
+        LastDay = LastDay ?? FirstDay,
+        UpdatedAt = at,
+        UpdatedBy = by,
+    };
+}

@@ -1,0 +1,145 @@
+using System.Security.Claims;
+using System.Text.Json.Serialization;
+using Ecom.Forecasting.Api;
+using Ecom.Forecasting.Sales;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Shops;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Forecasting.Forecasts;
+
+/// <summary>Endpoints for manual corrections of forecasts.</summary>
+internal static class CorrectionEndpoints
+{
+    private const int MaxPageSize = 500;
+
+    public static void MapCorrections(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/corrections", GetCorrections)
+            .WithName(nameof(GetCorrections))
+            .WithSummary("Corrections, newest first: who made them, why, and whether they helped.")
+            .WithDescription("hasHelped compares corrected and uncorrected with judgedSold, on the days that were "
+                + "forecast: judgedFrom to judgedUntil.")
+            .RequireScope(Scopes.Read);
+        app.MapPost("/v1/products/{productId}/corrections", PostCorrection)
+            .WithName(nameof(PostCorrection))
+            .WithSummary("Corrects the forecast of some days by a factor, with the reason. Forecasts follow with the "
+                + "next run, which this request starts.")
+            .RequireScope(Scopes.Ops);
+        app.MapDelete("/v1/corrections/{correctionId:guid}", DeleteCorrection)
+            .WithName(nameof(DeleteCorrection))
+            .WithSummary("Deletes a correction.")
+            .RequireScope(Scopes.Ops);
+    }
+
+    private static async Task<Results<Ok<IReadOnlyList<Correction>>, ValidationProblem>> GetCorrections(
+        CorrectionStore corrections,
+        [AsParameters] OffsetPaging paging,
+        CancellationToken cancellation,
+        string? productId = null,
+        int limit = 50) =>
+        paging.Offset < 0 || limit is < 1 or > MaxPageSize
+            ? Invalid.Field("limit", $"limit must be between 1 and {MaxPageSize}, skip at least 0.")
+            : TypedResults.Ok(
+                paging.Page(await corrections.ReadAllAsync(productId, paging.Offset, limit, cancellation), limit));
+
+    private static async Task<Results<Ok<Correction>, ValidationProblem>> PostCorrection(
+        string productId,
+        CorrectionRequest sent,
+        CorrectionStore corrections,
+        ForecastStore forecasts,
+        SalesStore sales,
+        Shop shop,
+        ClaimsPrincipal user,
+        TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        var unknown = await sales.FindUnknownAsync([productId], cancellation);
+        if (sent.Validate(productId, unknown, shop.GetDay(clock.GetUtcNow())) is var (field, problem))
+        {
+            return Invalid.Field(field, problem);
+        }
+
+        var correction = sent.ToCorrection(
+            Guid.CreateVersion7(), productId, user.Identity?.Name ?? "unknown", clock.GetUtcNow());
+        if (!await corrections.SaveAsync(correction, cancellation))
+        {
+            return Invalid.Field("firstDay", CorrectionRequest.Overlap);
+        }
+
+        await forecasts.RequestFreshRunAsync(cancellation);
+        return TypedResults.Ok(correction);
+    }
+
+    private static async Task<Results<NoContent, NotFound>> DeleteCorrection(
+        Guid correctionId, CorrectionStore corrections, ForecastStore forecasts, CancellationToken cancellation)
+    {
+        if (!await corrections.DeleteAsync(correctionId, cancellation))
+        {
+            return TypedResults.NotFound();
+        }
+
+        await forecasts.RequestFreshRunAsync(cancellation);
+        return TypedResults.NoContent();
+    }
+}
+
+/// <summary>A request to correct a forecast.</summary>
+/// <example>
+/// {"factor": 1.5, "firstDay": "2030-11-25", "lastDay": "2030-11-30", "reason": "Featured on television."}
+/// </example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record CorrectionRequest
+{
+    /// <summary>The error for a correction that overlaps another one.</summary>
+    public const string Overlap =
+        "Some of these days are corrected already: see GET /v1/corrections?productId=.";
+
+    private const int MaxReasonLength = 500;
+    private const int MaxIdLength = 100;
+    private const int MaxDays = 366;
+    private const double MaxFactor = 100;
+
+    /// <summary>
+    /// The factor that the forecast demand is multiplied by: 1.5 means 50 % more, and 0 means no demand.
+    /// </summary>
+    public required double Factor { get; init; }
+
+    /// <summary>First day, in the shop's time zone.</summary>
+    public required DateOnly FirstDay { get; init; }
+
+    /// <summary>Last day, inclusive.</summary>
+    public required DateOnly LastDay { get; init; }
+
+    /// <summary>The reason for the correction.</summary>
+    public required string Reason { get; init; }
+
+    /// <param name="productId">The product.</param>
+    /// <param name="unknown">The products that are in neither the catalogue nor any order.</param>
+    /// <param name="today">The current day in the shop's time zone.</param>
+    /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
+    public (string Field, string Problem)? Validate(string productId, IReadOnlySet<string> unknown, DateOnly today) =>
+        productId.Length > MaxIdLength ? ("productId", $"At most {MaxIdLength} characters.")
+        : Factor is not (>= 0 and <= MaxFactor) ? ("factor", "0 to 100: 1.5 is 50 % more.")
+        : LastDay.DayNumber - FirstDay.DayNumber is < 0 or >= MaxDays
+            ? ("lastDay", $"1 to {MaxDays} days, not before the first.")
+        : Reason is not { Length: >= 1 and <= MaxReasonLength }
+            ? ("reason", $"1 to {MaxReasonLength} characters, so that others know why.")
+        : LastDay < today ? ("lastDay", "These days are in the past.")
+        : unknown.Contains(productId)
+            ? ("productId", "No such product: send it to ingestion first (PUT /v1/products).")
+        : null;
+
+    public Correction ToCorrection(Guid correctionId, string productId, string by, DateTimeOffset at) => new()
+    {
+        CorrectionId = correctionId,
+        ProductId = productId,
+        Factor = Factor,
+        FirstDay = FirstDay,
+        LastDay = LastDay,
+        Reason = Reason,
+        MadeAt = at,
+        MadeBy = by,
+    };
+}

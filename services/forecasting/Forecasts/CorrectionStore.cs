@@ -1,0 +1,147 @@
+using Ecom.Shops;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Forecasting.Forecasts;
+
+/// <summary>Stores manual forecast corrections, and whether they helped, in the table <c>corrections</c>.</summary>
+internal sealed class CorrectionStore(NpgsqlDataSource database, Shop shop, TimeProvider clock)
+{
+    /// <summary>Returns the given products' corrections that end after a day.</summary>
+    public async Task<ILookup<string, Correction>> ReadAsync(
+        string[] productIds, DateOnly after, CancellationToken cancellation)
+    {
+        var rows = await database.QueryAsync<Correction>(
+            "select * from corrections where product_id = any(@productIds) and last_day > @after",
+            new { productIds, after },
+            cancellation);
+        return rows.ToLookup(correction => correction.ProductId, StringComparer.Ordinal);
+    }
+
+    /// <summary>Returns corrections, newest first, with the actual sales once their days have passed.</summary>
+    /// <param name="productId">The product to filter by, or null for all.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
+    public async Task<IReadOnlyList<Correction>> ReadAllAsync(
+        string? productId, int skip, int count, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select *, case when last_day < @today then (
+                select coalesce(sum(units), 0)::bigint from order_lines
+                where product_id = corrections.product_id and day between first_day and last_day
+                  and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)) end as sold,
+                case when judged_until < @today then (
+                    select coalesce(sum(units), 0)::bigint from order_lines
+                    where product_id = corrections.product_id and day between judged_from and judged_until
+                      and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id))
+                end as judged_sold
+            from corrections
+            where @productId is null or product_id = @productId
+            order by made_at desc, correction_id
+            offset @skip limit @count
+            """;
+
+        return await database.QueryAsync<Correction>(
+            Sql, new { productId, skip, count, today = shop.GetDay(clock.GetUtcNow()) }, cancellation);
+    }
+
+    /// <summary>Adds or replaces a correction.</summary>
+    /// <returns>False if another correction covers some of its days.</returns>
+    public async Task<bool> SaveAsync(Correction correction, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into corrections (
+                correction_id, product_id, factor, first_day, last_day, reason, made_at, made_by)
+            select @CorrectionId, @ProductId, @Factor, @FirstDay, @LastDay, @Reason, @MadeAt, @MadeBy
+            where not exists (
+                select from corrections
+                where product_id = @ProductId and first_day <= @LastDay and last_day >= @FirstDay
+                  and correction_id <> @CorrectionId)
+            on conflict (correction_id) do update
+            set factor = excluded.factor, reason = excluded.reason, made_at = excluded.made_at,
+                made_by = excluded.made_by,
+                corrected = case when corrections.factor = excluded.factor then corrections.corrected end,
+                uncorrected = case when corrections.factor = excluded.factor then corrections.uncorrected end
+            """;
+
+        return await database.ExecuteAsync(Sql, correction, cancellation) > 0;
+    }
+
+    /// <returns>False if the correction does not exist.</returns>
+    public async Task<bool> DeleteAsync(Guid correctionId, CancellationToken cancellation)
+    {
+        return await database.ExecuteAsync(
+            "delete from corrections where correction_id = @correctionId", new { correctionId }, cancellation) > 0;
+    }
+
+    /// <summary>Stores the forecast units for the corrected days, for later comparison with actual sales.</summary>
+    public async Task RecordForecastsAsync(IReadOnlyCollection<Correction> corrections, CancellationToken cancellation)
+    {
+        if (corrections.Count > 0)
+        {
+            await database.ExecuteAsync(
+                """
+                update corrections
+                set uncorrected = @Uncorrected, corrected = @Corrected, judged_from = @JudgedFrom,
+                    judged_until = @JudgedUntil
+                where correction_id = @CorrectionId and factor = @Factor
+                """,
+                corrections,
+                cancellation);
+        }
+    }
+}
+
+/// <summary>A manual adjustment of a product's forecast demand for a range of days.</summary>
+internal sealed record Correction
+{
+    public required Guid CorrectionId { get; init; }
+
+    public required string ProductId { get; init; }
+
+    /// <summary>The factor that the forecast demand is multiplied by: 1.5 means 50 % more.</summary>
+    public required double Factor { get; init; }
+
+    public required DateOnly FirstDay { get; init; }
+
+    /// <summary>Last day, inclusive.</summary>
+    public required DateOnly LastDay { get; init; }
+
+    public required string Reason { get; init; }
+
+    public required DateTimeOffset MadeAt { get; init; }
+
+    /// <summary>The client name of the API key that made the correction.</summary>
+    public required string MadeBy { get; init; }
+
+    /// <summary>
+    /// The first day on which the correction is evaluated, or null until one of its days has been forecast.
+    /// </summary>
+    public DateOnly? JudgedFrom { get; init; }
+
+    /// <summary>
+    /// The last evaluated day. It is before the correction's last day if that lies beyond the horizon.
+    /// </summary>
+    public DateOnly? JudgedUntil { get; init; }
+
+    /// <summary>The units sold on the evaluated days, or null until they have passed.</summary>
+    public long? JudgedSold { get; init; }
+
+    /// <summary>The units forecast for the evaluated days without the correction.</summary>
+    public double? Uncorrected { get; init; }
+
+    /// <summary>The units forecast for the evaluated days with the correction.</summary>
+    public double? Corrected { get; init; }
+
+    /// <summary>The units sold on all of the correction's days, or null until they have passed.</summary>
+    public long? Sold { get; init; }
+
+    /// <summary>
+    /// Whether the correction brought the forecast closer to actual sales. It is null until the evaluated days have
+    /// passed, and for a factor of 0.
+    /// </summary>
+    public bool? HasHelped => JudgedSold is { } sold && Uncorrected is { } before && Corrected is { } after
+        ? Math.Abs(after - sold) < Math.Abs(before - sold)
+        : null;
+}

@@ -1,0 +1,121 @@
+using Dapper;
+using Ecom.Algorithms.Forecasting;
+using Ecom.Forecasting.Sales;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Forecasting.Forecasts;
+
+/// <summary>Sums product forecasts into the expected demand of categories, days and the entire shop.</summary>
+internal sealed class DemandTotalReader(NpgsqlDataSource database, TimeProvider clock)
+{
+    // The width of an 80 % interval, in standard deviations.
+    private const string Width = "2.5631";
+
+    // Four weeks of the products that are on sale, day by day.
+    private const string Chosen = $"""
+        from forecasts
+        left join products using (product_id)
+        cross join lateral unnest(point[:28], price_ratios[:28], low80[:28], high80[:28])
+            with ordinality as days (units, ratio, low, high, number)
+        where {StockStore.OnSale}
+          and (@category::text is null or {StockStore.InCategory})
+        """;
+
+    /// <summary>The supported groupings.</summary>
+    public static IReadOnlyList<string> Groups { get; } = ["shop", "category", "day"];
+
+    /// <summary>
+    /// Returns the totals for the next four weeks, largest first, or in date order when grouped by day.
+    /// </summary>
+    /// <param name="by">One of <see cref="Groups"/>.</param>
+    /// <param name="category">The category to filter by, including subcategories, or null for all.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
+    public async Task<IReadOnlyList<DemandTotal>> ReadAsync(
+        string by, string? category, int skip, int count, CancellationToken cancellation)
+    {
+        var (key, order) = by switch
+        {
+            "category" => ("coalesce(category, '')", "units desc, 1"),
+            "day" => ("day::text", "1"),
+            _ => ("'shop'", "1"),
+        };
+        var sql = $"""
+            with parts as (
+                select product_id, category, {(by == "day" ? "origin + number::int" : "null::date")} as day,
+                       sum(units) as units, sum(units * coalesce(ratio, 1)) * min(price) as revenue,
+                       {(by == "day" ? "sum(high - low)" : "min(total_high80 - total_low80)")} / {Width} as deviation
+                {Chosen}
+                group by 1, 2, 3
+            )
+            select {key} as "group", count(*)::int as products, sum(units) as units, sum(revenue)::float8 as revenue,
+                   count(*) filter (where revenue is null)::int as products_without_price,
+                   coalesce(sum(deviation), 0) as deviations, coalesce(sum(deviation * deviation), 0) as squares
+            from parts
+            group by 1
+            order by {order}
+            offset @skip limit @count;
+            select {(by == "category" || category is not null ? "category_correlation" : "shop_correlation")}
+            from forecast_runs where state = 'succeeded' order by run_id desc limit 1;
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var results = await connection.QueryMultipleAsync(
+            sql, new { category, skip, count, now = clock.GetUtcNow() }, cancellation);
+        var rows = (await results.ReadAsync<Sums>()).AsList();
+
+        var correlation = await results.ReadSingleOrDefaultAsync<double?>();
+        return [.. rows.Select(row => row.With(correlation))];
+    }
+
+    private sealed record Sums(
+        string Group,
+        int Products,
+        double Units,
+        double? Revenue,
+        int ProductsWithoutPrice,
+        double Deviations,
+        double Squares)
+    {
+        public DemandTotal With(double? correlation)
+        {
+            var total = ErrorCorrelation.ComputeTotal(Units, Deviations, Squares, correlation);
+            return new DemandTotal(
+                Group,
+                Products,
+                Units,
+                total.Low80,
+                total.High80,
+                total.Low95,
+                total.High95,
+                (long?)Math.Round(Revenue ?? 0) is var revenue && Revenue is null ? null : revenue,
+                ProductsWithoutPrice);
+        }
+    }
+}
+
+/// <summary>The combined expected demand of a group of products.</summary>
+/// <param name="Group">The category, the day or "shop". It is empty for products without a category.</param>
+/// <param name="Products">The number of products in the group.</param>
+/// <param name="Units">Expected units.</param>
+/// <param name="Low80">Lower end of the 80 % interval of the units.</param>
+/// <param name="High80">Upper end of the 80 % interval.</param>
+/// <param name="Low95">Lower end of the 95 % interval.</param>
+/// <param name="High95">Upper end of the 95 % interval.</param>
+/// <param name="Revenue">
+/// The expected revenue of the products with a known price, in minor units of the base currency, or null if none has
+/// one.
+/// </param>
+/// <param name="ProductsWithoutPrice">The number of products that the revenue excludes.</param>
+internal sealed record DemandTotal(
+    string Group,
+    int Products,
+    double Units,
+    double Low80,
+    double High80,
+    double Low95,
+    double High95,
+    long? Revenue,
+    int ProductsWithoutPrice);

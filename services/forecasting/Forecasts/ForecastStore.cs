@@ -1,0 +1,350 @@
+using System.Data;
+using System.Text.Json;
+using Dapper;
+using Ecom.Algorithms.Forecasting;
+using Ecom.Contracts.Forecasts;
+using Ecom.Forecasting.Sales;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Forecasting.Forecasts;
+
+/// <summary>Stores forecasts and their runs in the tables <c>forecasts</c> and <c>forecast_runs</c>.</summary>
+internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, TimeProvider clock)
+{
+    // A forecast replaces the product's previous one.
+    private const string Save = """
+        insert into forecasts (product_id, origin, method, point, low80, high80, low95, high95, backtests,
+            history_days, next28_days, safety_stock, reorder_point, order_up_to, lead_time_days,
+            service_level, units_set_aside, forecasted_at, run_id, price_ratios, total_low80, total_high80,
+            total_low95, total_high95, elasticity, elasticity_deviation, elasticity_own_share, expected_price,
+            list_ratios, total_errors, advertising, sold_until, orders_set_aside, fixed_method, units_today)
+        values (@ProductId, @Origin, @Method, @Point, @Low80, @High80, @Low95, @High95, @Backtests::jsonb,
+            @HistoryDays, @Next28Days, @SafetyStock, @ReorderPoint, @OrderUpTo, @LeadTimeDays,
+            @ServiceLevel, @UnitsSetAside, @ForecastedAt, @RunId, @PriceRatios, @TotalLow80, @TotalHigh80,
+            @TotalLow95, @TotalHigh95, @Elasticity, @ElasticityDeviation, @ElasticityOwnShare, @ExpectedPrice,
+            @ListRatios, @TotalErrors, @Advertising, @SoldUntil, @OrdersSetAside::jsonb, @FixedMethod, @UnitsToday)
+        on conflict (product_id) do update
+        set origin = excluded.origin, method = excluded.method, point = excluded.point, low80 = excluded.low80,
+            high80 = excluded.high80, low95 = excluded.low95, high95 = excluded.high95,
+            backtests = excluded.backtests, history_days = excluded.history_days,
+            next28_days = excluded.next28_days, safety_stock = excluded.safety_stock,
+            reorder_point = excluded.reorder_point, order_up_to = excluded.order_up_to,
+            lead_time_days = excluded.lead_time_days, service_level = excluded.service_level,
+            units_set_aside = excluded.units_set_aside, orders_set_aside = excluded.orders_set_aside,
+            forecasted_at = excluded.forecasted_at, run_id = excluded.run_id,
+            price_ratios = excluded.price_ratios, total_low80 = excluded.total_low80,
+            total_high80 = excluded.total_high80, total_low95 = excluded.total_low95,
+            total_high95 = excluded.total_high95, elasticity = excluded.elasticity,
+            elasticity_deviation = excluded.elasticity_deviation,
+            elasticity_own_share = excluded.elasticity_own_share, expected_price = excluded.expected_price,
+            list_ratios = excluded.list_ratios, total_errors = excluded.total_errors,
+            advertising = excluded.advertising, sold_until = excluded.sold_until,
+            fixed_method = excluded.fixed_method, units_today = excluded.units_today
+        """;
+
+    static ForecastStore() => SqlMapper.AddTypeHandler(new BacktestsHandler());
+
+    /// <summary>Saves a batch, advances the run's cursor and publishes the demand in one transaction.</summary>
+    /// <param name="runId">The run.</param>
+    /// <param name="forecasts">The forecasts to serve, ordered by product ID.</param>
+    /// <param name="recorded">
+    /// The forecasts that accuracy is measured on. They exclude today's sales, because they predict them.
+    /// </param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    public async Task SaveAsync(
+        long runId,
+        IReadOnlyList<ProductForecast> forecasts,
+        IReadOnlyList<ProductForecast> recorded,
+        CancellationToken cancellation)
+    {
+        const string Progress = """
+            update forecast_runs
+            set state = 'running', product_cursor = @cursor, products = products + @Count
+            where run_id = @runId
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await PublishAsync(connection, forecasts, cancellation);
+
+        // Weeks are added up from the stored rows.
+        await connection.ExecuteAsync(Save, recorded, cancellation);
+        await ForecastRecordStore.AddAsync(connection, recorded, cancellation);
+        await ForecastWeekStore.AddAsync(connection, recorded, cancellation);
+        await connection.ExecuteAsync(Save, forecasts.Except(recorded).ToArray(), cancellation);
+        await connection.ExecuteAsync(
+            Progress, new { runId, cursor = forecasts[^1].ProductId, forecasts.Count }, cancellation);
+        await transaction.CommitAsync(cancellation);
+    }
+
+    /// <summary>
+    /// Replaces and publishes the forecasts that have been stale longest, in one transaction. Accuracy records are
+    /// unchanged.
+    /// </summary>
+    /// <param name="count">The maximum number of products.</param>
+    /// <param name="forecast">
+    /// Forecasts the products. A product that it omits no longer sells, and its forecast is deleted.
+    /// </param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    public async Task UpdateStaleAsync(
+        int count, Func<string[], Task<ProductForecast[]>> forecast, CancellationToken cancellation)
+    {
+        // Runs first, so that an order that commits later leaves its row for the next update.
+        const string Take = """
+            with taken as (
+                delete from stale_forecasts
+                where product_id = any(array(
+                    select product_id from stale_forecasts group by product_id order by min(noted_at) limit @count))
+                returning product_id
+            )
+            select distinct product_id from taken
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        string[] stale = [.. await connection.QueryAsync<string>(Take, new { count }, cancellation)];
+        var updated = await forecast(stale);
+        await PublishAsync(connection, updated, cancellation);
+        await connection.ExecuteAsync(Save, updated, cancellation);
+        await connection.ExecuteAsync(
+            "delete from forecasts where product_id = any(@Gone)",
+            new { Gone = stale.Except(updated.Select(one => one.ProductId)).ToArray() },
+            cancellation);
+        await transaction.CommitAsync(cancellation);
+    }
+
+    /// <summary>Clears the stale markers. Call it at the start of a run, which will see every change so far.</summary>
+    public Task ClearStaleAsync(CancellationToken cancellation) =>
+        database.ExecuteAsync("delete from stale_forecasts", null, cancellation);
+
+    /// <summary>
+    /// Returns the newest run and whether any forecast is stale. It uses one query, because it is polled every second.
+    /// </summary>
+    /// <returns>Null before the first run.</returns>
+    public Task<LastRun?> FindLastRunAsync(CancellationToken cancellation)
+    {
+        const string Sql = """
+            select run_id, origin, finished_at, exists (select from stale_forecasts) as has_stale
+            from forecast_runs order by run_id desc limit 1
+            """;
+
+        return database.QuerySingleOrDefaultAsync<LastRun>(Sql, null, cancellation);
+    }
+
+    /// <summary>The forecast of a product that is on sale.</summary>
+    public async Task<ProductForecast?> FindAsync(string productId, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select forecasts.*, name, category from forecasts
+            left join products using (product_id)
+            where product_id = @productId and {StockStore.OnSale}
+            """;
+
+        return await database.QuerySingleOrDefaultAsync<ProductForecast>(
+            Sql, new { productId, now = clock.GetUtcNow() }, cancellation);
+    }
+
+    /// <summary>The supported sort keys. Numbers are sorted in descending order.</summary>
+    public static IReadOnlyList<string> Orders { get; } = ["units", "revenue", "name", "productId"];
+
+    /// <summary>Forecasts of products that are on sale.</summary>
+    /// <param name="category">The category to filter by, including subcategories, or null for all.</param>
+    /// <param name="search">The text that the product ID or name must contain, ignoring case, or null for all.</param>
+    /// <param name="sort">One of <see cref="Orders"/>.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
+    public async Task<IReadOnlyList<ProductForecast>> ReadAllAsync(
+        string? category, string? search, string sort, int skip, int count, CancellationToken cancellation)
+    {
+        var order = sort switch
+        {
+            "revenue" => "next28_days * expected_price desc nulls last,",
+            "name" => "lower(name),",
+            "productId" => "",
+            _ => "next28_days desc,",
+        };
+        var sql = $"""
+            select forecasts.*, name, category from forecasts
+            left join products using (product_id)
+            where {StockStore.OnSale}
+              and (@category::text is null or {StockStore.InCategory})
+              and (@search::text is null or strpos(lower(product_id), lower(@search)) > 0
+                   or strpos(lower(name), lower(@search)) > 0)
+            order by {order} product_id
+            offset @skip limit @count
+            """;
+
+        return await database.QueryAsync<ProductForecast>(
+            sql, new { category, search, skip, count, now = clock.GetUtcNow() }, cancellation);
+    }
+
+    /// <summary>Requests a run. If one is already queued or running, it is returned instead.</summary>
+    public Task<ForecastRun> RequestRunAsync(CancellationToken cancellation) => QueueAsync(again: false, cancellation);
+
+    /// <summary>Requests a run that uses all current data. If one is already in progress, another follows it.</summary>
+    public Task RequestFreshRunAsync(CancellationToken cancellation) => QueueAsync(again: true, cancellation);
+
+    // A single statement, so that a request is not lost if a run ends concurrently.
+    private Task<ForecastRun> QueueAsync(bool again, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into forecast_runs (state) values ('queued')
+            on conflict ((true)) where state in ('queued', 'running')
+            do update set again = forecast_runs.again or @again
+            returning *
+            """;
+
+        return database.QuerySingleAsync<ForecastRun>(Sql, new { again }, cancellation);
+    }
+
+    /// <summary>The newest runs, newest first.</summary>
+    public async Task<IReadOnlyList<ForecastRun>> ReadRunsAsync(int count, CancellationToken cancellation)
+    {
+        return await database.QueryAsync<ForecastRun>(
+            "select * from forecast_runs order by run_id desc limit @count", new { count }, cancellation);
+    }
+
+    /// <summary>
+    /// Finishes a run and deletes the forecasts that it did not renew, because those products no longer sell.
+    /// </summary>
+    public async Task FinishRunAsync(long runId, DateOnly origin, CancellationToken cancellation)
+    {
+        const string Sql = """
+            delete from forecasts where run_id is distinct from @runId;
+            update forecast_runs
+            set state = 'succeeded', finished_at = @now, origin = @origin, shop_correlation = @shop,
+                category_correlation = @categories
+            where run_id = @runId;
+            insert into forecast_runs (state) select 'queued' from forecast_runs where run_id = @runId and again;
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        var (shop, categories) = await ReadCorrelationsAsync(connection, runId, cancellation);
+        await connection.ExecuteAsync(
+            Sql, new { runId, origin, now = clock.GetUtcNow(), shop, categories }, cancellation);
+    }
+
+    // Returns the correlation of the products' errors, across the shop and within categories.
+    private static async Task<(double? Shop, double? Categories)> ReadCorrelationsAsync(
+        NpgsqlConnection connection, long runId, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select coalesce(category, ''), total_errors from forecasts
+            left join products using (product_id)
+            where run_id = @runId and total_errors is not null
+            """;
+
+        var (shop, categories) = (new ErrorCorrelation(), new ErrorCorrelation());
+        foreach (var (category, errors) in await connection.QueryAsync<(string, double[])>(
+            Sql, new { runId }, cancellation))
+        {
+            shop.Add("", errors);
+            categories.Add(category, errors);
+        }
+
+        return (shop.Fit(), categories.Fit());
+    }
+
+    // Call it before the forecasts are saved, because prices are compared with the stored ones.
+    private async Task PublishAsync(
+        NpgsqlConnection connection, IReadOnlyList<ProductForecast> forecasts, CancellationToken cancellation)
+    {
+        var repriced = await FindRepricedAsync(connection, forecasts, cancellation);
+        await outbox.AddAsync(
+            connection,
+            [.. forecasts.Chunk(100).Select(ToDemandMessage), .. repriced.Select(ToPriceMessage)],
+            cancellation);
+    }
+
+    // Returns the forecasts whose expected price has changed or whose elasticity has changed significantly.
+    private static async Task<IEnumerable<ProductForecast>> FindRepricedAsync(
+        NpgsqlConnection connection, IReadOnlyList<ProductForecast> forecasts, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select product_id, expected_price, elasticity from forecasts where product_id = any(@Products)
+            """;
+
+        var rows = await connection.QueryAsync<(string ProductId, long? Price, double? Elasticity)>(
+            Sql, new { Products = forecasts.Select(forecast => forecast.ProductId).ToArray() }, cancellation);
+        var before = rows.ToDictionary(row => row.ProductId);
+        return forecasts.Where(forecast =>
+        {
+            var sent = before.GetValueOrDefault(forecast.ProductId);
+            return forecast.ExpectedPrice is not null
+                && (forecast.ExpectedPrice != sent.Price
+                    || forecast.Elasticity is null != sent.Elasticity is null
+                    || Math.Abs(forecast.Elasticity - sent.Elasticity ?? 0) > forecast.ElasticityDeviation / 2);
+        });
+    }
+
+    private static OutboxMessage ToPriceMessage(ProductForecast forecast) => new(
+        Guid.CreateVersion7(),
+        new PriceForecasted
+        {
+            ProductId = forecast.ProductId,
+            ExpectedPrice = forecast.ExpectedPrice!.Value,
+            Elasticity = forecast.Elasticity,
+            ForecastedAt = forecast.ForecastedAt,
+        });
+
+    private static OutboxMessage ToDemandMessage(ProductForecast[] forecasts) => new(
+        Guid.CreateVersion7(),
+        new DemandForecasted
+        {
+            Products = [.. forecasts.Select(forecast => new ProductDemand
+            {
+                ProductId = forecast.ProductId,
+                Method = forecast.Method,
+                Next7Days = forecast.Point.Take(7).Sum(),
+                Next28Days = forecast.Next28Days,
+            })],
+            Origin = forecasts[0].Origin,
+            ForecastedAt = forecasts[0].ForecastedAt,
+        });
+
+    private sealed class BacktestsHandler : SqlMapper.TypeHandler<IReadOnlyList<MethodBacktest>>
+    {
+        public override IReadOnlyList<MethodBacktest> Parse(object value) =>
+            JsonSerializer.Deserialize<List<MethodBacktest>>((string)value, JsonSerializerOptions.Web) ?? [];
+
+        public override void SetValue(IDbDataParameter parameter, IReadOnlyList<MethodBacktest>? value) =>
+            parameter.Value = JsonSerializer.Serialize(value, JsonSerializerOptions.Web);
+    }
+}
+
+/// <summary>The state of the newest run, as the forecast job needs it.</summary>
+internal sealed record LastRun
+{
+    public required long RunId { get; init; }
+
+    /// <summary>The run's last complete day, or null until it has finished.</summary>
+    public DateOnly? Origin { get; init; }
+
+    public DateTimeOffset? FinishedAt { get; init; }
+
+    /// <summary>Whether sales or the method of any product changed since it was forecast.</summary>
+    public required bool HasStale { get; init; }
+}
+
+/// <summary>One forecasting pass over all products.</summary>
+internal sealed record ForecastRun
+{
+    /// <summary>The sequence number of the run.</summary>
+    public required long RunId { get; init; }
+
+    /// <summary>The state: queued, running or succeeded.</summary>
+    public required string State { get; init; }
+
+    /// <summary>The ID of the last product processed.</summary>
+    public required string ProductCursor { get; init; }
+
+    /// <summary>The number of products processed.</summary>
+    public required int Products { get; init; }
+
+    public required DateTimeOffset RequestedAt { get; init; }
+
+    public DateTimeOffset? FinishedAt { get; init; }
+}

@@ -1,0 +1,148 @@
+namespace Ecom.Forecasting.Forecasts;
+
+/// <summary>Forecast of one product with its back-test and stock levels: a row of table <c>forecasts</c>.</summary>
+internal sealed record ProductForecast
+{
+    public required string ProductId { get; init; }
+
+    /// <summary>The last day of sales that the forecast uses. The first point is the following day.</summary>
+    public required DateOnly Origin { get; init; }
+
+    /// <summary>The units sold on the day after the origin, or null if they did not change the forecast.</summary>
+    public int? UnitsToday { get; init; }
+
+    /// <summary>The method used: the fixed one, or else the winner of the back-test.</summary>
+    public required string Method { get; init; }
+
+    /// <summary>The method that a planner has pinned; null if back-tests select it.</summary>
+    public string? FixedMethod { get; init; }
+
+    /// <summary>Expected units of each day.</summary>
+    public required double[] Point { get; init; }
+
+    public required double[] Low80 { get; init; }
+
+    public required double[] High80 { get; init; }
+
+    public required double[] Low95 { get; init; }
+
+    public required double[] High95 { get; init; }
+
+    public required IReadOnlyList<MethodBacktest> Backtests { get; init; }
+
+    /// <summary>The number of days of sales that the forecast is based on.</summary>
+    public required int HistoryDays { get; init; }
+
+    /// <summary>Expected units of the next 28 days, or of the horizon if that is shorter.</summary>
+    public required double Next28Days { get; init; }
+
+    // The intervals of the 28-day total. They are null in forecasts stored before these columns existed.
+    public double? TotalLow80 { get; init; }
+
+    public double? TotalHigh80 { get; init; }
+
+    public double? TotalLow95 { get; init; }
+
+    public double? TotalHigh95 { get; init; }
+
+    /// <summary>
+    /// The actual minus the forecast four-week total for each back-test origin, latest first. It is null in forecasts
+    /// stored before this column existed.
+    /// </summary>
+    public double[]? TotalErrors { get; init; }
+
+    /// <summary>
+    /// The baseline for the next 28 days, which is a simple mean of eight weeks. It is stored with the accuracy
+    /// records.
+    /// </summary>
+    public double PlainTotal { get; init; }
+
+    /// <summary>The baseline for a single week.</summary>
+    public double PlainWeek { get; init; }
+
+    /// <summary>
+    /// The planned price on each day, relative to the list price. It is null in forecasts stored before this column
+    /// existed.
+    /// </summary>
+    public double[]? PriceRatios { get; init; }
+
+    /// <summary>
+    /// The planned list price on each day, relative to today's. It is null in forecasts stored before this column
+    /// existed.
+    /// </summary>
+    public double[]? ListRatios { get; init; }
+
+    /// <summary>The discount on each day, as a share of the price.</summary>
+    public double[] Discounts => [.. Point.Select((_, day) =>
+        Math.Round(1 - ((PriceRatios?[day] ?? 1) / (ListRatios?[day] ?? 1)), 6))];
+
+    /// <summary>The price elasticity of demand, or null if prices changed too rarely for an estimate.</summary>
+    public double? Elasticity { get; init; }
+
+    public double? ElasticityDeviation { get; init; }
+
+    public double? ElasticityOwnShare { get; init; }
+
+    /// <summary>
+    /// The uplift of a promotion beyond its price effect. It is null in forecasts stored before this column existed.
+    /// </summary>
+    public double? Advertising { get; init; }
+
+    /// <summary>Expected price of a unit, minor units of the base currency; null if it is unknown.</summary>
+    public long? ExpectedPrice { get; init; }
+
+    public required double SafetyStock { get; init; }
+
+    public required double ReorderPoint { get; init; }
+
+    public required double OrderUpTo { get; init; }
+
+    /// <summary>The catalogue's last day of sale if the stock must last until then, otherwise null.</summary>
+    public DateOnly? SoldUntil { get; init; }
+
+    public required int LeadTimeDays { get; init; }
+
+    public required double ServiceLevel { get; init; }
+
+    /// <summary>The units in unusually large orders that the forecast excludes.</summary>
+    public required int UnitsSetAside { get; init; }
+
+    /// <summary>
+    /// The largest excluded orders as JSON. It is null if there are none, and in forecasts stored before this column
+    /// existed.
+    /// </summary>
+    public string? OrdersSetAside { get; init; }
+
+    public required DateTimeOffset ForecastedAt { get; init; }
+
+    /// <summary>The product name, joined from the catalogue when the forecast is read.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>The product name, joined from the catalogue when the forecast is read.</summary>
+    public string? Category { get; init; }
+
+    /// <summary>The run that made it.</summary>
+    public long RunId { get; init; }
+}
+
+/// <summary>Units sold of one product on the days on which it sold, ascending.</summary>
+internal sealed record ProductSales
+{
+    public required string ProductId { get; init; }
+
+    public required DateOnly[] Days { get; init; }
+
+    public required long[] Units { get; init; }
+
+    /// <summary>Number of orders with these units on each day.</summary>
+    public required long[] Orders { get; init; }
+
+    /// <summary>Units of unusually large orders, which are not in <see cref="Units"/>.</summary>
+    public required int UnitsSetAside { get; init; }
+
+    /// <summary>The largest of these orders, as JSON; null without any.</summary>
+    public string? OrdersSetAside { get; init; }
+
+    /// <summary>The last day of sale in the catalogue, or null if there is none.</summary>
+    public DateOnly? LastDay { get; init; }
+}

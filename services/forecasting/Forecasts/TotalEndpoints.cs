@@ -1,0 +1,61 @@
+using Ecom.Forecasting.Api;
+using Ecom.Forecasting.Sales;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Shops.Cleaning;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Forecasting.Forecasts;
+
+/// <summary>Endpoints for the expected demand of categories, days and the entire shop.</summary>
+internal static class TotalEndpoints
+{
+    private const int MaxPageSize = 500;
+
+    public static void MapTotals(this IEndpointRouteBuilder app) =>
+        app.MapGet("/v1/demand", GetDemand)
+            .WithName(nameof(GetDemand))
+            .WithSummary("Units, with intervals, and revenue of the next 28 days, by shop, category or day, as the "
+                + "forecasts of the products add up; category: only of what is in it and below it. format=csv gives a "
+                + "file for spreadsheets.")
+            .WithDescription("Without limit, a response has 50 rows and a file has all. A category without any product "
+                + "is rejected.")
+            .RequireScope(Scopes.Read);
+
+    private static async Task<Results<Ok<IReadOnlyList<DemandTotal>>, FileContentHttpResult, ValidationProblem>>
+        GetDemand(
+        DemandTotalReader totals,
+        StockStore catalogue,
+        [AsParameters] OffsetPaging paging,
+        CancellationToken cancellation,
+        string by = "shop",
+        string? category = null,
+        string format = CsvFile.Json,
+        int? limit = null)
+    {
+        category = CategoryPath.CleanFilter(category);
+        var problem = !DemandTotalReader.Groups.Contains(by)
+            ? Invalid.Field("by", $"One of {string.Join(", ", DemandTotalReader.Groups)}.")
+            : ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize)
+                ?? await ListQuery.ValidateCategoryAsync(catalogue, category, cancellation);
+        if (problem is not null)
+        {
+            return problem;
+        }
+
+        var count = ListQuery.MaxRows(format, limit);
+        var rows = paging.Page(await totals.ReadAsync(by, category, paging.Offset, count, cancellation), count);
+        return format == CsvFile.Json ? TypedResults.Ok(rows) : CsvFile.Create(
+            "demand",
+            rows,
+            (by, row => row.Group),
+            ("products", row => row.Products),
+            ("units", row => row.Units),
+            ("low80", row => row.Low80),
+            ("high80", row => row.High80),
+            ("low95", row => row.Low95),
+            ("high95", row => row.High95),
+            ("revenueMinorUnits", row => row.Revenue),
+            ("productsWithoutPrice", row => row.ProductsWithoutPrice));
+    }
+}

@@ -1,0 +1,48 @@
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Sales;
+using Ecom.Shops;
+
+namespace Ecom.Forecasting.PlanFiles;
+
+/// <summary>Imports corrections from a file with one correction per line.</summary>
+internal sealed class CorrectionFile(
+    PlanFile file, CorrectionStore corrections, SalesStore sales, Shop shop, TimeProvider clock)
+{
+    /// <summary>Saves the valid lines and rejects the others.</summary>
+    /// <param name="by">The client name of the API key.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    public async Task SaveAsync(string by, CancellationToken cancellation)
+    {
+        var sent = file.Read(line => (Id: line.RequiredText("productId"), Correction: new CorrectionRequest
+        {
+            Factor = line.RequiredFactor("factor"),
+            FirstDay = line.RequiredDay("firstDay"),
+            LastDay = line.RequiredDay("lastDay"),
+            Reason = line.RequiredText("reason"),
+        })).ToArray();
+        string[] products = [.. sent.Select(one => one.Value.Id).Distinct()];
+        var known = await corrections.ReadAsync(products, DateOnly.MinValue, cancellation);
+        var unknown = await sales.FindUnknownAsync(products, cancellation);
+        var now = clock.GetUtcNow();
+        foreach (var (line, (id, correction)) in sent)
+        {
+            var same = known[id].FirstOrDefault(
+                one => one.FirstDay == correction.FirstDay && one.LastDay == correction.LastDay);
+            if (same?.Factor == correction.Factor && same.Reason == correction.Reason)
+            {
+                continue;
+            }
+
+            if (correction.Validate(id, unknown, shop.GetDay(now)) is var (field, problem))
+            {
+                file.Reject(line, field, problem);
+            }
+            else if (!await corrections.SaveAsync(
+                correction.ToCorrection(same?.CorrectionId ?? Guid.CreateVersion7(), id, by, now),
+                cancellation))
+            {
+                file.Reject(line, "firstDay", CorrectionRequest.Overlap);
+            }
+        }
+    }
+}

@@ -1,0 +1,35 @@
+using Ecom.Forecasting.Prices;
+using Ecom.Shops;
+
+namespace Ecom.Forecasting.PlanFiles;
+
+/// <summary>Imports planned list prices from a file with one price per line.</summary>
+internal sealed class PriceFile(PlanFile file, PriceStore prices, Shop shop, TimeProvider clock)
+{
+    /// <summary>Saves the valid lines and rejects the others.</summary>
+    /// <param name="by">The client name of the API key.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    public async Task SaveAsync(string by, CancellationToken cancellation)
+    {
+        var digits = shop.MinorDigits;
+        var sent = file.Read(line => (
+            Id: line.RequiredText("productId"),
+            Day: line.RequiredDay("firstDay"),
+            Price: new PriceRequest { Price = line.RequiredMoney("price", digits) })).ToArray();
+        var known = await prices.ReadAsync([.. sent.Select(one => one.Value.Id).Distinct()], cancellation);
+        var (valid, now) = (new List<PlannedPrice>(), clock.GetUtcNow());
+        foreach (var (line, (id, day, price)) in sent)
+        {
+            if (price.Validate(known.GetValueOrDefault(id), day, shop.GetDay(now)) is var (field, problem))
+            {
+                file.Reject(line, field, problem);
+            }
+            else
+            {
+                valid.Add(price.ToPlannedPrice(id, day, by, now));
+            }
+        }
+
+        await prices.PlanAsync(valid, cancellation);
+    }
+}

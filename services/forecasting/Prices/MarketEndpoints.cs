@@ -1,0 +1,209 @@
+using System.Text.Json.Serialization;
+using Ecom.Contracts.Forecasts;
+using Ecom.Forecasting.Api;
+using Ecom.Forecasting.PlanFiles;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Shops;
+using Ecom.Shops.Tables;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Forecasting.Prices;
+
+/// <summary>Endpoints for competitors' prices and price forecasts.</summary>
+internal static class MarketEndpoints
+{
+    private const int Week = 7;
+    private const int PastWeeks = 156;
+    private const int MaxWeeks = 13;
+    private const int MaxPrices = 1_000;
+    private const int MaxLength = 100;
+
+    public static void MapMarket(this IEndpointRouteBuilder app)
+    {
+        app.MapPost("/v1/market-prices", PostMarketPrices)
+            .WithBodyLimit(2 * BodyLimits.MiB)
+            .WithName(nameof(PostMarketPrices))
+            .WithCsvBody("productId,competitor,day,price\nmug,Other Shop,2026-03-01,11.99")
+            .AlsoProduces<FileResponse>()
+            .WithSummary($"Stores competitors' prices, up to {MaxPrices}; the last of a day counts. "
+                + "Also as CSV: productId, competitor, day, price as people write it (12.99), and optionally currency "
+                + "and source.")
+            .Accepts<MarketPriceRequest[]>("application/json")
+            .RequireScope(Scopes.Ops);
+        app.MapPost("/v1/market-prices", PostMarketPriceFile)
+            .WithBodyLimit(BodyLimits.Bulk)
+            .Accepts<string>("text/csv", "text/tab-separated-values")
+            .ExcludeFromDescription()
+            .RequireScope(Scopes.Ops);
+        app.MapGet("/v1/products/{productId}/price-forecast", GetPriceForecast)
+            .WithName(nameof(GetPriceForecast))
+            .WithParameter("weeks", "The number of weeks to forecast, from 1 to 13.")
+            .ProducesErrors(422)
+            .WithSummary("Expected prices of a product in the coming weeks, in the shop and elsewhere, from its "
+                + "past, the season and competitors, with intervals. 422 if prices changed too rarely.")
+            .RequireScope(Scopes.Read);
+    }
+
+    /// <returns>The invalid field and the reason, or null if the observation is valid.</returns>
+    public static (string Field, string Problem)? Validate(MarketPriceObserved seen) =>
+        seen.ProductId is not { Length: >= 1 and <= MaxLength } ? ("productId", $"1 to {MaxLength} characters.")
+        : seen.Competitor is not { Length: >= 1 and <= MaxLength } ? ("competitor", $"1 to {MaxLength} characters.")
+        : seen.Price < 1 ? ("price", "More than 0.")
+        : Currencies.MinorDigits(seen.Currency) is null ? ("currency", "An ISO 4217 code, such as GBP.")
+        : seen.Source is { Length: > MaxLength } ? ("source", $"At most {MaxLength} characters.")
+        : null;
+
+    private static async Task<Results<Ok<MarketPricesResponse>, ValidationProblem>> PostMarketPrices(
+        MarketPriceRequest[] sent,
+        MarketPriceStore market,
+        Shop shop,
+        CancellationToken cancellation)
+    {
+        if (sent.Length is 0 or > MaxPrices)
+        {
+            return Invalid.Field("prices", $"A list of 1 to {MaxPrices}.");
+        }
+
+        var seen = Array.ConvertAll(sent, one => one.ToMessage(shop.BaseCurrency));
+        foreach (var (index, one) in seen.Index())
+        {
+            if (Validate(one) is var (field, problem))
+            {
+                return Invalid.Field($"[{index}].{field}", problem);
+            }
+        }
+
+        await market.AddAsync(seen, cancellation);
+        return TypedResults.Ok(new MarketPricesResponse(seen.Length));
+    }
+
+    private static async Task<Ok<FileResponse>> PostMarketPriceFile(
+        HttpRequest request,
+        MarketPriceStore market,
+        Shop shop,
+        CancellationToken cancellation)
+    {
+        var file = await PlanFile.ReadAsync(
+            request, ["productId", "competitor", "day", "price"], ["currency", "source"], cancellation);
+        var seen = file.Read(line => ParseLine(line, shop)).Select(one => one.Value).ToArray();
+        await market.AddAsync(seen, cancellation);
+        return TypedResults.Ok(file.ToResponse());
+    }
+
+    private static MarketPriceObserved ParseLine(PlanLine line, Shop shop)
+    {
+        var currency = line.Text("currency")?.ToUpperInvariant() ?? shop.BaseCurrency;
+        var start = line.RequiredDay("day").ToDateTime(TimeOnly.MinValue);
+        var seen = new MarketPriceObserved
+        {
+            ProductId = line.RequiredText("productId"),
+            Competitor = line.RequiredText("competitor"),
+            Price = line.RequiredMoney("price", Currencies.MinorDigits(currency) ?? 2),
+            Currency = currency,
+            ObservedAt = new DateTimeOffset(start, shop.TimeZone.GetUtcOffset(start)),
+            Source = line.Text("source"),
+        };
+        return Validate(seen) is var (field, problem) ? throw new InvalidFieldException(field, problem) : seen;
+    }
+
+    private static async Task<Results<Ok<PriceForecastResponse>, ValidationProblem, ProblemHttpResult>> GetPriceForecast(
+        string productId,
+        PriceStore prices,
+        PromotionStore promotions,
+        MarketPriceStore market,
+        Shop shop,
+        TimeProvider clock,
+        CancellationToken cancellation,
+        int weeks = 8)
+    {
+        if (weeks is < 1 or > MaxWeeks)
+        {
+            return Invalid.Field("weeks", $"1 to {MaxWeeks}.");
+        }
+
+        var last = shop.GetDay(clock.GetUtcNow()).AddDays(-1);
+        var from = last.AddDays(1 - (PastWeeks * Week));
+        var known = (await prices.ReadAsync([productId], cancellation)).GetValueOrDefault(productId)
+            ?? new ProductPrices { ProductId = productId };
+        var seen = await market.ReadAsync(productId, shop.BaseCurrency, from, cancellation);
+        var offers = PriceOutlook.GetMarketPrices(seen, last, PastWeeks);
+        var paid = PriceOutlook.GetPaidPrices(await prices.ReadPaidAsync(productId, from, cancellation), last, PastWeeks);
+        var calendar = new SalesCalendar(
+            await promotions.ReadAsync(last, productId, 0, int.MaxValue, cancellation),
+            new Dictionary<(string, DateOnly), double>());
+        var own = PriceOutlook.Forecast(paid, offers, weeks)?.With(known, calendar, last);
+        var others = PriceOutlook.Forecast(offers, paid, weeks);
+        return own is null && others is null
+            ? TypedResults.Problem(
+                title: "Not enough data",
+                detail: $"Prices changed too rarely: {PriceOutlook.Requirement} are needed. There are {paid.Length} "
+                    + $"weeks of the shop's prices and {offers.Length} of others' in {shop.BaseCurrency}.",
+                statusCode: StatusCodes.Status422UnprocessableEntity)
+            : TypedResults.Ok(new PriceForecastResponse(
+                productId,
+                last.AddDays(1),
+                known.Price,
+                own,
+                others,
+                [.. seen.GroupBy(one => one.Competitor).Select(one => one.MaxBy(price => price.Day)!)]));
+    }
+}
+
+/// <summary>The number of prices that were accepted.</summary>
+/// <param name="Taken">The number of prices that were accepted.</param>
+internal sealed record MarketPricesResponse(int Taken);
+
+/// <summary>An observation of a competitor's price for a product.</summary>
+/// <example>
+/// {"productId": "mug", "competitor": "Other Shop", "price": 1199, "observedAt": "2026-03-01T09:00:00Z"}
+/// </example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record MarketPriceRequest
+{
+    public required string ProductId { get; init; }
+
+    /// <summary>The competitor's name. Always use the same name for the same seller.</summary>
+    public required string Competitor { get; init; }
+
+    /// <summary>The price, in minor units of its currency.</summary>
+    public required long Price { get; init; }
+
+    /// <summary>
+    /// The ISO 4217 code. The default is the base currency, and forecasts use only prices in that currency.
+    /// </summary>
+    public string? Currency { get; init; }
+
+    public required DateTimeOffset ObservedAt { get; init; }
+
+    /// <summary>Where the price was observed.</summary>
+    public string? Source { get; init; }
+
+    public MarketPriceObserved ToMessage(string baseCurrency) => new()
+    {
+        ProductId = ProductId,
+        Competitor = Competitor,
+        Price = Price,
+        Currency = Currency ?? baseCurrency,
+        ObservedAt = ObservedAt,
+        Source = Source,
+    };
+}
+
+/// <summary>A product's price forecast. Amounts are in minor units of the base currency.</summary>
+/// <param name="ProductId">The product.</param>
+/// <param name="FirstDay">First day of the first week.</param>
+/// <param name="Price">Today's list price, or null if it is unknown.</param>
+/// <param name="Own">
+/// The price that the shop's customers are expected to pay, or null if it changed too rarely to forecast.
+/// </param>
+/// <param name="Market">The expected median price of competitors, or null if it changed too rarely to forecast.</param>
+/// <param name="Competitors">The latest price of each competitor.</param>
+internal sealed record PriceForecastResponse(
+    string ProductId,
+    DateOnly FirstDay,
+    long? Price,
+    PriceForecast? Own,
+    PriceForecast? Market,
+    IReadOnlyList<MarketPrice> Competitors);

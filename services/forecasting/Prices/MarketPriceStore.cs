@@ -1,0 +1,65 @@
+using Ecom.Contracts.Forecasts;
+using Ecom.Shops;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Forecasting.Prices;
+
+/// <summary>Stores competitors' prices in the table <c>market_prices</c>.</summary>
+internal sealed class MarketPriceStore(NpgsqlDataSource database, Shop shop)
+{
+    /// <summary>Stores observations regardless of order and duplicates. The last observation of a day wins.</summary>
+    public async Task AddAsync(IReadOnlyCollection<MarketPriceObserved> observed, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into market_prices (product_id, competitor, day, price, currency, observed_at, source)
+            select distinct on (product_id, competitor, day) *
+            from unnest(@Products, @Competitors, @Days, @Prices, @Currencies, @Times, @Sources)
+                as seen (product_id, competitor, day, price, currency, observed_at, source)
+            order by product_id, competitor, day, observed_at desc, price
+            on conflict (product_id, competitor, day) do update
+            set price = excluded.price, currency = excluded.currency, observed_at = excluded.observed_at,
+                source = excluded.source
+            where excluded.observed_at >= market_prices.observed_at
+            """;
+
+        await database.ExecuteAsync(
+            Sql,
+            new
+            {
+                Products = observed.Select(one => one.ProductId).ToArray(),
+                Competitors = observed.Select(one => one.Competitor).ToArray(),
+                Days = observed.Select(one => shop.GetDay(one.ObservedAt).ToDateTime(TimeOnly.MinValue)).ToArray(),
+                Prices = observed.Select(one => one.Price).ToArray(),
+                Currencies = observed.Select(one => one.Currency).ToArray(),
+                Times = observed.Select(one => one.ObservedAt.UtcDateTime).ToArray(),
+                Sources = observed.Select(one => one.Source).ToArray(),
+            },
+            cancellation);
+    }
+
+    /// <summary>Returns competitors' prices for a product in one currency since a day, ordered by day.</summary>
+    public async Task<IReadOnlyList<MarketPrice>> ReadAsync(
+        string productId, string currency, DateOnly from, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select competitor, day, price from market_prices
+            where product_id = @productId and currency = @currency and day >= @from
+            order by day, competitor
+            """;
+
+        return await database.QueryAsync<MarketPrice>(Sql, new { productId, currency, from }, cancellation);
+    }
+}
+
+/// <summary>A competitor's price for a product on one day, in minor units.</summary>
+internal sealed record MarketPrice
+{
+    /// <summary>The seller's name.</summary>
+    public required string Competitor { get; init; }
+
+    public required DateOnly Day { get; init; }
+
+    /// <summary>The price, in minor units of the base currency.</summary>
+    public required long Price { get; init; }
+}

@@ -1,0 +1,336 @@
+using System.ComponentModel;
+using System.Security.Claims;
+using System.Text.Json.Serialization;
+using Ecom.Forecasting.Api;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Reorders;
+using Ecom.Forecasting.Sales;
+using Ecom.Forecasting.Suppliers;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Shops;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Forecasting.Prices;
+
+/// <summary>Endpoints for prices, price elasticity and what-if analysis.</summary>
+internal static class PriceEndpoints
+{
+    private const int MaxDays = 3_650;
+
+    public static void MapPrices(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/products/{productId}/prices", GetPrices)
+            .WithName(nameof(GetPrices))
+            .WithParameter("days", "The number of past days of sales to return, from 1 to 3,650.")
+            .ProducesErrors(404)
+            .WithSummary("List prices, what was paid each day, and how demand follows the price.")
+            .RequireScope(Scopes.Read);
+        app.MapPut("/v1/products/{productId}/prices/{firstDay}", PutPrice)
+            .WithName(nameof(PutPrice))
+            .WithSummary("Plans a list price from a day on. Forecast, plot and what-if count with it from the next run "
+                + "on, which this request starts; once the day is over the catalogue counts.")
+            .RequireScope(Scopes.Ops);
+        app.MapDelete("/v1/products/{productId}/prices/{firstDay}", DeletePrice)
+            .WithName(nameof(DeletePrice))
+            .WithSummary("Deletes a planned price.")
+            .RequireScope(Scopes.Ops);
+        app.MapPost("/v1/products/{productId}/what-if", PostWhatIf)
+            .WithName(nameof(PostWhatIf))
+            .ProducesErrors(404, 422)
+            .WithSummary("What another price, a promotion, stock or lead time would do, compared with today's plan. "
+                + "Changes nothing.")
+            .WithDescription("units is demand. unitsLost is the part of it in the lead time that stock and orders "
+                + "in transit do not cover; revenue and margin leave it out. Beyond 28 days, intervals are as wide, as "
+                + "a share, as those of the first 28. The cost is the catalogue's, else the supply's unitCost.")
+            .RequireScope(Scopes.Read);
+        app.MapGet("/v1/products/{productId}/best-price", GetBestPrice)
+            .WithName(nameof(GetBestPrice))
+            .WithParameter("step", "The distance between the prices that are tried, in minor units.")
+            .ProducesErrors(422)
+            .WithSummary("The list price with the greatest expected margin, at most maxChange (default 0.2) away from "
+                + "today's, with at least minMargin of the price left and at most maxUnits sold.")
+            .WithDescription("Of equally good prices, the one nearest to today's. Stock sets no limit: maxUnits does.")
+            .RequireScope(Scopes.Read);
+    }
+
+    private static async Task<Results<Ok<PricesResponse>, ValidationProblem, ProblemHttpResult>> GetPrices(
+        string productId,
+        PriceStore prices,
+        ForecastStore forecasts,
+        Shop shop,
+        TimeProvider clock,
+        CancellationToken cancellation,
+        int days = 365)
+    {
+        if (days is < 1 or > MaxDays)
+        {
+            return Invalid.Field("days", $"1 to {MaxDays}.");
+        }
+
+        if ((await prices.ReadAsync([productId], cancellation)).GetValueOrDefault(productId) is not { } known)
+        {
+            return NotFoundProblem("No such product", "Send it to ingestion first (PUT /v1/products).");
+        }
+
+        var paid = await prices.ReadPaidAsync(
+            productId, shop.GetDay(clock.GetUtcNow()).AddDays(-days), cancellation);
+        var forecast = await forecasts.FindAsync(productId, cancellation);
+        return TypedResults.Ok(new PricesResponse(
+            productId,
+            known.Name,
+            known.Price,
+            known.Cost,
+            forecast?.ExpectedPrice,
+            ElasticityEstimate.From(forecast),
+            [.. known.Changes.Select(change => new ListPriceDay(change.Day, change.Price, change.Cost))],
+            known.Planned,
+            [.. paid.Select(day => new PaidDay(day.Day, day.Units, day.Price))]));
+    }
+
+    private static async Task<Results<Ok<PlannedPrice>, ValidationProblem>> PutPrice(
+        string productId,
+        DateOnly firstDay,
+        PriceRequest sent,
+        PriceStore prices,
+        ForecastStore forecasts,
+        Shop shop,
+        ClaimsPrincipal user,
+        TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        var (known, now) = (await prices.ReadAsync([productId], cancellation), clock.GetUtcNow());
+        if (sent.Validate(known.GetValueOrDefault(productId), firstDay, shop.GetDay(now)) is var (field, problem))
+        {
+            return Invalid.Field(field, problem);
+        }
+
+        var planned = sent.ToPlannedPrice(productId, firstDay, user.Identity?.Name ?? "unknown", now);
+        await prices.PlanAsync([planned], cancellation);
+        await forecasts.RequestFreshRunAsync(cancellation);
+        return TypedResults.Ok(planned);
+    }
+
+    private static async Task<Results<NoContent, NotFound>> DeletePrice(
+        string productId,
+        DateOnly firstDay,
+        PriceStore prices,
+        ForecastStore forecasts,
+        CancellationToken cancellation)
+    {
+        if (!await prices.DeletePlannedAsync(productId, firstDay, cancellation))
+        {
+            return TypedResults.NotFound();
+        }
+
+        await forecasts.RequestFreshRunAsync(cancellation);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<Results<Ok<WhatIfResponse>, ValidationProblem, ProblemHttpResult>> PostWhatIf(
+        string productId,
+        PriceChangeRequest change,
+        PriceStore prices,
+        ForecastStore forecasts,
+        StockStore stock,
+        SupplyStore supplies,
+        PurchaseOrderStore orders,
+        OrderQuantityQuery quantities,
+        IOptions<ForecastingOptions> options,
+        CancellationToken cancellation)
+    {
+        if (await forecasts.FindAsync(productId, cancellation) is not { } forecast)
+        {
+            return NotFoundProblem("No forecast", "Unknown, not sold recently or not forecast yet: see GET /v1/forecast-runs.");
+        }
+
+        var known = (await prices.ReadAsync([productId], cancellation)).GetValueOrDefault(productId)
+            ?? new ProductPrices { ProductId = productId };
+        var whatIf = new WhatIf(
+            forecast, known, await ReadTermsAsync(productId, supplies, stock, options.Value, cancellation));
+        var (first, last) = (forecast.Origin.AddDays(1), forecast.Origin.AddDays(whatIf.Days));
+        var reach = whatIf.Days - options.Value.ReviewDays;
+        if (change.Validate(first, last, reach, known.Price) is var (field, problem))
+        {
+            return Invalid.Field(field, problem);
+        }
+
+        var movesPrice = change.Price is not null || change.Discount is not null;
+        if (movesPrice && forecast.Elasticity is null)
+        {
+            return TypedResults.Problem(
+                title: "Not known",
+                detail: "Prices of this product, and of similar ones, changed too rarely to say what another price "
+                    + "would do.",
+                statusCode: StatusCodes.Status422UnprocessableEntity);
+        }
+
+        var onHand = await stock.FindStockAsync(productId, cancellation);
+        long onOrder = await orders.ReadOnOrderAsync(productId, cancellation);
+        var changed = whatIf.With(
+            change.GetRatios(forecast, known.Price),
+            change.LeadTimeDays ?? forecast.LeadTimeDays,
+            [.. change.GetDiscounts(forecast).Select(share => share > 0)]);
+        return TypedResults.Ok(new WhatIfResponse(
+            productId,
+            first,
+            last,
+            await OutcomeAsync(whatIf.Today, onHand + onOrder),
+            await OutcomeAsync(changed, (change.Stock ?? onHand) + onOrder),
+            ElasticityEstimate.From(forecast)));
+
+        async Task<PlanOutcome> OutcomeAsync(ProductForecast plan, long? available) => whatIf.GetOutcome(
+            plan, available, available is { } units ? await quantities.ReadAsync(plan, units, cancellation) : null);
+    }
+
+    private static async Task<Results<Ok<BestPriceResponse>, ValidationProblem, ProblemHttpResult>> GetBestPrice(
+        string productId,
+        PriceStore prices,
+        ForecastStore forecasts,
+        StockStore stock,
+        SupplyStore supplies,
+        IOptions<ForecastingOptions> options,
+        CancellationToken cancellation,
+        double? maxChange = null,
+        double? minMargin = null,
+        int? maxUnits = null,
+        long step = 1,
+        [Description("Deprecated. Use maxChange.")] double mostChange = 0.2,
+        [Description("Deprecated. Use minMargin.")] double leastMargin = 0,
+        [Description("Deprecated. Use maxUnits.")] int? mostUnits = null)
+    {
+        maxChange ??= mostChange;
+        minMargin ??= leastMargin;
+        maxUnits ??= mostUnits;
+        if (maxChange is not (> 0 and <= 0.5) || minMargin is not (>= 0 and < 1) || maxUnits < 1 || step < 1)
+        {
+            return Invalid.Field(
+                "query", "maxChange over 0 to 0.5, minMargin 0 to below 1, maxUnits and step at least 1.");
+        }
+
+        var known = (await prices.ReadAsync([productId], cancellation)).GetValueOrDefault(productId);
+        var forecast = await forecasts.FindAsync(productId, cancellation);
+        var terms = await ReadTermsAsync(productId, supplies, stock, options.Value, cancellation);
+        var problem = forecast is null ? "There is no forecast of it."
+            : known?.Price is not > 0 ? "Its list price is unknown: send it to ingestion (PUT /v1/products)."
+            : (known.Cost ?? terms.Supply?.UnitCost) is null
+                ? "Its cost is unknown: send it to ingestion (\"cost\" of the product), or set unitCost of its supply."
+            : forecast.Elasticity is null ? "Its prices, and those of similar products, changed too rarely."
+            : null;
+        if (problem is not null)
+        {
+            return TypedResults.Problem(
+                title: "Not known", detail: problem, statusCode: StatusCodes.Status422UnprocessableEntity);
+        }
+
+        var best = BestPrice.Find(
+            new WhatIf(forecast!, known!, terms),
+            forecast!,
+            known!.Price!.Value,
+            new PriceLimits(maxChange.Value, minMargin.Value, maxUnits, step));
+        return best is null
+            ? TypedResults.Problem(
+                title: "No such price",
+                detail: "No price within these limits has that margin and sells so few units.",
+                statusCode: StatusCodes.Status422UnprocessableEntity)
+            : TypedResults.Ok(best);
+    }
+
+    private static async Task<OrderTerms> ReadTermsAsync(
+        string productId,
+        SupplyStore supplies,
+        StockStore stock,
+        ForecastingOptions options,
+        CancellationToken cancellation) => new(
+        options,
+        await supplies.FindAsync(productId, cancellation),
+        await stock.FindLastDayAsync(productId, cancellation));
+
+    private static ProblemHttpResult NotFoundProblem(string title, string detail) =>
+        TypedResults.Problem(title: title, detail: detail, statusCode: StatusCodes.Status404NotFound);
+}
+
+/// <summary>A request to plan a list price.</summary>
+/// <example>{"price": 1399}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record PriceRequest
+{
+    /// <summary>The list price, in minor units of the base currency.</summary>
+    public required long Price { get; init; }
+
+    /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
+    public (string Field, string Problem)? Validate(ProductPrices? known, DateOnly firstDay, DateOnly today) =>
+        known is null ? ("productId", "No such product: send it to ingestion first (PUT /v1/products).")
+        : known.Price is not > 0 ? ("price", "Today's list price is unknown: send it to ingestion first.")
+        : Price < 1 ? ("price", "Must be above 0.")
+        : Price > known.Price * 2 || Price < known.Price / 2.0
+            ? ("price", $"At most twice and at least half of today's ({known.Price} minor units).")
+        : firstDay < today ? ("firstDay", "This day is over: the catalogue's price counts.")
+        : null;
+
+    public PlannedPrice ToPlannedPrice(string productId, DateOnly firstDay, string by, DateTimeOffset at) => new()
+    {
+        ProductId = productId,
+        FirstDay = firstDay,
+        Price = Price,
+        UpdatedAt = at,
+        UpdatedBy = by,
+    };
+}
+
+/// <summary>The changes to simulate in a what-if request. All fields are optional.</summary>
+/// <example>{"discount": 0.2}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record PriceChangeRequest
+{
+    /// <summary>The list price from tomorrow, in minor units of the base currency.</summary>
+    public long? Price { get; init; }
+
+    /// <summary>
+    /// The discount of a promotion, as a share of the price. It replaces any promotion planned for the same days.
+    /// </summary>
+    public double? Discount { get; init; }
+
+    /// <summary>The first day of the promotion. The default is the first day of the forecast.</summary>
+    public DateOnly? FirstDay { get; init; }
+
+    /// <summary>The last day of the promotion. The default is the last day of the forecast.</summary>
+    public DateOnly? LastDay { get; init; }
+
+    /// <summary>Units on hand.</summary>
+    public int? Stock { get; init; }
+
+    /// <summary>Days from an order to its arrival.</summary>
+    public int? LeadTimeDays { get; init; }
+
+    /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
+    public (string Field, string Problem)? Validate(DateOnly first, DateOnly last, int reach, long? listPrice) =>
+        Price < 1 ? ("price", "At least 1 minor unit.")
+        : Price is not null && listPrice is not > 0 ? ("price", "Today's list price is unknown.")
+        : Price is { } price && (price > listPrice * 2 || price * 2 < listPrice)
+            ? ("price", "At least half and at most twice today's: larger changes cannot be estimated.")
+        : Discount is not null and not (> 0 and <= 0.7) ? ("discount", "Over 0 to 0.7.")
+        : (FirstDay ?? first) > (LastDay ?? last) || (FirstDay ?? first) > last || (LastDay ?? last) < first
+            ? ("firstDay", $"The forecast runs from {first:yyyy-MM-dd} to {last:yyyy-MM-dd}.")
+        : Stock < 0 ? ("stock", "At least 0.")
+        : LeadTimeDays < 0 || LeadTimeDays > reach ? ("leadTimeDays", $"0 to {reach}: the forecast horizon ends there.")
+        : null;
+
+    /// <summary>Returns the price on each day of a forecast, relative to today's list price.</summary>
+    public double[] GetRatios(ProductForecast forecast, long? listPrice) =>
+    [
+        .. GetDiscounts(forecast).Select((discount, index) => (1 - discount)
+            * (Price is { } price ? (double)price / listPrice!.Value : forecast.ListRatios?[index] ?? 1)),
+    ];
+
+    /// <summary>Returns the discount on each day of a forecast, as a share of the price.</summary>
+    public double[] GetDiscounts(ProductForecast forecast) =>
+    [
+        .. forecast.Discounts.Select((planned, index) =>
+        {
+            var day = forecast.Origin.AddDays(index + 1);
+            return Discount is { } share && !(day < FirstDay) && !(day > LastDay) ? share : planned;
+        }),
+    ];
+}

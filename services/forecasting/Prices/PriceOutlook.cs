@@ -1,0 +1,177 @@
+using Ecom.Algorithms.Forecasting;
+using Ecom.Algorithms.Pricing;
+
+namespace Ecom.Forecasting.Prices;
+
+/// <summary>Forecasts a product's price in the coming weeks, in the shop and at competitors.</summary>
+/// <remarks>The methods are pure. Weeks start on the day after the last known one.</remarks>
+internal static class PriceOutlook
+{
+    private const int Week = 7;
+    private const int MinWeeks = 26;
+    private const int MinMoves = 4;
+    private const int BacktestWeeks = 26;
+
+    // A smaller change may be rounding or a coupon.
+    private const double MinChange = 0.01;
+
+    // An offer that has not been observed for this long may be sold out or more expensive.
+    private const int FreshDays = 28;
+
+    /// <summary>Describes the data that a forecast requires.</summary>
+    public static string Requirement { get; } = $"{MinWeeks} weeks and {MinMoves} changes of 1 % or more";
+
+    /// <summary>
+    /// Returns the mean price paid per unit in each week. A week without sales repeats the previous price.
+    /// </summary>
+    /// <param name="paid">The daily sales.</param>
+    /// <param name="last">Last day of the last week.</param>
+    /// <param name="weeks">Weeks to look back.</param>
+    /// <returns>The weekly prices, starting no earlier than the first sale.</returns>
+    public static double[] GetPaidPrices(IReadOnlyList<PaidPrice> paid, DateOnly last, int weeks)
+    {
+        var byWeek = paid.Where(day => day.Day <= last && day.Revenue > 0)
+            .ToLookup(day => (last.DayNumber - day.Day.DayNumber) / Week);
+        var prices = new List<double>();
+        for (var back = weeks - 1; back >= 0; back--)
+        {
+            if (byWeek[back].Any())
+            {
+                prices.Add((double)byWeek[back].Sum(day => day.Revenue) / byWeek[back].Sum(day => day.PaidUnits));
+            }
+            else if (prices.Count > 0)
+            {
+                prices.Add(prices[^1]);
+            }
+        }
+
+        return [.. prices];
+    }
+
+    /// <summary>Returns the market price in each week, which is the median of each competitor's latest price.</summary>
+    /// <param name="seen">The observed prices by day.</param>
+    /// <param name="last">Last day of the last week.</param>
+    /// <param name="weeks">Weeks to look back.</param>
+    /// <returns>The weekly prices, starting no earlier than the first observation.</returns>
+    public static double[] GetMarketPrices(IReadOnlyList<MarketPrice> seen, DateOnly last, int weeks)
+    {
+        var prices = new List<double>();
+        for (var back = weeks - 1; back >= 0; back--)
+        {
+            var end = last.AddDays(-back * Week);
+            double[] offers =
+            [
+                .. seen.Where(one => one.Day <= end && one.Day > end.AddDays(-FreshDays))
+                    .GroupBy(one => one.Competitor)
+                    .Select(competitor => (double)competitor.MaxBy(one => one.Day)!.Price)
+                    .Order(),
+            ];
+            if (offers.Length > 0)
+            {
+                prices.Add((offers[(offers.Length - 1) / 2] + offers[offers.Length / 2]) / 2);
+            }
+            else if (prices.Count > 0)
+            {
+                prices.Add(prices[^1]);
+            }
+        }
+
+        return [.. prices];
+    }
+
+    /// <summary>Forecasts a price from its own history and a related price series.</summary>
+    /// <param name="prices">Price of each week, above 0, oldest first.</param>
+    /// <param name="others">The related prices, up to the same week. The series may be shorter or empty.</param>
+    /// <param name="weeks">Weeks ahead.</param>
+    /// <returns>The forecast, or null if the price changed too rarely.</returns>
+    public static PriceForecast? Forecast(double[] prices, double[] others, int weeks)
+    {
+        var moves = prices.Zip(prices.Skip(1), (before, after) => Math.Abs(Math.Log(after / before)))
+            .Count(move => move > MinChange);
+        if (prices.Length < MinWeeks || moves < MinMoves)
+        {
+            return null;
+        }
+
+        // Both series end with the same week.
+        double[] logarithms = [.. prices.Select(price => Math.Log(price))];
+        double[] aligned =
+        [
+            .. Enumerable.Repeat(others.FirstOrDefault(1), Math.Max(0, prices.Length - others.Length)),
+            .. others.TakeLast(prices.Length),
+        ];
+        var reverting = new PriceReversion([.. aligned.Select(price => Math.Log(price))]);
+        var chosen = MethodSelection.Choose(
+            [new SeasonalNaive(1), reverting],
+            logarithms,
+            new BacktestOptions { Horizon = weeks, Season = 1, Origins = BacktestWeeks });
+        var forecast = chosen.Forecast;
+        return new PriceForecast(
+            forecast.Method == reverting.Name ? reverting.Name : "stays",
+            moves,
+            GetError(chosen.Winner),
+            GetError(chosen.Backtests[0]),
+            [.. forecast.Point.Select((value, week) => new PriceWeek(
+                week + 1,
+                Price(value),
+                Price(forecast.Low80[week]),
+                Price(forecast.High80[week]),
+                Price(forecast.Low95[week]),
+                Price(forecast.High95[week])))]);
+    }
+
+    // Mean error as a share of the price.
+    private static double GetError(BacktestResult backtest) => backtest.Errors.Length == 0
+        ? 0
+        : backtest.Errors.Average(row => row.Average(error => Math.Exp(Math.Abs(error)) - 1));
+
+    private static long Price(double logarithm) => (long)Math.Round(Math.Exp(logarithm));
+}
+
+/// <summary>The expected price in a week, with its 80 % and 95 % intervals.</summary>
+/// <param name="Week">The number of the week, where 1 is the coming week.</param>
+/// <param name="Expected">Expected price.</param>
+/// <param name="Low80">Lower end of the 80 % interval.</param>
+/// <param name="High80">Upper end of the 80 % interval.</param>
+/// <param name="Low95">Lower end of the 95 % interval.</param>
+/// <param name="High95">Upper end of the 95 % interval.</param>
+internal sealed record PriceWeek(int Week, long Expected, long Low80, long High80, long Low95, long High95)
+{
+    /// <summary>A week whose price is planned.</summary>
+    public static PriceWeek Known(int week, long price) => new(week, price, price, price, price, price);
+}
+
+/// <summary>A price forecast for the coming weeks, in minor units of the base currency.</summary>
+/// <param name="Method">
+/// "reverting" if the price returns to its usual level of the last half year, or "stays" if no method beat a constant
+/// price.
+/// </param>
+/// <param name="Moves">The number of weeks in which the price changed.</param>
+/// <param name="Error">The method's mean error over the last half year, as a share of the price.</param>
+/// <param name="ErrorOfStaying">The mean error of assuming a constant price, for comparison.</param>
+/// <param name="Weeks">The forecast for each week.</param>
+internal sealed record PriceForecast(
+    string Method, int Moves, double Error, double ErrorOfStaying, IReadOnlyList<PriceWeek> Weeks)
+{
+    /// <summary>Returns the forecast with the shop's planned prices substituted in the weeks that have them.</summary>
+    /// <param name="product">The current and planned list prices.</param>
+    /// <param name="calendar">Planned promotions.</param>
+    /// <param name="last">Last day before the first week.</param>
+    public PriceForecast With(ProductPrices product, SalesCalendar calendar, DateOnly last) => this with
+    {
+        Weeks =
+        [
+            .. Weeks.Select(week =>
+            {
+                double[] ratios =
+                [
+                    .. Enumerable.Range((7 * (week.Week - 1)) + 1, 7)
+                        .Select(day => calendar.PlannedRatioOn(last.AddDays(day), product)),
+                ];
+                return product.Price is { } price && ratios.Any(ratio => ratio != 1)
+                    ? PriceWeek.Known(week.Week, (long)Math.Round(price * ratios.Average()))
+                    : week;
+            }),
+        ],
+    };
+}

@@ -1,0 +1,163 @@
+using Ecom.Shops;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Forecasting.Prices;
+
+/// <summary>
+/// Stores past, current and planned prices in the tables <c>price_changes</c>, <c>products</c> and
+/// <c>planned_prices</c>.
+/// </summary>
+internal sealed class PriceStore(
+    NpgsqlDataSource database, Shop shop, PromotionStore promotions, TimeProvider clock)
+{
+    // Fewer discounted lines a day indicate a single customer's discount, not a sale.
+    private const int MinLines = 3;
+
+    /// <summary>Reads the shop's discounts, both entered as promotions and detected in orders.</summary>
+    /// <param name="from">The first past day to include.</param>
+    /// <param name="to">The last past day. Later promotions are planned ones.</param>
+    /// <param name="cancellation">Cancels the queries.</param>
+    public async Task<SalesCalendar> ReadCalendarAsync(DateOnly from, DateOnly to, CancellationToken cancellation)
+    {
+        // Finds the days on which more than half of a category's order lines were discounted, excluding gifts. A line
+        // without a list price uses the catalogue's price at that time, or the first known one.
+        const string Sql = """
+            with listed as (
+                select product_id, price, lead(changed_at) over changes as until,
+                       case when row_number() over changes > 1 then changed_at else '-infinity' end as since
+                from price_changes
+                window changes as (partition by product_id order by changed_at)
+            ), sold as (
+                select category, day, revenue, coalesce(list_revenue, units * listed.price::float8) as list_revenue
+                from order_lines
+                join products using (product_id)
+                left join listed on listed.product_id = order_lines.product_id
+                    and placed_at >= since and (placed_at < until or until is null)
+                where day between @from and @to and category is not null and revenue > 0
+            )
+            select category, day, percentile_disc(0.5) within group (order by revenue / list_revenue) as ratio
+            from sold
+            where list_revenue > 0
+            group by category, day
+            having count(*) >= @FewestLines
+               and percentile_disc(0.5) within group (order by revenue / list_revenue) < 0.97
+            """;
+
+        var seen = await database.QueryAsync<(string Category, DateOnly Day, double Ratio)>(
+            Sql, new { from, to, FewestLines = MinLines }, cancellation);
+        return new SalesCalendar(
+            await promotions.ReadAsync(from, null, 0, int.MaxValue, cancellation),
+            seen.ToDictionary(sale => (sale.Category, sale.Day), sale => sale.Ratio));
+    }
+
+    /// <summary>Returns a hash that changes when a list price or category is added or corrected.</summary>
+    public Task<long> ReadFingerprintAsync(CancellationToken cancellation)
+    {
+        const string Sql = """
+            select (select coalesce(sum(hashtext((product_id, changed_at, price)::text)), 0) from price_changes)
+                 + (select coalesce(sum(hashtext((product_id, category, price)::text)), 0) from products)
+            """;
+
+        return database.ExecuteScalarAsync<long>(Sql, null, cancellation);
+    }
+
+    /// <summary>Returns the prices of the given products, by product ID.</summary>
+    public async Task<IReadOnlyDictionary<string, ProductPrices>> ReadAsync(
+        string[] productIds, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select product_id, name, category, price, cost from products where product_id = any(@productIds);
+            select product_id, (changed_at at time zone @zone)::date as day, price, cost
+            from (
+                select *, array[price, cost] is distinct from lag(array[price, cost]) over changes as differs
+                from price_changes
+                where product_id = any(@productIds)
+                window changes as (partition by product_id order by changed_at)) as stated
+            where differs
+            order by product_id, changed_at;
+            select * from planned_prices
+            where product_id = any(@productIds) and first_day >= @today
+            order by product_id, first_day;
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var results = await connection.QueryMultipleAsync(
+            Sql, new { productIds, zone = shop.TimeZone.Id, today = shop.GetDay(clock.GetUtcNow()) }, cancellation);
+        var products = await results.ReadAsync<ProductPrices>();
+        var changes = (await results.ReadAsync<PriceChange>()).ToLookup(change => change.ProductId);
+        var planned = (await results.ReadAsync<PlannedPrice>()).ToLookup(price => price.ProductId);
+        return products.ToDictionary(product => product.ProductId, product => product with
+        {
+            Changes = [.. changes[product.ProductId]],
+            Planned = [.. planned[product.ProductId]],
+        });
+    }
+
+    /// <summary>Saves planned prices, replacing any for the same product and day.</summary>
+    public async Task PlanAsync(IEnumerable<PlannedPrice> prices, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into planned_prices (product_id, first_day, price, updated_at, updated_by)
+            values (@ProductId, @FirstDay, @Price, @UpdatedAt, @UpdatedBy)
+            on conflict (product_id, first_day) do update
+            set price = excluded.price, updated_at = excluded.updated_at, updated_by = excluded.updated_by
+            """;
+
+        await database.ExecuteAsync(Sql, prices, cancellation);
+    }
+
+    /// <returns>False if no price is planned for this product and day.</returns>
+    public async Task<bool> DeletePlannedAsync(string productId, DateOnly firstDay, CancellationToken cancellation)
+    {
+        return await database.ExecuteAsync(
+            "delete from planned_prices where product_id = @productId and first_day = @firstDay",
+            new { productId, firstDay },
+            cancellation) > 0;
+    }
+
+    /// <summary>Units and revenue of a product on each day on which it sold, oldest first.</summary>
+    public async Task<IReadOnlyList<PaidPrice>> ReadPaidAsync(
+        string productId, DateOnly from, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select day, sum(units)::bigint as units, sum(revenue)::bigint as revenue,
+                   coalesce(sum(units) filter (where revenue > 0), 0)::bigint as paid_units
+            from order_lines
+            where product_id = @productId and day >= @from
+              and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)
+            group by day
+            order by day
+            """;
+
+        return await database.QueryAsync<PaidPrice>(Sql, new { productId, from }, cancellation);
+    }
+}
+
+/// <summary>The list price and cost from a given day.</summary>
+internal sealed record PriceChange
+{
+    public required string ProductId { get; init; }
+
+    public required DateOnly Day { get; init; }
+
+    public long? Price { get; init; }
+
+    public long? Cost { get; init; }
+}
+
+/// <summary>The units sold on a day and their total revenue.</summary>
+internal sealed record PaidPrice
+{
+    public required DateOnly Day { get; init; }
+
+    public required long Units { get; init; }
+
+    public required long Revenue { get; init; }
+
+    /// <summary>The units sold, excluding free ones.</summary>
+    public required long PaidUnits { get; init; }
+
+    /// <summary>The mean price of the units that were not free, or 0 if all were free.</summary>
+    public double Price => PaidUnits == 0 ? 0 : (double)Revenue / PaidUnits;
+}

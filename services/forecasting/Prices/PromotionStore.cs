@@ -1,0 +1,132 @@
+using Ecom.Shops.Cleaning;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Forecasting.Prices;
+
+/// <summary>Stores past and planned promotions in the table <c>promotions</c>.</summary>
+internal sealed class PromotionStore(NpgsqlDataSource database)
+{
+    // Whether a promotion applies to a row of products. A category includes its subcategories.
+    private const string Covers = """
+        (promotions.products is null or product_id = any(promotions.products))
+        and (promotions.category is null
+             or starts_with(upper(products.category) || ' / ', upper(promotions.category) || ' / '))
+        """;
+
+    // Locks the table first, so that two concurrent promotions cannot claim the same days.
+    private const string Save = """
+        lock table promotions in share row exclusive mode;
+        insert into promotions (promotion_id, name, category, products, first_day, last_day, discount, updated_at,
+            updated_by)
+        values (@PromotionId, @Name, @Category, @Products, @FirstDay, @LastDay, @Discount, @UpdatedAt, @UpdatedBy)
+        on conflict (promotion_id) do update
+        set name = excluded.name, category = excluded.category, products = excluded.products,
+            first_day = excluded.first_day, last_day = excluded.last_day, discount = excluded.discount,
+            updated_at = excluded.updated_at, updated_by = excluded.updated_by
+        """;
+
+    /// <summary>Returns the promotions that end on or after a day, ordered by first day.</summary>
+    /// <param name="from">The day, or null for all promotions.</param>
+    /// <param name="productId">The product to filter by, or null for all.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
+    public async Task<IReadOnlyList<Promotion>> ReadAsync(
+        DateOnly? from, string? productId, int skip, int count, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select * from promotions
+            where (@from::date is null or last_day >= @from)
+              and (@productId is null
+                   or exists (select from products where product_id = @productId and {Covers}))
+            order by first_day, promotion_id
+            offset @skip limit @count
+            """;
+
+        return await database.QueryAsync<Promotion>(Sql, new { from, productId, skip, count }, cancellation);
+    }
+
+    /// <summary>Adds or replaces a promotion.</summary>
+    /// <returns>The reason why it was rejected, or null if it was saved.</returns>
+    public async Task<string?> SaveAsync(Promotion promotion, CancellationToken cancellation)
+    {
+        const string Covered = $"""
+            select count(*) from products join promotions on promotion_id = @PromotionId and {Covers}
+            """;
+        const string Other = $"""
+            with covered as (
+                select product_id from products join promotions on promotion_id = @PromotionId and {Covers}
+            )
+            select promotions.* from promotions
+            where promotion_id <> @PromotionId and first_day <= @LastDay and last_day >= @FirstDay
+              and exists (select from covered join products using (product_id) where {Covers})
+            order by first_day
+            limit 1
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await connection.ExecuteAsync(Save, promotion, cancellation);
+        var covered = await connection.ExecuteScalarAsync<long>(Covered, promotion, cancellation);
+        if (promotion.Category is not null && covered == 0)
+        {
+            return $"No product is in the category \"{promotion.Category}\".";
+        }
+
+        if (covered < (promotion.Products?.Length ?? 0))
+        {
+            return "Not all of these products are known: send them to ingestion first (PUT /v1/products).";
+        }
+
+        var other = await connection.QuerySingleOrDefaultAsync<Promotion>(Other, promotion, cancellation);
+        if (other is not null)
+        {
+            return $"Some of its products are in the promotion \"{other.PromotionId}\" at that time "
+                + $"({other.FirstDay:yyyy-MM-dd} to {other.LastDay:yyyy-MM-dd}). A product has one price per day: "
+                + $"the {other.Discount:0.##%} off of \"{other.PromotionId}\" counts. Change or delete that one first.";
+        }
+
+        await transaction.CommitAsync(cancellation);
+        return null;
+    }
+
+    /// <returns>False if the promotion does not exist.</returns>
+    public async Task<bool> DeleteAsync(string promotionId, CancellationToken cancellation)
+    {
+        return await database.ExecuteAsync(
+            "delete from promotions where promotion_id = @promotionId", new { promotionId }, cancellation) > 0;
+    }
+}
+
+/// <summary>A discount for a range of days.</summary>
+internal sealed record Promotion
+{
+    public required string PromotionId { get; init; }
+
+    public required string Name { get; init; }
+
+    /// <summary>
+    /// The category that the promotion applies to, including subcategories, or null for all categories.
+    /// </summary>
+    public string? Category { get; init; }
+
+    /// <summary>The products that the promotion applies to, or null for all products.</summary>
+    public string[]? Products { get; init; }
+
+    public required DateOnly FirstDay { get; init; }
+
+    public required DateOnly LastDay { get; init; }
+
+    /// <summary>The discount as a share of the list price, between 0 and 1 (exclusive).</summary>
+    public required double Discount { get; init; }
+
+    public required DateTimeOffset UpdatedAt { get; init; }
+
+    /// <summary>The client name of the API key that saved the promotion.</summary>
+    public required string UpdatedBy { get; init; }
+
+    public bool Covers(string productId, string? category) =>
+        (Products is null || Products.Contains(productId))
+        && (Category is null || CategoryPath.IsWithin(category, Category));
+}

@@ -1,0 +1,144 @@
+using Ecom.Algorithms.Inventory;
+using Ecom.Algorithms.Pricing;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Suppliers;
+
+namespace Ecom.Forecasting.Prices;
+
+/// <summary>
+/// Computes how a change of price, promotion, stock or lead time would affect the plan for one product.
+/// </summary>
+/// <remarks>The methods are pure. They scale the stored forecast instead of forecasting again.</remarks>
+/// <param name="forecast">The stored forecast.</param>
+/// <param name="prices">The product's price and cost.</param>
+/// <param name="terms">The replenishment terms.</param>
+internal sealed class WhatIf(ProductForecast forecast, ProductPrices prices, OrderTerms terms)
+{
+    // 80 % and 95 % of a normal distribution lie within this many standard deviations.
+    private const double Z80 = 1.2816;
+    private const double Z95 = 1.96;
+
+    // The number of days that the stored interval of the total covers.
+    private const int Month = 28;
+
+    private readonly double[] _planned = forecast.PriceRatios ?? [.. forecast.Point.Select(_ => 1.0)];
+    private readonly bool[] _promoted = [.. forecast.Discounts.Select(share => share > 0)];
+    private readonly OrderTerms _terms = terms with { EconomicDays = GetEconomicDays(forecast, terms) };
+
+    /// <summary>The forecast horizon in days.</summary>
+    public int Days => forecast.Point.Length;
+
+    /// <summary>
+    /// The unit cost from the catalogue, or else from the supply terms. It is null if neither has one.
+    /// </summary>
+    public long? Cost => prices.Cost ?? _terms.Supply?.UnitCost;
+
+    /// <summary>The current plan.</summary>
+    public ProductForecast Today => With(_planned, forecast.LeadTimeDays);
+
+    /// <summary>Demand and stock levels at other prices, or with another lead time.</summary>
+    /// <param name="ratios">The price on each day, relative to today's list price.</param>
+    /// <param name="leadTime">Days from an order to its arrival.</param>
+    /// <param name="promoted">Whether each day has a promotion, or null to use the planned promotions.</param>
+    public ProductForecast With(double[] ratios, int leadTime, bool[]? promoted = null)
+    {
+        var response = new PriceResponse(forecast.Elasticity ?? 0, 0, 0) { Advertising = forecast.Advertising ?? 1 };
+        double[] units =
+        [
+            .. forecast.Point.Select((usual, day) => usual * (
+                response.FactorAt(ratios[day], (promoted ?? _promoted)[day])
+                / response.FactorAt(_planned[day], _promoted[day]))),
+        ];
+        var policy = _terms.GetPolicy(forecast.Origin, Days, leadTime);
+        var levels = StockPolicy.FromSafetyStock(GetSafetyStock(units, policy.ProtectionPeriods), units, policy);
+        return forecast with
+        {
+            Point = units,
+            PriceRatios = ratios,
+            SafetyStock = levels.SafetyStock,
+            ReorderPoint = levels.ReorderPoint,
+            OrderUpTo = levels.OrderUpTo,
+            LeadTimeDays = policy.LeadTime,
+            SoldUntil = _terms.GetSoldUntil(policy),
+        };
+    }
+
+    /// <summary>Returns the outcome of a plan.</summary>
+    /// <param name="plan">From <see cref="Today"/> or <see cref="With"/>.</param>
+    /// <param name="stock">Units on hand and on order; null if unknown.</param>
+    /// <param name="order">Units to order now; null if unknown.</param>
+    public PlanOutcome GetOutcome(ProductForecast plan, long? stock = null, int? order = null)
+    {
+        // The uncertainty of the elasticity grows with the size of the price change.
+        var priceError = (forecast.ElasticityDeviation ?? 0)
+            * plan.PriceRatios!.Zip(_planned, (ratio, planned) => Math.Abs(Math.Log(ratio / planned))).Average();
+        PlanSales At(double? total, double[] daily, double deviations) =>
+            GetSales(plan, stock, FactorAt(total, daily, Math.Sign(deviations), deviations * priceError));
+
+        return PlanOutcome.From(
+            GetSales(plan, stock, 1),
+            [At(forecast.TotalLow80, forecast.Low80, -Z80), At(forecast.TotalHigh80, forecast.High80, Z80)],
+            [At(forecast.TotalLow95, forecast.Low95, -Z95), At(forecast.TotalHigh95, forecast.High95, Z95)],
+            plan.ReorderPoint,
+            order);
+    }
+
+    // If the order cost determined the cover, its days are derived from the stored levels. A last order remains the
+    // last.
+    private static int? GetEconomicDays(ProductForecast forecast, OrderTerms terms)
+    {
+        if (terms.Supply?.OrderCost is null || forecast.SoldUntil is not null)
+        {
+            return terms.Supply?.OrderCost is null ? null : forecast.Point.Length;
+        }
+
+        var left = forecast.OrderUpTo - forecast.ReorderPoint;
+        var days = 0;
+        foreach (var units in forecast.Point.Skip(forecast.LeadTimeDays + terms.Options.ReviewDays))
+        {
+            days += left > 1e-6 ? 1 : 0;
+            left -= units;
+        }
+
+        return days;
+    }
+
+    // Safety stock for forecast error grows with demand and with the square root of the days covered.
+    private double GetSafetyStock(double[] units, int days)
+    {
+        var before = _terms.GetPolicy(forecast.Origin, Days, forecast.LeadTimeDays);
+        var late = StockPolicy.FromSafetyStock(0, forecast.Point, before).SafetyStock;
+        var safety = Math.Sqrt(Math.Max(0, (forecast.SafetyStock * forecast.SafetyStock) - (late * late)));
+        var (expected, planned) = (units.Take(days).Sum(), forecast.Point.Take(days).Sum());
+        return safety * Math.Sqrt((double)days / before.ProtectionPeriods) * (planned > 0 ? expected / planned : 1);
+    }
+
+    // Returns the demand at an interval bound relative to the expected demand. Later days are assumed to have the same
+    // relative error as the first four weeks. If those have no interval, the daily bounds are summed. The two errors
+    // add in quadrature.
+    private double FactorAt(double? total, double[] daily, int side, double priceError)
+    {
+        var (month, all) = (forecast.Point.Take(Month).Sum(), forecast.Point.Sum());
+        var share = total is { } end && month > 0 ? end / month : all > 0 ? Math.Max(0, daily.Sum()) / all : 1;
+        return Math.Exp(side * double.Hypot(Math.Max(0, side * Math.Log(share)), priceError));
+    }
+
+    // Until an order placed today arrives, sales are limited by the stock.
+    private PlanSales GetSales(ProductForecast plan, long? stock, double factor)
+    {
+        var (units, lost, paid, left) = (0.0, 0.0, 0.0, Math.Max(0, stock ?? double.PositiveInfinity));
+        for (var day = 0; day < Days; day++)
+        {
+            var demand = plan.Point[day] * factor;
+            var sold = day < plan.LeadTimeDays ? Math.Min(demand, left) : demand;
+            (units, lost, left) = (units + demand, lost + (demand - sold), left - sold);
+            paid += sold * plan.PriceRatios![day];
+        }
+
+        var revenue = prices.Price * paid;
+        return new PlanSales(
+            units, stock is null ? null : lost, Rounded(revenue), Rounded(revenue - (Cost * (units - lost))));
+    }
+
+    private static long? Rounded(double? amount) => amount is { } known ? (long)Math.Round(known) : null;
+}

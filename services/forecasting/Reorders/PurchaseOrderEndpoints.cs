@@ -1,0 +1,156 @@
+using System.Globalization;
+using System.Security.Claims;
+using Ecom.Forecasting.Api;
+using Ecom.Forecasting.Suppliers;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Forecasting.Reorders;
+
+/// <summary>Endpoints for purchase orders and their deliveries.</summary>
+internal static class PurchaseOrderEndpoints
+{
+    public static void MapPurchaseOrders(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/purchase-orders", GetPurchaseOrders)
+            .WithName(nameof(GetPurchaseOrders))
+            .WithSummary("Orders, newest first. state: placed, partly_received, received or cancelled; late=true for "
+                + "overdue ones. format=csv gives a file, with supplier= one for that supplier.")
+            .RequireScope(Scopes.Read);
+        app.MapPost("/v1/purchase-orders", PlacePurchaseOrder)
+            .WithName(nameof(PlacePurchaseOrder))
+            .WithSummary("Records an order without a proposal. It counts as stock until it arrives, or its day is "
+                + "over.")
+            .RequireScope(Scopes.Ops);
+        app.MapPost("/v1/purchase-orders/{orderId:guid}/change", ChangePurchaseOrder)
+            .WithName(nameof(ChangePurchaseOrder))
+            .ProducesErrors(409)
+            .WithSummary("Changes the quantity or the day of an order.")
+            .RequireScope(Scopes.Ops);
+        app.MapPost("/v1/purchase-orders/{orderId:guid}/received", ReceivePurchaseOrder)
+            .WithName(nameof(ReceivePurchaseOrder))
+            .ProducesErrors(409)
+            .WithSummary("Reports how many units have arrived in all. Send the new stock first.")
+            .RequireScope(Scopes.Ops);
+        app.MapPost("/v1/purchase-orders/{orderId:guid}/cancel", CancelPurchaseOrder)
+            .WithName(nameof(CancelPurchaseOrder))
+            .ProducesErrors(409)
+            .WithSummary("Cancels what has not arrived of an order.")
+            .RequireScope(Scopes.Ops);
+    }
+
+    private static async Task<Results<Ok<IReadOnlyList<PurchaseOrder>>, FileContentHttpResult, ValidationProblem>>
+        GetPurchaseOrders(
+        PurchaseOrderStore orders,
+        SupplierStore suppliers,
+        [AsParameters] OffsetPaging paging,
+        CancellationToken cancellation,
+        string? state = null,
+        string? supplier = null,
+        bool? late = null,
+        string format = CsvFile.Json,
+        int? limit = null)
+    {
+        var problem = ListQuery.Validate(PurchaseOrderStore.States, state, format, paging.Offset, limit)
+            ?? await ListQuery.ValidateSupplierAsync(suppliers, supplier, cancellation);
+        if (problem is not null)
+        {
+            return problem;
+        }
+
+        var count = ListQuery.MaxRows(format, limit);
+        var rows = paging.Page(
+            await orders.ReadAsync(state, supplier, late, paging.Offset, count, cancellation), count);
+        return format == CsvFile.Json ? TypedResults.Ok(rows) : CsvFile.Create(
+            "purchase-orders",
+            rows,
+            ("supplier", row => row.Supplier),
+            ("product", row => row.ProductId),
+            ("name", row => row.Name),
+            ("quantity", row => row.Quantity),
+            ("unitCostMinorUnits", row => row.UnitCost),
+            ("placedAt", row => Day(row.PlacedAt)),
+            ("expectedAt", row => Day(row.ExpectedAt)),
+            ("received", row => row.ReceivedQuantity),
+            ("state", row => row.State),
+            ("late", row => row.Late ? "yes" : "no"),
+            ("order", row => row.OrderId.ToString()));
+    }
+
+    private static async Task<Results<Created<PurchaseOrder>, ValidationProblem>> PlacePurchaseOrder(
+        ManualOrderRequest order,
+        PurchaseOrderStore orders,
+        SupplierStore suppliers,
+        IOptions<ForecastingOptions> options,
+        ClaimsPrincipal user,
+        TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        var problem = OrderRules.Validate(order.Quantity, order.ExpectedAt, clock)
+            ?? (order.UnitCost < 0 ? Invalid.Field("unitCost", "At least 0.") : null)
+            ?? await ListQuery.ValidateSupplierAsync(suppliers, order.Supplier, cancellation);
+        if (problem is not null)
+        {
+            return problem;
+        }
+
+        var placed = await orders.PlaceAsync(
+            order, user.Identity?.Name ?? "unknown", options.Value.LeadTimeDays, cancellation);
+        return placed is null
+            ? Invalid.Field("productId", $"Neither catalogue nor sales know the product \"{order.ProductId}\".")
+            : TypedResults.Created($"/v1/purchase-orders/{placed.OrderId}", placed);
+    }
+
+    private static async Task<Results<Ok<PurchaseOrder>, NotFound, ValidationProblem, ProblemHttpResult>>
+        ChangePurchaseOrder(
+        Guid orderId, PlacedOrder change, PurchaseOrderStore orders, TimeProvider clock, CancellationToken cancellation)
+    {
+        if (OrderRules.Validate(change.Quantity, change.ExpectedAt, clock) is { } problem)
+        {
+            return problem;
+        }
+
+        return await orders.ChangeAsync(orderId, change, cancellation) switch
+        {
+            null => TypedResults.NotFound(),
+            { State: "cancelled" } => OrderRules.Cancelled(),
+            { ReceivedQuantity: var arrived } when arrived > change.Quantity => OrderRules.TooFew(arrived),
+            { } order => TypedResults.Ok(order),
+        };
+    }
+
+    private static async Task<Results<Ok<PurchaseOrder>, NotFound, ValidationProblem, ProblemHttpResult>>
+        ReceivePurchaseOrder(
+        Guid orderId, ReceivedUnits received, PurchaseOrderStore orders, CancellationToken cancellation)
+    {
+        if (received.Quantity < 0)
+        {
+            return OrderRules.TooMany(null);
+        }
+
+        return await orders.ReceiveAsync(orderId, received.Quantity, cancellation) switch
+        {
+            null => TypedResults.NotFound(),
+            { State: "cancelled" } => OrderRules.Cancelled(),
+            { } order when order.Quantity < received.Quantity => OrderRules.TooMany(order),
+            { } order => TypedResults.Ok(order),
+        };
+    }
+
+    private static async Task<Results<Ok<PurchaseOrder>, NotFound, ProblemHttpResult>> CancelPurchaseOrder(
+        Guid orderId, PurchaseOrderStore orders, ClaimsPrincipal user, CancellationToken cancellation) =>
+        await orders.CancelAsync(orderId, user.Identity?.Name ?? "unknown", cancellation) switch
+        {
+            null => TypedResults.NotFound(),
+            { State: "received" } => TypedResults.Problem(
+                title: "Already received",
+                detail: "The order was received; there is nothing left to cancel.",
+                statusCode: StatusCodes.Status409Conflict),
+            { } order => TypedResults.Ok(order),
+        };
+
+    private static string Day(DateTimeOffset time) => time.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,115 @@
+using System.Text.Json.Serialization;
+
+namespace Ecom.Forecasting.Reorders;
+
+/// <summary>A proposal to order stock, with the data that it is based on.</summary>
+internal sealed record ReorderProposal
+{
+    public required Guid ProposalId { get; init; }
+
+    public required string ProductId { get; init; }
+
+    /// <summary>The product name, or null if the product is not in the catalogue.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>The supplier ID, if known.</summary>
+    public string? Supplier { get; init; }
+
+    /// <summary>The number of units to order.</summary>
+    public required int Quantity { get; init; }
+
+    /// <summary>
+    /// The current unit cost, or the cost when ordered, in minor units of the base currency. It is null if unknown.
+    /// </summary>
+    public long? UnitCost { get; init; }
+
+    /// <summary>
+    /// The total cost of the proposed or ordered units, in minor units of the base currency. It is null if unknown.
+    /// </summary>
+    public long? Value =>
+        UnitCost is { } cost ? long.CreateSaturating((Int128)cost * (OrderedQuantity ?? Quantity)) : null;
+
+    /// <summary>The units needed before applying the supplier's minimum and pack size.</summary>
+    public int? Needed { get; init; }
+
+    /// <summary>An explanation of the quantity, or of why the proposal was withdrawn.</summary>
+    public string Reason => ReorderReason.Describe(this);
+
+    /// <summary>The units in stock when the proposal was last revised.</summary>
+    public required int Stock { get; init; }
+
+    /// <summary>The units on order at that time.</summary>
+    public int UnderWay { get; init; }
+
+    /// <summary>The units of earlier orders that were overdue at that time and are no longer counted.</summary>
+    [JsonPropertyName("lateUnits")]
+    public int Late { get; init; }
+
+    /// <summary>The units kept in reserve against uncertain demand and late deliveries.</summary>
+    public required double SafetyStock { get; init; }
+
+    /// <summary>The stock level, in units, at which an order is due.</summary>
+    public required double ReorderPoint { get; init; }
+
+    /// <summary>The stock level, in units, that an order restores.</summary>
+    public required double OrderUpTo { get; init; }
+
+    /// <summary>The number of days from an order to its arrival.</summary>
+    public required int LeadTimeDays { get; init; }
+
+    /// <summary>The target probability, from 0 to 1, that the stock lasts until the next delivery.</summary>
+    public required double ServiceLevel { get; init; }
+
+    /// <summary>The last day that stock and this order are expected to last.</summary>
+    public DateOnly? LastsUntil { get; init; }
+
+    /// <summary>The last day of sale for a product that is ordered only once, otherwise null.</summary>
+    public DateOnly? LastDay { get; init; }
+
+    /// <summary>The units in unusually large orders that the forecast excludes, or null if there are none.</summary>
+    public int? UnitsSetAside { get; init; }
+
+    /// <summary>The state: open, accepted, dismissed or no_longer_due.</summary>
+    public required string State { get; init; }
+
+    public required DateTimeOffset ProposedAt { get; init; }
+
+    public DateTimeOffset? DecidedAt { get; init; }
+
+    /// <summary>The client name of the API key that accepted or dismissed the proposal.</summary>
+    public string? DecidedBy { get; init; }
+
+    /// <summary>The units ordered, or null unless the proposal was accepted.</summary>
+    public int? OrderedQuantity { get; init; }
+
+    /// <summary>The expected delivery time, or null unless the proposal was accepted.</summary>
+    public DateTimeOffset? ExpectedAt { get; init; }
+
+    /// <summary>The number of ordered units received so far.</summary>
+    public int ReceivedQuantity { get; init; }
+
+    /// <summary>
+    /// The state of the order: placed, partly_received, received or cancelled. It is null unless the proposal was
+    /// accepted.
+    /// </summary>
+    public string? OrderState { get; init; }
+
+    /// <summary>The number of days until an order placed at the next stock review would arrive.</summary>
+    [JsonIgnore]
+    public int? DaysToLast { get; init; }
+
+    /// <summary>Stock when it was withdrawn; null if that was unknown.</summary>
+    [JsonIgnore]
+    public int? WithdrawnStock { get; init; }
+
+    [JsonIgnore]
+    public int? WithdrawnUnderWay { get; init; }
+
+    /// <summary>The stock level at which an order was due at that time, or null if no sales were expected.</summary>
+    [JsonIgnore]
+    public int? WithdrawnDueAt { get; init; }
+
+    /// <summary>Whether the product was on sale at that time, or null if the withdrawal predates this column.</summary>
+    [JsonIgnore]
+    public bool? WithdrawnOnSale { get; init; }
+}

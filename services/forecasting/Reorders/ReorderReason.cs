@@ -1,0 +1,94 @@
+using System.Globalization;
+
+namespace Ecom.Forecasting.Reorders;
+
+/// <summary>Builds the explanation of a reorder proposal.</summary>
+internal static class ReorderReason
+{
+    // Beyond this, a date without a year would be mistaken for its next occurrence.
+    private const int DaysWithoutYear = 300;
+
+    public static string Describe(ReorderProposal proposal) =>
+        proposal.State == "no_longer_due" ? Withdrawn(proposal) : Due(proposal);
+
+    private static string Due(ReorderProposal proposal)
+    {
+        var expected = Round(proposal.ReorderPoint - proposal.SafetyStock);
+        var safety = Round(proposal.SafetyStock);
+        var position = Position(proposal.Stock, proposal.UnderWay);
+        return $"{char.ToUpperInvariant(position[0])}{position[1..]}; {Count(expected)} expected to sell {Until(proposal)}"
+            + (safety > 0 ? $", and {Count(safety)} kept as safety stock." : ".")
+            + (proposal.LastDay is null ? Lasts(proposal) : Missed(proposal))
+            + proposal.Late switch
+            {
+                0 => "",
+                1 => " 1 ordered unit is late and not counted.",
+                var late => $" {Count(late)} ordered units are late and not counted.",
+            };
+    }
+
+    private static string Until(ReorderProposal proposal) => proposal switch
+    {
+        { LastDay: { } last } => $"until {Day(last, proposal)}, the last day of sale",
+        { DaysToLast: null } => "until the next delivery",
+        { DaysToLast: 1 } => "in the day until the next delivery",
+        { DaysToLast: var days } => $"in the {days} days until the next delivery",
+    };
+
+    private static string Lasts(ReorderProposal proposal) => proposal.LastsUntil is not { } last ? ""
+        : $" {Count(proposal.Quantity)} more {(proposal.Quantity == 1 ? "lasts" : "last")} until "
+            + $"{Day(last, proposal)}{MinimumNote(proposal)}.";
+
+    // A one-time order does not cover the days before it can arrive.
+    private static string Missed(ReorderProposal proposal)
+    {
+        var missed = Round(proposal.OrderUpTo - proposal.Stock - proposal.UnderWay) - proposal.Needed;
+        return missed > 0 ? $" {Count(missed.Value)} of them would sell before an order can come." : "";
+    }
+
+    // A supplier's minimum or pack size can far exceed the units needed.
+    private static string MinimumNote(ReorderProposal proposal) =>
+        proposal.Needed < proposal.Quantity
+            ? $"; {Count(proposal.Needed.Value)} would do, but the supplier sells no fewer"
+            : "";
+
+    private static string Withdrawn(ReorderProposal proposal) => "No longer due: " + proposal switch
+    {
+        { WithdrawnOnSale: null } => "stock or forecast has changed.",
+        { WithdrawnOnSale: false } => "it is no longer sold.",
+        { WithdrawnStock: null } => "the stock is no longer known.",
+        { WithdrawnDueAt: null } => "it is no longer expected to sell.",
+        { WithdrawnStock: { } stock, WithdrawnUnderWay: var onOrder, WithdrawnDueAt: { } dueAt }
+            when (long)stock + (onOrder ?? 0) <= dueAt =>
+            "an order would come too late, or the only one was placed.",
+        { WithdrawnStock: { } stock, WithdrawnUnderWay: var onOrder, WithdrawnDueAt: { } dueAt } =>
+            $"{Position(stock, onOrder ?? 0, proposal)}; an order is due when "
+                + $"{Count(dueAt)} {(dueAt == 1 ? "is" : "are")} left{Before(dueAt, DueAt(proposal))}.",
+    };
+
+    private static string Position(int stock, int onOrder, ReorderProposal? before = null)
+    {
+        var inStock = $"{Count(stock)} in stock{Before(stock, before?.Stock)}";
+        return onOrder == 0 && before is not { UnderWay: > 0 }
+            ? inStock
+            : $"{inStock} and {Count(onOrder)} on order{Before(onOrder, before?.UnderWay)}";
+    }
+
+    private static string Before(int now, int? before) =>
+        before is { } then && then != now ? $" ({Count(then)} before)" : "";
+
+    // An order only adds units while the stock is below the order-up-to level.
+    private static int DueAt(ReorderProposal proposal) =>
+        (int)Math.Min(Math.Floor(proposal.ReorderPoint), Math.Ceiling(proposal.OrderUpTo) - 1);
+
+    private static int Round(double units) => (int)Math.Round(units, MidpointRounding.AwayFromZero);
+
+    private static string Count(int units) =>
+        units == 0 ? "none" : units.ToString("N0", CultureInfo.InvariantCulture);
+
+    private static string Day(DateOnly day, ReorderProposal proposal)
+    {
+        var isFar = day > DateOnly.FromDateTime(proposal.ProposedAt.Date).AddDays(DaysWithoutYear);
+        return day.ToString(isFar ? "d MMMM yyyy" : "d MMMM", CultureInfo.InvariantCulture);
+    }
+}

@@ -1,0 +1,33 @@
+using Ecom.Forecasting.Sales;
+using Ecom.Forecasting.Suppliers;
+
+namespace Ecom.Forecasting.Reorders;
+
+/// <summary>Registers the replenishment features: stock, suppliers and reorder proposals.</summary>
+internal static class Replenishment
+{
+    public static void AddReplenishment(this IServiceCollection services)
+    {
+        services.AddSingleton<StockStore>();
+        services.AddSingleton<SupplyStore>();
+        services.AddSingleton<SupplierStore>();
+        services.AddSingleton<SupplierTotalReader>();
+        services.AddSingleton<ReorderStore>();
+        services.AddSingleton<OrderQuantityQuery>();
+        services.AddSingleton<PurchaseOrderStore>();
+        services.AddSingleton<StockHealthStore>();
+        services.AddHostedService<ReorderJob>();
+        services.AddHostedService<StockJob>();
+    }
+
+    public static void MapReplenishment(this IEndpointRouteBuilder app)
+    {
+        app.MapReorders();
+        app.MapPurchaseOrders();
+        app.MapSupply();
+        app.MapSuppliers();
+        app.MapSupplierTotals();
+        app.MapStock();
+        app.MapStockHealth();
+    }
+}

@@ -1,0 +1,269 @@
+using Dapper;
+using Ecom.Contracts.Orders;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Messaging;
+using Ecom.Shops;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Forecasting.Sales;
+
+/// <summary>Stores sales in the tables <c>order_lines</c> and <c>cancelled_orders</c>.</summary>
+internal sealed class SalesStore
+{
+    // An order of more than ten times the product's 80th-percentile order size is excluded as an outlier, because it
+    // does not predict the coming weeks. If such orders are frequent, they raise the percentile. With fewer than five
+    // orders, the usual size is their median or the shop's 80th percentile, whichever is larger.
+    private const string OutlierFactor = "10";
+    private const string UsualShare = "0.8";
+    private const string MinOrders = "5";
+    private const string MaxListed = "10";
+    private const string CompleteDays = "filter (where day <= @Origin)";
+
+    private const int MaxOrders = 256;
+
+    // The daily sales of a page of products, with the excluded outliers. Without "offset 0", the planner may read the
+    // lines of all products for each page. With a join instead of the arrays, it may read a page's lines once per
+    // product. Only complete days determine the usual order size.
+    private static string DailySales(string filter) => $"""
+        with chosen as (
+            select distinct product_id from order_lines
+            left join products using (product_id)
+            where {filter} and day between @SoldSince and @To and {StockStore.OnSale}
+              and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)
+            order by product_id
+            limit @count
+        ), lines as (
+            select product_id, day, units, order_id
+            from chosen
+            cross join lateral (
+                select day, units, order_id from order_lines
+                where product_id = chosen.product_id and day between @From and @To
+                offset 0) as line
+            where not exists (select from cancelled_orders c where c.order_id = line.order_id)
+        ), usual as (
+            select product_id, {OutlierFactor} * case
+                when count(*) {CompleteDays} >= {MinOrders}
+                    then percentile_disc({UsualShare}) within group (order by units) {CompleteDays}
+                when count(*) {CompleteDays} > 1
+                    then greatest(@UsualUnits, percentile_disc(0.5) within group (order by units) {CompleteDays})
+                else @UsualUnits end as most,
+                array_agg(day) as line_days, array_agg(units) as line_units, array_agg(order_id) as line_orders
+            from lines
+            group by product_id
+        ), daily as (
+            select product_id, day,
+                   coalesce(sum(units) filter (where units <= most), 0) as units,
+                   count(*) filter (where units <= most) as orders,
+                   coalesce(sum(units) filter (where units > most), 0) as set_aside,
+                   jsonb_agg(jsonb_build_object('orderId', order_id, 'day', day, 'units', units))
+                       filter (where units > most) as large
+            from usual
+            cross join unnest(line_days, line_units, line_orders) as line (day, units, order_id)
+            group by product_id, day
+        ), sales as (
+            select product_id, array_agg(day order by day) as days, array_agg(units order by day) as units,
+                   array_agg(orders order by day) as orders, sum(set_aside)::int as units_set_aside,
+                   jsonb_path_query_array(jsonb_agg(large) filter (where large is not null), '$[*][*]') as large,
+                   (select {StockStore.LastDay}
+                    from products where products.product_id = daily.product_id) as last_day
+            from daily
+            group by product_id
+        )
+        select product_id, days, units, orders, units_set_aside, last_day,
+               (select jsonb_agg(one order by one -> 'units' desc, one -> 'day' desc)
+                from (select one from jsonb_array_elements(large) as named (one)
+                      order by one -> 'units' desc, one -> 'day' desc
+                      limit {MaxListed}) as largest) as orders_set_aside
+        from sales
+        order by product_id
+        """;
+
+    // Stock is reduced immediately by these lines, and a job corrects for late messages. Imports wait for a run.
+    private const string AddLines = """
+        with added as (
+            insert into order_lines (order_id, product_id, placed_at, day, units, revenue, list_revenue, cost,
+                coupon, imported_at)
+            select order_id, product_id, placed_at, day, units, revenue, list_revenue, cost, coupon,
+                   case when backfill then clock_timestamp() end
+            from unnest(
+                    @Orders, @Products, @Times, @Days, @Units, @Revenues, @ListRevenues, @Costs, @Coupons,
+                    @Backfill)
+                as line (order_id, product_id, placed_at, day, units, revenue, list_revenue, cost, coupon, backfill)
+            order by order_id, product_id
+            on conflict (order_id, product_id) do nothing
+            returning order_id, product_id, placed_at, units, imported_at
+        ), stale as (
+            insert into stale_forecasts (product_id) select distinct product_id from added where imported_at is null
+        ), sold as (
+            select product_id, sum(units) as units
+            from added join products using (product_id)
+            where imported_at is null and placed_at > told_at
+              and not exists (select from cancelled_orders c where c.order_id = added.order_id)
+            group by product_id
+        ), held as materialized (
+            select product_id, units from products join sold using (product_id)
+            where stock > 0
+            order by product_id
+            for no key update of products
+        )
+        update products set stock = greatest(stock - units, 0)
+        from held
+        where products.product_id = held.product_id
+        """;
+
+    private readonly NpgsqlDataSource _database;
+    private readonly Shop _shop;
+    private readonly TimeProvider _clock;
+    private readonly MessageBatcher<OrderPlaced> _groups;
+
+    public SalesStore(NpgsqlDataSource database, Shop shop, TimeProvider clock)
+    {
+        (_database, _shop, _clock) = (database, shop, clock);
+        _groups = new MessageBatcher<OrderPlaced>(MaxOrders, AddBatchAsync);
+    }
+
+    /// <summary>Adds an order's lines, batched with other orders. Existing lines are unchanged.</summary>
+    public Task AddAsync(OrderPlaced order, CancellationToken cancellation) => _groups.WriteAsync(order, cancellation);
+
+    /// <summary>Records that an order is cancelled, whether its lines have already arrived or arrive later.</summary>
+    /// <param name="orderId">The order.</param>
+    /// <param name="imported">Whether the cancellation is part of an imported history, which waits for a run.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    public async Task CancelAsync(string orderId, bool imported, CancellationToken cancellation)
+    {
+        // Imported lines never lowered the stock.
+        const string OrderProducts =
+            "product_id in (select product_id from order_lines where order_id = @orderId and imported_at is null)";
+        var sql = $"""
+            insert into cancelled_orders (order_id) values (@orderId) on conflict do nothing;
+            insert into stale_forecasts (product_id)
+            select product_id from order_lines where order_id = @orderId and not @imported;
+            {StockStore.SubtractSales(OrderProducts)}
+            """;
+
+        await _database.ExecuteAsync(sql, new { orderId, imported }, cancellation);
+    }
+
+    /// <summary>Reassigns sales to their day in the shop's time zone, in case the zone has changed.</summary>
+    public async Task ApplyTimeZoneAsync(CancellationToken cancellation)
+    {
+        const string Sql = """
+            update order_lines set day = (placed_at at time zone @zone)::date
+            where day <> (placed_at at time zone @zone)::date
+            """;
+
+        await _database.ExecuteAsync(Sql, new { zone = _shop.TimeZone.Id }, cancellation);
+    }
+
+    /// <summary>
+    /// Returns the last day whose sales are known, or null before the first sale. This is yesterday for a live shop,
+    /// even if it sold nothing then, or the last day of an imported history.
+    /// </summary>
+    public async Task<DateOnly?> ReadLastDayAsync(CancellationToken cancellation)
+    {
+        const string Sql = """
+            select case when bool_or(imported_at is null) then @Yesterday else least(day, @Yesterday) end
+            from order_lines
+            where day = (select max(day) from order_lines)
+            group by day
+            """;
+
+        return await _database.ExecuteScalarAsync<DateOnly?>(
+            Sql, new { Yesterday = _shop.GetDay(_clock.GetUtcNow()).AddDays(-1) }, cancellation);
+    }
+
+    /// <summary>Returns those of the given products that are in neither the catalogue nor any order.</summary>
+    public async Task<IReadOnlySet<string>> FindUnknownAsync(string[] productIds, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select product_id from unnest(@productIds) as sent (product_id)
+            where not exists (select from products where product_id = sent.product_id)
+              and not exists (select from order_lines where product_id = sent.product_id)
+            """;
+
+        var rows = await _database.QueryAsync<string>(Sql, new { productIds }, cancellation);
+        return rows.ToHashSet(StringComparer.Ordinal);
+    }
+
+    /// <summary>Returns the shop's number of order lines for each day that had any.</summary>
+    public async Task<IReadOnlyDictionary<DateOnly, long>> ReadLinesByDayAsync(
+        DateOnly from, DateOnly to, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select day, count(*) as lines
+            from order_lines
+            where day between @from and @to
+              and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)
+            group by day
+            """;
+
+        var rows = await _database.QueryAsync<(DateOnly Day, long Lines)>(Sql, new { from, to }, cancellation);
+        return rows.ToDictionary(row => row.Day, row => row.Lines);
+    }
+
+    /// <summary>Returns the 80th percentile of the units in the shop's order lines, or 1 if there are none.</summary>
+    public async Task<int> ReadUsualUnitsAsync(DateOnly from, DateOnly to, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select coalesce(percentile_disc({UsualShare}) within group (order by units), 1)
+            from order_lines where day between @from and @to
+            """;
+
+        return await _database.ExecuteScalarAsync<int>(Sql, new { from, to }, cancellation);
+    }
+
+    /// <summary>
+    /// Returns the daily sales of a page of products that are on sale and sold recently, ordered by ID. Unusually large
+    /// orders are excluded.
+    /// </summary>
+    public async Task<IReadOnlyList<ProductSales>> ReadAsync(
+        string after, SalesWindow window, int count, CancellationToken cancellation) =>
+        await _database.QueryAsync<ProductSales>(
+            DailySales("product_id > @after"), With(window, new { after, count }), cancellation);
+
+    /// <summary>Returns the daily sales of the given products, if they are on sale and sold recently.</summary>
+    public async Task<IReadOnlyList<ProductSales>> ReadAsync(
+        string[] productIds, SalesWindow window, CancellationToken cancellation) =>
+        await _database.QueryAsync<ProductSales>(
+            DailySales("product_id = any(@productIds)"),
+            With(window, new { productIds, count = productIds.Length }),
+            cancellation);
+
+    private DynamicParameters With(SalesWindow window, object filter)
+    {
+        var parameters = new DynamicParameters(window);
+        parameters.AddDynamicParams(filter);
+        parameters.AddDynamicParams(new { now = _clock.GetUtcNow(), zone = _shop.TimeZone.Id });
+        return parameters;
+    }
+
+    private async Task AddBatchAsync(IReadOnlyList<OrderPlaced> orders, CancellationToken cancellation)
+    {
+        var lines = orders.SelectMany(order => order.Lines.Select(line => (Order: order, Line: line))).ToArray();
+        await _database.ExecuteAsync(
+            AddLines,
+            new
+            {
+                Orders = lines.Select(one => one.Order.OrderId).ToArray(),
+                Products = lines.Select(one => one.Line.ProductId).ToArray(),
+                Times = lines.Select(one => one.Order.PlacedAt.UtcDateTime).ToArray(),
+                Days = lines.Select(one => _shop.GetDay(one.Order.PlacedAt).ToDateTime(TimeOnly.MinValue)).ToArray(),
+                Units = lines.Select(one => one.Line.Quantity).ToArray(),
+                Revenues = lines.Select(one => one.Line.Quantity * one.Line.UnitPrice.BaseAmount).ToArray(),
+                ListRevenues = lines.Select(one => one.Line.Quantity * one.Line.ListPrice?.BaseAmount).ToArray(),
+                Costs = lines.Select(one => one.Line.Quantity * one.Line.Cost?.BaseAmount).ToArray(),
+                Coupons = lines.Select(one => one.Line.Coupon).ToArray(),
+                Backfill = lines.Select(one => one.Order.Backfill).ToArray(),
+            },
+            cancellation);
+    }
+}
+
+/// <summary>The range of sales to read.</summary>
+/// <param name="From">First day.</param>
+/// <param name="SoldSince">Products that have sold nothing since this day are left out.</param>
+/// <param name="Origin">The last complete day.</param>
+/// <param name="To">The last day to read: the origin, or the incomplete day after it.</param>
+/// <param name="UsualUnits">The 80th percentile of the units in the shop's order lines.</param>
+internal sealed record SalesWindow(DateOnly From, DateOnly SoldSince, DateOnly Origin, DateOnly To, int UsualUnits);

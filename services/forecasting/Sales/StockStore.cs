@@ -1,0 +1,255 @@
+using Ecom.Contracts.Catalogue;
+using Ecom.Shops;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Forecasting.Sales;
+
+/// <summary>
+/// Stores names, prices, stock and availability in the table <c>products</c>, where the highest version wins. Their
+/// history is in <c>price_changes</c>, <c>stock_levels</c> and <c>stock_outs</c>.
+/// </summary>
+internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
+{
+    /// <summary>
+    /// A SQL condition on a left join of <c>products</c> that is true if the product is on sale at <c>@now</c>.
+    /// Products missing from the catalogue count as on sale.
+    /// </summary>
+    public const string OnSale = """
+        (active is not false and coalesce(available_from <= @now, true) and coalesce(available_until > @now, true))
+        """;
+
+    /// <summary>An SQL condition on <c>products</c>: in <c>@category</c> or below it, ignoring case.</summary>
+    public const string InCategory = "starts_with(upper(category) || ' / ', upper(@category) || ' / ')";
+
+    /// <summary>Expression in SQL on <c>products</c>: the last day of sale in <c>@zone</c>, if there is one.</summary>
+    public const string LastDay = "((available_until - interval '1 microsecond') at time zone @zone)::date";
+
+    private const string IsNewStock =
+        "(excluded.told_stock is distinct from products.told_stock or @StockReportedAt > products.told_at)";
+
+    // Versions can arrive out of order. An unchanged price is omitted from the history only if the previous version is
+    // known, and a late version still adds its price and stock.
+    private const string Upsert = $"""
+        with before as (
+            select version, active, available_from, available_until from products where product_id = @ProductId
+        ), sent as (
+            insert into products (product_id, version, name, category, price, cost, active, available_from,
+                available_until, stock, in_stock_at, told_at, told_stock)
+            values (@ProductId, @Version, @Name, @Category, @Price, @Cost, @Active, @AvailableFrom,
+                @AvailableUntil, @Stock, case when @Stock > 0 then @ReportedAt end, @ReportedAt, @Stock)
+            on conflict (product_id) do update
+            set version = excluded.version, name = excluded.name, category = excluded.category,
+                price = excluded.price, cost = excluded.cost, active = excluded.active,
+                available_from = excluded.available_from, available_until = excluded.available_until,
+                stock = case when {IsNewStock} then excluded.stock else products.stock end,
+                updated_at = clock_timestamp(),
+                in_stock_at = case when {IsNewStock} then coalesce(excluded.in_stock_at, products.in_stock_at)
+                    else products.in_stock_at end,
+                told_at = case when {IsNewStock} then excluded.told_at else products.told_at end,
+                told_stock = excluded.told_stock
+            where products.version < excluded.version
+            returning product_id, in_stock_at, stock, told_at, told_stock, price, cost
+        ), priced as (
+            insert into price_changes (product_id, changed_at, price, cost)
+            select product_id, @ChangedAt, price, cost from sent
+            where not exists (select from before where version = @Version - 1) or not exists (
+                select from (
+                    select price, cost from price_changes
+                    where product_id = @ProductId and changed_at <= @ChangedAt
+                    order by changed_at desc limit 1) as last
+                where (last.price, last.cost) is not distinct from (sent.price, sent.cost))
+            on conflict (product_id, changed_at) do update set price = excluded.price, cost = excluded.cost
+        ), priced_late as (
+            insert into price_changes (product_id, changed_at, price, cost)
+            select @ProductId, @ChangedAt, @Price, @Cost where not exists (select from sent)
+            on conflict do nothing
+        ), levelled as (
+            insert into stock_levels (product_id, day, told_at, stock)
+            select product_id, @Day, @ReportedAt, told_stock from sent where told_at = @ReportedAt
+            union all
+            select @ProductId, @Day, @StockReportedAt, @Stock
+            where not exists (select from sent) and @StockReportedAt::timestamptz is not null
+              and not exists (
+                  select from stock_levels where product_id = @ProductId and day = @Day and told_at = @StockReportedAt)
+            on conflict (product_id, day) do update set told_at = excluded.told_at, stock = excluded.stock
+            where stock_levels.told_at <= excluded.told_at
+        ), back as (
+            update stock_outs set back_at = @ReportedAt
+            from sent
+            where stock_outs.product_id = sent.product_id and back_at is null and told_stock is distinct from 0
+        ), gone as (
+            insert into stock_outs (product_id, in_stock_at, out_at)
+            select product_id, in_stock_at, @ReportedAt from sent where told_stock = 0
+            on conflict (product_id) where back_at is null do nothing
+        )
+        select exists (
+            select from sent join order_lines using (product_id) cross join before
+            where (active, available_from, available_until)
+                is distinct from (@Active, @AvailableFrom::timestamptz, @AvailableUntil::timestamptz))
+        """;
+
+    /// <summary>Whether any product, on sale or not, is in a category or below it.</summary>
+    public Task<bool> HasCategoryAsync(string category, CancellationToken cancellation)
+    {
+        const string Sql = $"select exists (select from products where {InCategory})";
+
+        return database.ExecuteScalarAsync<bool>(Sql, new { category }, cancellation);
+    }
+
+    /// <summary>
+    /// Saves a product. An unchanged stock number is ignored unless the message has a later report time, because most
+    /// changes concern other fields.
+    /// </summary>
+    /// <returns>Whether its availability changed, so that it must be forecast again.</returns>
+    public async Task<bool> UpsertAsync(ProductChanged product, CancellationToken cancellation)
+    {
+        var sentAt = product.StockReportedAt ?? product.ChangedAt;
+        return await database.ExecuteScalarAsync<bool>(
+            Upsert,
+            new
+            {
+                product.ProductId,
+                product.Version,
+                product.Name,
+                product.Category,
+                Price = product.Price?.BaseAmount,
+                Cost = product.Cost?.BaseAmount,
+                product.Active,
+                product.AvailableFrom,
+                product.AvailableUntil,
+                product.Stock,
+                product.StockReportedAt,
+                ReportedAt = sentAt,
+                product.ChangedAt,
+                Day = shop.GetDay(sentAt),
+            },
+            cancellation);
+    }
+
+    /// <summary>Subtracts the units sold since the shop last reported the stock.</summary>
+    public Task SubtractSalesAsync(CancellationToken cancellation) =>
+        database.ExecuteAsync(SubtractSales("true"), null, cancellation);
+
+    /// <summary>Returns the SQL that subtracts sales from the stock of the selected products.</summary>
+    /// <param name="filter">Condition on a row of <c>products</c>.</param>
+    /// <remarks>
+    /// The products are locked in a separate statement, so that the next one sees sales committed during the wait. Each
+    /// line has at least one unit, so the number of lines read is limited by the reported stock, however old it is.
+    /// </remarks>
+    public static string SubtractSales(string filter) =>
+        $"""
+            select count(*)
+            from (select from products where told_stock > 0 and {filter} order by product_id for no key update) as held;
+            with left_over as (
+                select product_id, greatest(told_stock - coalesce(units, 0), 0) as remaining
+                from (select * from products where told_stock > 0 and {filter}) as products
+                cross join lateral (
+                    select sum(units) as units
+                    from (
+                        select units from order_lines
+                        where product_id = products.product_id and imported_at is null and placed_at > told_at
+                          and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)
+                        order by placed_at
+                        limit told_stock) as first_lines) as sold
+            )
+            update products set stock = remaining
+            from left_over
+            where products.product_id = left_over.product_id and stock <> remaining;
+            """;
+
+    /// <summary>Returns the stock at the end of each day, where it is known, and the units sold.</summary>
+    public async Task<IReadOnlyList<StockDay>> ReadDaysAsync(
+        string productId, DateOnly from, DateOnly to, CancellationToken cancellation)
+    {
+        const string Sql = """
+            with counted as (
+                select coalesce(max(day), @from) as day from stock_levels where product_id = @productId and day <= @from
+            ),
+            daily as (
+                select days.day::date as day, sold,
+                       level.stock - sum(taken) over (partition by level.day order by days.day) as stock
+                from counted
+                cross join generate_series(counted.day::timestamp, @to::timestamp, '1 day') as days (day)
+                left join lateral (
+                    select stock, told_at, stock_levels.day from stock_levels
+                    where product_id = @productId and stock_levels.day <= days.day
+                    order by stock_levels.day desc
+                    limit 1) as level on true
+                cross join lateral (
+                    select coalesce(sum(units), 0)::int as sold,
+                           coalesce(sum(units) filter (where placed_at > told_at and imported_at is null), 0) as taken
+                    from order_lines
+                    where product_id = @productId and order_lines.day = days.day::date
+                      and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)) as sales
+            )
+            select day, sold, case when stock is not null then greatest(stock, 0)::int end as stock
+            from daily where day >= @from order by day
+            """;
+
+        return await database.QueryAsync<StockDay>(Sql, new { productId, from, to }, cancellation);
+    }
+
+    /// <summary>Returns a product's name, or null if it is not in the catalogue.</summary>
+    public async Task<string?> FindNameAsync(string productId, CancellationToken cancellation)
+    {
+        return await database.ExecuteScalarAsync<string?>(
+            "select name from products where product_id = @productId", new { productId }, cancellation);
+    }
+
+    /// <summary>Units on hand; null if that is unknown.</summary>
+    public async Task<int?> FindStockAsync(string productId, CancellationToken cancellation)
+    {
+        return await database.ExecuteScalarAsync<int?>(
+            "select stock from products where product_id = @productId", new { productId }, cancellation);
+    }
+
+    /// <summary>Returns a product's last day of sale in the catalogue, or null if there is none.</summary>
+    public Task<DateOnly?> FindLastDayAsync(string productId, CancellationToken cancellation) =>
+        database.QuerySingleOrDefaultAsync<DateOnly?>(
+            $"select {LastDay} from products where product_id = @productId",
+            new { productId, zone = shop.TimeZone.Id },
+            cancellation);
+
+    /// <summary>When products were out of stock, in days of the shop's time zone.</summary>
+    public async Task<ILookup<string, StockOut>> ReadStockOutsAsync(
+        IEnumerable<string> products, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select product_id, (in_stock_at at time zone @zone)::date as in_stock,
+                   (back_at at time zone @zone)::date as back
+            from stock_outs
+            where product_id = any(@Products)
+            """;
+
+        var rows = await database.QueryAsync<StockOut>(
+            Sql, new { Products = products.ToArray(), zone = shop.TimeZone.Id }, cancellation);
+        return rows.ToLookup(row => row.ProductId, StringComparer.Ordinal);
+    }
+}
+
+/// <summary>A period in which a product was out of stock.</summary>
+internal sealed record StockOut
+{
+    public required string ProductId { get; init; }
+
+    /// <summary>The last earlier day on which the shop reported stock, or null if it never did.</summary>
+    public DateOnly? InStock { get; init; }
+
+    /// <summary>The day on which there was stock again; null if there is none yet.</summary>
+    public DateOnly? Back { get; init; }
+}
+
+/// <summary>The stock of one product on one day.</summary>
+internal sealed record StockDay
+{
+    public required DateOnly Day { get; init; }
+
+    /// <summary>
+    /// The units at the end of the day: the last reported stock minus later sales. It is null if unknown.
+    /// </summary>
+    public int? Stock { get; init; }
+
+    /// <summary>Units sold on that day.</summary>
+    public required int Sold { get; init; }
+}

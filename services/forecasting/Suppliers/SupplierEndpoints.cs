@@ -1,0 +1,127 @@
+using System.Security.Claims;
+using System.Text.Json.Serialization;
+using Ecom.Forecasting.Api;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Forecasting.Suppliers;
+
+/// <summary>Endpoints for suppliers and their terms.</summary>
+internal static class SupplierEndpoints
+{
+    private const int MaxPageSize = 500;
+    private const int MaxListed = 10;
+
+    public static void MapSuppliers(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/suppliers", GetSuppliers)
+            .WithName(nameof(GetSuppliers))
+            .WithSummary("Suppliers by id: terms, open orders, and real delivery times.")
+            .RequireScope(Scopes.Read);
+        app.MapPut("/v1/suppliers/{supplierId}", PutSupplier)
+            .WithName(nameof(PutSupplier))
+            .WithSummary("Sets all of a supplier's terms; what is left out follows the settings. They apply to its "
+                + "products, unless these have terms of their own.")
+            .WithDescription("Lead time and review must be within the horizon of forecasts; the default cover is "
+                + "shortened to what is left of it. orderCost is what each order of one product costs, apart from its "
+                + "goods: it sets the days that an order covers, unless the product has coverDays or another policy "
+                + "than order_up_to.")
+            .RequireScope(Scopes.Ops);
+        app.MapDelete("/v1/suppliers/{supplierId}", DeleteSupplier)
+            .WithName(nameof(DeleteSupplier))
+            .ProducesErrors(409)
+            .WithSummary("Deletes a supplier without open orders; its products then have none.")
+            .RequireScope(Scopes.Ops);
+    }
+
+    private static async Task<Results<Ok<IReadOnlyList<Supplier>>, ValidationProblem>> GetSuppliers(
+        SupplierStore suppliers, [AsParameters] OffsetPaging paging, CancellationToken cancellation, int limit = 50) =>
+        paging.Offset < 0 || limit is < 1 or > MaxPageSize
+            ? Invalid.Field("limit", $"limit must be between 1 and {MaxPageSize}, skip at least 0.")
+            : TypedResults.Ok(paging.Page(await suppliers.ReadAsync(null, paging.Offset, limit, cancellation), limit));
+
+    private static async Task<Results<Ok<Supplier>, ValidationProblem>> PutSupplier(
+        string supplierId,
+        SupplierRequest sent,
+        SupplierStore suppliers,
+        ForecastStore forecasts,
+        IOptions<ForecastingOptions> options,
+        ClaimsPrincipal user,
+        TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        var supplier = new Supplier
+        {
+            SupplierId = supplierId,
+            Name = sent.Name ?? supplierId,
+            LeadTimeDays = sent.LeadTimeDays,
+            LeadTimeDeviation = sent.LeadTimeDeviation,
+            MinimumQuantity = sent.MinimumQuantity,
+            PackSize = sent.PackSize,
+            OrderCost = sent.OrderCost,
+            UpdatedAt = clock.GetUtcNow(),
+            UpdatedBy = user.Identity?.Name ?? "unknown",
+        };
+        if (await SupplyRules.ValidateAsync(supplier, suppliers, options.Value, cancellation)
+            is { Count: > 0 } problems)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        await suppliers.SaveAsync(supplier, cancellation);
+        await forecasts.RequestFreshRunAsync(cancellation);
+        return TypedResults.Ok((await suppliers.FindAsync(supplierId, cancellation))!);
+    }
+
+    private static async Task<Results<NoContent, NotFound, ProblemHttpResult>> DeleteSupplier(
+        string supplierId, SupplierStore suppliers, ForecastStore forecasts, CancellationToken cancellation)
+    {
+        if (await suppliers.FindAsync(supplierId, cancellation) is null)
+        {
+            return TypedResults.NotFound();
+        }
+
+        if (await suppliers.DeleteAsync(supplierId, cancellation) is { Count: > 0 } open)
+        {
+            var named = string.Join(", ", open.Take(MaxListed));
+            var more = open.Count > MaxListed ? $" and {open.Count - MaxListed} more" : "";
+            return TypedResults.Problem(
+                title: "Orders are open",
+                detail: $"{supplierId} still has to deliver {named}{more}: receive or cancel them first.",
+                statusCode: StatusCodes.Status409Conflict);
+        }
+
+        await forecasts.RequestFreshRunAsync(cancellation);
+        return TypedResults.NoContent();
+    }
+}
+
+/// <summary>A request to add or replace a supplier.</summary>
+/// <example>{"name": "Stoke Pottery", "leadTimeDays": 7, "minimumQuantity": 24, "packSize": 12}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record SupplierRequest
+{
+    /// <summary>The display name. The default is the ID.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>Days from an order to its arrival.</summary>
+    public int? LeadTimeDays { get; init; }
+
+    /// <summary>The standard deviation of the lead time, in days.</summary>
+    public double? LeadTimeDeviation { get; init; }
+
+    /// <summary>The minimum number of units of a product in an order.</summary>
+    public int? MinimumQuantity { get; init; }
+
+    /// <summary>The number of units in a pack. Order quantities are multiples of it.</summary>
+    public int? PackSize { get; init; }
+
+    /// <summary>
+    /// The fixed cost of ordering one product, excluding the goods, in minor units of the base currency.
+    /// </summary>
+    public long? OrderCost { get; init; }
+}

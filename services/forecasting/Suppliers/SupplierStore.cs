@@ -1,0 +1,152 @@
+using Dapper;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Forecasting.Suppliers;
+
+/// <summary>Stores suppliers in the table <c>suppliers</c>.</summary>
+internal sealed class SupplierStore(NpgsqlDataSource database)
+{
+    /// <summary>Suppliers by id, with how long their deliveries took.</summary>
+    /// <param name="supplierId">The supplier to return, or null for all.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
+    public async Task<IReadOnlyList<Supplier>> ReadAsync(
+        string? supplierId, int skip, int count, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select suppliers.*, products, open_orders, delivery_days, delivery_deviation
+            from (
+                select * from suppliers
+                where @supplierId is null or supplier_id = @supplierId
+                order by supplier_id
+                offset @skip limit @count) as suppliers
+            cross join lateral (
+                select count(*) as products from supply where supplier = supplier_id) as buying
+            cross join lateral (
+                select count(*) filter (where received_quantity < quantity) as open_orders,
+                       avg(days) filter (where received_quantity >= quantity) as delivery_days,
+                       stddev_samp(days) filter (where received_quantity >= quantity) as delivery_deviation
+                from (
+                    select *, (extract(epoch from received_at - placed_at) / 86400)::float8 as days
+                    from purchase_orders
+                    where supplier = supplier_id and cancelled_at is null) as placed) as ordering
+            order by supplier_id
+            """;
+
+        return await database.QueryAsync<Supplier>(Sql, new { supplierId, skip, count }, cancellation);
+    }
+
+    /// <returns>Null if the supplier does not exist.</returns>
+    public async Task<Supplier?> FindAsync(string supplierId, CancellationToken cancellation) =>
+        (await ReadAsync(supplierId, 0, 1, cancellation)).SingleOrDefault();
+
+    /// <summary>Adds or replaces a supplier.</summary>
+    public async Task SaveAsync(Supplier supplier, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into suppliers (supplier_id, name, lead_time_days, lead_time_deviation, minimum_quantity, pack_size,
+                order_cost, updated_at, updated_by)
+            values (@SupplierId, @Name, @LeadTimeDays, @LeadTimeDeviation, @MinimumQuantity, @PackSize, @OrderCost,
+                @UpdatedAt, @UpdatedBy)
+            on conflict (supplier_id) do update
+            set name = excluded.name, lead_time_days = excluded.lead_time_days,
+                lead_time_deviation = excluded.lead_time_deviation, minimum_quantity = excluded.minimum_quantity,
+                pack_size = excluded.pack_size, order_cost = excluded.order_cost,
+                updated_at = excluded.updated_at, updated_by = excluded.updated_by
+            """;
+
+        await database.ExecuteAsync(Sql, supplier, cancellation);
+    }
+
+    /// <summary>
+    /// Returns one of the supplier's products whose cover exceeds the limit, or null if there is none.
+    /// </summary>
+    /// <param name="supplierId">The supplier.</param>
+    /// <param name="longestCover">
+    /// The maximum number of days that an order can cover beyond the supplier's lead time.
+    /// </param>
+    /// <param name="cancellation">Cancels the query.</param>
+    public async Task<string?> FindExcessCoverAsync(string supplierId, int longestCover, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select product_id from supply
+            where supplier = @supplierId and lead_time_days is null and cover_days > @longestCover
+            order by product_id
+            limit 1
+            """;
+
+        return await database.ExecuteScalarAsync<string?>(Sql, new { supplierId, longestCover }, cancellation);
+    }
+
+    /// <summary>Deletes a supplier unless it has open orders. Its products then have no supplier.</summary>
+    /// <returns>The IDs of its open orders.</returns>
+    public async Task<IReadOnlyList<Guid>> DeleteAsync(string supplierId, CancellationToken cancellation)
+    {
+        const string Open = """
+            select order_id from purchase_orders
+            where supplier = @supplierId and cancelled_at is null and received_quantity < quantity
+            order by placed_at
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await connection.ExecuteAsync(
+            "delete from suppliers where supplier_id = @supplierId", new { supplierId }, cancellation);
+        var open = await connection.QueryAsync<Guid>(Open, new { supplierId }, cancellation);
+        if (open.Count == 0)
+        {
+            await transaction.CommitAsync(cancellation);
+        }
+
+        return open.AsList();
+    }
+}
+
+/// <summary>A supplier and its terms. Null values use the service's defaults.</summary>
+internal sealed record Supplier
+{
+    public required string SupplierId { get; init; }
+
+    /// <summary>The display name.</summary>
+    public required string Name { get; init; }
+
+    /// <summary>Days from an order to its arrival.</summary>
+    public int? LeadTimeDays { get; init; }
+
+    /// <summary>The standard deviation of the lead time, in days. Null means 0.</summary>
+    public double? LeadTimeDeviation { get; init; }
+
+    /// <summary>The minimum number of units of a product in an order. Null means 1.</summary>
+    public int? MinimumQuantity { get; init; }
+
+    /// <summary>The number of units in a pack. Null means 1.</summary>
+    public int? PackSize { get; init; }
+
+    /// <summary>
+    /// The fixed cost of ordering one product, excluding the goods, in minor units of the base currency.
+    /// </summary>
+    public long? OrderCost { get; init; }
+
+    /// <summary>The number of products bought from this supplier.</summary>
+    public long Products { get; init; }
+
+    /// <summary>The number of orders that are not fully delivered.</summary>
+    public long OpenOrders { get; init; }
+
+    /// <summary>
+    /// The mean number of days until an order was fully delivered, or null before the first delivery.
+    /// </summary>
+    public double? DeliveryDays { get; init; }
+
+    /// <summary>The standard deviation of the delivery days, or null before the second delivery.</summary>
+    public double? DeliveryDeviation { get; init; }
+
+    public required DateTimeOffset UpdatedAt { get; init; }
+
+    /// <summary>
+    /// The client name of the API key that saved the supplier, or that first named it in a product's supply terms.
+    /// </summary>
+    public required string UpdatedBy { get; init; }
+}

@@ -1,0 +1,202 @@
+using System.Security.Claims;
+using System.Text.Json.Serialization;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Hosting.Keys;
+using Ecom.Shops;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Forecasting.Suppliers;
+
+/// <summary>Endpoints for a product's supply terms: supplier, lead time and order quantities.</summary>
+internal static class SupplyEndpoints
+{
+    public static void MapSupply(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/products/{productId}/supply", GetSupply)
+            .WithName(nameof(GetSupply))
+            .WithSummary("How a product is bought; what is not set follows its supplier's terms or the service's "
+                + "options.")
+            .RequireScope(Scopes.Read);
+        app.MapPut("/v1/products/{productId}/supply", PutSupply)
+            .WithName(nameof(PutSupply))
+            .WithSummary("Sets all of it; what is left out follows the supplier's terms or the settings. Stock "
+                + "levels follow with the next run of forecasts, which this request starts.")
+            .RequireScope(Scopes.Ops);
+    }
+
+    private static async Task<Ok<SupplyResponse>> GetSupply(
+        string productId,
+        SupplyStore supplies,
+        IOptions<ForecastingOptions> options,
+        CancellationToken cancellation) =>
+        TypedResults.Ok(SupplyResponse.From(
+            productId, await supplies.FindAsync(productId, cancellation), options.Value));
+
+    private static async Task<Results<Ok<SupplyResponse>, ValidationProblem>> PutSupply(
+        string productId,
+        SupplyRequest sent,
+        SupplyStore supplies,
+        SupplierStore suppliers,
+        ForecastStore forecasts,
+        IOptions<ForecastingOptions> options,
+        Shop shop,
+        ClaimsPrincipal user,
+        TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        var supplier = sent.Supplier is { } id ? await suppliers.FindAsync(id, cancellation) : null;
+        var supply = new ProductSupply
+        {
+            ProductId = productId,
+            Supplier = sent.Supplier,
+            LeadTimeDays = sent.LeadTimeDays,
+            LeadTimeDeviation = sent.LeadTimeDeviation,
+            CoverDays = sent.CoverDays,
+            ServiceLevel = sent.ServiceLevel,
+            MinimumQuantity = sent.MinimumQuantity,
+            PackSize = sent.PackSize,
+            UnitCost = sent.UnitCost,
+            Policy = sent.Policy,
+            OrderQuantity = sent.OrderQuantity,
+            LastDay = sent.LastDay,
+            ShortageCost = sent.ShortageCost,
+            HoldingCost = sent.HoldingCost,
+            OrderCost = sent.OrderCost,
+            UpdatedAt = clock.GetUtcNow(),
+            UpdatedBy = user.Identity?.Name ?? "unknown",
+        };
+        var problems = SupplyRules.Validate(
+            supply, supplier?.LeadTimeDays, shop.GetDay(clock.GetUtcNow()), options.Value);
+        if (problems.Count > 0)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        await supplies.SaveAsync(supply, cancellation);
+        await forecasts.RequestFreshRunAsync(cancellation);
+        return TypedResults.Ok(SupplyResponse.From(
+            productId, await supplies.FindAsync(productId, cancellation), options.Value));
+    }
+}
+
+/// <summary>A product's effective supply terms. Costs are in minor units of the base currency.</summary>
+/// <param name="ProductId">The product's id.</param>
+/// <param name="Supplier">The supplier's id.</param>
+/// <param name="LeadTimeDays">The number of days from an order to its arrival.</param>
+/// <param name="CoverDays">The days of demand that an order covers beyond the reorder point.</param>
+/// <param name="ServiceLevel">
+/// The target probability, from 0 to 1, that the stock lasts until the next delivery.
+/// </param>
+/// <param name="MinimumQuantity">The minimum number of units in an order.</param>
+/// <param name="PackSize">The number of units in a pack. Orders are multiples of it.</param>
+/// <param name="UpdatedAt">The time of the last change. Null if the product has no terms of its own.</param>
+/// <param name="UpdatedBy">The client that made the last change.</param>
+/// <param name="LeadTimeDeviation">The standard deviation of the lead time, in days.</param>
+/// <param name="UnitCost">The cost of one unit, in minor units of the base currency.</param>
+/// <param name="Policy">order_up_to, fixed_quantity, base_stock or once.</param>
+/// <param name="OrderQuantity">The units in each order under the policy fixed_quantity.</param>
+/// <param name="LastDay">The last day of sale under the policy once.</param>
+/// <param name="ShortageCost">The cost of each unit of unmet demand, in minor units of the base currency.</param>
+/// <param name="HoldingCost">The cost of each unit left over, in minor units of the base currency.</param>
+/// <param name="OrderCost">The fixed cost of placing an order, in minor units of the base currency.</param>
+internal sealed record SupplyResponse(
+    string ProductId,
+    string? Supplier,
+    int LeadTimeDays,
+    int CoverDays,
+    double ServiceLevel,
+    int MinimumQuantity,
+    int PackSize,
+    DateTimeOffset? UpdatedAt,
+    string? UpdatedBy,
+    double LeadTimeDeviation,
+    long? UnitCost,
+    string Policy,
+    int? OrderQuantity,
+    DateOnly? LastDay,
+    long? ShortageCost,
+    long? HoldingCost,
+    long? OrderCost)
+{
+    public static SupplyResponse From(string productId, ProductSupply? supply, ForecastingOptions options) => new(
+        productId,
+        supply?.Supplier,
+        supply?.LeadTimeDays ?? options.LeadTimeDays,
+        supply?.CoverDays ?? Math.Clamp(
+            options.HorizonDays - options.ReviewDays - (supply?.LeadTimeDays ?? options.LeadTimeDays),
+            0,
+            options.CoverDays),
+        supply?.ServiceLevel ?? options.ServiceLevel,
+        supply?.MinimumQuantity ?? 1,
+        supply?.PackSize ?? 1,
+        supply?.UpdatedAt,
+        supply?.UpdatedBy,
+        supply?.LeadTimeDeviation ?? 0,
+        supply?.UnitCost,
+        supply?.Policy ?? "order_up_to",
+        supply?.OrderQuantity,
+        supply?.LastDay,
+        supply?.ShortageCost,
+        supply?.HoldingCost,
+        supply?.OrderCost);
+}
+
+/// <summary>A request to set a product's supply terms.</summary>
+/// <example>{"leadTimeDays": 7, "serviceLevel": 0.95, "packSize": 12, "unitCost": 350}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record SupplyRequest
+{
+    /// <summary>The ID of the supplier.</summary>
+    public string? Supplier { get; init; }
+
+    /// <summary>Days from an order to its arrival.</summary>
+    public int? LeadTimeDays { get; init; }
+
+    /// <summary>The standard deviation of the lead time, in days.</summary>
+    public double? LeadTimeDeviation { get; init; }
+
+    /// <summary>Days of demand that an order covers beyond the reorder point.</summary>
+    public int? CoverDays { get; init; }
+
+    /// <summary>Probability that the stock lasts until the next delivery.</summary>
+    public double? ServiceLevel { get; init; }
+
+    /// <summary>
+    /// The cost of being one unit short, in minor units of the base currency. Together with <see cref="HoldingCost"/>,
+    /// it replaces the service level.
+    /// </summary>
+    public long? ShortageCost { get; init; }
+
+    /// <summary>
+    /// The cost of one unit left over at the next delivery or after the last day of sale, in minor units of the base
+    /// currency.
+    /// </summary>
+    public long? HoldingCost { get; init; }
+
+    /// <summary>
+    /// The fixed cost of an order, excluding the goods, in minor units of the base currency. It replaces
+    /// <see cref="CoverDays"/>, which is derived from it.
+    /// </summary>
+    public long? OrderCost { get; init; }
+
+    /// <summary>
+    /// The replenishment policy: order_up_to (default), fixed_quantity, base_stock (reorder what was sold) or once.
+    /// </summary>
+    public string? Policy { get; init; }
+
+    /// <summary>The number of units in each order, for the fixed_quantity policy.</summary>
+    public int? OrderQuantity { get; init; }
+
+    /// <summary>The last day of sale in the shop's time zone, for the once policy.</summary>
+    public DateOnly? LastDay { get; init; }
+
+    /// <summary>The minimum number of units in an order.</summary>
+    public int? MinimumQuantity { get; init; }
+
+    /// <summary>The number of units in a pack. Order quantities are multiples of it.</summary>
+    public int? PackSize { get; init; }
+
+    /// <summary>The purchase cost of one unit, in minor units of the base currency.</summary>
+    public long? UnitCost { get; init; }
+}

@@ -1,0 +1,124 @@
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Forecasting.Suppliers;
+
+/// <summary>
+/// Stores products' supply terms in the table <c>supply</c> and combines them with their suppliers' terms.
+/// </summary>
+internal sealed class SupplyStore(NpgsqlDataSource database)
+{
+    /// <summary>
+    /// A SQL query for the effective terms of each product that has any. A product's own terms override its supplier's.
+    /// The order cost determines the cover, so it is omitted if cover days or a policy already do.
+    /// </summary>
+    public const string Terms = """
+        select product_id, supplier, policy, order_quantity, last_day, last_day_since, unit_cost, shortage_cost,
+               holding_cost, case when policy <> 'order_up_to' then 0 else cover_days end as cover_days,
+               case when policy <> 'order_up_to' or cover_days is not null then null
+                    else coalesce(supply.order_cost, suppliers.order_cost) end as order_cost,
+               coalesce(service_level, shortage_cost::float8 / (shortage_cost + holding_cost)) as service_level,
+               coalesce(supply.lead_time_days, suppliers.lead_time_days) as lead_time_days,
+               coalesce(supply.lead_time_deviation, suppliers.lead_time_deviation) as lead_time_deviation,
+               coalesce(supply.minimum_quantity, suppliers.minimum_quantity) as minimum_quantity,
+               coalesce(supply.pack_size, suppliers.pack_size) as pack_size,
+               supply.updated_at, supply.updated_by
+        from supply
+        left join suppliers on supplier_id = supplier
+        """;
+
+    /// <summary>Returns a product's terms combined with its supplier's, or null if none are set.</summary>
+    public async Task<ProductSupply?> FindAsync(string productId, CancellationToken cancellation) =>
+        (await ReadAsync([productId], cancellation)).GetValueOrDefault(productId);
+
+    /// <summary>Returns a product's own terms without its supplier's, or null if none are set.</summary>
+    public Task<ProductSupply?> FindOwnAsync(string productId, CancellationToken cancellation) =>
+        database.QuerySingleOrDefaultAsync<ProductSupply>(
+            "select * from supply where product_id = @productId", new { productId }, cancellation);
+
+    /// <summary>Returns the combined terms of the given products by ID. Products without terms are omitted.</summary>
+    public async Task<IReadOnlyDictionary<string, ProductSupply>> ReadAsync(
+        string[] productIds, CancellationToken cancellation)
+    {
+        var rows = await database.QueryAsync<ProductSupply>(
+            $"{Terms} where product_id = any(@productIds)", new { productIds }, cancellation);
+        return rows.ToDictionary(supply => supply.ProductId);
+    }
+
+    /// <summary>Replaces a product's supply terms. An unknown supplier is created without terms.</summary>
+    public async Task SaveAsync(ProductSupply supply, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into suppliers (supplier_id, name, updated_at, updated_by)
+            select @Supplier, @Supplier, @UpdatedAt, @UpdatedBy where @Supplier is not null
+            on conflict do nothing;
+
+            insert into supply (product_id, supplier, lead_time_days, lead_time_deviation, cover_days, service_level,
+                minimum_quantity, pack_size, unit_cost, policy, order_quantity, last_day, last_day_since,
+                shortage_cost, holding_cost, order_cost, updated_at, updated_by)
+            values (@ProductId, @Supplier, @LeadTimeDays, @LeadTimeDeviation, @CoverDays, @ServiceLevel,
+                @MinimumQuantity, @PackSize, @UnitCost, @Policy, @OrderQuantity, @LastDay, @UpdatedAt, @ShortageCost,
+                @HoldingCost, @OrderCost, @UpdatedAt, @UpdatedBy)
+            on conflict (product_id) do update
+            set supplier = excluded.supplier, lead_time_days = excluded.lead_time_days,
+                lead_time_deviation = excluded.lead_time_deviation, unit_cost = excluded.unit_cost,
+                policy = excluded.policy, order_quantity = excluded.order_quantity, last_day = excluded.last_day,
+                last_day_since = case when supply.last_day = excluded.last_day then supply.last_day_since
+                    else excluded.last_day_since end,
+                shortage_cost = excluded.shortage_cost, holding_cost = excluded.holding_cost,
+                order_cost = excluded.order_cost,
+                cover_days = excluded.cover_days, service_level = excluded.service_level,
+                minimum_quantity = excluded.minimum_quantity, pack_size = excluded.pack_size,
+                updated_at = excluded.updated_at, updated_by = excluded.updated_by
+            """;
+
+        await database.ExecuteAsync(Sql, supply, cancellation);
+    }
+}
+
+/// <summary>A product's supply terms. Null values use the supplier's terms or the service's defaults.</summary>
+internal sealed record ProductSupply
+{
+    public required string ProductId { get; init; }
+
+    public string? Supplier { get; init; }
+
+    public int? LeadTimeDays { get; init; }
+
+    /// <summary>Standard deviation of the lead time.</summary>
+    public double? LeadTimeDeviation { get; init; }
+
+    /// <summary>The replenishment policy. Null means order_up_to.</summary>
+    public string? Policy { get; init; }
+
+    /// <summary>The number of units in each order, for the fixed_quantity policy.</summary>
+    public int? OrderQuantity { get; init; }
+
+    /// <summary>The last day of sale, for the once policy.</summary>
+    public DateOnly? LastDay { get; init; }
+
+    public int? CoverDays { get; init; }
+
+    public double? ServiceLevel { get; init; }
+
+    public int? MinimumQuantity { get; init; }
+
+    public int? PackSize { get; init; }
+
+    /// <summary>Minor units of the base currency.</summary>
+    public long? UnitCost { get; init; }
+
+    /// <summary>The cost of being one unit short, in minor units of the base currency.</summary>
+    public long? ShortageCost { get; init; }
+
+    /// <summary>The cost of one unit left over, in minor units of the base currency.</summary>
+    public long? HoldingCost { get; init; }
+
+    /// <summary>The fixed cost of an order, excluding the goods, in minor units of the base currency.</summary>
+    public long? OrderCost { get; init; }
+
+    public required DateTimeOffset UpdatedAt { get; init; }
+
+    /// <summary>The client name of the API key that saved the terms.</summary>
+    public required string UpdatedBy { get; init; }
+}

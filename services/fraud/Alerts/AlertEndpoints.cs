@@ -1,0 +1,238 @@
+using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Api;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Shops.Cleaning;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Changed = Microsoft.AspNetCore.Http.HttpResults.Results<
+    Microsoft.AspNetCore.Http.HttpResults.Ok<Ecom.Fraud.Alerts.Alert>,
+    Microsoft.AspNetCore.Http.HttpResults.ValidationProblem,
+    Microsoft.AspNetCore.Http.HttpResults.ProblemHttpResult>;
+
+namespace Ecom.Fraud.Alerts;
+
+/// <summary>The endpoints for listing and resolving alerts.</summary>
+internal static class AlertEndpoints
+{
+    private const string Resource = "alert";
+    private const int MaxNoteLength = 2_000;
+    private const int MaxNameLength = 100;
+
+    public static void MapAlerts(this IEndpointRouteBuilder app)
+    {
+        var alerts = app.MapGroup("/v1/alerts").RequireScope(Scopes.Fraud);
+        alerts.MapGet("", GetAlerts)
+            .WithName(nameof(GetAlerts))
+            .WithParameter("state", "open, confirmed, dismissed or closed.")
+            .WithParameter("severity", "Low, Medium, High or Critical.")
+            .WithParameter("decision", "Allow, Review or Block.")
+            .WithParameter("reason", "The code of a rule that matched.")
+            .WithSummary("Alerts, oldest first.");
+        alerts.MapGet("/{alertId:guid}", GetAlert).WithName(nameof(GetAlert))
+            .ProducesErrors(404)
+            .WithSummary("One alert.");
+        alerts.MapGet("/{alertId:guid}/payments", GetAlertPayments)
+            .WithName(nameof(GetAlertPayments))
+            .ProducesErrors(404)
+            .WithSummary("Payments of an alert by id.");
+        alerts.MapGet("/{alertId:guid}/events", GetAlertEvents)
+            .WithName(nameof(GetAlertEvents))
+            .ProducesErrors(404)
+            .WithSummary("What happened to an alert, by whom, oldest first.");
+        alerts.MapPost("/{alertId:guid}/ack", AcknowledgeAlert)
+            .WithName(nameof(AcknowledgeAlert))
+            .ProducesErrors(404, 409, 412)
+            .WithSummary("Acknowledges an alert.");
+        alerts.MapPost("/{alertId:guid}/assign", AssignAlert)
+            .WithName(nameof(AssignAlert))
+            .ProducesErrors(404, 409, 412)
+            .WithSummary("Assigns the alert to somebody, or to nobody.");
+        alerts.MapPost("/{alertId:guid}/resolve", ResolveAlert)
+            .WithName(nameof(ResolveAlert))
+            .ProducesErrors(404, 409, 412)
+            .WithSummary("Closes an alert with an outcome; a verdict becomes a label of each of its payments.");
+        alerts.MapPost("/{alertId:guid}/close", CloseAlert)
+            .WithName(nameof(CloseAlert))
+            .ProducesErrors(404, 409, 412)
+            .WithSummary("Closes an alert with a verdict: resolve with confirmed_fraud or false_positive.");
+    }
+
+    private static async Task<Results<Ok<Page<Alert>>, ValidationProblem>> GetAlerts(
+        AlertStore alerts,
+        [AsParameters] PositionPaging paging,
+        CancellationToken cancellation,
+        string? state = null,
+        string? severity = null,
+        string? decision = null,
+        string? customer = null,
+        string? device = null,
+        string? order = null,
+        string? payment = null,
+        string? reason = null,
+        string? assignee = null,
+        Guid? @case = null,
+        DateTimeOffset? since = null,
+        DateTimeOffset? until = null,
+        int limit = 50)
+    {
+        var problems = paging.Validate(limit);
+        if (state is not null && !AlertState.All.Contains(state))
+        {
+            problems[nameof(state)] = [$"One of: {string.Join(", ", AlertState.All)}."];
+        }
+
+        var filter = new AlertFilter
+        {
+            State = state,
+            Severity = ListFilter.Parse<FraudSeverity>(severity, nameof(severity), problems),
+            Decision = ListFilter.Parse<FraudDecision>(decision, nameof(decision), problems),
+            Customer = CleanText.ForLookup(customer),
+            Device = CleanText.ForLookup(device),
+            Order = CleanText.ForLookup(order),
+            Payment = CleanText.ForLookup(payment),
+            Reason = reason,
+            Assignee = assignee,
+            CaseId = @case,
+            Since = since,
+            Until = until,
+        };
+        if (problems.Count > 0)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        var found = await alerts.ListAsync(filter, paging.Position, limit, cancellation);
+        return TypedResults.Ok(paging.Page(found, limit, one => one.Position));
+    }
+
+    private static async Task<Results<Ok<Alert>, ProblemHttpResult>> GetAlert(
+        Guid alertId, AlertStore alerts, HttpResponse response, CancellationToken cancellation)
+    {
+        if (await alerts.FindAsync(alertId, cancellation) is not { } alert)
+        {
+            return ChangeResponses.NotFound(Resource);
+        }
+
+        response.Headers.ETag = $"\"{alert.Version}\"";
+        return TypedResults.Ok(alert);
+    }
+
+    private static async Task<Results<Ok<PaymentPage>, ValidationProblem, ProblemHttpResult>> GetAlertPayments(
+        Guid alertId,
+        AlertStore alerts,
+        [AsParameters] KeyPaging paging,
+        CancellationToken cancellation,
+        int limit = 100)
+    {
+        if (paging.Validate(limit) is { Count: > 0 } problems)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        var found = await alerts.ListPaymentsAsync(alertId, paging.Key, limit, cancellation);
+        var next = found.Count > 0 ? found[^1].PaymentId : paging.Key;
+        paging.LinkNext(found, limit, one => one.PaymentId);
+        return found.Count == 0 && await alerts.FindAsync(alertId, cancellation) is null
+            ? ChangeResponses.NotFound(Resource)
+            : TypedResults.Ok(new PaymentPage { Items = found, Next = next });
+    }
+
+    private static async Task<Results<Ok<Page<EventResponse>>, ValidationProblem, ProblemHttpResult>> GetAlertEvents(
+        Guid alertId,
+        AlertStore alerts,
+        EventLogStore events,
+        [AsParameters] PositionPaging paging,
+        CancellationToken cancellation,
+        int limit = 100)
+    {
+        if (paging.Validate(limit) is { Count: > 0 } problems)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        if (await alerts.FindAsync(alertId, cancellation) is null)
+        {
+            return ChangeResponses.NotFound(Resource);
+        }
+
+        var found = await events.ListForAlertAsync(alertId, paging.Position, limit, cancellation);
+        return TypedResults.Ok(paging.Page([.. found.Select(EventResponse.From)], limit, one => one.Position));
+    }
+
+    private static async Task<Changed> AcknowledgeAlert(
+        Guid alertId, AcknowledgeRequest? body, AlertStore alerts, HttpContext http, CancellationToken cancellation)
+    {
+        if (ExpectedVersion.From(http.Request, body?.Version) is not { } expected)
+        {
+            return ChangeResponses.InvalidVersion();
+        }
+
+        var change = await alerts.AcknowledgeAsync(alertId, expected, GetClientName(http), cancellation);
+        return change.ToResponse(expected, alert => alert.Version, Resource, http.Response);
+    }
+
+    private static async Task<Changed> AssignAlert(
+        Guid alertId, AssignRequest body, AlertStore alerts, HttpContext http, CancellationToken cancellation)
+    {
+        if (body.Assignee is { Length: 0 or > MaxNameLength })
+        {
+            return ChangeResponses.Invalid("assignee", $"1 to {MaxNameLength} characters, or null for nobody.");
+        }
+
+        if (ExpectedVersion.From(http.Request, body.Version) is not { } expected)
+        {
+            return ChangeResponses.InvalidVersion();
+        }
+
+        var change = await alerts.AssignAsync(alertId, body.Assignee, expected, GetClientName(http), cancellation);
+        return change.ToResponse(expected, alert => alert.Version, Resource, http.Response);
+    }
+
+    private static Task<Changed> ResolveAlert(
+        Guid alertId, ResolveRequest body, AlertStore alerts, HttpContext http, CancellationToken cancellation) =>
+        body.Outcome is { } outcome && Outcome.All.Contains(outcome)
+            ? ResolveAsync(alertId, outcome, body.Note, body.Version, alerts, http, cancellation)
+            : Invalid("outcome", $"Required: one of {string.Join(", ", Outcome.All)}.");
+
+    private static Task<Changed> CloseAlert(
+        Guid alertId, CloseRequest body, AlertStore alerts, HttpContext http, CancellationToken cancellation) =>
+        body.Fraud is { } fraud
+            ? ResolveAsync(
+                alertId,
+                fraud ? Outcome.ConfirmedFraud : Outcome.FalsePositive,
+                body.Note,
+                null,
+                alerts,
+                http,
+                cancellation)
+            : Invalid("fraud", "Required: true if it was fraud, else false.");
+
+    private static async Task<Changed> ResolveAsync(
+        Guid alertId,
+        string outcome,
+        string? note,
+        int? version,
+        AlertStore alerts,
+        HttpContext http,
+        CancellationToken cancellation)
+    {
+        if (note is { Length: > MaxNoteLength })
+        {
+            return ChangeResponses.Invalid("note", $"At most {MaxNoteLength} characters.");
+        }
+
+        if (ExpectedVersion.From(http.Request, version) is not { } expected)
+        {
+            return ChangeResponses.InvalidVersion();
+        }
+
+        var change = await alerts.ResolveAsync(alertId, outcome, note, expected, GetClientName(http), cancellation);
+        return change.ToResponse(expected, alert => alert.Version, Resource, http.Response);
+    }
+
+    private static Task<Changed> Invalid(string field, string problem) =>
+        Task.FromResult<Changed>(ChangeResponses.Invalid(field, problem));
+
+    private static string GetClientName(HttpContext http) => http.User.Identity!.Name!;
+}

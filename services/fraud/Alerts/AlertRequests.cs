@@ -1,0 +1,90 @@
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json;
+
+namespace Ecom.Fraud.Alerts;
+
+/// <summary>A request to acknowledge an alert.</summary>
+/// <example>{"version": 1}</example>
+internal sealed record AcknowledgeRequest
+{
+    /// <summary>The expected version of the alert. Omit it to accept any version.</summary>
+    public int? Version { get; init; }
+}
+
+/// <summary>A request to assign an alert.</summary>
+/// <example>{"assignee": "analyst-1", "version": 1}</example>
+internal sealed record AssignRequest
+{
+    /// <summary>The assignee, 1–100 characters. Null unassigns the alert.</summary>
+    public string? Assignee { get; init; }
+
+    /// <summary>The expected version of the alert. Omit it to accept any version.</summary>
+    public int? Version { get; init; }
+}
+
+/// <summary>A request to close an alert with an outcome.</summary>
+/// <example>{"outcome": "false_positive", "note": "The customer confirmed the order.", "version": 1}</example>
+internal sealed record ResolveRequest
+{
+    /// <summary>Required. One of confirmed_fraud, suspected, false_positive or inconclusive.</summary>
+    [Required]
+    public string? Outcome { get; init; }
+
+    /// <summary>A comment of at most 2,000 characters.</summary>
+    public string? Note { get; init; }
+
+    /// <summary>The expected version of the alert. Omit it to accept any version.</summary>
+    public int? Version { get; init; }
+}
+
+/// <summary>A request to close an alert as fraud or not fraud.</summary>
+/// <example>{"fraud": true, "note": "The cardholder did not make this payment."}</example>
+internal sealed record CloseRequest
+{
+    /// <summary>Required. Whether the alert's payments were fraudulent.</summary>
+    [Required]
+    public bool? Fraud { get; init; }
+
+    /// <summary>A comment of at most 2,000 characters.</summary>
+    public string? Note { get; init; }
+}
+
+/// <summary>A page of an alert's payments.</summary>
+internal sealed record PaymentPage
+{
+    public required IReadOnlyList<AlertPayment> Items { get; init; }
+
+    /// <summary>The cursor of the next page.</summary>
+    public required string Next { get; init; }
+}
+
+/// <summary>An entry in the history of an alert or case.</summary>
+internal sealed record EventResponse
+{
+    /// <summary>The position in the log of all alert and case events.</summary>
+    public required long Position { get; init; }
+
+    /// <summary>The kind of event, such as alert.raised.</summary>
+    public required string Kind { get; init; }
+
+    /// <summary>The version of the alert or case after the event.</summary>
+    public required int Version { get; init; }
+
+    /// <summary>The API client that caused the event, or null if a payment caused it.</summary>
+    public required string? By { get; init; }
+
+    public required DateTimeOffset At { get; init; }
+
+    /// <summary>The event's details, which depend on its kind.</summary>
+    public required JsonElement Data { get; init; }
+
+    public static EventResponse From(LoggedEvent logged) => new()
+    {
+        Position = logged.Position,
+        Kind = logged.Kind,
+        Version = logged.Version,
+        By = logged.MadeBy,
+        At = logged.At,
+        Data = JsonSerializer.Deserialize<JsonElement>(logged.Body),
+    };
+}

@@ -1,0 +1,316 @@
+using Ecom.Fraud.Api;
+using Ecom.Fraud.Labels;
+using Ecom.Fraud.Payments;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Fraud.Alerts;
+
+/// <summary>Reads alerts and applies the fraud team's changes to them.</summary>
+internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeProvider clock)
+{
+    // Alerts raised more than an hour apart have their positions in the same order, so a time filter can use a position
+    // range.
+    private const string Filtered = $"""
+        select {AlertRow.Columns}
+        from alerts
+        where position > @after
+            and (@State::text is null or state = @State)
+            and (@Severity::smallint is null or severity = @Severity)
+            and (@Decision::text is null or decision = @Decision)
+            and (@Customer::text is null or customer_id = @Customer or alert_id = any(array(
+                select alert_id from decisions join alert_payments using (payment_id)
+                where customer_id = @Customer)))
+            and (@Device::text is null or device_id = @Device or alert_id = any(array(
+                select alert_id from decisions join alert_payments using (payment_id)
+                where device_id = @Device and decision <> 'Allow')))
+            and (@Payment::text is null
+                or alert_id = (select alert_id from alert_payments where payment_id = @Payment))
+            and (@Order::text is null or alert_id = any(array(
+                select alert_id from decisions join alert_payments using (payment_id)
+                where order_id = @Order and decision <> 'Allow')))
+            and (@Reason::text is null or reason_codes @> array[@Reason])
+            and (@Assignee::text is null or assignee = @Assignee)
+            and (@CaseId::uuid is null or case_id = @CaseId)
+            and (@Since::timestamptz is null or raised_at >= @Since and position > coalesce((
+                select position from alerts where raised_at < @Since - interval '1 hour'
+                order by raised_at desc limit 1), 0))
+            and (@Until::timestamptz is null or raised_at < @Until and position <= coalesce((
+                select position from alerts where raised_at > @Until + interval '1 hour'
+                order by raised_at limit 1), (select max(position) from alerts)))
+        """;
+
+    /// <summary>Returns the alerts after a position, in the order in which they were raised.</summary>
+    /// <param name="filter">The filter to apply.</param>
+    /// <param name="after">The position of the last alert of the previous page, or 0 for the first page.</param>
+    /// <param name="limit">The maximum number of alerts.</param>
+    /// <param name="cancellation">Cancels the query.</param>
+    public async Task<IReadOnlyList<Alert>> ListAsync(
+        AlertFilter filter, long after, int limit, CancellationToken cancellation)
+    {
+        // PostgreSQL assumes that a reason is spread evenly and would scan all alerts to find a new or rare one. No
+        // index is ordered by "position + 0", which makes it use the index on reasons.
+        var isRare = filter.Reason is { } reason && await IsRareAsync(reason, after, cancellation);
+        var rows = await database.ReadFilteredAsync<AlertRow>(
+            $"{Filtered} order by {(isRare ? "position + 0" : "position")} limit @limit",
+            new
+            {
+                after,
+                limit,
+                filter.State,
+                Severity = (short?)filter.Severity,
+                Decision = filter.Decision?.ToString(),
+                filter.Customer,
+                filter.Device,
+                filter.Order,
+                filter.Payment,
+                filter.Reason,
+                filter.Assignee,
+                filter.CaseId,
+                Since = filter.Since?.UtcDateTime,
+                Until = filter.Until?.UtcDateTime,
+            },
+            cancellation);
+        return [.. rows.Select(row => row.ToAlert())];
+    }
+
+    // Samples the alerts that follow the position.
+    private Task<bool> IsRareAsync(string reason, long after, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select count(*) < 5
+            from (select reason_codes from alerts where position > @after order by position limit 500) as following
+            where @reason = any(reason_codes)
+            """;
+
+        return database.ExecuteScalarAsync<bool>(Sql, new { reason, after }, cancellation);
+    }
+
+    public async Task<Alert?> FindAsync(Guid alertId, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return (await ReadAsync(connection, alertId, cancellation))?.ToAlert();
+    }
+
+    /// <summary>
+    /// Returns an alert's payments after the given id, ordered by id. An empty id returns the first page.
+    /// </summary>
+    public async Task<IReadOnlyList<AlertPayment>> ListPaymentsAsync(
+        Guid alertId, string after, int limit, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select payment_id, base_amount, occurred_at from alert_payments
+            where alert_id = @alertId and payment_id > @after
+            order by payment_id
+            limit @limit
+            """;
+
+        return await database.QueryAsync<AlertPayment>(Sql, new { alertId, after, limit }, cancellation);
+    }
+
+    /// <summary>Marks an alert as acknowledged. Repeating it has no effect.</summary>
+    public Task<Change<Alert>> AcknowledgeAsync(
+        Guid alertId, ExpectedVersion expected, string by, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            update alerts set acknowledged_at = @now, acknowledged_by = @by, version = version + 1
+            where alert_id = @alertId
+            returning {AlertRow.Columns}
+            """;
+
+        return ChangeAsync(
+            alertId,
+            expected,
+            (connection, now) => connection.QuerySingleAsync<AlertRow>(
+                Sql, new { alertId, by, now = now.UtcDateTime }, cancellation),
+            row => row.AcknowledgedAt is not null,
+            AlertChange.Acknowledged,
+            by,
+            cancellation);
+    }
+
+    /// <summary>Assigns an alert, or unassigns it if the assignee is null.</summary>
+    public Task<Change<Alert>> AssignAsync(
+        Guid alertId, string? assignee, ExpectedVersion expected, string by, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            update alerts set assignee = @assignee, version = version + 1
+            where alert_id = @alertId
+            returning {AlertRow.Columns}
+            """;
+
+        return ChangeAsync(
+            alertId,
+            expected,
+            (connection, _) => connection.QuerySingleAsync<AlertRow>(Sql, new { alertId, assignee }, cancellation),
+            row => row.Assignee == assignee,
+            AlertChange.Assigned,
+            by,
+            cancellation);
+    }
+
+    /// <summary>
+    /// Closes an open alert with an outcome. A conclusive outcome labels each of its payments. Repeating it has no
+    /// effect.
+    /// </summary>
+    public async Task<Change<Alert>> ResolveAsync(
+        Guid alertId, string outcome, string? note, ExpectedVersion expected, string by, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await LockStore.ShareErasureAsync(connection, cancellation);
+        var row = await LockAsync(connection, alertId, cancellation);
+        if (row is null)
+        {
+            return new Change<Alert>(ChangeResult.NotFound);
+        }
+
+        if (row.State != AlertState.Open)
+        {
+            return row.Outcome == outcome
+                ? new Change<Alert>(ChangeResult.Done, row.ToAlert())
+                : new Change<Alert>(ChangeResult.Refused, row.ToAlert(), DescribeClosed(row));
+        }
+
+        if (expected.IsStale(row.Version))
+        {
+            return new Change<Alert>(ChangeResult.Stale, row.ToAlert());
+        }
+
+        var closed = await CloseAsync(connection, [alertId], outcome, note, by, clock.GetUtcNow(), cancellation);
+        await EventLogStore.LockAsync(connection, cancellation);
+        await PublishAsync(connection, closed, AlertChange.Resolved, by, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return new Change<Alert>(ChangeResult.Done, closed[0].ToAlert());
+    }
+
+    /// <summary>
+    /// Closes the open alerts among those given and labels their payments, in the current transaction.
+    /// </summary>
+    /// <remarks>
+    /// A false positive also overrides confirmed alerts, because it means that nothing in the case was fraud.
+    /// </remarks>
+    public static async Task<IReadOnlyList<AlertRow>> CloseAsync(
+        NpgsqlConnection connection,
+        Guid[] alertIds,
+        string outcome,
+        string? note,
+        string by,
+        DateTimeOffset now,
+        CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            update alerts
+            set state = @state, outcome = @outcome, note = @note, closed_at = @now, closed_by = @by,
+                version = version + 1
+            where alert_id = any(@alertIds) and state = any(@from)
+            returning {AlertRow.Columns}
+            """;
+
+        string[] from = outcome == Outcome.FalsePositive ? [AlertState.Open, AlertState.Confirmed] : [AlertState.Open];
+        var closed = await connection.QueryAsync<AlertRow>(
+            Sql,
+            new { alertIds, from, state = Outcome.ToAlertState(outcome), outcome, note, by, now = now.UtcDateTime },
+            cancellation);
+        if (Outcome.ToLabel(outcome) is { } fraud)
+        {
+            await LabelStore.LabelAlertsAsync(
+                connection, [.. closed.Select(row => row.AlertId)], fraud, note, now, cancellation);
+        }
+
+        return closed;
+    }
+
+    /// <summary>Reopens the alerts that were closed with a case, in the current transaction.</summary>
+    public static async Task<IReadOnlyList<AlertRow>> ReopenAsync(
+        NpgsqlConnection connection, Guid caseId, DateTimeOffset closedAt, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            update alerts
+            set state = 'open', outcome = null, note = null, closed_at = null, closed_by = null, version = version + 1
+            where case_id = @caseId and closed_at = @closedAt
+            returning {AlertRow.Columns}
+            """;
+
+        return await connection.QueryAsync<AlertRow>(
+            Sql, new { caseId, closedAt = closedAt.UtcDateTime }, cancellation);
+    }
+
+    /// <summary>
+    /// Publishes alert changes in the current transaction. Call <see cref="EventLogStore.LockAsync"/> first.
+    /// </summary>
+    public async Task PublishAsync(
+        NpgsqlConnection connection,
+        IReadOnlyList<AlertRow> changed,
+        string change,
+        string by,
+        CancellationToken cancellation)
+    {
+        var now = clock.GetUtcNow();
+        var notifications = changed.Select(row => AlertNotification.From(row.ToUpdate(change, now, by))).ToArray();
+        await EventLogStore.AddAsync(connection, [.. notifications.Select(one => one.Event)], cancellation);
+        await outbox.AddAsync(connection, [.. notifications.Select(one => one.Message)], cancellation);
+    }
+
+    private static string DescribeClosed(AlertRow row) => row.MergedInto is { } other
+        ? $"The alert was merged into its ring's alert, {other}, at {row.ClosedAt:O}."
+        : $"The alert was closed as {row.Outcome} at {row.ClosedAt:O}. To correct that, send POST /v1/labels for its "
+            + "payments.";
+
+    private async Task<Change<Alert>> ChangeAsync(
+        Guid alertId,
+        ExpectedVersion expected,
+        Func<NpgsqlConnection, DateTimeOffset, Task<AlertRow>> update,
+        Func<AlertRow, bool> isApplied,
+        string change,
+        string by,
+        CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await LockStore.ShareErasureAsync(connection, cancellation);
+        var row = await LockAsync(connection, alertId, cancellation);
+        if (row is null)
+        {
+            return new Change<Alert>(ChangeResult.NotFound);
+        }
+
+        if (isApplied(row))
+        {
+            return new Change<Alert>(ChangeResult.Done, row.ToAlert());
+        }
+
+        if (expected.IsStale(row.Version))
+        {
+            return new Change<Alert>(ChangeResult.Stale, row.ToAlert());
+        }
+
+        if (row.State != AlertState.Open)
+        {
+            return new Change<Alert>(ChangeResult.Refused, row.ToAlert(), DescribeClosed(row));
+        }
+
+        var changed = await update(connection, clock.GetUtcNow());
+        await EventLogStore.LockAsync(connection, cancellation);
+        await PublishAsync(connection, [changed], change, by, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return new Change<Alert>(ChangeResult.Done, changed.ToAlert());
+    }
+
+    private static Task<AlertRow?> LockAsync(
+        NpgsqlConnection connection, Guid alertId, CancellationToken cancellation)
+    {
+        const string Sql = $"select {AlertRow.Columns} from alerts where alert_id = @alertId for update";
+
+        return connection.QuerySingleOrDefaultAsync<AlertRow>(Sql, new { alertId }, cancellation);
+    }
+
+    private static Task<AlertRow?> ReadAsync(
+        NpgsqlConnection connection, Guid alertId, CancellationToken cancellation)
+    {
+        const string Sql = $"select {AlertRow.Columns} from alerts where alert_id = @alertId";
+
+        return connection.QuerySingleOrDefaultAsync<AlertRow>(Sql, new { alertId }, cancellation);
+    }
+}

@@ -1,0 +1,155 @@
+using System.Data;
+using Ecom.Fraud.Payments;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Fraud.Alerts;
+
+/// <summary>
+/// The ordered log of all alert and case events. It feeds the exchange, streams, webhooks and audit history.
+/// </summary>
+/// <remarks>
+/// A position works as a cursor only if no lower position is committed later. Writers therefore take a lock before they
+/// allocate positions and hold it until they commit. They take it last, to hold it as briefly as possible.
+/// </remarks>
+internal sealed class EventLogStore(NpgsqlDataSource database, TimeProvider clock)
+{
+    private const string Columns =
+        "position, event_id, kind, version, body, message_type, routing_key, made_by, trace_parent, at";
+
+    /// <summary>Acquires the exclusive lock for allocating positions, until the transaction ends.</summary>
+    public static Task LockAsync(NpgsqlConnection connection, CancellationToken cancellation) =>
+        connection.ExecuteAsync(
+            "select pg_advisory_xact_lock(@key)", new { key = LockStore.GetKey("events") }, cancellation);
+
+    /// <summary>Adds events in the current transaction. Call <see cref="LockAsync"/> first.</summary>
+    public static Task AddAsync(
+        NpgsqlConnection connection, IReadOnlyList<NewEvent> events, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into alert_events (
+                event_id, alert_id, case_id, kind, version, body, message_type, routing_key, made_by, trace_parent, at)
+            select
+                event_id, alert_id, case_id, kind, version, body, message_type, routing_key, made_by, trace_parent, at
+            from unnest(
+                @eventIds, @alertIds, @caseIds, @kinds, @versions, @bodies, @types, @keys, @makers, @traces, @times)
+                with ordinality as event (
+                    event_id, alert_id, case_id, kind, version, body, message_type, routing_key, made_by, trace_parent,
+                    at, number)
+            order by number;
+            notify alert_events
+            """;
+
+        return connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                eventIds = events.Select(one => one.EventId).ToArray(),
+                alertIds = events.Select(one => one.AlertId).ToArray(),
+                caseIds = events.Select(one => one.CaseId).ToArray(),
+                kinds = events.Select(one => one.Kind).ToArray(),
+                versions = events.Select(one => one.Version).ToArray(),
+                bodies = events.Select(one => one.Body).ToArray(),
+                types = events.Select(one => one.MessageType).ToArray(),
+                keys = events.Select(one => one.RoutingKey).ToArray(),
+                makers = events.Select(one => one.MadeBy).ToArray(),
+                traces = events.Select(one => one.TraceParent).ToArray(),
+                times = events.Select(one => one.At.UtcDateTime).ToArray(),
+            },
+            cancellation);
+    }
+
+    /// <summary>Calls <paramref name="read"/> whenever events were added, until it throws or is cancelled.</summary>
+    /// <param name="read">
+    /// Returns whether more events are waiting, in which case it is called again immediately.
+    /// </param>
+    /// <param name="cancellation">Stops listening.</param>
+    public async Task ListenAsync(Func<Task<bool>> read, CancellationToken cancellation)
+    {
+        await using var listener = await database.OpenConnectionAsync(cancellation);
+        await listener.ExecuteAsync("listen alert_events", null, cancellation);
+        try
+        {
+            while (true)
+            {
+                if (!await read())
+                {
+                    // Poll as well, because replicas of earlier releases do not notify.
+                    await listener.WaitAsync(TimeSpan.FromSeconds(1), cancellation);
+                }
+            }
+        }
+        finally
+        {
+            // The connection returns to the pool and must not keep listening.
+            if (listener.State == ConnectionState.Open)
+            {
+                await listener.ExecuteAsync("unlisten *", null, CancellationToken.None);
+            }
+        }
+    }
+
+    /// <summary>Returns the position of the latest event, or 0 if there is none.</summary>
+    public async Task<long> ReadLastAsync(CancellationToken cancellation)
+    {
+        return await database.ExecuteScalarAsync<long>(
+            "select coalesce(max(position), 0) from alert_events", null, cancellation);
+    }
+
+    /// <summary>Returns the events after a position.</summary>
+    public async Task<IReadOnlyList<LoggedEvent>> ListAsync(long after, int limit, CancellationToken cancellation)
+    {
+        const string Sql = $"select {Columns} from alert_events where position > @after order by position limit @limit";
+
+        return await database.QueryAsync<LoggedEvent>(Sql, new { after, limit }, cancellation);
+    }
+
+    /// <summary>Returns the events of a case, oldest first.</summary>
+    public async Task<IReadOnlyList<LoggedEvent>> ListForCaseAsync(
+        Guid caseId, long after, int limit, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select {Columns} from alert_events
+            where case_id = @caseId and position > @after
+            order by position
+            limit @limit
+            """;
+
+        return await database.QueryAsync<LoggedEvent>(Sql, new { caseId, after, limit }, cancellation);
+    }
+
+    /// <summary>Returns the events of an alert, oldest first.</summary>
+    public async Task<IReadOnlyList<LoggedEvent>> ListForAlertAsync(
+        Guid alertId, long after, int limit, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select {Columns} from alert_events
+            where alert_id = @alertId and position > @after
+            order by position
+            limit @limit
+            """;
+
+        return await database.QueryAsync<LoggedEvent>(Sql, new { alertId, after, limit }, cancellation);
+    }
+
+    /// <summary>Returns the oldest events that have not been published to the exchange.</summary>
+    public async Task<IReadOnlyList<LoggedEvent>> ListUnpublishedAsync(int limit, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select {Columns} from alert_events
+            where routing_key is not null and published_at is null
+            order by position
+            limit @limit
+            """;
+
+        return await database.QueryAsync<LoggedEvent>(Sql, new { limit }, cancellation);
+    }
+
+    public async Task MarkPublishedAsync(IReadOnlyList<long> positions, CancellationToken cancellation)
+    {
+        const string Sql = "update alert_events set published_at = @now where position = any(@positions)";
+
+        await database.ExecuteAsync(
+            Sql, new { positions = positions.ToArray(), now = clock.GetUtcNow().UtcDateTime }, cancellation);
+    }
+}

@@ -1,0 +1,99 @@
+using System.Globalization;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Fraud.Api;
+
+/// <summary>The result of a request to change an alert or case.</summary>
+internal enum ChangeResult
+{
+    /// <summary>The change was applied, or had been applied already.</summary>
+    Done,
+
+    NotFound,
+
+    /// <summary>The resource has changed since the expected version.</summary>
+    Stale,
+
+    /// <summary>The resource's state does not allow the change.</summary>
+    Refused,
+
+    /// <summary>Another client holds the lock.</summary>
+    Locked,
+}
+
+/// <summary>The result of a change request, with the current state of the resource.</summary>
+internal sealed record Change<T>(ChangeResult Result, T? Current = default, string? Why = null);
+
+/// <summary>The version that the client expects to change, from <c>If-Match</c> or from the body.</summary>
+/// <param name="Version">The expected version, or null to accept any version.</param>
+/// <param name="IsHeader">Whether the version came from the header.</param>
+internal readonly record struct ExpectedVersion(int? Version, bool IsHeader)
+{
+    private const string Any = "*";
+
+    /// <summary>Reads the expected version. The header takes precedence over the body.</summary>
+    /// <returns>Null if the header is not a quoted version number.</returns>
+    public static ExpectedVersion? From(HttpRequest request, int? inBody)
+    {
+        var header = request.Headers.IfMatch.ToString().Trim();
+        if (header.Length == 0 || header == Any)
+        {
+            return new ExpectedVersion(inBody, false);
+        }
+
+        return int.TryParse(header.Trim('"'), NumberStyles.None, CultureInfo.InvariantCulture, out var version)
+            ? new ExpectedVersion(version, true)
+            : null;
+    }
+
+    public bool IsStale(int current) => Version is { } version && version != current;
+}
+
+/// <summary>Converts change results to HTTP responses.</summary>
+internal static class ChangeResponses
+{
+    /// <summary>Returns 200 with the updated resource and its version as the ETag, or a problem response.</summary>
+    /// <param name="change">The result of the change.</param>
+    /// <param name="expected">The version that the client expected.</param>
+    /// <param name="version">Gets the version of the resource.</param>
+    /// <param name="resource">The name of the resource: "alert" or "case".</param>
+    /// <param name="response">The response on which the ETag is set.</param>
+    public static Results<Ok<T>, ValidationProblem, ProblemHttpResult> ToResponse<T>(
+        this Change<T> change, ExpectedVersion expected, Func<T, int> version, string resource, HttpResponse response)
+        where T : class
+    {
+        if (change.Current is { } current)
+        {
+            response.Headers.ETag = $"\"{version(current)}\"";
+        }
+
+        return change.Result switch
+        {
+            ChangeResult.Done => TypedResults.Ok(change.Current!),
+            ChangeResult.NotFound => NotFound(resource),
+            ChangeResult.Stale => Problem(
+                expected.IsHeader ? StatusCodes.Status412PreconditionFailed : StatusCodes.Status409Conflict,
+                "Changed meanwhile",
+                $"Version {expected.Version} was expected, but it is now {version(change.Current!)}. See current.",
+                change.Current),
+            ChangeResult.Locked => Problem(StatusCodes.Status423Locked, "Locked", change.Why, change.Current),
+            _ => Problem(StatusCodes.Status409Conflict, "Not possible in this state", change.Why, change.Current),
+        };
+    }
+
+    public static ProblemHttpResult NotFound(string resource) => TypedResults.Problem(
+        title: $"No such {resource}", statusCode: StatusCodes.Status404NotFound);
+
+    public static ValidationProblem Invalid(string field, string problem) =>
+        TypedResults.ValidationProblem(new Dictionary<string, string[]> { [field] = [problem] });
+
+    public static ValidationProblem InvalidVersion() =>
+        Invalid("If-Match", "Must be a version in quotes, as in the ETag of a response: \"3\".");
+
+    private static ProblemHttpResult Problem<T>(int status, string title, string? detail, T? current) =>
+        TypedResults.Problem(
+            title: title,
+            detail: detail,
+            statusCode: status,
+            extensions: new Dictionary<string, object?> { ["current"] = current });
+}

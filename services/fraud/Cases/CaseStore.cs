@@ -1,0 +1,389 @@
+using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Alerts;
+using Ecom.Fraud.Api;
+using Ecom.Fraud.Payments;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
+using Microsoft.Extensions.Options;
+using Npgsql;
+
+namespace Ecom.Fraud.Cases;
+
+/// <summary>Reads cases and stores the transitions that <see cref="CaseStateMachine"/> allows.</summary>
+/// <remarks>To prevent deadlocks, locks are taken in the order case, alert, event log.</remarks>
+internal sealed class CaseStore(
+    NpgsqlDataSource database, AlertStore alerts, Outbox outbox, IOptions<FraudOptions> options, TimeProvider clock)
+{
+    // Moves the alerts and notes of other cases to one case, and marks the others as merged.
+    private const string MoveInto = """
+        update alerts set case_id = @into where case_id = any(@others);
+        update case_notes set case_id = @into where case_id = any(@others);
+        update cases
+        set state = 'merged', merged_into = @into, version = version + 1, changed_at = @now, locked_by = null,
+            locked_until = null, snoozed_until = null
+        where case_id = any(@others);
+        update cases set version = version + 1, changed_at = @now where case_id = @into;
+        """;
+
+    private readonly CaseOptions _options = options.Value.Cases;
+
+    /// <summary>Returns the cases after a position, in the order in which they were opened.</summary>
+    public async Task<IReadOnlyList<Case>> ListAsync(
+        CaseFilter filter, long after, int limit, CancellationToken cancellation)
+    {
+        var now = clock.GetUtcNow();
+        var rows = await database.ReadFilteredAsync<CaseRow>(
+            ListSql(filter),
+            new
+            {
+                after,
+                limit,
+                filter.State,
+                filter.Assignee,
+                filter.Customer,
+                filter.Device,
+                Severity = (short?)filter.Severity,
+                filter.Snoozed,
+                filter.Overdue,
+                within = Enum.GetValues<FraudSeverity>()
+                    .Select(severity => _options.Within(severity).TotalSeconds).ToArray(),
+                now = now.UtcDateTime,
+            },
+            cancellation);
+        return [.. rows.Select(row => row.ToCase(_options, now))];
+    }
+
+    private static string ListSql(CaseFilter filter)
+    {
+        // Add implied conditions that can use an index, because most cases are closed.
+        var narrowed = string.Concat(
+            filter.Overdue == true || filter.Snoozed == true ? "and c.state in ('open', 'investigating') " : "",
+            filter.Snoozed == true ? "and c.snoozed_until > @now " : "",
+            filter.Severity > FraudSeverity.Low
+                ? "and c.case_id in (select case_id from alerts where severity = @Severity)"
+                : "");
+        return $"""
+            select {CaseRow.Columns}
+            from cases c {CaseRow.Alerts}
+            where c.position > @after {narrowed}
+                and (@State::text is null or c.state = @State)
+                and (@Assignee::text is null or c.assignee = @Assignee)
+                and (@Customer::text is null or c.customer_id = @Customer or c.case_id = any(array(
+                    select alerts.case_id from decisions join alert_payments using (payment_id)
+                    join alerts using (alert_id)
+                    where decisions.customer_id = @Customer)))
+                and (@Device::text is null or c.device_id = @Device or c.case_id = any(array(
+                    select alerts.case_id from decisions join alert_payments using (payment_id)
+                    join alerts using (alert_id)
+                    where decisions.device_id = @Device and decisions.decision <> 'Allow')))
+                and (@Severity::smallint is null or a.severity = @Severity)
+                and (@Snoozed::boolean is null or @Snoozed = coalesce(
+                    c.snoozed_until > @now and a.severity <= c.snoozed_severity, false))
+                and (@Overdue::boolean is null or @Overdue = (
+                    c.state in ('open', 'investigating')
+                    and c.opened_at + make_interval(secs => (@within)[a.severity + 1]) < @now
+                    and not coalesce(c.snoozed_until > @now and a.severity <= c.snoozed_severity, false)))
+            order by c.position
+            limit @limit
+            """;
+    }
+
+    public async Task<Case?> FindAsync(Guid caseId, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return (await ReadAsync(connection, caseId, cancellation))?.ToCase(_options, clock.GetUtcNow());
+    }
+
+    /// <summary>Returns the notes of a case, oldest first.</summary>
+    public async Task<IReadOnlyList<CaseNote>> ListNotesAsync(
+        Guid caseId, long after, int limit, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select position, author, body, at from case_notes
+            where case_id = @caseId and position > @after
+            order by position
+            limit @limit
+            """;
+
+        return await database.QueryAsync<CaseNote>(Sql, new { caseId, after, limit }, cancellation);
+    }
+
+    /// <summary>Opens a case manually. Later alerts of its customer or device join it.</summary>
+    /// <returns>The case and whether it was created. Repeating an id returns the existing case.</returns>
+    public async Task<(Case Case, bool IsNew)> OpenAsync(
+        CaseOpening opening, string by, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into cases (case_id, customer_id, device_id, assignee, opened_at, changed_at)
+            values (@CaseId, @CustomerId, @DeviceId, @Assignee, @now, @now)
+            on conflict (case_id) do nothing
+            """;
+
+        var now = Now();
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await LockStore.ShareErasureAsync(connection, cancellation);
+        await EventLogStore.LockAsync(connection, cancellation);
+        var isNew = await connection.ExecuteAsync(
+            Sql,
+            new { opening.CaseId, opening.CustomerId, opening.DeviceId, opening.Assignee, now = now.UtcDateTime },
+            cancellation) == 1;
+        var row = (await ReadAsync(connection, opening.CaseId, cancellation))!;
+        if (isNew)
+        {
+            await AddNoteAsync(connection, opening.CaseId, by, opening.Note, now, cancellation);
+            var caseEvent = CreateEvent(row, new CaseCommand { Action = CaseAction.Open, Text = opening.Note }, by, now);
+            await EventLogStore.AddAsync(connection, [CaseWriter.ToEvent(caseEvent)], cancellation);
+        }
+
+        await transaction.CommitAsync(cancellation);
+        return (row.ToCase(_options, now), isNew);
+    }
+
+    /// <summary>Applies a command to a case. Closing or reopening a case also updates its alerts.</summary>
+    public async Task<Change<Case>> ApplyAsync(
+        Guid caseId, CaseCommand command, ExpectedVersion expected, string by, CancellationToken cancellation)
+    {
+        var now = Now();
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await LockStore.ShareErasureAsync(connection, cancellation);
+        if (await LockAsync(connection, caseId, cancellation) is not { } row)
+        {
+            return new Change<Case>(ChangeResult.NotFound);
+        }
+
+        var step = CaseStateMachine.Apply(row, command, by, now);
+        if (step.Result != ChangeResult.Done || ReferenceEquals(step.Next, row))
+        {
+            return new Change<Case>(step.Result, row.ToCase(_options, now), step.Why);
+        }
+
+        if (expected.IsStale(row.Version))
+        {
+            return new Change<Case>(ChangeResult.Stale, row.ToCase(_options, now));
+        }
+
+        await WriteAsync(connection, step.Next, cancellation);
+        var changedAlerts = await UpdateAlertsAsync(connection, row, command, by, now, cancellation);
+        if (command.Action == CaseAction.Note)
+        {
+            await AddNoteAsync(connection, caseId, by, command.Text!, now, cancellation);
+        }
+
+        await EventLogStore.LockAsync(connection, cancellation);
+        var caseEvent = CreateEvent(step.Next, command, by, now);
+        await EventLogStore.AddAsync(connection, [CaseWriter.ToEvent(caseEvent)], cancellation);
+        await alerts.PublishAsync(
+            connection,
+            changedAlerts,
+            command.Action == CaseAction.Close ? AlertChange.Resolved : AlertChange.Reopened,
+            by,
+            cancellation);
+        if (command.Action == CaseAction.Close)
+        {
+            await PublishClosedAsync(connection, step.Next, by, cancellation);
+        }
+
+        await transaction.CommitAsync(cancellation);
+        return new Change<Case>(ChangeResult.Done, step.Next.ToCase(_options, now));
+    }
+
+    /// <summary>Moves the alerts and notes of other active cases to one case, and marks the others as merged.</summary>
+    public async Task<Change<Case>> MergeAsync(
+        Guid into, IReadOnlyCollection<Guid> others, ExpectedVersion expected, string by, CancellationToken cancellation)
+    {
+        var now = Now();
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await LockStore.ShareErasureAsync(connection, cancellation);
+        var rows = new List<CaseRow>();
+        foreach (var id in others.Append(into).Order())
+        {
+            if (await LockAsync(connection, id, cancellation) is not { } row)
+            {
+                return new Change<Case>(ChangeResult.NotFound);
+            }
+
+            rows.Add(row);
+        }
+
+        var target = rows.Single(row => row.CaseId == into);
+        if (ValidateMerge(rows, target, by, now) is { } rejection)
+        {
+            return rejection;
+        }
+
+        if (expected.IsStale(target.Version))
+        {
+            return new Change<Case>(ChangeResult.Stale, target.ToCase(_options, now));
+        }
+
+        await connection.ExecuteAsync(
+            MoveInto, new { into, others = others.ToArray(), now = now.UtcDateTime }, cancellation);
+        await EventLogStore.LockAsync(connection, cancellation);
+        await EventLogStore.AddAsync(
+            connection,
+            [.. rows.Select(row => CaseWriter.ToEvent(CreateMergeEvent(row, into, others.First(), by, now)))],
+            cancellation);
+        var merged = await ReadAsync(connection, into, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return new Change<Case>(ChangeResult.Done, merged!.ToCase(_options, now));
+    }
+
+    private Change<Case>? ValidateMerge(List<CaseRow> rows, CaseRow target, string by, DateTimeOffset now)
+    {
+        if (rows.FirstOrDefault(row => row.LockedUntil > now && row.LockedBy != by) is { } locked)
+        {
+            return new Change<Case>(
+                ChangeResult.Locked, target.ToCase(_options, now), $"{locked.LockedBy} has {locked.CaseId} locked.");
+        }
+
+        if (rows.FirstOrDefault(row => !row.IsActive) is { } ended)
+        {
+            return new Change<Case>(
+                ChangeResult.Refused, target.ToCase(_options, now), $"{ended.CaseId} is {ended.State}, not open.");
+        }
+
+        return null;
+    }
+
+    private static CaseEvent CreateEvent(CaseRow row, CaseCommand command, string by, DateTimeOffset now) => new()
+    {
+        CaseId = row.CaseId,
+        Version = row.Version,
+        Change = command.Action,
+        State = row.State,
+        Outcome = row.Outcome,
+        Assignee = row.Assignee,
+        Text = command.Text,
+        Until = command.Until,
+        By = by,
+        At = now,
+    };
+
+    private static CaseEvent CreateMergeEvent(CaseRow row, Guid into, Guid other, string by, DateTimeOffset now) => new()
+    {
+        CaseId = row.CaseId,
+        Version = row.Version + 1,
+        Change = CaseAction.Merge,
+        State = row.CaseId == into ? row.State : CaseState.Merged,
+        OtherCaseId = row.CaseId == into ? other : into,
+        By = by,
+        At = now,
+    };
+
+    private static async Task<IReadOnlyList<AlertRow>> UpdateAlertsAsync(
+        NpgsqlConnection connection,
+        CaseRow before,
+        CaseCommand command,
+        string by,
+        DateTimeOffset now,
+        CancellationToken cancellation)
+    {
+        const string All = "select alert_id from alerts where case_id = @CaseId order by position";
+
+        switch (command.Action)
+        {
+            case CaseAction.Close:
+                var all = await connection.QueryAsync<Guid>(All, new { before.CaseId }, cancellation);
+                return await AlertStore.CloseAsync(
+                    connection, [.. all], command.Outcome!, command.Text, by, now, cancellation);
+            case CaseAction.Reopen:
+                return await AlertStore.ReopenAsync(connection, before.CaseId, before.ClosedAt!.Value, cancellation);
+            default:
+                return [];
+        }
+    }
+
+    // The database stores microseconds. Reopening finds alerts by their closing time, which must match exactly.
+    private DateTimeOffset Now()
+    {
+        var now = clock.GetUtcNow();
+        return now.AddTicks(-(now.Ticks % TimeSpan.TicksPerMicrosecond));
+    }
+
+    private async Task PublishClosedAsync(
+        NpgsqlConnection connection, CaseRow row, string by, CancellationToken cancellation)
+    {
+        const string Sql = "select alert_id from alerts where case_id = @CaseId order by position";
+
+        var ids = await connection.QueryAsync<Guid>(Sql, new { row.CaseId }, cancellation);
+        var closed = new FraudCaseClosed
+        {
+            CaseId = row.CaseId,
+            Fraud = Outcome.ToLabel(row.Outcome!) == true,
+            AlertIds = [.. ids],
+            ClosedAt = row.ClosedAt!.Value,
+            Outcome = row.Outcome,
+            Version = row.Version,
+            ClosedBy = by,
+            Note = row.Note,
+        };
+        await outbox.AddAsync(
+            connection, [new OutboxMessage(PaymentIds.CaseUpdate(row.CaseId, row.Version), closed)], cancellation);
+    }
+
+    private static Task WriteAsync(NpgsqlConnection connection, CaseRow row, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update cases
+            set state = @State, outcome = @Outcome, assignee = @Assignee, locked_by = @LockedBy,
+                locked_until = @LockedUntil, snoozed_until = @SnoozedUntil, snoozed_severity = @SnoozedSeverity,
+                note = @Note, version = @Version, changed_at = @ChangedAt, closed_at = @ClosedAt, closed_by = @ClosedBy
+            where case_id = @CaseId
+            """;
+
+        return connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                row.CaseId,
+                row.State,
+                row.Outcome,
+                row.Assignee,
+                row.LockedBy,
+                LockedUntil = row.LockedUntil?.UtcDateTime,
+                SnoozedUntil = row.SnoozedUntil?.UtcDateTime,
+                row.SnoozedSeverity,
+                row.Note,
+                row.Version,
+                ChangedAt = row.ChangedAt.UtcDateTime,
+                ClosedAt = row.ClosedAt?.UtcDateTime,
+                row.ClosedBy,
+            },
+            cancellation);
+    }
+
+    private static Task AddNoteAsync(
+        NpgsqlConnection connection,
+        Guid caseId,
+        string author,
+        string body,
+        DateTimeOffset now,
+        CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into case_notes (case_id, author, body, at) values (@caseId, @author, @body, @now)
+            """;
+
+        return connection.ExecuteAsync(Sql, new { caseId, author, body, now = now.UtcDateTime }, cancellation);
+    }
+
+    // Lock first and compute the totals afterwards, so that an alert that joined in the meantime is included.
+    private static async Task<CaseRow?> LockAsync(
+        NpgsqlConnection connection, Guid caseId, CancellationToken cancellation)
+    {
+        await connection.ExecuteAsync(
+            "select from cases where case_id = @caseId for update", new { caseId }, cancellation);
+        return await ReadAsync(connection, caseId, cancellation);
+    }
+
+    private static Task<CaseRow?> ReadAsync(
+        NpgsqlConnection connection, Guid caseId, CancellationToken cancellation)
+    {
+        const string Sql = $"select {CaseRow.Columns} from cases c {CaseRow.Alerts} where c.case_id = @caseId";
+
+        return connection.QuerySingleOrDefaultAsync<CaseRow>(Sql, new { caseId }, cancellation);
+    }
+}

@@ -1,0 +1,90 @@
+using Ecom.Contracts;
+using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Features;
+
+namespace Ecom.Fraud.Decisions;
+
+/// <summary>The channel through which a payment first arrived.</summary>
+internal enum Arrival
+{
+    Bus,
+    Request,
+}
+
+/// <summary>A stored decision. There is one per payment, and it never changes.</summary>
+internal sealed record Decision
+{
+    public required string PaymentId { get; init; }
+
+    public string? OrderId { get; init; }
+
+    public string? CustomerId { get; init; }
+
+    public required Money Amount { get; init; }
+
+    public required FraudDecision Action { get; init; }
+
+    public required double Score { get; init; }
+
+    /// <summary>The reasons, strongest first.</summary>
+    public required IReadOnlyList<FraudReason> Reasons { get; init; }
+
+    /// <summary>The version of the rule set that made the decision.</summary>
+    public required string DecidedBy { get; init; }
+
+    /// <summary>The numeric features that the rules evaluated.</summary>
+    public required NamedVector Vector { get; init; }
+
+    /// <summary>The model's prediction, or null if the model was not used.</summary>
+    public ModelPrediction? Prediction { get; init; }
+
+    /// <summary>
+    /// The version of the cost policy applied to the model's score, or null if the model was not used.
+    /// </summary>
+    public string? Policy { get; init; }
+
+    /// <summary>The reason why only rules were used although there is a model. Null if there was no fallback.</summary>
+    public string? Fallback { get; init; }
+
+    /// <summary>
+    /// The challenger's prediction, which does not affect the decision. Null if there was no challenger.
+    /// </summary>
+    public ModelPrediction? Challenger { get; init; }
+
+    /// <summary>The text features that the rules evaluated.</summary>
+    public IReadOnlyDictionary<string, string> Texts { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>The text features that were found on lists.</summary>
+    public IReadOnlyList<ListHit> Listed { get; init; } = [];
+
+    /// <summary>The shadow rules that matched, as code@version. They did not affect the decision.</summary>
+    public IReadOnlyList<string> Shadow { get; init; } = [];
+
+    /// <summary>The inputs needed to evaluate the payment again.</summary>
+    public PaymentFacts Facts => new() { Vector = Vector, Opinion = Prediction, Texts = Texts, Listed = Listed };
+
+    public required Arrival Arrival { get; init; }
+
+    public required bool Backfill { get; init; }
+
+    public required DateTimeOffset AttemptedAt { get; init; }
+
+    public required DateTimeOffset DecidedAt { get; init; }
+
+    public string? TraceId { get; init; }
+
+    /// <summary>
+    /// Whether part of the online state was lost at decision time, so that the vector may be missing events.
+    /// </summary>
+    public required bool Degraded { get; init; }
+
+    /// <summary>The alert that contains the payment, or null if there is none.</summary>
+    public Guid? AlertId { get; init; }
+
+    /// <summary>The first outcome reported by the payment processor, or null if there is none yet.</summary>
+    internal bool? Succeeded { get; init; }
+
+    internal bool AttemptCounted { get; init; }
+
+    internal bool OutcomeCounted { get; init; }
+}

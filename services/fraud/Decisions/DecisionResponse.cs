@@ -1,0 +1,105 @@
+using System.Text.Json.Serialization;
+using Ecom.Contracts.Fraud;
+
+namespace Ecom.Fraud.Decisions;
+
+/// <summary>The decision on a payment and the data it is based on.</summary>
+internal sealed record DecisionResponse
+{
+    public required string PaymentId { get; init; }
+
+    /// <summary>The action that the storefront should take: allow, review or block.</summary>
+    public required FraudDecision Decision { get; init; }
+
+    /// <summary>The risk score, from 0 to 1.</summary>
+    public required double Score { get; init; }
+
+    /// <summary>The reasons for the decision, strongest first.</summary>
+    public required IReadOnlyList<FraudReason> Reasons { get; init; }
+
+    /// <summary>The version of the rule set that made the decision.</summary>
+    public required string DecidedBy { get; init; }
+
+    /// <summary>The model's prediction, or null if the model was not used.</summary>
+    public required ModelPrediction? Model { get; init; }
+
+    /// <summary>
+    /// The version of the cost policy that turned the model's score into a decision. Null if the model was not used.
+    /// </summary>
+    public required string? Policy { get; init; }
+
+    /// <summary>The reason why only rules were used although there is a model. Null if there was no fallback.</summary>
+    public required string? Fallback { get; init; }
+
+    /// <summary>
+    /// The challenger's prediction, which does not affect the decision. Null if there was no challenger.
+    /// </summary>
+    public required ModelPrediction? Challenger { get; init; }
+
+    public required DateTimeOffset DecidedAt { get; init; }
+
+    public required DateTimeOffset AttemptedAt { get; init; }
+
+    /// <summary>The channel through which the payment first arrived.</summary>
+    public required Arrival Arrival { get; init; }
+
+    /// <summary>Whether the payment is part of a history import. Such payments raise no alerts.</summary>
+    public required bool Backfill { get; init; }
+
+    /// <summary>The alert that the payment raised or joined, or null if there is none.</summary>
+    public required Guid? AlertId { get; init; }
+
+    /// <summary>
+    /// The numeric features that the rules evaluated, computed from strictly earlier events and the payment's own
+    /// fields.
+    /// </summary>
+    public required IReadOnlyDictionary<string, double?> Features { get; init; }
+
+    /// <summary>The text features that the rules evaluated. The card, addresses and e-mail are keyed hashes.</summary>
+    public required IReadOnlyDictionary<string, string> Texts { get; init; }
+
+    /// <summary>The text features that were found on lists.</summary>
+    public required IReadOnlyList<ListHit> Listed { get; init; }
+
+    /// <summary>The shadow rules that matched, as code@version. They do not affect the decision.</summary>
+    public required IReadOnlyList<string> Shadow { get; init; }
+
+    public required string? TraceId { get; init; }
+
+    /// <summary>
+    /// True if the decision was made while the online state was being rebuilt after a data loss. The features may then
+    /// be missing earlier events.
+    /// </summary>
+    public required bool Degraded { get; init; }
+
+    /// <summary>
+    /// The request fields that had no effect: unknown fields, and values that differ from the first request for this
+    /// payment. Absent when a stored decision is looked up.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Ignored { get; init; }
+
+    public static DecisionResponse From(Decision decision) => new()
+    {
+        PaymentId = decision.PaymentId,
+        Decision = decision.Action,
+        Score = decision.Score,
+        Reasons = ShownReasons.Select(decision.Reasons),
+        DecidedBy = decision.DecidedBy,
+        Model = decision.Prediction,
+        Policy = decision.Policy,
+        Fallback = decision.Fallback,
+        Challenger = decision.Challenger,
+        DecidedAt = decision.DecidedAt,
+        AttemptedAt = decision.AttemptedAt,
+        Arrival = decision.Arrival,
+        Backfill = decision.Backfill,
+        AlertId = decision.AlertId,
+        Features = decision.Vector,
+        Texts = decision.Texts,
+        Listed = decision.Listed,
+        Shadow = decision.Shadow,
+        TraceId = decision.TraceId,
+        Degraded = decision.Degraded,
+    };
+}

@@ -1,0 +1,149 @@
+using System.Text.Json;
+using Ecom.Contracts;
+using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Features;
+
+namespace Ecom.Fraud.Decisions;
+
+/// <summary>A row of the <c>decisions</c> table.</summary>
+internal sealed record DecisionRow
+{
+    // The counted flags use a subquery per row. With "not exists", PostgreSQL may scan the whole backlog of an outage.
+    public const string Columns = """
+        payment_id, order_id, customer_id, amount, currency, base_amount, base_currency, decision, score,
+        reasons::text as reasons, decided_by, packed_vector, vector::text as vector, texts::text as texts,
+        listed::text as listed, shadow, arrival, backfill, attempted_at, decided_at,
+        model_version, model_score, model_anomaly, model_decision, policy, fallback,
+        challenger_version, challenger_score, challenger_decision,
+        trace_id, degraded, succeeded,
+        coalesce((
+            select not attempt from uncounted where uncounted.payment_id = decisions.payment_id), true)
+            as attempt_counted,
+        succeeded is not null and coalesce((
+            select not outcome from uncounted where uncounted.payment_id = decisions.payment_id), true)
+            as outcome_counted,
+        (select alert_id from alert_payments where alert_payments.payment_id = decisions.payment_id) as alert_id
+        """;
+
+    /// <summary>
+    /// A SQL condition for payments that cannot be disputed because nothing was paid: declined by the bank, or blocked
+    /// with no outcome yet.
+    /// </summary>
+    public const string NeverPaid = "coalesce(not succeeded, decision = 'Block')";
+
+    public required string PaymentId { get; init; }
+
+    public required string? OrderId { get; init; }
+
+    public required string? CustomerId { get; init; }
+
+    public required long Amount { get; init; }
+
+    public required string Currency { get; init; }
+
+    public required long BaseAmount { get; init; }
+
+    public required string BaseCurrency { get; init; }
+
+    public required string Decision { get; init; }
+
+    public required double Score { get; init; }
+
+    public required string Reasons { get; init; }
+
+    public required string DecidedBy { get; init; }
+
+    public required byte[]? PackedVector { get; init; }
+
+    public required string? Vector { get; init; }
+
+    public required int? ModelVersion { get; init; }
+
+    public required double? ModelScore { get; init; }
+
+    public required double? ModelAnomaly { get; init; }
+
+    public required string? ModelDecision { get; init; }
+
+    public required string? Policy { get; init; }
+
+    public required string? Fallback { get; init; }
+
+    public required int? ChallengerVersion { get; init; }
+
+    public required double? ChallengerScore { get; init; }
+
+    public required string? ChallengerDecision { get; init; }
+
+    public required string Texts { get; init; }
+
+    public required string Listed { get; init; }
+
+    public required string[] Shadow { get; init; }
+
+    public required string Arrival { get; init; }
+
+    public required bool Backfill { get; init; }
+
+    public required DateTimeOffset AttemptedAt { get; init; }
+
+    public required DateTimeOffset DecidedAt { get; init; }
+
+    public required string? TraceId { get; init; }
+
+    public required bool Degraded { get; init; }
+
+    public required bool? Succeeded { get; init; }
+
+    public required bool AttemptCounted { get; init; }
+
+    public required bool OutcomeCounted { get; init; }
+
+    public required Guid? AlertId { get; init; }
+
+    /// <param name="vector">The row's vector, read by <see cref="VectorStore"/>.</param>
+    public Decision ToDecision(NamedVector vector) => new()
+    {
+        PaymentId = PaymentId,
+        OrderId = OrderId,
+        CustomerId = CustomerId,
+        Amount = new Money
+        {
+            Amount = Amount,
+            Currency = Currency,
+            BaseAmount = BaseAmount,
+            BaseCurrency = BaseCurrency,
+        },
+        Action = Enum.Parse<FraudDecision>(Decision),
+        Score = Score,
+        Reasons = JsonSerializer.Deserialize<List<FraudReason>>(Reasons, JsonSerializerOptions.Web)!,
+        DecidedBy = DecidedBy,
+        Vector = vector,
+        Prediction = ToPrediction(ModelVersion, ModelScore, ModelAnomaly, ModelDecision),
+        Policy = Policy,
+        Fallback = Fallback,
+        Challenger = ToPrediction(ChallengerVersion, ChallengerScore, null, ChallengerDecision),
+        Texts = JsonSerializer.Deserialize<Dictionary<string, string>>(Texts)!,
+        Listed = JsonSerializer.Deserialize<List<ListHit>>(Listed)!,
+        Shadow = Shadow,
+        Arrival = Enum.Parse<Arrival>(Arrival),
+        Backfill = Backfill,
+        AttemptedAt = AttemptedAt,
+        DecidedAt = DecidedAt,
+        TraceId = TraceId,
+        Degraded = Degraded,
+        Succeeded = Succeeded,
+        AttemptCounted = AttemptCounted,
+        OutcomeCounted = OutcomeCounted,
+        AlertId = AlertId,
+    };
+    /// <summary>Creates a prediction from its stored columns.</summary>
+    public static ModelPrediction? ToPrediction(int? version, double? score, double? anomaly, string? decision) =>
+        version is null || score is null || decision is null ? null : new ModelPrediction
+        {
+            Version = version.Value,
+            Score = score.Value,
+            Anomaly = anomaly,
+            Decision = Enum.Parse<FraudDecision>(decision),
+        };
+}

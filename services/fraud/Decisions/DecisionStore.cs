@@ -1,0 +1,91 @@
+using Dapper;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Payments;
+using Ecom.Fraud.Rings;
+using Ecom.Shops.Cleaning;
+using Ecom.Storage.Erasure;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Fraud.Decisions;
+
+/// <summary>Reads stored decisions, and everything else that PostgreSQL knows about pending payments.</summary>
+internal sealed class DecisionStore(NpgsqlDataSource database, ErasedIds erased, RingStore rings, VectorStore vectors)
+{
+    /// <summary>Returns a stored decision, or null if the payment never arrived or its customer was erased.</summary>
+    public async Task<Decision?> FindAsync(string paymentId, CancellationToken cancellation)
+    {
+        // Older releases stored ids without trimming them.
+        const string Sql = $"""
+            select {DecisionRow.Columns} from decisions
+            where payment_id in (@paymentId, @clean)
+            order by payment_id <> @paymentId
+            limit 1
+            """;
+
+        var clean = CleanText.Clean(paymentId);
+        var row = await database.QuerySingleOrDefaultAsync<DecisionRow>(Sql, new { paymentId, clean }, cancellation);
+        return row?.ToDecision(await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation));
+    }
+
+    /// <summary>Loads what is known about a payment and releases its locks at once.</summary>
+    public async Task LoadAsync(PendingPayment pending, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        try
+        {
+            await LockAndLoadAsync(connection, [pending], cancellation);
+        }
+        finally
+        {
+            await LockStore.AbandonAsync(connection);
+        }
+    }
+
+    /// <summary>Locks payments and loads their stored decisions, erasures and rings in one round trip.</summary>
+    /// <remarks>Any further query that a decision needs belongs in this batch, after the locks.</remarks>
+    public async Task LockAndLoadAsync(
+        NpgsqlConnection connection, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
+    {
+        const string Decided = $"select {DecisionRow.Columns} from decisions where payment_id = any($1)";
+
+        var byId = round.ToDictionary(pending => pending.Payment.PaymentId);
+        foreach (var pending in round)
+        {
+            pending.SetStored(null);
+        }
+
+        await using var batch = new NpgsqlBatch(connection);
+        LockStore.Acquire(batch, round.SelectMany(pending => pending.LockKeys));
+        batch.Add(Decided, new NpgsqlParameter<string[]> { TypedValue = [.. byId.Keys] });
+
+        // A browser that was shared with an erased customer remains usable by other customers.
+        var erasedQuery = erased.AddLookup(batch, round.Select(pending => pending.CustomerOrVisitor));
+        var ringQuery = rings.AddQuery(batch, round.Select(pending => pending.Payment));
+        await using var reader = await batch.ExecuteReaderAsync(cancellation);
+        await reader.NextResultAsync(cancellation);
+        await reader.NextResultAsync(cancellation);
+        while (await reader.ReadAsync(cancellation))
+        {
+            var row = reader.GetRowParser<DecisionRow>()(reader);
+            var vector = await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation);
+            byId[row.PaymentId].SetStored(row.ToDecision(vector));
+        }
+
+        await reader.NextResultAsync(cancellation);
+        var gone = await erasedQuery.ReadAsync(reader, cancellation);
+        await reader.NextResultAsync(cancellation);
+        var plans = await ringQuery.ReadAsync(reader, cancellation);
+        foreach (var pending in round)
+        {
+            pending.Ring = plans.GetValueOrDefault(pending.Payment.PaymentId);
+        }
+
+        foreach (var anonymized in round.Where(pending =>
+            pending.Decision is null && gone.Covers(pending.CustomerOrVisitor, pending.Payment.AttemptedAt)))
+        {
+            Telemetry.ErasedEvents.Add(1);
+            anonymized.Anonymize();
+        }
+    }
+}

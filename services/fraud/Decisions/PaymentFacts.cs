@@ -1,0 +1,51 @@
+using System.Text.Json.Serialization;
+using Ecom.Contracts.Payments;
+
+namespace Ecom.Fraud.Decisions;
+
+/// <summary>
+/// All inputs of the rules for one payment. They are stored with the decision, so that it can be evaluated again.
+/// </summary>
+internal sealed record PaymentFacts
+{
+    /// <summary>The names of <see cref="Texts"/>.</summary>
+    public static IReadOnlyList<string> TextNames { get; } =
+    [
+        "card", "card_scheme", "card_country", "customer", "device", "ip", "ip_network", "ip_country", "email",
+        "email_domain", "billing_country", "shipping_country", "currency", "billing_address", "shipping_address",
+        "terminal", "card_bin", "card_funding", "address_check", "code_check", "authentication",
+    ];
+
+    /// <summary>The numeric features by name. An absent or null value is missing.</summary>
+    public required IReadOnlyDictionary<string, double?> Vector { get; init; }
+
+    /// <summary>The known text features by name. The card, addresses and e-mail are keyed hashes.</summary>
+    public IReadOnlyDictionary<string, string> Texts { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>The model's prediction at decision time, or null if the model was not used.</summary>
+    public ModelPrediction? Opinion { get; init; }
+
+    /// <summary>The text features that were on lists at decision time.</summary>
+    public IReadOnlyList<ListHit> Listed { get; init; } = [];
+
+    /// <summary>Returns the text features of a payment.</summary>
+    public static IReadOnlyDictionary<string, string> GetTexts(PaymentAttempted payment)
+    {
+        string?[] values =
+        [
+            payment.CardHash, payment.CardScheme, payment.CardCountry, payment.CustomerId, payment.Source.DeviceId,
+            payment.Source.IpHash, payment.Source.IpNetworkHash, payment.Source.IpCountry, payment.EmailHash,
+            payment.EmailDomain, payment.BillingCountry, payment.ShippingCountry, payment.Amount.Currency,
+            payment.BillingAddressHash, payment.ShippingAddressHash, payment.TerminalId,
+            payment.CardBin, payment.CardFunding, payment.AddressCheck, payment.CodeCheck, payment.Authentication,
+        ];
+        return TextNames.Zip(values).Where(pair => pair.Second is not null)
+            .ToDictionary(pair => pair.First, pair => pair.Second!);
+    }
+}
+
+/// <summary>A text feature that was found on a list.</summary>
+/// <param name="List">The list's name.</param>
+/// <param name="Value">The matching value.</param>
+internal readonly record struct ListHit(
+    [property: JsonPropertyName("list")] string List, [property: JsonPropertyName("value")] string Value);

@@ -1,0 +1,71 @@
+using System.Diagnostics;
+using Ecom.Contracts.Payments;
+using Ecom.Features;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Payments;
+using Ecom.Fraud.Rings;
+
+namespace Ecom.Fraud.Decisions;
+
+/// <summary>A payment that is waiting for its decision, alone or in a batch.</summary>
+internal sealed class PendingPayment
+{
+    /// <param name="payment">The payment as it arrived in the current trace.</param>
+    /// <param name="arrival">The channel through which it arrived.</param>
+    public PendingPayment(PaymentAttempted payment, Arrival arrival)
+    {
+        Payment = payment with { AttemptedAt = StoredTime.Truncate(payment.AttemptedAt) };
+        Arrival = arrival;
+        Event = PaymentVector.ToEvent(Payment);
+        LockKeys = [.. LockStore.GetKeys(payment.PaymentId, PaymentVector.GetLockKeys(Event))];
+        Trace = Activity.Current is { Recorded: true } current ? current : null;
+    }
+
+    /// <summary>The payment. Its customer is removed if that customer turns out to be erased.</summary>
+    public PaymentAttempted Payment { get; private set; }
+
+    /// <summary>The feature engine event of the payment.</summary>
+    public ShopEvent Event { get; private set; }
+
+    public Arrival Arrival { get; }
+
+    /// <summary>
+    /// The trace in which the payment arrived, if it is sampled. Each payment in a batch has its own trace.
+    /// </summary>
+    public Activity? Trace { get; }
+
+    /// <summary>
+    /// The lock keys of the payment and of the entities that no other payment may change in the meantime.
+    /// </summary>
+    public IReadOnlyList<long> LockKeys { get; }
+
+    /// <summary>Whether the customer was erased. The payment is then assessed anonymously and not stored.</summary>
+    public bool IsErased { get; private set; }
+
+    /// <summary>The id to check for erasure, or null if the payment has neither a customer nor a visitor.</summary>
+    public string? CustomerOrVisitor => Payment.CustomerId ?? Payment.AnonymousId;
+
+    /// <summary>The payment's changes to the rings, or null if it has no customer or no links.</summary>
+    public RingPlan? Ring { get; set; }
+
+    /// <summary>The new or previously stored decision, or null while there is none.</summary>
+    public Decision? Decision { get; private set; }
+
+    /// <summary>Whether the decision was made on this arrival.</summary>
+    public bool IsFirst { get; private set; }
+
+    public void Anonymize()
+    {
+        (IsErased, Ring) = (true, null);
+        Payment = Payment with { CustomerId = null, AnonymousId = null };
+        Event = PaymentVector.ToEvent(Payment);
+    }
+
+    /// <summary>
+    /// Sets the stored decision, or null if there is none. This discards the decision of a failed attempt.
+    /// </summary>
+    public void SetStored(Decision? stored) => (Decision, IsFirst) = (stored, false);
+
+    /// <summary>Sets a newly made decision.</summary>
+    public void Decide(Decision decision) => (Decision, IsFirst) = (decision, true);
+}

@@ -1,0 +1,13 @@
+using Ecom.Contracts.Fraud;
+
+namespace Ecom.Fraud.Decisions;
+
+/// <summary>The result of evaluating a payment with the rules, or with the rules and the model.</summary>
+/// <param name="Decision">The action to take.</param>
+/// <param name="Score">The risk score, from 0 to 1.</param>
+/// <param name="Reasons">The matching rules, strongest first and then by code.</param>
+internal sealed record RiskResult(FraudDecision Decision, double Score, IReadOnlyList<FraudReason> Reasons)
+{
+    /// <summary>Whether an allow rule matched, which overrides everything else.</summary>
+    public bool IsCleared { get; init; }
+}

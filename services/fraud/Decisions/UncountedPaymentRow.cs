@@ -1,0 +1,91 @@
+using Ecom.Features;
+using Ecom.Features.Payments;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Payments;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Fraud.Decisions;
+
+/// <summary>
+/// The parts of a payment that must be counted in Redis, each under an id derived from the payment id.
+/// </summary>
+/// <param name="PaymentId">The payment.</param>
+/// <param name="Event">The payment as it first arrived, with its known outcome.</param>
+/// <param name="HasAttempt">Whether the attempt still has to be counted.</param>
+/// <param name="HasOutcome">Whether the outcome is known and still has to be counted.</param>
+internal sealed record UncountedPaymentRow(string PaymentId, ShopEvent Event, bool HasAttempt, bool HasOutcome)
+{
+    /// <summary>Determines which parts of a payment are not counted yet, and stores a newly reported outcome.</summary>
+    /// <returns>Null if everything is counted or the decision no longer exists.</returns>
+    public static async Task<UncountedPaymentRow?> PrepareAsync(
+        NpgsqlConnection connection, PendingPayment pending, CancellationToken cancellation)
+    {
+        const string Record = $"""
+            with known as (
+                update decisions set succeeded = @Succeeded where payment_id = @PaymentId and succeeded is null)
+            insert into uncounted (payment_id, attempt, outcome, since)
+            values (@PaymentId, false, true, @DecidedAt)
+            on conflict (payment_id) do update set outcome = true;
+            {LockStore.CommitAndKeep}
+            """;
+
+        if (pending.Decision is not { } decision)
+        {
+            return null;
+        }
+
+        var outcome = decision.Succeeded ?? pending.Payment.Succeeded;
+        var hasOutcome = outcome is not null && !decision.OutcomeCounted;
+        if (decision.AttemptCounted && !hasOutcome)
+        {
+            return null;
+        }
+
+        if (hasOutcome && decision.Succeeded is null)
+        {
+            await connection.ExecuteAsync(
+                Record,
+                new { decision.PaymentId, Succeeded = outcome, DecidedAt = decision.DecidedAt.UtcDateTime },
+                cancellation);
+        }
+
+        // Count the payment as it first arrived, ignoring later differences, because a rebuild sees only that version.
+        var first = pending.IsFirst
+            ? pending.Event
+            : PaymentVector.ToEvent(await PaymentReader.ReadAsync(connection, decision.PaymentId, cancellation));
+        return new UncountedPaymentRow(
+            decision.PaymentId, first with { Succeeded = outcome }, !decision.AttemptCounted, hasOutcome);
+    }
+
+    /// <summary>
+    /// Returns the combined feature deltas of the payments. An outcome adds something only if it is a decline.
+    /// </summary>
+    public static IReadOnlyList<EntityDelta> Fold(IReadOnlyList<UncountedPaymentRow> payments) =>
+        [.. FraudFeatures.Attempts.Fold(GetAttempts(payments)), .. FraudFeatures.Outcomes.Fold(GetOutcomes(payments))];
+
+    /// <summary>Adds commands to a batch that record the payments as counted.</summary>
+    public static void Record(NpgsqlBatch batch, IReadOnlyList<UncountedPaymentRow> payments)
+    {
+        RecentChangeStore.Record(batch, GetAttempts(payments));
+        RecentChangeStore.Record(batch, GetOutcomes(payments), areOutcomes: true);
+        batch.Add(
+            "delete from uncounted where payment_id = any($1)",
+            new NpgsqlParameter<string[]> { TypedValue = [.. payments.Select(payment => payment.PaymentId)] });
+    }
+
+    private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>>[] GetAttempts(IEnumerable<UncountedPaymentRow> payments) =>
+    [
+        .. payments.Where(payment => payment.HasAttempt)
+            .Select(payment => Message(PaymentIds.Attempt(payment.PaymentId), payment.Event)),
+    ];
+
+    private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>>[] GetOutcomes(IEnumerable<UncountedPaymentRow> payments) =>
+    [
+        .. payments.Where(payment => payment is { HasOutcome: true, Event.Succeeded: false })
+            .Select(payment => Message(PaymentIds.Outcome(payment.PaymentId), payment.Event)),
+    ];
+
+    private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>> Message(Guid id, ShopEvent payment) =>
+        new(id, [payment]);
+}

@@ -1,0 +1,113 @@
+using Ecom.Contracts.Payments;
+using Ecom.Features;
+using Ecom.Features.Payments;
+using Ecom.Fraud.Payments;
+using Ecom.Fraud.Rings;
+using Ecom.Shops.Tables;
+
+namespace Ecom.Fraud.Features;
+
+/// <summary>
+/// Computes the numeric features of a payment. They are the input of rules and models and are stored with the decision.
+/// </summary>
+/// <remarks>
+/// A missing value matches no rule. See <see cref="PaymentRisk"/> and <see cref="RingFeatures"/> for the definitions.
+/// </remarks>
+internal static class PaymentVector
+{
+    public const string AmountOverHabit = "amount_over_customer_habit";
+    public const string CardCountryDiffers = "card_country_differs_from_ip";
+    public const string BillingCountryDiffers = "billing_country_differs_from_card";
+    public const string ShippingCountryDiffers = "shipping_country_differs_from_billing";
+    public const string NewCustomer = "customer_is_new";
+
+    /// <summary>The name under which rules see the model's fraud probability. It is not part of the vector.</summary>
+    public const string ModelScore = "model_score";
+
+    /// <summary>The name under which rules see the model's anomaly score. It is not part of the vector.</summary>
+    public const string ModelAnomaly = "model_anomaly";
+
+    /// <summary>The amount in euros up to which a payment counts as small.</summary>
+    public const long SmallAmount = 20;
+
+    private static readonly EntityKind[] _kinds =
+    [
+        EntityKind.Card, EntityKind.Device, EntityKind.Ip, EntityKind.Customer, EntityKind.Visitor,
+        EntityKind.IpNetwork, EntityKind.Address, EntityKind.EmailDomain, EntityKind.Terminal, EntityKind.Shop,
+        EntityKind.Email,
+    ];
+
+    /// <summary>The names of all features, in vector order.</summary>
+    public static IReadOnlyList<string> Names { get; } = [.. PaymentRisk.Names, .. RingFeatures.Names];
+
+    /// <summary>The name list shared by all newly computed vectors.</summary>
+    public static VectorNames Shape { get; } = new(Names);
+
+    /// <summary>
+    /// Converts a payment to a feature engine event. The result does not depend on how the payment arrived.
+    /// </summary>
+    /// <remarks>Bots are not filtered out, because payments by bots are relevant to fraud detection.</remarks>
+    public static ShopEvent ToEvent(PaymentAttempted payment)
+    {
+        var attempt = ShopEvents.From(payment with
+        {
+            EventId = PaymentIds.Attempt(payment.PaymentId),
+            Source = payment.Source with { IsBot = false },
+        })[0];
+        var small = SmallAmount * Currencies.MinorUnitsPerEuro(payment.Amount.BaseCurrency);
+        return small == attempt.SmallAmount ? attempt : attempt with { SmallAmount = small };
+    }
+
+    /// <summary>
+    /// Returns the feature engine event for a label, with the payment's entities and the time at which the label became
+    /// known.
+    /// </summary>
+    public static ShopEvent ToLabelEvent(ShopEvent payment, bool fraud, DateTimeOffset knownAt) => payment with
+    {
+        Kind = fraud ? ShopEventKind.PaymentDisputed : ShopEventKind.PaymentCleared,
+        Id = PaymentIds.Label(payment.Reference!, fraud),
+        AtMs = knownAt.ToUnixTimeMilliseconds(),
+    };
+
+    /// <summary>Returns the entities whose state is needed to assess a payment.</summary>
+    public static IReadOnlyList<EntityKey> GetEntities(ShopEvent payment) =>
+    [
+        .. _kinds.Select(kind => (Kind: kind, Id: payment.EntityId(kind)))
+            .Where(entity => entity.Id is not null)
+            .Select(entity => new EntityKey(entity.Kind, entity.Id!)),
+    ];
+
+    /// <summary>Returns the entities that no other payment may change while this one is assessed.</summary>
+    /// <remarks>
+    /// Entities that most payments share (network, e-mail domain, terminal and shop) are not locked, because that would
+    /// serialize the whole shop. Concurrent batches may therefore miss each other in these counts. The e-mail address
+    /// is not locked either, because only frauds are counted for it.
+    /// </remarks>
+    public static IEnumerable<EntityKey> GetLockKeys(ShopEvent payment) => GetEntities(payment).Where(
+        entity => entity.Kind is not (
+            EntityKind.IpNetwork or EntityKind.EmailDomain or EntityKind.Terminal or EntityKind.Shop
+            or EntityKind.Email));
+
+    /// <summary>Computes the vector of a payment.</summary>
+    /// <param name="payment">The payment.</param>
+    /// <param name="before">The states of its entities before the payment.</param>
+    /// <param name="ring">The values of <see cref="RingFeatures"/>.</param>
+    /// <param name="countries">The coordinates of countries, or null if none are configured.</param>
+    /// <param name="zone">The shop's time zone, or null for UTC.</param>
+    public static NamedVector Compute(
+        ShopEvent payment,
+        IReadOnlyList<EntityState> before,
+        IReadOnlyList<double> ring,
+        CountryTable? countries = null,
+        TimeZoneInfo? zone = null)
+    {
+        var values = new double[Names.Count];
+        PaymentRisk.Fill(payment, before, values.AsSpan(0, PaymentRisk.Names.Count), countries, zone);
+        for (var index = 0; index < ring.Count; index++)
+        {
+            values[PaymentRisk.Names.Count + index] = ring[index];
+        }
+
+        return new NamedVector(Shape, values);
+    }
+}

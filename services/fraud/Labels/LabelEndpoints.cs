@@ -1,0 +1,63 @@
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Fraud.Labels;
+
+/// <summary>The endpoints for adding and listing fraud labels.</summary>
+internal static class LabelEndpoints
+{
+    private const int MaxBodyBytes = 16 * 1024;
+
+    public static void MapLabels(this IEndpointRouteBuilder app)
+    {
+        app.MapPost("/v1/labels", PostLabel)
+            .WithName(nameof(PostLabel))
+            .WithSummary("Adds a label to a payment, which may arrive later; the same id counts once.")
+            .WithBodyLimit(MaxBodyBytes)
+            .RequireScope(Scopes.Fraud);
+        app.MapGet("/v1/labels", GetLabels)
+            .WithName(nameof(GetLabels))
+            .WithSummary("Labels in the order of arrival.")
+            .RequireScope(Scopes.Fraud);
+    }
+
+    private static async Task<Results<Accepted<AcceptedLabel>, ValidationProblem>> PostLabel(
+        LabelRequest request, LabelStore labels, TimeProvider clock, CancellationToken cancellation)
+    {
+        var now = clock.GetUtcNow();
+        var problems = request.Validate(now);
+        if (problems.Count > 0)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        if (request.KnownAt is { } at && at < await labels.FindAttemptAsync(request.PaymentId!, cancellation))
+        {
+            return ApiErrors.Field("knownAt", "Nothing is known of a payment before it was attempted.");
+        }
+
+        var label = request.ToLabel(now);
+        await labels.RecordAsync(label, cancellation);
+        return TypedResults.Accepted((string?)null, new AcceptedLabel { LabelId = label.LabelId });
+    }
+
+    private static async Task<Results<Ok<Page<Label>>, ValidationProblem>> GetLabels(
+        LabelStore labels, [AsParameters] PositionPaging paging, CancellationToken cancellation, int limit = 100)
+    {
+        var problems = paging.Validate(limit);
+        if (problems.Count > 0)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        var found = await labels.ListAsync(paging.Position, limit, cancellation);
+        return TypedResults.Ok(paging.Page(found, limit, one => one.Position));
+    }
+}
+
+/// <summary>A label that has been stored.</summary>
+internal sealed record AcceptedLabel
+{
+    public required Guid LabelId { get; init; }
+}

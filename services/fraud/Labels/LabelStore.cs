@@ -1,0 +1,192 @@
+using Ecom.Contracts.Payments;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Payments;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Fraud.Labels;
+
+/// <summary>A label that has not been stored yet.</summary>
+internal sealed record NewLabel(
+    Guid LabelId, string PaymentId, bool Fraud, string Source, string? Reason, DateTimeOffset KnownAt);
+
+/// <summary>A label that says whether a payment turned out to be fraudulent.</summary>
+internal sealed record Label
+{
+    /// <summary>The position in the order of arrival. It is the paging cursor.</summary>
+    public required long Position { get; init; }
+
+    public required string PaymentId { get; init; }
+
+    public required bool Fraud { get; init; }
+
+    /// <summary>The source of the label: dispute, analyst, or maturity (old enough and not disputed).</summary>
+    public required string Source { get; init; }
+
+    public required string? Reason { get; init; }
+
+    /// <summary>The time from which the label is considered known.</summary>
+    public required DateTimeOffset KnownAt { get; init; }
+}
+
+/// <summary>Stores labels, deduplicated by label id.</summary>
+internal sealed class LabelStore(NpgsqlDataSource database, TimeProvider clock)
+{
+    /// <summary>
+    /// The SQL ordering of a payment's labels, with the effective one first. An explicit label takes precedence over a
+    /// maturity label, however late it arrived.
+    /// </summary>
+    public const string Newest = "source = 'maturity', known_at desc, position desc";
+
+    // A position works as a cursor only if no lower position is committed later, so readers wait for writers.
+    private const string WriterLock = "select pg_advisory_xact_lock_shared(hashtext('fraud labels'))";
+    private const string ReaderLock = "select pg_advisory_xact_lock(hashtext('fraud labels'))";
+
+    private static readonly TimeSpan _settling = TimeSpan.FromHours(1);
+
+    // The processors' reason codes for disputes about goods or billing, in which the cardholder did make the payment.
+    private static readonly HashSet<string> _nonFraudReasons = new(StringComparer.OrdinalIgnoreCase)
+    {
+        "product_not_received", "product_unacceptable", "duplicate", "subscription_canceled", "credit_not_processed",
+        "incorrect_account_details", "insufficient_funds", "customer_initiated",
+    };
+
+    /// <summary>
+    /// Returns whether a dispute indicates fraud. Every dispute does unless it is about goods or billing.
+    /// </summary>
+    public static bool IsFraud(PaymentDisputed dispute) => dispute.Reason is null || !_nonFraudReasons.Contains(dispute.Reason);
+
+    public async Task RecordAsync(PaymentDisputed dispute, CancellationToken cancellation)
+    {
+        var label = new NewLabel(
+            dispute.EventId, dispute.PaymentId, IsFraud(dispute), "dispute", dispute.Reason, dispute.DisputedAt);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await InsertAsync(connection, label, clock.GetUtcNow(), cancellation);
+    }
+
+    /// <summary>Stores a label that a client provided, deduplicated by its id.</summary>
+    public async Task RecordAsync(NewLabel label, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await InsertAsync(connection, label, clock.GetUtcNow(), cancellation);
+    }
+
+    /// <summary>Returns the time at which a payment was attempted, or null if the payment is unknown.</summary>
+    public async Task<DateTimeOffset?> FindAttemptAsync(string paymentId, CancellationToken cancellation)
+    {
+        return await database.ExecuteScalarAsync<DateTime?>(
+            "select attempted_at from decisions where payment_id = @paymentId", new { paymentId }, cancellation);
+    }
+
+    private static Task InsertAsync(
+        NpgsqlConnection connection, NewLabel label, DateTimeOffset now, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            {WriterLock};
+            insert into labels (label_id, payment_id, fraud, source, reason, known_at, received_at)
+            values (@LabelId, @PaymentId, @Fraud, @Source, @Reason, @KnownAt, @ReceivedAt)
+            on conflict (label_id) do nothing
+            """;
+
+        return connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                label.LabelId,
+                label.PaymentId,
+                label.Fraud,
+                label.Source,
+                label.Reason,
+                KnownAt = label.KnownAt.UtcDateTime,
+                ReceivedAt = now.UtcDateTime,
+            },
+            cancellation);
+    }
+
+    /// <summary>Labels every payment of the alerts with an analyst's conclusion.</summary>
+    public static Task LabelAlertsAsync(
+        NpgsqlConnection connection,
+        Guid[] alertIds,
+        bool fraud,
+        string? note,
+        DateTimeOffset now,
+        CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            {WriterLock};
+            insert into labels (label_id, payment_id, fraud, source, reason, known_at, received_at)
+            select gen_random_uuid(), payment_id, @fraud, 'analyst', @note, @now, @now
+            from alert_payments
+            where alert_id = any(@alertIds)
+            order by payment_id
+            """;
+
+        return connection.ExecuteAsync(Sql, new { alertIds, fraud, note, now = now.UtcDateTime }, cancellation);
+    }
+
+    /// <summary>
+    /// Labels payments as genuine, from the end of the maturity period, if they still have no label. Recently assessed
+    /// payments, such as imported ones, are skipped because their disputes may still be in flight. Payments that were
+    /// never paid cannot be disputed and stay unlabelled.
+    /// </summary>
+    /// <returns>The number of payments processed.</returns>
+    public async Task<int> MatureAsync(TimeSpan maturity, int limit, CancellationToken cancellation)
+    {
+        // Uses a count, because PostgreSQL may scan all labels for "not exists".
+        const string Due = $"""
+            select payment_id, attempted_at, not {DecisionRow.NeverPaid} and 0 = (
+                select count(*) from labels where labels.payment_id = decisions.payment_id) as is_genuine
+            from decisions
+            where not matured and attempted_at < @before and decided_at < @settled
+            order by attempted_at
+            limit @limit
+            for update skip locked
+            """;
+        const string Sql = $"""
+            {WriterLock};
+            insert into labels (label_id, payment_id, fraud, source, known_at, received_at)
+            select label_id, payment_id, false, 'maturity', known_at, @now
+            from unnest(@labels, @payments, @knownAt) as due (label_id, payment_id, known_at)
+            on conflict (label_id) do nothing;
+            update decisions set matured = true where payment_id = any(@all);
+            """;
+
+        var now = clock.GetUtcNow().UtcDateTime;
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await LockStore.ShareErasureAsync(connection, cancellation);
+        var due = await connection.QueryAsync<(string PaymentId, DateTime AttemptedAt, bool IsGenuine)>(
+            Due, new { before = now - maturity, settled = now - _settling, limit }, cancellation);
+        var genuine = due.Where(payment => payment.IsGenuine).ToArray();
+        await connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                labels = genuine.Select(payment => PaymentIds.Matured(payment.PaymentId)).ToArray(),
+                payments = genuine.Select(payment => payment.PaymentId).ToArray(),
+                knownAt = genuine.Select(payment => payment.AttemptedAt + maturity).ToArray(),
+                all = due.Select(payment => payment.PaymentId).ToArray(),
+                now,
+            },
+            cancellation);
+        await transaction.CommitAsync(cancellation);
+        return due.Count;
+    }
+
+    /// <summary>Returns the labels after a position, in order of arrival.</summary>
+    public async Task<IReadOnlyList<Label>> ListAsync(long after, int limit, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select position, payment_id, fraud, source, reason, known_at
+            from labels
+            where position > @after
+            order by position
+            limit @limit
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await connection.ExecuteAsync(ReaderLock, null, cancellation);
+        return await connection.QueryAsync<Label>(Sql, new { after, limit }, cancellation);
+    }
+}

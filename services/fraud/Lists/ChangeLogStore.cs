@@ -1,0 +1,87 @@
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Fraud.Lists;
+
+/// <summary>Serializes changes to rules and lists, and records each with its author.</summary>
+internal sealed class ChangeLogStore(NpgsqlDataSource database, TimeProvider clock)
+{
+    /// <summary>Returns the position of the latest change, or 0 if there is none.</summary>
+    public async Task<long> ReadNewestAsync(CancellationToken cancellation)
+    {
+        return await database.ExecuteScalarAsync<long>(
+            "select coalesce(max(position), 0) from rule_changes", null, cancellation);
+    }
+
+    /// <summary>Returns the changes to a rule or list, newest first.</summary>
+    public async Task<IReadOnlyList<RuleChange>> ListAsync(
+        string subject, string name, int limit, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select position, version, change, changed_by, changed_at
+            from rule_changes
+            where subject = @subject and name = @name
+            order by position desc
+            limit @limit
+            """;
+
+        return [.. await database.QueryAsync<RuleChange>(Sql, new { subject, name, limit }, cancellation)];
+    }
+
+    /// <summary>Runs a change in a transaction while no other change is running.</summary>
+    /// <remarks>
+    /// Positions are therefore assigned in commit order, so a replica that has seen the latest has seen them all.
+    /// </remarks>
+    public async Task<T> RunAsync<T>(
+        Func<NpgsqlConnection, DateTime, Task<T>> change, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await connection.ExecuteAsync("select pg_advisory_xact_lock(hashtext('fraud rules'))", null, cancellation);
+        var result = await change(connection, clock.GetUtcNow().UtcDateTime);
+        await transaction.CommitAsync(cancellation);
+        return result;
+    }
+
+    /// <summary>Records a change in the transaction that makes it.</summary>
+    public static Task RecordAsync(
+        NpgsqlConnection connection,
+        (string Subject, string Name, int? Version) target,
+        (string Change, string By, DateTime At) audit,
+        CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into rule_changes (subject, name, version, change, changed_by, changed_at)
+            values (@Subject, @Name, @Version, @Change, @By, @At)
+            """;
+
+        return connection.ExecuteAsync(
+            Sql, new { target.Subject, target.Name, target.Version, audit.Change, audit.By, audit.At }, cancellation);
+    }
+}
+
+/// <summary>The result of a request to change a rule or list.</summary>
+/// <param name="Changed">The updated value, or null if it was not found or the change was rejected.</param>
+/// <param name="Refusal">The reason for the rejection, or null if the value was changed or not found.</param>
+internal readonly record struct ChangeResult<T>(T? Changed, string? Refusal = null)
+    where T : class;
+
+/// <summary>An entry in the audit log of a rule or list.</summary>
+internal sealed record RuleChange
+{
+    /// <summary>The position in the change log.</summary>
+    public required long Position { get; init; }
+
+    /// <summary>The affected rule version. Null for lists.</summary>
+    public required int? Version { get; init; }
+
+    /// <summary>
+    /// The change: drafted, shadowed, activated, retired or rolled back for rules; added or removed for lists.
+    /// </summary>
+    public required string Change { get; init; }
+
+    /// <summary>The API client that made the change.</summary>
+    public required string ChangedBy { get; init; }
+
+    public required DateTimeOffset ChangedAt { get; init; }
+}

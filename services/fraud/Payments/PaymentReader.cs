@@ -1,0 +1,167 @@
+using System.Text.Json;
+using Ecom.Contracts;
+using Ecom.Contracts.Payments;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Fraud.Payments;
+
+/// <summary>Reconstructs payments from their stored decisions, with the fields that the online state needs.</summary>
+internal sealed class PaymentReader(NpgsqlDataSource database)
+{
+    private const string Columns = """
+        payment_id, customer_id, anonymous_id, card_hash, device_id, ip_hash, base_amount, base_currency,
+        attempted_at, succeeded, texts::text as texts
+        """;
+
+    public async Task<long> CountAsync(CancellationToken cancellation)
+    {
+        return await database.ExecuteScalarAsync<long>(
+            "select count(*) from decisions", null, cancellation, timeoutSeconds: 0);
+    }
+
+    /// <summary>Reads a payment that has a decision.</summary>
+    public static async Task<PaymentAttempted> ReadAsync(
+        NpgsqlConnection connection, string paymentId, CancellationToken cancellation)
+    {
+        const string Sql = $"select {Columns} from decisions where payment_id = @paymentId";
+
+        return (await connection.QuerySingleAsync<PaymentRow>(Sql, new { paymentId }, cancellation)).ToPayment();
+    }
+
+    /// <summary>Reads those of the given payments that have a decision.</summary>
+    public static async Task<IReadOnlyList<PaymentAttempted>> ReadManyAsync(
+        NpgsqlConnection connection, string[] paymentIds, CancellationToken cancellation)
+    {
+        const string Sql = $"select {Columns} from decisions where payment_id = any(@paymentIds)";
+
+        var rows = await connection.QueryAsync<PaymentRow>(Sql, new { paymentIds }, cancellation);
+        return [.. rows.Select(row => row.ToPayment())];
+    }
+
+    /// <summary>
+    /// Returns the payments after a key: guests first, then grouped by customer, so that a rebuild writes each
+    /// customer's cards and devices once. The last page has fewer than the limit.
+    /// </summary>
+    public async Task<IReadOnlyList<PaymentKey>> ListAfterAsync(
+        PaymentKey after, int limit, CancellationToken cancellation)
+    {
+        const string GuestsSql = """
+            select customer_id, payment_id from decisions
+            where customer_id is null and payment_id > @PaymentId
+            order by payment_id
+            limit @limit
+            """;
+        const string CustomersSql = """
+            select customer_id, payment_id from decisions
+            where customer_id >= @CustomerId and (customer_id > @CustomerId or payment_id > @PaymentId)
+            order by customer_id, payment_id
+            limit @limit
+            """;
+
+        var found = await database.QueryAsync<PaymentKey>(
+            after.CustomerId is null ? GuestsSql : CustomersSql,
+            new { after.CustomerId, after.PaymentId, limit },
+            cancellation,
+            timeoutSeconds: 0);
+        return found.Count < limit && after.CustomerId is null
+            ? [.. found, .. await ListAfterAsync(new PaymentKey("", ""), limit - found.Count, cancellation)]
+            : found;
+    }
+
+    /// <summary>
+    /// Returns payments assessed before the given time whose attempt or outcome is not recorded as counted, by id.
+    /// There are many after a Redis outage.
+    /// </summary>
+    public async Task<IReadOnlyList<PaymentAttempted>> ReadUncountedAsync(
+        DateTimeOffset before, int limit, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select {Columns} from decisions
+            where payment_id = any(array(
+                select payment_id from uncounted where since < @Before order by payment_id limit @limit))
+            """;
+
+        var rows = await database.QueryAsync<PaymentRow>(Sql, new { Before = before.UtcDateTime, limit }, cancellation);
+        return [.. rows.Select(row => row.ToPayment())];
+    }
+}
+
+/// <summary>The sort key of a payment in a rebuild.</summary>
+/// <param name="CustomerId">Null for a guest.</param>
+/// <param name="PaymentId">The payment.</param>
+internal sealed record PaymentKey(string? CustomerId, string PaymentId)
+{
+    /// <summary>The key before all payments.</summary>
+    public static PaymentKey Start { get; } = new(null, "");
+}
+
+/// <summary>The payment fields of a stored decision.</summary>
+internal sealed record PaymentRow
+{
+    public required string PaymentId { get; init; }
+
+    public required string? CustomerId { get; init; }
+
+    public required string? AnonymousId { get; init; }
+
+    public required string? CardHash { get; init; }
+
+    public required string? DeviceId { get; init; }
+
+    public required string? IpHash { get; init; }
+
+    public required long BaseAmount { get; init; }
+
+    public required string BaseCurrency { get; init; }
+
+    public required DateTimeOffset AttemptedAt { get; init; }
+
+    public required bool? Succeeded { get; init; }
+
+    public required string Texts { get; init; }
+
+    public PaymentAttempted ToPayment()
+    {
+        var texts = JsonSerializer.Deserialize<Dictionary<string, string>>(Texts)!;
+        return new PaymentAttempted
+        {
+            EventId = Guid.Empty,
+            PaymentId = PaymentId,
+            CustomerId = CustomerId,
+            AnonymousId = AnonymousId,
+            CardHash = CardHash,
+            CardCountry = texts.GetValueOrDefault("card_country"),
+            EmailHash = texts.GetValueOrDefault("email"),
+            EmailDomain = texts.GetValueOrDefault("email_domain"),
+            BillingCountry = texts.GetValueOrDefault("billing_country"),
+            ShippingCountry = texts.GetValueOrDefault("shipping_country"),
+            BillingAddressHash = texts.GetValueOrDefault("billing_address"),
+            ShippingAddressHash = texts.GetValueOrDefault("shipping_address"),
+            TerminalId = texts.GetValueOrDefault("terminal"),
+            CardBin = texts.GetValueOrDefault("card_bin"),
+            CardFunding = texts.GetValueOrDefault("card_funding"),
+            AddressCheck = texts.GetValueOrDefault("address_check"),
+            CodeCheck = texts.GetValueOrDefault("code_check"),
+            Authentication = texts.GetValueOrDefault("authentication"),
+            Amount = new Money
+            {
+                Amount = BaseAmount,
+                Currency = BaseCurrency,
+                BaseAmount = BaseAmount,
+                BaseCurrency = BaseCurrency,
+            },
+            Succeeded = Succeeded,
+            Source = new Source
+            {
+                DeviceId = DeviceId,
+                IpHash = IpHash,
+                IpNetworkHash = texts.GetValueOrDefault("ip_network"),
+                IpCountry = texts.GetValueOrDefault("ip_country"),
+            },
+            AttemptedAt = AttemptedAt,
+            ReceivedAt = AttemptedAt,
+            PartitionKey = CustomerId ?? AnonymousId ?? PaymentId,
+        };
+    }
+}

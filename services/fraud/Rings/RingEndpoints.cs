@@ -1,0 +1,57 @@
+using System.ComponentModel;
+using Ecom.Fraud.Api;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Fraud.Rings;
+
+/// <summary>The endpoints for reading rings, which are groups of linked customers.</summary>
+internal static class RingEndpoints
+{
+    private const int MinSize = 2;
+    private const int MaxSize = 1_000;
+
+    public static void MapRings(this IEndpointRouteBuilder app)
+    {
+        var rings = app.MapGroup("/v1/rings").RequireScope(Scopes.Fraud);
+        rings.MapGet("", GetRings)
+            .WithName(nameof(GetRings))
+            .WithSummary("Lists rings with at least minCustomers customers (default 2), ordered by last growth.");
+        rings.MapGet("/{ringId:guid}", GetRing)
+            .WithName(nameof(GetRing))
+            .ProducesErrors(404)
+            .WithSummary("A ring, or the one it was merged into: customers, their connections, growth, alerts.");
+    }
+
+    private static async Task<Results<Ok<Page<Ring>>, ValidationProblem>> GetRings(
+        RingReader rings,
+        [AsParameters] PositionPaging paging,
+        CancellationToken cancellation,
+        int? minCustomers = null,
+        [Description("Deprecated. Use minCustomers.")] int least = MinSize,
+        int limit = 100)
+    {
+        var problems = paging.Validate(limit);
+        if ((minCustomers ?? least) is < MinSize or > MaxSize)
+        {
+            problems[minCustomers is null ? nameof(least) : nameof(minCustomers)] =
+                [$"Must be between {MinSize} and {MaxSize}."];
+        }
+
+        if (problems.Count > 0)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        var found = await rings.ListAsync(minCustomers ?? least, paging.Position, limit, cancellation);
+        return TypedResults.Ok(paging.Page(found, limit, one => one.Position));
+    }
+
+    private static async Task<Results<Ok<RingDetail>, ProblemHttpResult>> GetRing(
+        Guid ringId, RingReader rings, CancellationToken cancellation) =>
+        await rings.FindAsync(ringId, cancellation) is { } ring
+            ? TypedResults.Ok(ring)
+            : ChangeResponses.NotFound("ring");
+}

@@ -1,0 +1,115 @@
+using Dapper;
+using Ecom.Features;
+using Ecom.Fraud.Api;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Fraud.Rings;
+
+/// <summary>Reads rings and their details.</summary>
+internal sealed class RingReader(NpgsqlDataSource database)
+{
+    private const int MaxLinks = 500;
+    private const int MaxAlerts = 100;
+    private const string Columns = "ring_id, position, customers, formed_at, grown_at";
+
+    /// <summary>Returns the rings after a position, in the order of their latest growth.</summary>
+    /// <param name="min">The minimum number of customers.</param>
+    /// <param name="after">The position of the last ring of the previous page, or 0 for the first page.</param>
+    /// <param name="limit">The maximum number of rings.</param>
+    /// <param name="cancellation">Cancels the query.</param>
+    public async Task<IReadOnlyList<Ring>> ListAsync(
+        int min, long after, int limit, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select {Columns} from rings
+            where position > @after and customers >= @least and merged_into is null
+            order by position
+            limit @limit
+            """;
+
+        return await database.ReadFilteredAsync<Ring>(Sql, new { least = min, after, limit }, cancellation);
+    }
+
+    /// <summary>
+    /// Returns a ring, or the ring that it was merged into. Null if it does not exist or has dissolved.
+    /// </summary>
+    public async Task<RingDetail?> FindAsync(Guid ringId, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select {Columns} from rings
+            where ring_id = coalesce((select merged_into from rings where ring_id = @ringId), @ringId)
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        var ring = await connection.QuerySingleOrDefaultAsync<Ring>(Sql, new { ringId }, cancellation);
+        return ring is null ? null : await DescribeAsync(connection, ring, cancellation);
+    }
+
+    private static async Task<RingDetail?> DescribeAsync(
+        NpgsqlConnection connection, Ring ring, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select customer_id, first_at, last_at, joined_at from ring_customers where ring_id = @RingId
+            order by joined_at, customer_id;
+            select kind, entity as id, count(*)::integer as customers, min(first_at) as first_at,
+                max(last_at) as last_at, bool_or(binds) as binds
+            from ring_ties
+            where customer_id in (select customer_id from ring_customers where ring_id = @RingId)
+            group by kind, entity
+            order by count(*) desc, kind, entity
+            limit @MostLinks;
+            select alert_id, state, severity, occurrences, raised_at, last_at from alerts where ring_id = @RingId
+            order by position desc
+            limit @MostAlerts;
+            """;
+
+        await using var read = await connection.QueryMultipleAsync(
+            Sql, new { ring.RingId, MostLinks = MaxLinks, MostAlerts = MaxAlerts }, cancellation);
+        var customers = (await read.ReadAsync<RingCustomer>()).AsList();
+        var links = (await read.ReadAsync<LinkRow>())
+            .ToLookup(row => Enum.Parse<EntityKind>(row.Kind), row => row.ToLink());
+        var alerts = (await read.ReadAsync<RingAlert>()).AsList();
+
+        // The ring may have dissolved since it was read.
+        return customers.Count == 0 ? null : new RingDetail
+        {
+            Ring = ring,
+            LastAt = customers.Max(customer => customer.LastAt),
+            Growth =
+            [
+                .. customers.GroupBy(customer => DateOnly.FromDateTime(customer.JoinedAt.UtcDateTime))
+                    .OrderBy(day => day.Key).Select(day => new RingGrowth(day.Key, day.Count())),
+            ],
+            Customers = customers,
+            Devices = [.. links[EntityKind.Device]],
+            Cards = [.. links[EntityKind.Card]],
+            Addresses = [.. links[EntityKind.Ip]],
+            Alerts = alerts,
+        };
+    }
+
+    private sealed record LinkRow
+    {
+        public required string Kind { get; init; }
+
+        public required string Id { get; init; }
+
+        public required int Customers { get; init; }
+
+        public required DateTimeOffset FirstAt { get; init; }
+
+        public required DateTimeOffset LastAt { get; init; }
+
+        public required bool Binds { get; init; }
+
+        public RingLink ToLink() => new()
+        {
+            Id = Id,
+            Customers = Customers,
+            FirstAt = FirstAt,
+            LastAt = LastAt,
+            Binds = Binds,
+        };
+    }
+}

@@ -1,0 +1,116 @@
+using System.ComponentModel.DataAnnotations;
+using System.Globalization;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Fraud.Rules;
+
+/// <summary>The endpoint that back-tests a rule version on past payments.</summary>
+internal static class BacktestEndpoints
+{
+    public static void MapBacktests(this IEndpointRouteBuilder app) =>
+        app.MapPost("/v1/rules/{code}/versions/{version:int}/backtest", BacktestRule)
+            .WithName(nameof(BacktestRule))
+            .ProducesErrors(404, 409)
+            .WithSummary("Tests a version on past payments, with the labels known then and now.")
+            .WithDescription(
+                "Counts the payments held, frauds caught and false positives between from and to, by the labels "
+                + "known at knownAt (default to) and now. notStored names features that older decisions lack. It "
+                + "reads up to 2,000,000 payments, and a replica runs one back-test at a time.")
+            .RequireScope(Scopes.Fraud);
+
+    private static async Task<Results<Ok<BacktestResponse>, ValidationProblem, ProblemHttpResult>> BacktestRule(
+        string code,
+        int version,
+        BacktestRequest request,
+        RuleStore rules,
+        BacktestStore backtests,
+        IOptions<FraudOptions> options,
+        CancellationToken cancellation)
+    {
+        if (request.From is not { } from || request.To is not { } to || from >= to)
+        {
+            return ApiErrors.Field("to", "Required: from and to, with from earlier than to.");
+        }
+
+        if (await rules.FindAsync(code, version, cancellation) is not { } rule)
+        {
+            return ApiErrors.NotFound("rule or version", "/v1/rules");
+        }
+
+        if (rule.ToNamed().Rule.Validate(out _).Count > 0)
+        {
+            return ApiErrors.Conflict("The rule uses features that no longer exist.");
+        }
+
+        var knownAt = request.KnownAt ?? to;
+        var result = await backtests.RunAsync(rule.ToNamed(), from, to, knownAt, cancellation);
+        return result is null
+            ? ApiErrors.Conflict("Another back-test is running: try again when it has ended.")
+            : TypedResults.Ok(new BacktestResponse
+            {
+                Code = code,
+                Version = version,
+                From = from,
+                To = to,
+                KnownAt = knownAt,
+                Complete = result.Payments < BacktestStore.MaxPayments,
+                Note = GetNote(result, options.Value.LabelMaturity),
+                Result = result,
+            });
+    }
+
+    private static string? GetNote(BacktestResult result, TimeSpan maturity) => result.KnownNow.Unlabelled == 0
+        ? null
+        : string.Create(
+            CultureInfo.InvariantCulture,
+            $"Nothing is known yet of {result.KnownNow.Unlabelled:N0} of the {result.Held:N0} payments that it holds "
+                + $"for: each may be a fraud or a false positive. A paid, undisputed payment counts as genuine "
+                + $"after {maturity.TotalDays:0.#} days, at the earliest an hour after it was imported.");
+}
+
+/// <summary>The period over which to back-test a rule.</summary>
+/// <example>{"from": "2026-02-01T00:00:00Z", "to": "2026-03-01T00:00:00Z"}</example>
+internal sealed record BacktestRequest
+{
+    /// <summary>Required. The start of the period, inclusive, by the time of the payment attempt.</summary>
+    [Required]
+    public DateTimeOffset? From { get; init; }
+
+    /// <summary>Required. The end of the period, exclusive.</summary>
+    [Required]
+    public DateTimeOffset? To { get; init; }
+
+    /// <summary>Labels that had arrived by this time count as "known then". The default is <see cref="To"/>.</summary>
+    public DateTimeOffset? KnownAt { get; init; }
+}
+
+/// <summary>The results that a rule version would have had on past payments.</summary>
+internal sealed record BacktestResponse
+{
+    /// <summary>The rule's code.</summary>
+    public required string Code { get; init; }
+
+    /// <summary>The version of the rule.</summary>
+    public required int Version { get; init; }
+
+    /// <summary>The start of the tested period, inclusive.</summary>
+    public required DateTimeOffset From { get; init; }
+
+    /// <summary>The end of the tested period, exclusive.</summary>
+    public required DateTimeOffset To { get; init; }
+
+    /// <summary>The cut-off time for the labels that count as known then.</summary>
+    public required DateTimeOffset KnownAt { get; init; }
+
+    /// <summary>False if the period has more payments than one back-test reads.</summary>
+    public required bool Complete { get; init; }
+
+    /// <summary>A warning about missing labels, or null if every matched payment is labelled.</summary>
+    public required string? Note { get; init; }
+
+    public required BacktestResult Result { get; init; }
+}

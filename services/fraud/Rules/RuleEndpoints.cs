@@ -1,0 +1,271 @@
+using System.Security.Claims;
+using System.Text.Json;
+using Ecom.Fraud.Api;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Lists;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Rules.Evaluation;
+using Ecom.Rules.Syntax;
+using Ecom.Shops;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Fraud.Rules;
+
+/// <summary>The endpoints to draft, validate, shadow, activate, roll back and retire rules.</summary>
+internal static class RuleEndpoints
+{
+    private const int MaxNoteLength = 2_000;
+    private const int MaxChanges = 200;
+
+    public static void MapRules(this IEndpointRouteBuilder app)
+    {
+        var group = app.MapGroup("/v1/rules").RequireScope(Scopes.Fraud);
+        group.MapGet("", GetRules)
+            .WithName(nameof(GetRules))
+            .WithSummary("The rules in force, and the features that rules can use.");
+        group.MapPost("", PostRule)
+            .WithBodyLimit(BodyLimits.MiB)
+            .WithName(nameof(PostRule))
+            .WithSummary("Drafts the next version of a rule, or a new rule.")
+            .WithDescription("The condition is when, as text, or expression, in the JSON form.");
+        group.MapPost("/validate", ValidateRule)
+            .WithBodyLimit(BodyLimits.MiB)
+            .WithName(nameof(ValidateRule))
+            .WithSummary("Checks a condition: errors with their places, or both forms and the cost.");
+        group.MapPost("/explain", ExplainRule)
+            .WithBodyLimit(BodyLimits.MiB)
+            .WithName(nameof(ExplainRule))
+            .ProducesErrors(404)
+            .WithSummary("Which conditions hold for a decided payment, or for given values.")
+            .WithDescription("Name a paymentId, or give features and texts.");
+        group.MapGet("/{code}/versions", GetRuleVersions)
+            .WithName(nameof(GetRuleVersions))
+            .ProducesErrors(404)
+            .WithSummary("Versions of a rule, newest first.");
+        group.MapGet("/{code}/versions/{version:int}", GetRuleVersion)
+            .WithName(nameof(GetRuleVersion))
+            .ProducesErrors(404)
+            .WithSummary("One version, and what it did in shadow.");
+        group.MapGet("/{code}/changes", GetRuleChanges)
+            .WithName(nameof(GetRuleChanges))
+            .WithSummary("Who changed a rule and when, newest first.");
+        group.MapPost("/{code}/versions/{version:int}/shadow", ShadowRule)
+            .WithName(nameof(ShadowRule))
+            .ProducesErrors(404, 409)
+            .WithSummary("Runs a version in shadow: it only counts what it would have done.");
+        group.MapPost("/{code}/versions/{version:int}/activate", ActivateRule)
+            .WithName(nameof(ActivateRule))
+            .ProducesErrors(404, 409)
+            .WithSummary("Activates a version on every replica within two seconds. Not by its author.");
+        group.MapPost("/{code}/versions/{version:int}/retire", RetireRule)
+            .WithName(nameof(RetireRule))
+            .ProducesErrors(404, 409)
+            .WithSummary("Retires a version.");
+        group.MapPost("/{code}/rollback", RollBackRule)
+            .WithName(nameof(RollBackRule))
+            .ProducesErrors(404, 409)
+            .WithSummary("Restores the version that was active before.");
+    }
+
+    private static Ok<RulesResponse> GetRules(CurrentRules rules, Shop shop)
+    {
+        var now = rules.Now;
+        return TypedResults.Ok(new RulesResponse
+        {
+            Version = now.Active.Version,
+            ReviewAt = now.Active.ReviewAt,
+            BlockAt = now.Active.BlockAt,
+            Rules = now.Active.Rules,
+            Shadow = [.. now.Shadows.Select(shadow => shadow.Name)],
+            Features =
+            [
+                .. RuleSchema.Language.Schema.Features.Select(
+                    feature => FeatureResponse.From(feature, shop.BaseCurrency)),
+            ],
+        });
+    }
+
+    private static async Task<Results<Created<StoredRule>, ValidationProblem>> PostRule(
+        DraftRequest request,
+        RuleStore store,
+        ListStore lists,
+        Shop shop,
+        ClaimsPrincipal user,
+        CancellationToken cancellation)
+    {
+        var condition = await CompileAsync(request.When, request.Expression, lists, shop, cancellation);
+        var definition = new RuleDefinition
+        {
+            When = condition.When,
+            Weight = request.Weight,
+            Action = request.Action,
+            Text = request.Text ?? "",
+        };
+        var problems = ValidateDraft(request, definition, condition);
+        if (problems.Count > 0)
+        {
+            return TypedResults.ValidationProblem(
+                problems, extensions: [new("diagnostics", condition.Diagnostics)]);
+        }
+
+        var draft = await store.DraftAsync(
+            request.Code!, definition, request.Note, ApiErrors.GetCallerName(user), cancellation);
+        return TypedResults.Created($"/v1/rules/{draft.Code}/versions/{draft.Version}", draft);
+    }
+
+    private static Dictionary<string, string[]> ValidateDraft(
+        DraftRequest request, RuleDefinition definition, CompiledCondition condition)
+    {
+        var problems = definition.Validate(out _);
+        if (condition.Diagnostics.Count > 0)
+        {
+            problems["when"] = [.. condition.Diagnostics.Select(diagnostic => diagnostic.ToString())];
+        }
+
+        if (RuleMatching.Validate(definition.Text) is { Count: > 0 } textErrors)
+        {
+            problems.TryAdd("text", [.. textErrors]);
+        }
+
+        if (!RuleCode.IsValid(request.Code))
+        {
+            problems["code"] = [RuleCode.Requirement];
+        }
+
+        if (request.Note is { Length: > MaxNoteLength })
+        {
+            problems["note"] = [$"At most {MaxNoteLength} characters."];
+        }
+
+        return problems;
+    }
+
+    private static async Task<Ok<ValidationResponse>> ValidateRule(
+        ConditionRequest request, ListStore lists, Shop shop, CancellationToken cancellation) => TypedResults.Ok(
+        ValidationResponse.From(await CompileAsync(request.When, request.Expression, lists, shop, cancellation)));
+
+    // The condition of a new version must be one that payments can match.
+    private static async Task<CompiledCondition> CompileAsync(
+        string? when, JsonElement? expression, ListStore lists, Shop shop, CancellationToken cancellation)
+    {
+        var condition = CompiledCondition.Compile(when, expression);
+        if (condition.Rule is not { } rule)
+        {
+            return condition;
+        }
+
+        var kinds = (await lists.ListAsync(cancellation)).ToDictionary(list => list.Name, list => list.Entity);
+        var problems = RuleMatching.Validate(rule, kinds, shop.Description.Events);
+        return problems.Count == 0 ? condition : condition with { Rule = null, Diagnostics = problems };
+    }
+
+    private static async Task<Results<Ok<Explanation>, ValidationProblem, ProblemHttpResult>> ExplainRule(
+        ExplainRequest request, RuleStore store, DecisionStore decisions, CancellationToken cancellation)
+    {
+        var condition = CompiledCondition.Compile(request.When, request.Expression);
+        if (request.Code is { } code)
+        {
+            if (await store.FindAsync(code, request.Version ?? 0, cancellation) is not { } rule)
+            {
+                return NotFound();
+            }
+
+            condition = CompiledCondition.Compile(rule.When);
+        }
+
+        if (condition.Rule is null)
+        {
+            return TypedResults.ValidationProblem(
+                new Dictionary<string, string[]>
+                {
+                    ["when"] = [.. condition.Diagnostics.Select(diagnostic => diagnostic.ToString())],
+                },
+                extensions: [new("diagnostics", condition.Diagnostics)]);
+        }
+
+        var facts = request.PaymentId is { } payment
+            ? (await decisions.FindAsync(payment, cancellation))?.Facts
+            : request.GivenFacts;
+        return facts is null
+            ? ApiErrors.Field("paymentId", "No decision on the payment is stored.")
+            : TypedResults.Ok(Explain(condition.Rule, facts));
+    }
+
+    // A separate method, because ref structs cannot be used in async methods.
+    private static Explanation Explain(CompiledRule rule, PaymentFacts facts) =>
+        rule.Explain(RuleSchema.ToSlots(facts).ViewFor(rule));
+
+    private static async Task<Results<Ok<IReadOnlyList<StoredRule>>, ProblemHttpResult>> GetRuleVersions(
+        string code, RuleStore store, CancellationToken cancellation)
+    {
+        var versions = await store.ListVersionsAsync(code, cancellation);
+        return versions.Count > 0 ? TypedResults.Ok(versions) : NotFound();
+    }
+
+    private static async Task<Results<Ok<RuleVersionResponse>, ProblemHttpResult>> GetRuleVersion(
+        string code, int version, RuleStore store, ShadowStore shadows, CancellationToken cancellation)
+    {
+        if (await store.FindAsync(code, version, cancellation) is not { } rule)
+        {
+            return NotFound();
+        }
+
+        var condition = CompiledCondition.Compile(rule.When);
+        return TypedResults.Ok(new RuleVersionResponse
+        {
+            Rule = rule,
+            Expression = condition.Rule is { } read ? ExpressionJson.ToElement(read.Expression) : null,
+            Shadow = await shadows.CountAsync(rule, cancellation),
+        });
+    }
+
+    private static Task<IReadOnlyList<RuleChange>> GetRuleChanges(
+        string code, ChangeLogStore changes, CancellationToken cancellation) =>
+        changes.ListAsync("rule", code, MaxChanges, cancellation);
+
+    private static async Task<Results<Ok<StoredRule>, ProblemHttpResult>> ShadowRule(
+        string code, int version, RuleStore store, ClaimsPrincipal user, CancellationToken cancellation) =>
+        ToResponse(await store.TransitionAsync(code, version, ApiErrors.GetCallerName(user), RuleLifecycle.Shadow, cancellation));
+
+    private static async Task<Results<Ok<StoredRule>, ProblemHttpResult>> ActivateRule(
+        string code,
+        int version,
+        RuleStore store,
+        ApiKeys keys,
+        ClaimsPrincipal user,
+        CancellationToken cancellation)
+    {
+        var approver = ApiErrors.GetCallerName(user);
+        var isAlone = keys.CountClients(Scopes.Fraud) <= 1;
+        return ToResponse(await store.TransitionAsync(
+            code, version, approver,
+            (versions, rule, now) => RuleLifecycle.Activate(versions, rule, approver, isAlone, now), cancellation));
+    }
+
+    private static async Task<Results<Ok<StoredRule>, ProblemHttpResult>> RetireRule(
+        string code, int version, RuleStore store, ClaimsPrincipal user, CancellationToken cancellation)
+    {
+        var by = ApiErrors.GetCallerName(user);
+        return ToResponse(await store.TransitionAsync(
+            code, version, by, (_, rule, now) => RuleLifecycle.Retire(rule, by, now), cancellation));
+    }
+
+    private static async Task<Results<Ok<StoredRule>, ProblemHttpResult>> RollBackRule(
+        string code, RuleStore store, ClaimsPrincipal user, CancellationToken cancellation)
+    {
+        var by = ApiErrors.GetCallerName(user);
+        return ToResponse(await store.TransitionAsync(
+            code, null, by, (versions, active, now) => RuleLifecycle.RollBack(versions, active, by, now), cancellation));
+    }
+
+    private static Results<Ok<StoredRule>, ProblemHttpResult> ToResponse(ChangeResult<StoredRule> result) => result switch
+    {
+        { Changed: { } rule } => TypedResults.Ok(rule),
+        { Refusal: { } rejection } => ApiErrors.Conflict(rejection),
+        _ => NotFound(),
+    };
+
+    private static ProblemHttpResult NotFound() => ApiErrors.NotFound("rule or version", "/v1/rules");
+}

@@ -1,0 +1,197 @@
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Rules.Checking;
+using Ecom.Rules.Evaluation;
+using Ecom.Rules.Syntax;
+
+namespace Ecom.Fraud.Rules;
+
+/// <summary>A rule condition, as text or as JSON.</summary>
+/// <example>{"when": "amount >= 100000 and card_country != billing_country"}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record ConditionRequest
+{
+    /// <summary>The condition as text. Provide either this or <see cref="Expression"/>.</summary>
+    public string? When { get; init; }
+
+    /// <summary>The condition as JSON. Provide either this or <see cref="When"/>.</summary>
+    public JsonElement? Expression { get; init; }
+}
+
+/// <summary>The result of compiling a condition.</summary>
+internal sealed record CompiledCondition(string When, CompiledRule? Rule, IReadOnlyList<Diagnostic> Diagnostics)
+{
+    /// <summary>Compiles the JSON form if it is provided, and otherwise the text form.</summary>
+    public static CompiledCondition Compile(string? when, JsonElement? expression = null)
+    {
+        CompiledRule? rule;
+        IReadOnlyList<Diagnostic> diagnostics;
+        if (expression is not { } json)
+        {
+            // Keep the text exactly as its author wrote it.
+            RuleSchema.GetLanguage(Measure.FindAll(when ?? "")).TryCompile(when ?? "", out rule, out diagnostics);
+            return new CompiledCondition(when ?? "", rule, diagnostics);
+        }
+
+        RuleSchema.GetLanguage(Measure.FindAll(json)).TryCompile(json, out rule, out diagnostics);
+        return new CompiledCondition(rule is null ? "" : ExpressionText.Write(rule.Expression), rule, diagnostics);
+    }
+}
+
+/// <summary>The result of validating a condition.</summary>
+internal sealed record ValidationResponse
+{
+    public required bool Valid { get; init; }
+
+    /// <summary>The errors and their positions.</summary>
+    public required IReadOnlyList<Diagnostic> Diagnostics { get; init; }
+
+    /// <summary>The condition as normalized text, or null if it is invalid.</summary>
+    public required string? When { get; init; }
+
+    /// <summary>The condition as JSON, or null if it is invalid.</summary>
+    public required JsonElement? Expression { get; init; }
+
+    /// <summary>The cost of evaluating the condition, or null if it is invalid.</summary>
+    public required RuleCost? Cost { get; init; }
+
+    /// <summary>The features that the condition uses.</summary>
+    public required IReadOnlyList<string> Features { get; init; }
+
+    /// <summary>The lists that the condition uses.</summary>
+    public required IReadOnlyList<string> Lists { get; init; }
+
+    public static ValidationResponse From(CompiledCondition condition) => new()
+    {
+        Valid = condition.Rule is not null,
+        Diagnostics = condition.Diagnostics,
+        When = condition.Rule is { } rule ? ExpressionText.Write(rule.Expression) : null,
+        Expression = condition.Rule is { } tree ? ExpressionJson.ToElement(tree.Expression) : null,
+        Cost = condition.Rule?.Cost,
+        Features = condition.Rule?.Features ?? [],
+        Lists = condition.Rule?.Lists ?? [],
+    };
+}
+
+/// <summary>The active rules.</summary>
+internal sealed record RulesResponse
+{
+    /// <summary>An identifier of the set of active rules.</summary>
+    public required string Version { get; init; }
+
+    /// <summary>The score, from 0 to 1, from which a payment is held for review.</summary>
+    public required double ReviewAt { get; init; }
+
+    /// <summary>The rule weight, from 0 to 1, from which a payment is blocked.</summary>
+    public required double BlockAt { get; init; }
+
+    /// <summary>The rules: allow rules first, then the strongest first.</summary>
+    public required IReadOnlyList<NamedRule> Rules { get; init; }
+
+    /// <summary>The shadow rules, as code@version. They are evaluated but do not affect decisions.</summary>
+    public required IReadOnlyList<string> Shadow { get; init; }
+
+    /// <summary>The features that rules can use.</summary>
+    public required IReadOnlyList<FeatureResponse> Features { get; init; }
+}
+
+/// <summary>A feature that rules can use.</summary>
+internal sealed record FeatureResponse
+{
+    public required string Name { get; init; }
+
+    public required RuleType Type { get; init; }
+
+    /// <summary>The unit of a numeric feature. Null for a text feature.</summary>
+    public required string? Unit { get; init; }
+
+    /// <summary>A one-sentence description of the feature.</summary>
+    public required string Description { get; init; }
+
+    public static FeatureResponse From(FeatureSlot feature, string currency)
+    {
+        var (unit, text) = FeatureDescriptions.Describe(feature.Name, currency);
+        return new FeatureResponse { Name = feature.Name, Type = feature.Type, Unit = unit, Description = text };
+    }
+}
+
+/// <summary>A rule version and its results in shadow mode.</summary>
+internal sealed record RuleVersionResponse
+{
+    public required StoredRule Rule { get; init; }
+
+    /// <summary>The condition as JSON, or null if it uses features that no longer exist.</summary>
+    public required JsonElement? Expression { get; init; }
+
+    /// <summary>The results since the version entered shadow mode, or null if it never did.</summary>
+    public required ShadowCounts? Shadow { get; init; }
+}
+
+/// <summary>A request to create a draft version of a rule.</summary>
+/// <example>
+/// {"code": "large_foreign_card", "when": "amount >= 100000 and card_country != billing_country", "weight": 0.4,
+///  "action": "Review", "text": "A large payment with a foreign card."}
+/// </example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record DraftRequest
+{
+    /// <summary>The condition as text. Provide either this or <see cref="Expression"/>.</summary>
+    public string? When { get; init; }
+
+    /// <summary>The condition as JSON. Provide either this or <see cref="When"/>.</summary>
+    public JsonElement? Expression { get; init; }
+
+    /// <summary>The code of the rule. A new code creates a new rule.</summary>
+    [Required]
+    public string? Code { get; init; }
+
+    /// <summary>The rule's contribution to the risk score, from 0 to 1.</summary>
+    public double Weight { get; init; }
+
+    /// <summary>An additional action when the rule matches. By default there is none and the score decides.</summary>
+    public RuleAction Action { get; init; }
+
+    /// <summary>A one-sentence explanation for analysts.</summary>
+    [Required]
+    public string? Text { get; init; }
+
+    /// <summary>The reason for creating this version.</summary>
+    public string? Note { get; init; }
+}
+
+/// <summary>A request to explain a condition for a stored payment or for given feature values.</summary>
+/// <example>{"when": "amount >= 100000", "features": {"amount": 125000}}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record ExplainRequest
+{
+    /// <summary>The condition as text. Provide either this or <see cref="Expression"/>.</summary>
+    public string? When { get; init; }
+
+    /// <summary>The condition as JSON. Provide either this or <see cref="When"/>.</summary>
+    public JsonElement? Expression { get; init; }
+
+    /// <summary>The code of a stored rule to explain instead of a condition. Requires <see cref="Version"/>.</summary>
+    public string? Code { get; init; }
+
+    /// <summary>The version of the stored rule.</summary>
+    public int? Version { get; init; }
+
+    /// <summary>The id of a payment that has a decision.</summary>
+    public string? PaymentId { get; init; }
+
+    /// <summary>Numeric features by name, used instead of a payment.</summary>
+    public IReadOnlyDictionary<string, double?>? Features { get; init; }
+
+    /// <summary>Text features by name, used instead of a payment.</summary>
+    public IReadOnlyDictionary<string, string>? Texts { get; init; }
+
+    /// <summary>The feature values provided in the request.</summary>
+    public PaymentFacts GivenFacts => new()
+    {
+        Vector = Features ?? new Dictionary<string, double?>(),
+        Texts = Texts ?? new Dictionary<string, string>(),
+    };
+}

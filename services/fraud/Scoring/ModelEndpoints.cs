@@ -1,0 +1,184 @@
+using System.ComponentModel.DataAnnotations;
+using System.Security.Claims;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Fraud.Scoring;
+
+/// <summary>
+/// The endpoints for viewing the served models and their quality, and for suspending and resuming them.
+/// </summary>
+internal static class ModelEndpoints
+{
+    private const int MaxReasonLength = 2_000;
+    private const int MaxChanges = 50;
+
+    public static void MapModels(this IEndpointRouteBuilder app)
+    {
+        var group = app.MapGroup("/v1/models").RequireScope(Scopes.Fraud);
+        group.MapGet("", GetModels)
+            .WithName(nameof(GetModels))
+            .WithSummary("Champion and challenger, costs, drift, quality by labels, and changes.");
+        group.MapPost("/suspend", SuspendModel)
+            .WithName(nameof(SuspendModel))
+            .ProducesErrors(409)
+            .WithSummary("Suspends the model: rules decide alone, on every replica within two seconds.");
+        group.MapPost("/resume", ResumeModel)
+            .WithName(nameof(ResumeModel))
+            .ProducesErrors(409)
+            .WithSummary("Puts a suspended model back into service.");
+    }
+
+    private static async Task<Ok<ModelsResponse>> GetModels(
+        ModelStore models,
+        PolicyStore policies,
+        ChallengeStore challenges,
+        QualityStore quality,
+        CurrentModels current,
+        CancellationToken cancellation)
+    {
+        var roles = await models.ReadRolesAsync(cancellation);
+        var policy = await policies.ReadCurrentAsync(cancellation);
+        var challenger = roles.FirstOrDefault(role => role.Role == "challenger");
+        return TypedResults.Ok(new ModelsResponse
+        {
+            Champion = await DescribeAsync(roles.FirstOrDefault(role => role.Role == "champion")),
+            Challenger = await DescribeAsync(challenger),
+            Challenge = challenger is null ? null : await challenges.CountAsync(challenger, cancellation),
+            Serving = current.Now.Fallback is null ? current.Now.Champion?.Version : null,
+            Fallback = current.Now.Fallback,
+            Policy = policy.Version,
+            Costs = policy,
+            Outcomes = await quality.ListAsync(MaxChanges, cancellation),
+            Changes = await models.ListChangesAsync(MaxChanges, cancellation),
+        });
+
+        async Task<ModelResponse?> DescribeAsync(ModelRole? role) => role is null
+            ? null
+            : ModelResponse.From(role, await current.FindAsync(role.Version, cancellation));
+    }
+
+    private static Task<Results<NoContent, ValidationProblem, ProblemHttpResult>> SuspendModel(
+        SuspensionRequest request, ModelStore models, ClaimsPrincipal user, CancellationToken cancellation) =>
+        ChangeAsync(request, () => models.SuspendAsync(
+            request.Version, request.Reason!, ApiErrors.GetCallerName(user), cancellation));
+
+    private static Task<Results<NoContent, ValidationProblem, ProblemHttpResult>> ResumeModel(
+        SuspensionRequest request, ModelStore models, ClaimsPrincipal user, CancellationToken cancellation) =>
+        ChangeAsync(request, () => models.ResumeAsync(
+            request.Version, request.Reason!, ApiErrors.GetCallerName(user), cancellation));
+
+    private static async Task<Results<NoContent, ValidationProblem, ProblemHttpResult>> ChangeAsync(
+        SuspensionRequest request, Func<Task<bool>> change) =>
+        string.IsNullOrWhiteSpace(request.Reason) || request.Reason.Length > MaxReasonLength
+            ? ApiErrors.Field("reason", $"Required: a reason of at most {MaxReasonLength} characters.")
+            : await change()
+                ? TypedResults.NoContent()
+                : ApiErrors.Conflict(
+                    $"Version {request.Version} is not champion, or already in that state: see GET /v1/models.");
+}
+
+/// <summary>A request to suspend or resume a model version.</summary>
+/// <example>{"version": 3, "reason": "Too many reviews since the sale began."}</example>
+internal sealed record SuspensionRequest
+{
+    /// <summary>The version of the champion model.</summary>
+    public required int Version { get; init; }
+
+    /// <summary>The reason, which is stored in the audit log. At most 2,000 characters.</summary>
+    [Required]
+    public string? Reason { get; init; }
+}
+
+/// <summary>The served models and their quality.</summary>
+internal sealed record ModelsResponse
+{
+    public required ModelResponse? Champion { get; init; }
+
+    public required ModelResponse? Challenger { get; init; }
+
+    /// <summary>
+    /// The decisions that the challenger would have made since it was assigned. Null if there is no challenger.
+    /// </summary>
+    public required ChallengeCounts? Challenge { get; init; }
+
+    /// <summary>
+    /// The model version in use on the responding replica, or null if that replica uses only rules. A new champion is
+    /// loaded within two seconds.
+    /// </summary>
+    public required int? Serving { get; init; }
+
+    /// <summary>
+    /// The reason why only rules are used although there is a champion. Null if there is no fallback.
+    /// </summary>
+    public required string? Fallback { get; init; }
+
+    /// <summary>The version of the current cost policy.</summary>
+    public required string Policy { get; init; }
+
+    /// <summary>The cost policy, including the minimum gain that keeps reviews within the team's budget.</summary>
+    public required CostPolicy Costs { get; init; }
+
+    /// <summary>The model's quality measured against labels, newest week first.</summary>
+    public required IReadOnlyList<ModelOutcomes> Outcomes { get; init; }
+
+    /// <summary>The audit log of model changes, newest first.</summary>
+    public required IReadOnlyList<ModelChange> Changes { get; init; }
+}
+
+/// <summary>A model version that is the champion or the challenger.</summary>
+internal sealed record ModelResponse
+{
+    /// <summary>The version of the model.</summary>
+    public required int Version { get; init; }
+
+    /// <summary>The name of the training algorithm.</summary>
+    public required string Trainer { get; init; }
+
+    /// <summary>The time at which it took this role.</summary>
+    public required DateTimeOffset Since { get; init; }
+
+    /// <summary>The time of the first payment in the training data, or null if the model cannot be loaded.</summary>
+    public required DateTimeOffset? LearntFrom { get; init; }
+
+    /// <summary>The time of the last payment in its training data.</summary>
+    public required DateTimeOffset? LearntTo { get; init; }
+
+    /// <summary>The number of payments in its training data.</summary>
+    public required long? Payments { get; init; }
+
+    /// <summary>The number of frauds in its training data.</summary>
+    public required long? Frauds { get; init; }
+
+    public required DateTimeOffset? SuspendedAt { get; init; }
+
+    public required string? SuspendedBecause { get; init; }
+
+    public required string? SuspendedBy { get; init; }
+
+    /// <summary>
+    /// The time at which an analyst resumed the model, after which it is not suspended automatically. Null if none did.
+    /// </summary>
+    public required DateTimeOffset? TrustedAt { get; init; }
+
+    /// <summary>How recent payments differ from the training data. Null until the first check.</summary>
+    public required ModelDrift? Drift { get; init; }
+
+    public static ModelResponse From(ModelRole role, ServedModel? served) => new()
+    {
+        Version = role.Version,
+        Trainer = role.Trainer,
+        Since = role.Since,
+        LearntFrom = served?.Model.TrainedOn.From,
+        LearntTo = served?.Model.TrainedOn.To,
+        Payments = served?.Model.TrainedOn.Rows,
+        Frauds = served?.Model.TrainedOn.Frauds,
+        SuspendedAt = role.SuspendedAt,
+        SuspendedBecause = role.SuspendedBecause,
+        SuspendedBy = role.SuspendedBy,
+        TrustedAt = role.TrustedAt,
+        Drift = role.ReadDrift(),
+    };
+}

@@ -1,0 +1,158 @@
+using System.Text.Json;
+using Ecom.Contracts.Models;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Labels;
+using Ecom.Fraud.Payments;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
+using Microsoft.Extensions.Options;
+using Npgsql;
+
+namespace Ecom.Fraud.Scoring;
+
+/// <summary>
+/// Measures the champion's and challenger's scores against matured labels, and publishes the results.
+/// </summary>
+/// <remarks>
+/// Each day it measures the latest week whose labels have matured. Unpaid payments have no label unless an analyst
+/// added one, so both models are evaluated on payments that were allowed or reviewed.
+/// </remarks>
+internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOptions<FraudOptions> options)
+{
+    private static readonly TimeSpan _window = TimeSpan.FromDays(7);
+
+    /// <summary>Measures the latest window whose labels have matured, unless it was measured already.</summary>
+    /// <returns>The number of versions measured.</returns>
+    public async Task<int> MeasureAsync(DateTimeOffset now, CancellationToken cancellation)
+    {
+        var due = now - options.Value.LabelMaturity - TimeSpan.FromDays(1);
+        var to = new DateTimeOffset(due.UtcTicks - (due.UtcTicks % TimeSpan.TicksPerDay), TimeSpan.Zero);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        if (await connection.ExecuteScalarAsync<bool>(
+            "select coalesce((select max(to_at) from model_outcomes) >= @to, not exists (select from models))",
+            new { to = to.UtcDateTime },
+            cancellation))
+        {
+            return 0;
+        }
+
+        var labelled = await ReadAsync(connection, to - _window, to, cancellation);
+        var measured = ScoreQuality.Compute(labelled, to - _window, to);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        foreach (var outcomes in measured)
+        {
+            await SaveAsync(connection, outcomes, cancellation);
+        }
+
+        await transaction.CommitAsync(cancellation);
+        return measured.Length;
+    }
+
+    /// <summary>Returns the measurements, newest first.</summary>
+    public async Task<IReadOnlyList<ModelOutcomes>> ListAsync(int limit, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select version, from_at as from, to_at as to, metrics::text as metrics, sample
+            from model_outcomes
+            order by to_at desc, version desc
+            limit @limit
+            """;
+
+        var rows = await database.QueryAsync<OutcomeRow>(Sql, new { limit }, cancellation);
+        return [.. rows.Select(row => row.ToOutcomes())];
+    }
+
+    private async Task<List<LabelledScoreRow>> ReadAsync(
+        NpgsqlConnection connection, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select model_version, model_score, challenger_version, challenger_score, label.fraud
+            from decisions
+            join lateral (
+                select fraud, source from labels
+                where labels.payment_id = decisions.payment_id
+                order by {LabelStore.Newest}
+                limit 1) label on true
+            where attempted_at >= @from and attempted_at < @to and not backfill
+                and (model_version is not null or challenger_version is not null)
+                and not ({DecisionRow.NeverPaid} and label.source = 'maturity')
+            order by attempted_at desc
+            limit @limit
+            """;
+
+        return await connection.QueryAsync<LabelledScoreRow>(
+            Sql,
+            new { from = from.UtcDateTime, to = to.UtcDateTime, limit = options.Value.Model.MaxEvaluatedPayments },
+            cancellation);
+    }
+
+    private async Task SaveAsync(
+        NpgsqlConnection connection, ModelOutcomesMeasured outcomes, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into model_outcomes (version, from_at, to_at, metrics, sample)
+            values (@Version, @From, @To, @metrics::jsonb, @SampleSize)
+            on conflict do nothing
+            """;
+
+        var inserted = await connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                outcomes.Version,
+                From = outcomes.From.UtcDateTime,
+                To = outcomes.To.UtcDateTime,
+                metrics = JsonSerializer.Serialize(outcomes.Metrics),
+                outcomes.SampleSize,
+            },
+            cancellation);
+        if (inserted == 0)
+        {
+            return;
+        }
+
+        await outbox.AddAsync(
+            connection,
+            [new OutboxMessage(PaymentIds.Outcomes(outcomes.Version, outcomes.To), outcomes)],
+            cancellation);
+    }
+
+    private sealed record OutcomeRow
+    {
+        public required int Version { get; init; }
+
+        public required DateTimeOffset From { get; init; }
+
+        public required DateTimeOffset To { get; init; }
+
+        public required string Metrics { get; init; }
+
+        public required int Sample { get; init; }
+
+        public ModelOutcomes ToOutcomes() => new()
+        {
+            Version = Version,
+            From = From,
+            To = To,
+            Metrics = JsonSerializer.Deserialize<Dictionary<string, double>>(Metrics)!,
+            Payments = Sample,
+        };
+    }
+}
+
+/// <summary>The quality of a model version's scores over one week of payments.</summary>
+internal sealed record ModelOutcomes
+{
+    /// <summary>The version of the model.</summary>
+    public required int Version { get; init; }
+
+    public required DateTimeOffset From { get; init; }
+
+    public required DateTimeOffset To { get; init; }
+
+    /// <summary>The quality metrics by name.</summary>
+    public required IReadOnlyDictionary<string, double> Metrics { get; init; }
+
+    /// <summary>The number of labelled payments that the metrics are based on.</summary>
+    public required int Payments { get; init; }
+}

@@ -1,0 +1,303 @@
+using System.Diagnostics;
+using Ecom.Contracts.Fraud;
+using Ecom.Contracts.Payments;
+using Ecom.Fraud.Alerts;
+using Ecom.Fraud.Cases;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Payments;
+using Ecom.Fraud.Rings;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
+using Microsoft.Extensions.Options;
+using Npgsql;
+
+namespace Ecom.Fraud.Screening;
+
+/// <summary>
+/// Publishes a decision and raises an alert for it, or adds it to an open alert, in the transaction that stores it.
+/// </summary>
+/// <remarks>
+/// Payments with the same entity and reason are serialized here across replicas, so the second of two concurrent
+/// payments finds the first one's alert.
+/// </remarks>
+internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
+{
+    // Adds one payment to an open alert.
+    private const string JoinOpen = $"""
+        update alerts
+        set severity = @severity, decision = @hardest, score = @score, occurrences = @occurrences,
+            base_amount = @amount, version = version + 1, last_at = greatest(@LastAt, @at),
+            reason_codes = array(select distinct unnest(@codes)), dedup_base = @DedupBase,
+            ring_id = coalesce(@ringId, ring_id), ring_customers = coalesce(@ringCustomers, ring_customers)
+        where alert_id = @AlertId
+        returning {AlertRow.Columns}
+        """;
+
+    private readonly AlertOptions _options = options.Value.Alerts;
+    private readonly RingOptions _rings = options.Value.Rings;
+
+    /// <summary>Returns the message that publishes a decision.</summary>
+    /// <param name="decision">The decision.</param>
+    /// <param name="traceParent">The trace in which to publish it, or null for no trace.</param>
+    public static OutboxMessage Scored(Decision decision, string? traceParent) =>
+        new(PaymentIds.Scored(decision.PaymentId), ToScored(decision), traceParent);
+
+    /// <summary>Publishes a review or block decision in the current trace, and raises or joins an alert.</summary>
+    /// <param name="connection">The connection with the transaction that stores the decision.</param>
+    /// <param name="payment">The payment.</param>
+    /// <param name="decision">The decision on the payment.</param>
+    /// <param name="ring">The payment's changes to the rings, or null if it has no links.</param>
+    /// <param name="cancellation">Cancels the write.</param>
+    /// <returns>The id of the alert that contains the payment.</returns>
+    public async Task<Guid> RaiseAsync(
+        NpgsqlConnection connection,
+        PaymentAttempted payment,
+        Decision decision,
+        RingPlan? ring,
+        CancellationToken cancellation)
+    {
+        var campaign = Campaign.Find(ring, _rings);
+        var suspicion = new FlaggedPayment
+        {
+            Payment = payment,
+            Decision = decision,
+            Campaign = campaign,
+            DedupBase = campaign is { RingId: var id }
+                ? AlertKey.ForRing(id)
+                : await FindSurgeKeyAsync(connection, payment, decision, cancellation)
+                    ?? AlertKey.GetBase(payment, decision.Reasons, _options.Entities),
+            Ring = ring,
+            TraceParent = Activity.Current is { Recorded: true } current ? current.Id : null,
+        };
+        var scored = Scored(decision, suspicion.TraceParent);
+        await connection.ExecuteAsync(
+            "select pg_advisory_xact_lock(@key)",
+            new { key = LockStore.GetKey($"alert:{suspicion.DedupBase}") },
+            cancellation);
+        var open = await FindOpenAsync(connection, suspicion, cancellation);
+        if (open is null)
+        {
+            return await RaiseNewAsync(connection, suspicion, scored, cancellation);
+        }
+
+        var alertId = open.Open.AlertId;
+        var notification = await JoinAsync(connection, open.Open, suspicion, cancellation);
+        await AddPaymentAsync(connection, alertId, payment, cancellation);
+        await EventLogStore.AddAsync(
+            connection, [notification.Event, .. open.Merged.Select(one => one.Event), .. open.Cases], cancellation);
+        await outbox.AddAsync(
+            connection, [scored, notification.Message, .. open.Merged.Select(one => one.Message)], cancellation);
+        return alertId;
+    }
+
+    /// <summary>
+    /// Moves the alerts of merged rings to the surviving ring. No case may be locked after this call.
+    /// </summary>
+    public static Task MoveRingAlertsAsync(
+        NpgsqlConnection connection, RingPlan? ring, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update alerts
+            set ring_id = @ringId, dedup_base = case when dedup_base like 'ring:%' then @key else dedup_base end
+            where alert_id in (
+                select alert_id from alerts where ring_id = any(@absorbed) order by position for update)
+            """;
+
+        return ring is { RingId: { } ringId, Absorbed: { Count: > 0 } absorbed }
+            ? connection.ExecuteAsync(
+                Sql, new { ringId, key = AlertKey.ForRing(ringId), absorbed = absorbed.ToArray() }, cancellation)
+            : Task.CompletedTask;
+    }
+
+    private static PaymentScored ToScored(Decision decision) => new()
+    {
+        PaymentId = decision.PaymentId,
+        Decision = decision.Action,
+        Score = decision.Score,
+        Reasons = ShownReasons.Select(decision.Reasons),
+        DecidedBy = decision.DecidedBy,
+        ScoredAt = decision.DecidedAt,
+        ModelVersion = decision.Prediction?.Version,
+        Fallback = decision.Fallback,
+    };
+
+    // Without a shared key, an attack from many unrelated accounts would raise one alert per payment.
+    private async Task<string?> FindSurgeKeyAsync(
+        NpgsqlConnection connection, PaymentAttempted payment, Decision decision, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select count(*) >= @SurgeAlerts
+            from (
+                select reason_codes, window_start from alerts
+                where state = 'open' order by position desc limit 10 * @SurgeAlerts) newest
+            where reason_codes[1] = @code and window_start > @from and window_start < @to
+            """;
+
+        var (at, window) = (payment.AttemptedAt.UtcDateTime, _options.DedupWindow);
+        return ShownReasons.Select(decision.Reasons) is [{ Code: var code }, ..]
+            && code.StartsWith(ModelReasons.Prefix, StringComparison.Ordinal)
+            && await connection.ExecuteScalarAsync<bool>(
+                Sql, new { _options.SurgeAlerts, code, from = at - window, to = at + window }, cancellation)
+                ? AlertKey.ForSurge(code)
+                : null;
+    }
+
+    private async Task<MergedAlerts?> FindOpenAsync(
+        NpgsqlConnection connection, FlaggedPayment suspicion, CancellationToken cancellation)
+    {
+        if (suspicion.Campaign is not null)
+        {
+            return await CampaignAlertWriter.MergeAsync(connection, suspicion, _rings.CampaignWindow, cancellation);
+        }
+
+        var at = suspicion.Payment.AttemptedAt;
+        return await FindOpenAsync(connection, suspicion.DedupBase, at, cancellation) is { } open
+            ? new MergedAlerts(open, [], [])
+            : null;
+    }
+
+    // If several match, use the one whose window starts closest, because a payment may arrive late.
+    private async Task<AlertRow?> FindOpenAsync(
+        NpgsqlConnection connection, string dedupBase, DateTimeOffset at, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select {AlertRow.Columns} from alerts
+            where dedup_base = @dedupBase and state = 'open' and window_start > @from and window_start < @to
+            order by abs(extract(epoch from window_start - @at))
+            limit 1
+            for update
+            """;
+
+        var window = AlertKey.IsSharedEntity(dedupBase) ? _rings.CampaignWindow : _options.DedupWindow;
+        return await connection.QuerySingleOrDefaultAsync<AlertRow>(
+            Sql,
+            new
+            {
+                dedupBase,
+                at = at.UtcDateTime,
+                from = (at - window).UtcDateTime,
+                to = (at + window).UtcDateTime,
+            },
+            cancellation);
+    }
+
+    private async Task<Guid> RaiseNewAsync(
+        NpgsqlConnection connection, FlaggedPayment suspicion, OutboxMessage scored, CancellationToken cancellation)
+    {
+        var alert = suspicion.ToAlert(_options);
+        var joined = await CaseWriter.JoinAsync(connection, alert.AlertId, suspicion, cancellation);
+        await LockEventsAsync(connection, suspicion, cancellation);
+        var (caseId, caseEvent) = joined
+            ?? await CaseWriter.OpenAsync(connection, alert.AlertId, suspicion, cancellation);
+        alert = alert with { CaseId = caseId };
+        var notification = AlertNotification.From(alert, suspicion.TraceParent);
+        await InsertAsync(connection, alert, suspicion.DedupBase, notification.Event.Body, cancellation);
+        await AddPaymentAsync(connection, alert.AlertId, suspicion.Payment, cancellation);
+        await EventLogStore.AddAsync(connection, [notification.Event, caseEvent], cancellation);
+        await outbox.AddAsync(connection, [scored, notification.Message], cancellation);
+        return alert.AlertId;
+    }
+
+    private async Task<AlertNotification> JoinAsync(
+        NpgsqlConnection connection, AlertRow open, FlaggedPayment suspicion, CancellationToken cancellation)
+    {
+        var (payment, decision) = (suspicion.Payment, suspicion.Decision);
+        var known = Enum.Parse<FraudDecision>(open.Decision);
+        var strictest = decision.Action > known ? decision.Action : known;
+        var score = Math.Max(open.Score, decision.Score);
+        var (occurrences, amount) = (open.Occurrences + 1, open.BaseAmount + payment.Amount.BaseAmount);
+        var level = Severity.Compute(strictest, score, occurrences, amount, open.BaseCurrency, _options);
+        var isEscalated = level > open.Urgency;
+        var now = await connection.QuerySingleAsync<AlertRow>(
+            JoinOpen,
+            new
+            {
+                open.AlertId,
+                severity = (short)(isEscalated ? level : open.Urgency),
+                hardest = strictest.ToString(),
+                score,
+                occurrences,
+                amount,
+                LastAt = open.LastAt.UtcDateTime,
+                at = payment.AttemptedAt.UtcDateTime,
+                codes = ShownReasons.Select(decision.Reasons).Select(one => one.Code).Concat(open.ReasonCodes).ToArray(),
+                suspicion.DedupBase,
+                ringId = suspicion.Campaign?.RingId,
+                ringCustomers = suspicion.Campaign?.Customers.Count,
+            },
+            cancellation);
+        await LockEventsAsync(connection, suspicion, cancellation);
+        var change = isEscalated ? AlertChange.Escalated : AlertChange.Occurred;
+        return AlertNotification.From(now.ToUpdate(change, decision.DecidedAt) with
+        {
+            PaymentId = decision.PaymentId,
+            Reasons = ShownReasons.Select(decision.Reasons),
+        });
+    }
+
+    private static async Task LockEventsAsync(
+        NpgsqlConnection connection, FlaggedPayment suspicion, CancellationToken cancellation)
+    {
+        await MoveRingAlertsAsync(connection, suspicion.Ring, cancellation);
+
+        await EventLogStore.LockAsync(connection, cancellation);
+    }
+
+    private static Task InsertAsync(
+        NpgsqlConnection connection,
+        FraudAlertRaised alert,
+        string dedupBase,
+        string body,
+        CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into alerts (
+                alert_id, payment_id, body, raised_at, dedup_base, window_start, last_at, severity, decision, score,
+                base_amount, base_currency, reason_codes, customer_id, device_id, card_hash, case_id,
+                ring_id, ring_customers)
+            values (
+                @AlertId, @PaymentId, @body, @RaisedAt, @dedupBase, @OccurredAt, @OccurredAt, @Severity, @Decision,
+                @Score, @BaseAmount, @BaseCurrency, @Codes, @CustomerId, @DeviceId, @CardHash,
+                @CaseId, @RingId, @RingCustomers)
+            """;
+
+        return connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                alert.AlertId,
+                alert.PaymentId,
+                body,
+                RaisedAt = alert.RaisedAt.UtcDateTime,
+                dedupBase,
+                OccurredAt = alert.OccurredAt!.Value.UtcDateTime,
+                Severity = (short)alert.Severity!.Value,
+                Decision = alert.Decision.ToString(),
+                alert.Score,
+                alert.AmountAtRisk!.BaseAmount,
+                alert.AmountAtRisk.BaseCurrency,
+                Codes = alert.Reasons.Select(reason => reason.Code).ToArray(),
+                alert.CustomerId,
+                alert.Entities!.DeviceId,
+                alert.Entities.CardHash,
+                alert.CaseId,
+                alert.RingId,
+                alert.RingCustomers,
+            },
+            cancellation);
+    }
+
+    private static Task AddPaymentAsync(
+        NpgsqlConnection connection, Guid alertId, PaymentAttempted payment, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into alert_payments (payment_id, alert_id, base_amount, occurred_at)
+            values (@PaymentId, @alertId, @BaseAmount, @at)
+            """;
+
+        return connection.ExecuteAsync(
+            Sql,
+            new { payment.PaymentId, alertId, payment.Amount.BaseAmount, at = payment.AttemptedAt.UtcDateTime },
+            cancellation);
+    }
+}

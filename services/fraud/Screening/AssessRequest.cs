@@ -1,0 +1,329 @@
+using System.ComponentModel.DataAnnotations;
+using Ecom.Contracts;
+using Ecom.Contracts.Payments;
+using Ecom.Fraud.Lists;
+using Ecom.Shops.Cleaning;
+using Ecom.Shops.Privacy;
+using Ecom.Shops.Tables;
+
+namespace Ecom.Fraud.Screening;
+
+/// <summary>
+/// A payment to assess. Send the card, addresses and e-mail either in clear text, which is hashed immediately, or as
+/// the ingestion service's hashes.
+/// </summary>
+/// <remarks>Strings are normalized in the same way as in ingestion. Blank strings are treated as absent.</remarks>
+/// <example>
+/// {"paymentId": "pay-1001", "orderId": "order-1001", "customerId": "ann", "amount": 2598, "currency": "GBP",
+///  "cardFingerprint": "fp-8c1d", "email": "ann@example.com", "ip": "203.0.113.7", "deviceId": "device-1",
+///  "goods": [{"productId": "mug", "quantity": 2, "unitPrice": 1299}]}
+/// </example>
+internal sealed record AssessRequest
+{
+    // The same limit as in ingestion. A larger amount is assumed to be an error.
+    private const long MaxAmount = 10_000_000_000_000;
+
+    /// <summary>Required. The shop's payment id, 1–100 characters. Repeating an id returns the same decision.</summary>
+    [Required]
+    public string? PaymentId { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The shop's id of the order that is being paid.</summary>
+    public string? OrderId { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The customer's id, as sent in the <c>userId</c> of events.</summary>
+    public string? CustomerId { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The browser's id, as sent in the <c>anonymousId</c> of events.</summary>
+    public string? AnonymousId { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>
+    /// Required. The amount in minor units of <see cref="Currency"/> (such as cents), greater than 0.
+    /// </summary>
+    [Required]
+    public long? Amount { get; init; }
+
+    /// <summary>Required. The ISO 4217 currency code.</summary>
+    [Required]
+    public string? Currency { get; init => field = CleanText.Clean(value)?.ToUpperInvariant(); }
+
+    /// <summary>
+    /// The amount in minor units of the shop's base currency. Required if <see cref="Currency"/> is a different
+    /// currency.
+    /// </summary>
+    public long? BaseAmount { get; init; }
+
+    /// <summary>The card's keyed hash, as 32 hexadecimal digits, in place of its number or fingerprint.</summary>
+    public string? CardHash { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The card number. It is hashed immediately.</summary>
+    public string? CardNumber { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The payment processor's identifier for the card, if the card number is not available.</summary>
+    public string? CardFingerprint { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The card network, such as visa.</summary>
+    public string? CardScheme { get; init => field = CleanText.Clean(value)?.ToLowerInvariant(); }
+
+    /// <summary>The ISO 3166 code of the country that issued the card.</summary>
+    public string? CardCountry { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The customer's IPv4 or IPv6 address. Only its hash is stored.</summary>
+    public string? Ip { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The address's keyed hash, as 32 hexadecimal digits, in place of <see cref="Ip"/>.</summary>
+    public string? IpHash { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The network's keyed hash, as 32 hexadecimal digits, in place of <see cref="Ip"/>.</summary>
+    public string? IpNetworkHash { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The ISO 3166 code of the country of the IP address.</summary>
+    public string? IpCountry { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>A stable id of the customer's device.</summary>
+    public string? DeviceId { get; init => field = CleanText.Clean(value); }
+
+    public string? SessionId { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The e-mail address, at most 500 characters.</summary>
+    public string? Email { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The e-mail address's keyed hash, as 32 hexadecimal digits, in place of <see cref="Email"/>.</summary>
+    public string? EmailHash { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>
+    /// The e-mail domain, such as example.com. Send it with <c>emailHash</c>; otherwise models treat the payment as
+    /// having no e-mail address.
+    /// </summary>
+    public string? EmailDomain { get; init => field = CleanText.Clean(value)?.ToLowerInvariant(); }
+
+    /// <summary>The ISO 3166 code of the billing country.</summary>
+    public string? BillingCountry { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The ISO 3166 code of the shipping country.</summary>
+    public string? ShippingCountry { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>
+    /// The billing address as one string of at most 500 characters. Only letters and digits are compared.
+    /// </summary>
+    public string? BillingAddress { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The billing address's keyed hash, as 32 hexadecimal digits, in place of its text.</summary>
+    public string? BillingAddressHash { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>
+    /// The billing address as one string of at most 500 characters. Only letters and digits are compared.
+    /// </summary>
+    public string? ShippingAddress { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The shipping address's keyed hash, as 32 hexadecimal digits, in place of its text.</summary>
+    public string? ShippingAddressHash { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The id of the merchant or card terminal.</summary>
+    public string? TerminalId { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The first six to eight digits of the card number, if <see cref="CardNumber"/> is not sent.</summary>
+    public string? CardBin { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The funding type of the card: credit, debit or prepaid.</summary>
+    public string? CardFunding { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>
+    /// The result of the billing address check (AVS): match, partial, mismatch, unchecked, or the letter code.
+    /// </summary>
+    public string? AvsResult { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The result of the security code check (CVC): match, mismatch, unchecked, or the letter code.</summary>
+    public string? CvcResult { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The 3-D Secure result: authenticated, attempted, failed, unavailable, or the letter code.</summary>
+    public string? ThreeDsResult { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The products being paid for, at most 500.</summary>
+    public IReadOnlyList<AssessedProduct>? Goods { get; init; }
+
+    /// <summary>Whether the payment processor accepted the payment. Null if it has not been submitted yet.</summary>
+    public bool? Succeeded { get; init; }
+
+    /// <summary>The time of the attempt, at most five minutes in the future. The default is the current time.</summary>
+    public DateTimeOffset? AttemptedAt { get; init; }
+
+    /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
+    public Dictionary<string, string[]> Validate(string baseCurrency, PersonalData personal, DateTimeOffset now)
+    {
+        var problems = new Dictionary<string, string[]>();
+        Check("paymentId", PaymentId is not null, "Required.");
+        CheckLengths(problems);
+        CheckCardAndGoods(problems);
+        Check("amount", Amount is > 0 and <= MaxAmount, "Required: minor units of the currency, above 0.");
+        Check(
+            "currency",
+            Currency is not null && Currencies.MinorDigits(Currency) is not null,
+            "Required: an ISO 4217 code in use.");
+        Check("baseAmount", BaseAmount is null or (> 0 and <= MaxAmount), "Must be above 0.");
+        Check(
+            "baseAmount",
+            BaseAmount is not null || Currency == baseCurrency,
+            $"Required unless the currency is {baseCurrency}: this service has no exchange rates.");
+        CheckCountriesAndHashes(problems);
+        Check(
+            "cardNumber",
+            CardNumber is null || personal.CardNumber(CardNumber) is not null,
+            "Not a card number: it must have 12 to 19 digits.");
+        Check("ip", Ip is null || personal.Ip(Ip) is not null, "Not an IP address.");
+        Check("email", Email is null || personal.Email(Email) is not null, "Not an e-mail address.");
+        Check(
+            "attemptedAt",
+            AttemptedAt is not { } at || (at <= now.AddMinutes(5) && at.Year >= 1990),
+            "Must be after 1990 and not in the future.");
+        return problems;
+
+        void Check(string field, bool isValid, string problem)
+        {
+            if (!isValid)
+            {
+                problems.TryAdd(field, [problem]);
+            }
+        }
+    }
+
+    /// <summary>Converts the request to the equivalent bus message. Call <see cref="Validate"/> first.</summary>
+    public PaymentAttempted ToPayment(string baseCurrency, PersonalData personal, DateTimeOffset now)
+    {
+        var ip = personal.Ip(Ip);
+        var email = personal.Email(Email);
+        var named = personal.CardNumber(CardNumber) ?? personal.Card(CardFingerprint);
+        var card = CardHash ?? named?.Hash;
+        var amount = new Money
+        {
+            Amount = Amount!.Value,
+            Currency = Currency!,
+            BaseAmount = BaseAmount ?? Amount.Value,
+            BaseCurrency = baseCurrency,
+        };
+        return new PaymentAttempted
+        {
+            EventId = Guid.Empty,
+            PaymentId = PaymentId!,
+            OrderId = OrderId,
+            CustomerId = CustomerId,
+            AnonymousId = AnonymousId,
+            Amount = amount,
+            CardHash = card,
+            CardScheme = CardScheme ?? named?.Derived,
+            CardCountry = Countries.Code(CardCountry),
+            EmailDomain = email?.Derived ?? EmailDomain,
+            EmailHash = EmailHash ?? email?.Hash,
+            BillingCountry = Countries.Code(BillingCountry),
+            ShippingCountry = Countries.Code(ShippingCountry),
+            BillingAddressHash = BillingAddressHash ?? personal.Address(BillingAddress)?.Hash,
+            ShippingAddressHash = ShippingAddressHash ?? personal.Address(ShippingAddress)?.Hash,
+            TerminalId = TerminalId,
+            CardBin = CardBin ?? PaymentChecks.ExtractBin(CardNumber),
+            CardFunding = PaymentChecks.Funding(CardFunding),
+            AddressCheck = PaymentChecks.Address(AvsResult),
+            CodeCheck = PaymentChecks.Code(CvcResult),
+            Authentication = PaymentChecks.Authentication(ThreeDsResult),
+            Goods = Goods is { Count: > 0 } ? [.. Goods.Select(product => product.ToLine(amount))] : [],
+            GiftCards = Goods is null ? null : SumGiftCards(Goods, amount),
+            Succeeded = Succeeded,
+            Source = CreateSource(ip),
+            AttemptedAt = (AttemptedAt ?? now).ToUniversalTime(),
+            ReceivedAt = now,
+            PartitionKey = CustomerId ?? card ?? PaymentId!,
+        };
+    }
+
+    private Source CreateSource(HashedValue? ip) => new()
+    {
+        SessionId = SessionId,
+        DeviceId = DeviceId,
+        IpHash = IpHash ?? ip?.Hash,
+        IpNetworkHash = IpNetworkHash ?? ip?.Derived,
+        IpCountry = Countries.Code(IpCountry),
+    };
+
+    private static Money SumGiftCards(IEnumerable<AssessedProduct> goods, Money amount)
+    {
+        var cards = goods.Where(product => product.GiftCard).Select(product => product.ToLine(amount)).ToArray();
+        return amount with
+        {
+            Amount = cards.Sum(line => line.UnitPrice.Amount * line.Quantity),
+            BaseAmount = cards.Sum(line => line.UnitPrice.BaseAmount * line.Quantity),
+        };
+    }
+
+    private void CheckCardAndGoods(Dictionary<string, string[]> problems)
+    {
+        (string Field, string? Value, string? Read, string Wanted)[] words =
+        [
+            ("cardBin", CardBin, PaymentChecks.Bin(CardBin), "the first six to eight digits of the card's number"),
+            ("cardFunding", CardFunding, PaymentChecks.Funding(CardFunding), "credit, debit or prepaid"),
+            ("avsResult", AvsResult, PaymentChecks.Address(AvsResult), "match, partial, mismatch or unchecked"),
+            ("cvcResult", CvcResult, PaymentChecks.Code(CvcResult), "match, mismatch or unchecked"),
+            ("threeDsResult", ThreeDsResult, PaymentChecks.Authentication(ThreeDsResult),
+                "authenticated, attempted, failed or unavailable"),
+        ];
+        foreach (var (field, _, _, wanted) in words.Where(word => word.Value is not null && word.Read is null))
+        {
+            problems.TryAdd(field, [$"Must be {wanted}."]);
+        }
+
+        if (Goods?.Count > AssessedProduct.MaxCount || Goods?.All(product => product?.IsRight == true) == false)
+        {
+            problems.TryAdd("goods", [AssessedProduct.Requirement]);
+        }
+    }
+
+    private void CheckCountriesAndHashes(Dictionary<string, string[]> problems)
+    {
+        CheckCountry("cardCountry", CardCountry);
+        CheckCountry("ipCountry", IpCountry);
+        CheckCountry("billingCountry", BillingCountry);
+        CheckCountry("shippingCountry", ShippingCountry);
+        CheckHash("cardHash", CardHash);
+        CheckHash("ipHash", IpHash);
+        CheckHash("ipNetworkHash", IpNetworkHash);
+        CheckHash("emailHash", EmailHash);
+        CheckHash("billingAddressHash", BillingAddressHash);
+        CheckHash("shippingAddressHash", ShippingAddressHash);
+
+        void CheckCountry(string field, string? country)
+        {
+            if (country is not null && Countries.Code(country) is null)
+            {
+                problems.TryAdd(field, ["Not a country: send an ISO 3166 code, such as GB, or leave it out."]);
+            }
+        }
+
+        void CheckHash(string field, string? hash)
+        {
+            if (hash is not null && !ListedText.IsHash(hash))
+            {
+                problems.TryAdd(field, ["Must be ingestion's keyed hash: 32 lower-case hexadecimal digits."]);
+            }
+        }
+    }
+
+    private void CheckLengths(Dictionary<string, string[]> problems)
+    {
+        (string Field, string? Id)[] ids =
+        [
+            ("paymentId", PaymentId), ("orderId", OrderId), ("customerId", CustomerId), ("anonymousId", AnonymousId),
+            ("deviceId", DeviceId), ("sessionId", SessionId), ("cardFingerprint", CardFingerprint),
+            ("cardScheme", CardScheme), ("terminalId", TerminalId),
+        ];
+        foreach (var (field, _) in ids.Where(one => one.Id?.Length > CleanText.MaxIdLength))
+        {
+            problems.TryAdd(field, [$"At most {CleanText.MaxIdLength} characters."]);
+        }
+
+        (string Field, string? Text)[] texts =
+        [
+            ("email", Email), ("billingAddress", BillingAddress), ("shippingAddress", ShippingAddress),
+        ];
+        foreach (var (field, _) in texts.Where(one => one.Text?.Length > CleanText.MaxDescriptionLength))
+        {
+            problems.TryAdd(field, [$"At most {CleanText.MaxDescriptionLength} characters."]);
+        }
+    }
+}

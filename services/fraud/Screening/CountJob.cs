@@ -1,0 +1,36 @@
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Payments;
+using Ecom.Storage.Jobs;
+
+namespace Ecom.Fraud.Screening;
+
+/// <summary>
+/// Adds payments to the online state if a crash or a Redis outage interrupted them between the decision and the count,
+/// without waiting for a redelivery. Also prunes old records of counted changes.
+/// </summary>
+internal sealed class CountJob(
+    PaymentReader ledger,
+    DecisionWriter decisions,
+    RecentChangeStore recent,
+    TimeProvider clock,
+    Leases leases,
+    ILogger<CountJob> logger)
+    : LeasedJob("count", TimeSpan.FromSeconds(2), leases, logger)
+{
+    private const int BatchSize = 200;
+
+    // More recent payments are probably still being counted.
+    private static readonly TimeSpan _gracePeriod = TimeSpan.FromSeconds(5);
+
+    protected override async Task RunAsync(CancellationToken cancellation)
+    {
+        var before = clock.GetUtcNow() - _gracePeriod;
+        foreach (var payment in await ledger.ReadUncountedAsync(before, BatchSize, cancellation))
+        {
+            await decisions.CountAsync(payment, cancellation);
+            Telemetry.CountedLater.Add(1);
+        }
+
+        await recent.PruneAsync(cancellation);
+    }
+}

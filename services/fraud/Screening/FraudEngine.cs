@@ -1,0 +1,161 @@
+using System.Diagnostics;
+using Ecom.Contracts.Payments;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Payments;
+using Ecom.Fraud.Rules;
+using Ecom.Fraud.Scoring;
+using Ecom.Messaging;
+
+namespace Ecom.Fraud.Screening;
+
+/// <summary>Makes exactly one decision per payment, however often and through whichever channel it arrives.</summary>
+/// <remarks>
+/// <para>
+/// With locks on the payment and on its card, device, address and customer, it reads the online state, evaluates the
+/// payment, stores the decision, alert and messages in one transaction, and then counts the payment in Redis. A
+/// repeated payment finds the stored row.
+/// </para>
+/// <para>
+/// Redis is updated after the commit, so a vector never includes its own payment. A crash in between leaves an
+/// uncounted decision, which the payment's next arrival or the count job counts under the same id.
+/// </para>
+/// <para>
+/// Concurrent payments that share no lock are processed as one batch in five round trips: read PostgreSQL, read Redis,
+/// write PostgreSQL, write Redis, and record the count. Payments that share a lock keep their order. HTTP requests have
+/// their own batches and do not wait for bus messages. A failed batch may be retried one payment at a time, and each
+/// payment then finds what was already stored.
+/// </para>
+/// </remarks>
+internal sealed class FraudEngine
+{
+    private const int MaxGroupSize = 64;
+    private const int GroupConcurrency = 2;
+
+    private readonly DecisionStore _store;
+    private readonly DecisionWriter _writer;
+    private readonly FeatureReader _features;
+    private readonly CurrentRules _rules;
+    private readonly CurrentModels _models;
+    private readonly TimeProvider _clock;
+    private readonly MessageBatcher<PendingPayment> _fromBus;
+    private readonly MessageBatcher<PendingPayment> _byRequest;
+
+    public FraudEngine(
+        DecisionStore store,
+        DecisionWriter writer,
+        FeatureReader features,
+        CurrentRules rules,
+        CurrentModels models,
+        TimeProvider clock)
+    {
+        (_store, _writer, _features, _rules, _models, _clock) = (store, writer, features, rules, models, clock);
+        _fromBus = Groups();
+        _byRequest = Groups();
+
+        MessageBatcher<PendingPayment> Groups() =>
+            new(MaxGroupSize, DecideTogetherAsync, pending => pending.LockKeys, GroupConcurrency);
+    }
+
+    /// <summary>Returns the decision on a payment: a new one, or the one made when the payment first arrived.</summary>
+    /// <remarks>A payment of an erased customer is assessed without the customer and is not stored.</remarks>
+    public async Task<Decision> DecideAsync(
+        PaymentAttempted payment, Arrival arrival, CancellationToken cancellation)
+    {
+        var started = _clock.GetTimestamp();
+        using var span = StartSpan(payment);
+        var pending = new PendingPayment(payment, arrival);
+        await (arrival == Arrival.Bus ? _fromBus : _byRequest).WriteAsync(pending, cancellation);
+        var decision = pending.Decision!;
+        span?.SetTag("ecom.fraud.decision", decision.Action.ToString().ToLowerInvariant());
+        span?.SetTag("ecom.fraud.score", decision.Score);
+        Telemetry.AssessDuration.Record(_clock.GetElapsedTime(started).TotalSeconds);
+        return decision;
+    }
+
+    /// <summary>Decides payments that share no lock. Each one sees the payments before it.</summary>
+    public Task DecideTogetherAsync(IReadOnlyList<PendingPayment> round, CancellationToken cancellation) =>
+        _writer.WriteOnceAsync(round, EvaluateAsync, cancellation);
+
+    /// <summary>Returns the decision that a payment would get, without storing or counting anything.</summary>
+    public async Task<Decision> PreviewAsync(PaymentAttempted payment, CancellationToken cancellation)
+    {
+        var pending = new PendingPayment(payment, Arrival.Request);
+        await _store.LoadAsync(pending, cancellation);
+        await EvaluateAsync([pending], cancellation);
+        return pending.Decision!;
+    }
+
+    private static Activity? StartSpan(PaymentAttempted payment)
+    {
+        var span = Telemetry.Source.StartActivity("assess payment");
+        span?.SetTag("ecom.payment.id", payment.PaymentId);
+        span?.SetTag("ecom.order.id", payment.OrderId);
+        span?.SetTag("ecom.customer.id", payment.CustomerId);
+        return span;
+    }
+
+    // Reads the state of all payments from Redis in one round trip, then evaluates them in order.
+    private async Task EvaluateAsync(IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
+    {
+        var entities = round.Select(pending => PaymentVector.GetEntities(pending.Event)).ToArray();
+        var (states, isIntact) = await _features.ReadAsync(
+            [.. entities.SelectMany(keys => keys).Distinct()], cancellation);
+        foreach (var (pending, keys) in round.Zip(entities))
+        {
+            var vector = _features.CreateVector(pending.Event, [.. keys.Select(key => states[key])], pending.Ring);
+            pending.Decide(Evaluate(pending, vector, isDegraded: !isIntact));
+
+            // Widely shared entities, such as the e-mail domain, have no lock, but the next payment must see this one.
+            foreach (var shared in pending.IsErased ? [] : keys.Except(PaymentVector.GetLockKeys(pending.Event)))
+            {
+                states[shared].Add(pending.Event);
+            }
+        }
+    }
+
+    private Decision Evaluate(PendingPayment pending, NamedVector vector, bool isDegraded)
+    {
+        var payment = pending.Payment;
+        var rules = _rules.Now;
+        var texts = PaymentFacts.GetTexts(payment);
+        var now = StoredTime.Truncate(_clock.GetUtcNow());
+        var serving = _models.Now;
+        var amount = payment.Amount.BaseAmount;
+        var champion = serving.Fallback is null ? serving.Champion?.Assess(vector, serving.Policy, amount) : null;
+        var facts = new PaymentFacts
+        {
+            Vector = vector,
+            Texts = texts,
+            Opinion = champion?.Prediction,
+            Listed = rules.Lists.FindHits(texts, now),
+        };
+        var result = RiskCombiner.Combine(rules.Active.Evaluate(facts), champion);
+        return new Decision
+        {
+            PaymentId = payment.PaymentId,
+            OrderId = payment.OrderId,
+            CustomerId = payment.CustomerId,
+            Amount = payment.Amount,
+            Action = result.Decision,
+            Score = result.Score,
+            Reasons = result.Reasons,
+            DecidedBy = rules.Active.Version,
+            Vector = vector,
+            Prediction = facts.Opinion,
+            Policy = champion is null ? null : serving.Policy.Version,
+            Fallback = serving.Fallback,
+            Challenger = serving.Challenger?.Assess(vector, serving.Policy, amount).Prediction,
+            Texts = texts,
+            Listed = facts.Listed,
+            Shadow = rules.MatchShadows(facts),
+            Arrival = pending.Arrival,
+            Backfill = payment.Backfill,
+            Degraded = isDegraded,
+            Succeeded = payment.Succeeded,
+            AttemptedAt = payment.AttemptedAt,
+            DecidedAt = now,
+            TraceId = pending.Trace?.TraceId.ToHexString(),
+        };
+    }
+}

@@ -1,0 +1,128 @@
+using System.Text.Json;
+using Ecom.Fraud.Decisions;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Shops;
+using Ecom.Shops.Privacy;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Http.Json;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Fraud.Screening;
+
+/// <summary>Assesses payments for storefronts, and verifies that stored decisions can be reproduced.</summary>
+internal static class ScreeningEndpoints
+{
+    private const int MaxBodyBytes = 64 * 1024;
+
+    public static void MapScreening(this IEndpointRouteBuilder app)
+    {
+        app.MapPost("/v1/assess", Assess)
+            .WithName(nameof(Assess))
+            .WithParameter("strict", "Whether to reject unknown fields instead of listing them in `ignored`.")
+            .WithSummary("Decides on a payment, once: repeated requests get the same decision.")
+            .WithBodyLimit(MaxBodyBytes)
+            .Accepts<AssessRequest>("application/json")
+            .RequireScope(Scopes.Assess, Scopes.Fraud);
+        app.MapGet("/v1/decisions/verification", GetVerification)
+            .WithName(nameof(GetVerification))
+            .WithSummary("Repeats stored decisions and compares the bits; by payment id.")
+            .WithDescription("Payments are judged by the rules of their time; same is null if those rules are gone.")
+            .RequireScope(Scopes.Fraud, Scopes.Ops);
+    }
+
+    private static async Task<Results<Ok<DecisionResponse>, ValidationProblem, ProblemHttpResult>> Assess(
+        HttpRequest http,
+        FraudEngine engine,
+        PersonalData personal,
+        Shop shop,
+        IOptions<JsonOptions> json,
+        TimeProvider clock,
+        CancellationToken cancellation,
+        bool strict = false)
+    {
+        var (sent, unreadable) = await ReadAsync(http, cancellation);
+        if (unreadable is not null)
+        {
+            return unreadable;
+        }
+
+        var body = AssessBody.Parse(sent, json.Value.SerializerOptions);
+        Telemetry.IgnoredFields.Add(body.Ignored.Count, new KeyValuePair<string, object?>("ecom.refused", strict));
+        var now = clock.GetUtcNow();
+        var baseCurrency = shop.BaseCurrency;
+        var problems = body.Request?.Validate(baseCurrency, personal, now) ?? body.Problems;
+        foreach (var field in strict ? body.Ignored : [])
+        {
+            problems.TryAdd(field, ["Unknown field."]);
+        }
+
+        if (problems.Count > 0)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        var request = body.Request!;
+        var payment = request.ToPayment(baseCurrency, personal, now);
+        var decision = await engine.DecideAsync(payment, Arrival.Request, cancellation);
+        return TypedResults.Ok(DecisionResponse.From(decision) with
+        {
+            Ignored = [.. body.Ignored, .. GetChangedFields(request, payment.CardHash, decision)],
+        });
+    }
+
+    // A repeated payment id gets its first decision, even if the amount, customer or card differ.
+    private static IEnumerable<string> GetChangedFields(AssessRequest request, string? card, Decision decision)
+    {
+        var isOtherCard = card is not null && decision.Texts.GetValueOrDefault("card") != card;
+        return new[]
+        {
+            (Name: "amount", IsOther: request.Amount != decision.Amount.Amount),
+            (Name: "currency", IsOther: request.Currency != decision.Amount.Currency),
+            (Name: "customerId", IsOther: request.CustomerId is not null && request.CustomerId != decision.CustomerId),
+            (Name: "cardHash", IsOther: isOtherCard && request.CardHash is not null),
+            (Name: "cardNumber", IsOther: isOtherCard && request.CardNumber is not null),
+            (Name: "cardFingerprint", IsOther: isOtherCard && request.CardFingerprint is not null),
+        }.Where(field => field.IsOther).Select(field => field.Name);
+    }
+
+    private static async Task<(JsonElement Body, ProblemHttpResult? Unreadable)> ReadAsync(
+        HttpRequest http, CancellationToken cancellation)
+    {
+        try
+        {
+            var body = await http.ReadFromJsonAsync<JsonElement>(cancellation);
+            return body.ValueKind == JsonValueKind.Object
+                ? (body, null)
+                : (body, Unreadable("It must be a JSON object.", StatusCodes.Status400BadRequest));
+        }
+        catch (JsonException error)
+        {
+            return (default, Unreadable(error.Message, StatusCodes.Status400BadRequest));
+        }
+        catch (BadHttpRequestException error)
+        {
+            return (default, Unreadable(error.Message, error.StatusCode));
+        }
+    }
+
+    private static ProblemHttpResult Unreadable(string detail, int status) =>
+        TypedResults.Problem(title: "The body cannot be read", detail: detail, statusCode: status);
+
+    private static async Task<Results<Ok<VerificationPage>, ValidationProblem>> GetVerification(
+        VerificationReader verification,
+        [AsParameters] KeyPaging paging,
+        CancellationToken cancellation,
+        int limit = 100)
+    {
+        if (paging.Validate(limit) is { Count: > 0 } problems)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        var page = await verification.VerifyAsync(paging.Key, limit, cancellation);
+        paging.LinkNext(page.Items, limit, one => one.PaymentId);
+        return TypedResults.Ok(page);
+    }
+}

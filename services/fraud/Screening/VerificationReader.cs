@@ -1,0 +1,143 @@
+using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Rules;
+using Ecom.Fraud.Scoring;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Fraud.Screening;
+
+/// <summary>Evaluates stored vectors again to verify that each decision follows from its stored inputs.</summary>
+internal sealed class VerificationReader(
+    NpgsqlDataSource database,
+    VectorStore vectors,
+    RuleSetStore sets,
+    CurrentModels models,
+    PolicyStore policies)
+{
+    /// <summary>Verifies a page of decisions, ordered by payment id.</summary>
+    /// <param name="after">The last payment id of the previous page, or an empty string for the first page.</param>
+    /// <param name="limit">The maximum number of decisions.</param>
+    /// <param name="cancellation">Cancels the query.</param>
+    public async Task<VerificationPage> VerifyAsync(string after, int limit, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select {DecisionRow.Columns} from decisions where payment_id > @after order by payment_id limit @limit
+            """;
+
+        var rows = await database.QueryAsync<DecisionRow>(Sql, new { after, limit }, cancellation);
+        var items = new List<VerifiedDecision>();
+        foreach (var row in rows)
+        {
+            var vector = await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation);
+            items.Add(await VerifyAsync(row.ToDecision(vector), cancellation));
+        }
+
+        return new VerificationPage
+        {
+            Items = items,
+            Differing = items.Count(item => item.Same == false),
+            Next = items.Count > 0 ? items[^1].PaymentId : after,
+        };
+    }
+
+    private async Task<VerifiedDecision> VerifyAsync(Decision decision, CancellationToken cancellation) => new()
+    {
+        PaymentId = decision.PaymentId,
+        Decision = decision.Action,
+        Score = decision.Score,
+        Backfill = decision.Backfill,
+        Degraded = decision.Degraded,
+        DecidedBy = decision.DecidedBy,
+        ModelVersion = decision.Prediction?.Version,
+        Same = await IsSameAsync(decision, cancellation),
+    };
+
+    // Uses only the stored vector: first the model of that time scores it, then the rules of that time are evaluated.
+    private async Task<bool?> IsSameAsync(Decision decision, CancellationToken cancellation)
+    {
+        if (await sets.FindAsync(decision.DecidedBy, cancellation) is not { } rules)
+        {
+            return null;
+        }
+
+        Assessment? assessment = null;
+        if (decision.Prediction is { } prediction)
+        {
+            var model = await models.FindAsync(prediction.Version, cancellation);
+            var policy = await policies.FindAsync(decision.Policy!, cancellation);
+            if (model is null || policy is null)
+            {
+                return null;
+            }
+
+            assessment = model.Assess(decision.Vector, policy, decision.Amount.BaseAmount);
+        }
+
+        var facts = decision.Facts with { Opinion = assessment?.Prediction };
+        return IsSame(decision.Prediction, assessment?.Prediction)
+            && IsSame(decision, RiskCombiner.Combine(rules.Evaluate(facts), assessment));
+    }
+
+    private static bool IsSame(ModelPrediction? one, ModelPrediction? other) =>
+        (one is null && other is null)
+        || (one is not null && other is not null && one.Decision == other.Decision
+            && IsSame(one.Score, other.Score) && IsSame(one.Anomaly ?? -1, other.Anomaly ?? -1));
+
+    private static bool IsSame(Decision decision, RiskResult result) =>
+        decision.Action == result.Decision
+        && IsSame(decision.Score, result.Score)
+        && decision.Reasons.Count == result.Reasons.Count
+        && decision.Reasons.Zip(result.Reasons, IsSame).All(same => same);
+
+    // Rule texts are stored with the rules, but model texts depend on the release and are not compared.
+    private static bool IsSame(FraudReason one, FraudReason other) =>
+        one.Code == other.Code
+        && (one.Text == other.Text || one.Code.StartsWith(ModelReasons.Prefix, StringComparison.Ordinal))
+        && IsSame(one.Value, other.Value) && IsSame(one.Threshold, other.Threshold)
+        && IsSame(one.Contribution ?? 0, other.Contribution ?? 0);
+
+    private static bool IsSame(double one, double other) =>
+        BitConverter.DoubleToInt64Bits(one) == BitConverter.DoubleToInt64Bits(other);
+}
+
+/// <summary>A page of verified decisions.</summary>
+internal sealed record VerificationPage
+{
+    public required IReadOnlyList<VerifiedDecision> Items { get; init; }
+
+    /// <summary>The number of decisions on this page that could not be reproduced from their vectors.</summary>
+    public required int Differing { get; init; }
+
+    /// <summary>The cursor of the next page.</summary>
+    public required string Next { get; init; }
+}
+
+/// <summary>The result of verifying one decision.</summary>
+internal sealed record VerifiedDecision
+{
+    public required string PaymentId { get; init; }
+
+    public required FraudDecision Decision { get; init; }
+
+    /// <summary>The risk score, from 0 to 1.</summary>
+    public required double Score { get; init; }
+
+    /// <summary>Whether it is imported history.</summary>
+    public required bool Backfill { get; init; }
+
+    /// <summary>Whether the decision was made while the online state was incomplete.</summary>
+    public required bool Degraded { get; init; }
+
+    public required string DecidedBy { get; init; }
+
+    /// <summary>The model version that was used, or null if none was.</summary>
+    public required int? ModelVersion { get; init; }
+
+    /// <summary>
+    /// Whether the model, policy and rules of that time give the same result again. Null if they were not stored
+    /// because an earlier release made the decision.
+    /// </summary>
+    public required bool? Same { get; init; }
+}

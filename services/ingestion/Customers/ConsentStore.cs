@@ -1,0 +1,209 @@
+using Ecom.Contracts;
+using Ecom.Contracts.Customers;
+using Ecom.Ingestion.Envelopes;
+using Ecom.Ingestion.RawLog;
+using Ecom.Messaging;
+using Ecom.Storage.Erasure;
+using Ecom.Storage.Postgres;
+using Npgsql;
+using ConsentKey = (string CustomerId, string Purpose);
+
+namespace Ecom.Ingestion.Customers;
+
+/// <summary>
+/// Stores the effective grant or withdrawal for each customer and purpose in the table <c>consents</c>.
+/// </summary>
+internal sealed class ConsentStore(
+    NpgsqlDataSource database, Outbox outbox, ErasedIds erased, EventPartitionStore partitions)
+{
+    // The lock serializes replicas, so that each sees what the others wrote.
+    private const string TakeLock = "select pg_advisory_xact_lock(hashtext('consents ' || current_schema()))";
+    private const string Columns = "customer_id, purpose, granted, at, source, coalesce(earliest_at, at) as bound";
+
+    /// <summary>
+    /// Stores the events' consents in the open transaction. A new withdrawal in anything but an accepted identify event
+    /// is logged and published as a message of its own.
+    /// </summary>
+    /// <returns>The accepted events, with the consents that their messages must carry.</returns>
+    public async Task<ReadEvent[]> ApplyAsync(
+        NpgsqlConnection connection,
+        ReadEvent[] accepted,
+        IEnumerable<ReadEvent> rejected,
+        CancellationToken cancellation)
+    {
+        var events = accepted.Concat(rejected.Select(read => read with { Message = null }))
+            .Where(read => read.Consents.Count > 0).ToArray();
+        if (events.Length == 0)
+        {
+            return accepted;
+        }
+
+        // Consent banners add withdrawals to every page view, which should not wait for other replicas.
+        if (events.Any(read => read.Message is CustomerIdentified))
+        {
+            await connection.ExecuteAsync(TakeLock, null, cancellation);
+        }
+
+        var customers = events.Select(read => read.CustomerId!).Distinct().ToArray();
+        var erasedIds = await erased.FindAsync(connection, customers, cancellation);
+        var rows = await connection.QueryAsync<Row>(
+            $"select {Columns} from consents where customer_id = any(@customers)", new { customers }, cancellation);
+        var stored = rows.ToDictionary(row => (row.CustomerId, row.Purpose), row => row.ToStatement());
+        var current = new Dictionary<ConsentKey, ConsentStatement>(stored);
+        var rewritten = new Dictionary<Guid, ReadEvent>();
+        var withdrawals = new List<LogEntry>();
+        foreach (var read in events.Where(read => !erasedIds.Contains(read.CustomerId!)))
+        {
+            var consents = Apply(read, current);
+            if (read.Message is CustomerIdentified identified)
+            {
+                rewritten[read.EventId] = read with { Message = identified with { Consents = consents } };
+            }
+            else if (consents.Count > 0)
+            {
+                withdrawals.Add(NewEntry(read.CustomerId!, consents, read.ReceivedAt, read));
+            }
+        }
+
+        await WriteAsync(
+            connection, [.. current.Where(pair => pair.Value != stored.GetValueOrDefault(pair.Key))], cancellation);
+        await PublishAsync(connection, withdrawals, cancellation);
+        return Array.ConvertAll(accepted, read => rewritten.GetValueOrDefault(read.EventId, read));
+    }
+
+    public Task<bool> HasUnpublishedAsync(CancellationToken cancellation) => database.ExecuteScalarAsync<bool>(
+        "select exists (select from consents where unpublished)", null, cancellation);
+
+    /// <summary>Logs and publishes one batch of the consents that are marked as unpublished.</summary>
+    public async Task PublishBatchAsync(DateTimeOffset now, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            update consents set unpublished = false
+            where unpublished and customer_id = any(array(select customer_id from consents where unpublished limit 500))
+            returning {Columns}
+            """;
+
+        await partitions.EnsureAsync(DateOnly.FromDateTime(now.UtcDateTime), cancellation);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.ShareAsync(connection, cancellation);
+        await connection.ExecuteAsync(TakeLock, null, cancellation);
+        var rows = await connection.QueryAsync<Row>(Sql, null, cancellation);
+        var entries = rows.ConvertAll(row =>
+            NewEntry(row.CustomerId, [row.ToStatement().Consent], EventClock.ToMicrosecond(now), cause: null));
+        await PublishAsync(connection, entries, cancellation);
+        await transaction.CommitAsync(cancellation);
+    }
+
+    // Updates the current consents, and returns those to publish.
+    private static List<Consent> Apply(ReadEvent read, Dictionary<ConsentKey, ConsentStatement> current)
+    {
+        var published = new List<Consent>();
+        foreach (var provided in read.Consents)
+        {
+            var key = (read.CustomerId!, provided.Consent.Purpose);
+            var before = current.GetValueOrDefault(key);
+            if (provided.Reconcile(before) is not { } statement)
+            {
+                continue;
+            }
+
+            var replaces = statement.Replaces(before);
+            var withdraws = replaces && !statement.Consent.Granted && before is not { Consent.Granted: false };
+            if (withdraws || read.Message is CustomerIdentified)
+            {
+                published.Add(statement.Consent);
+                current[key] = replaces ? statement : before!;
+            }
+        }
+
+        return published;
+    }
+
+    private static async Task WriteAsync(
+        NpgsqlConnection connection,
+        KeyValuePair<ConsentKey, ConsentStatement>[] changes,
+        CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into consents as c (customer_id, purpose, granted, at, source, earliest_at)
+            select customer_id, purpose, granted, at, source, case when bound < at and granted then bound end
+            from unnest(@Customers, @Purposes, @Granted, @At, @Sources, @Bounds)
+                as change (customer_id, purpose, granted, at, source, bound)
+            order by customer_id, purpose
+            on conflict (customer_id, purpose) do update
+            set granted = excluded.granted, at = excluded.at, source = excluded.source,
+                earliest_at = excluded.earliest_at
+            where excluded.at > c.at or (excluded.at = c.at and not excluded.granted)
+            """;
+
+        if (changes.Length > 0)
+        {
+            var columns = new
+            {
+                Customers = Array.ConvertAll(changes, change => change.Key.CustomerId),
+                Purposes = Array.ConvertAll(changes, change => change.Key.Purpose),
+                Granted = Array.ConvertAll(changes, change => change.Value.Consent.Granted),
+                At = Array.ConvertAll(changes, change => change.Value.Consent.At),
+                Sources = Array.ConvertAll(changes, change => change.Value.Consent.Source),
+                Bounds = Array.ConvertAll(changes, change => change.Value.Bound),
+            };
+            await connection.ExecuteAsync(Sql, columns, cancellation);
+        }
+    }
+
+    private async Task PublishAsync(NpgsqlConnection connection, List<LogEntry> entries, CancellationToken cancellation)
+    {
+        await LogWriter.AppendAsync(connection, entries, cancellation);
+        await outbox.AddAsync(
+            connection,
+            entries.ConvertAll(entry => new OutboxMessage(entry.BusMessageId, entry.Message)),
+            cancellation);
+    }
+
+    private static LogEntry NewEntry(string customerId, List<Consent> consents, DateTimeOffset at, ReadEvent? cause)
+    {
+        var message = new CustomerIdentified
+        {
+            EventId = Guid.CreateVersion7(at),
+            CustomerId = customerId,
+            Consents = consents,
+            Source = new Source(),
+            IdentifiedAt = cause?.OccurredAt ?? at,
+            ReceivedAt = at,
+            Backfill = cause is { Backfill: true },
+            PartitionKey = customerId,
+            TraceParent = cause?.TraceParent,
+        };
+        var read = new ReadEvent
+        {
+            EventId = message.EventId,
+            MessageId = message.EventId.ToString(),
+            Client = cause?.Client ?? "ingestion",
+            Kind = nameof(CustomerIdentified),
+            CustomerId = customerId,
+            OccurredAt = message.IdentifiedAt,
+            ReceivedAt = at,
+            Backfill = message.Backfill,
+        };
+        return new LogEntry(read, message, message.EventId, null);
+    }
+
+    private sealed record Row
+    {
+        public required string CustomerId { get; init; }
+
+        public required string Purpose { get; init; }
+
+        public required bool Granted { get; init; }
+
+        public required DateTimeOffset At { get; init; }
+
+        public required string? Source { get; init; }
+
+        public required DateTimeOffset Bound { get; init; }
+
+        public ConsentStatement ToStatement() =>
+            new(new Consent { Purpose = Purpose, Granted = Granted, At = At, Source = Source }, Bound);
+    }
+}

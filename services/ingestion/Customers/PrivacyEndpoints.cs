@@ -1,0 +1,56 @@
+using System.Text.Json;
+using Ecom.Contracts.Customers;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Shops.Cleaning;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Ingestion.Customers;
+
+/// <summary>Maps the endpoints for exporting and erasing a customer's data.</summary>
+internal static class PrivacyEndpoints
+{
+    public static void MapPrivacy(this IEndpointRouteBuilder app)
+    {
+        var group = app.MapGroup("/v1/customers/{customerId}").RequireScope(Scopes.Admin).WithTags("Privacy");
+        group.MapGet("/export", ExportCustomer).WithName(nameof(ExportCustomer))
+            .ProducesErrors(404)
+            .WithSummary("Everything that ingestion holds about a customer.");
+        group.MapPost("/erase", EraseCustomer).WithName(nameof(EraseCustomer))
+            .WithSummary("Erases a customer in every service; later events of this customer are rejected.");
+    }
+
+    private static async Task<Results<Ok<CustomerResponse>, ProblemHttpResult>> ExportCustomer(
+        string customerId, CustomerDataStore customers, CancellationToken cancellation) =>
+        CleanText.Clean(customerId) is { } id && await customers.ExportAsync(id, cancellation) is { } export
+            ? TypedResults.Ok(CustomerResponse.From(export))
+            : TypedResults.Problem(
+                title: "No data is stored about this customer", statusCode: StatusCodes.Status404NotFound);
+
+    private static async Task<Results<Accepted<Erasure>, ProblemHttpResult>> EraseCustomer(
+        string customerId, CustomerDataStore customers, CancellationToken cancellation) =>
+        CleanText.Clean(customerId) is { Length: <= CleanText.MaxIdLength } id
+            ? TypedResults.Accepted((string?)null, await customers.EraseAsync(id, cancellation))
+            : TypedResults.Problem(
+                title: "Not a customer id",
+                detail: "1 to 100 characters.",
+                statusCode: StatusCodes.Status400BadRequest);
+}
+
+/// <summary>All data that ingestion stores about a customer.</summary>
+internal sealed record CustomerResponse(
+    string CustomerId,
+    ExportedCustomer? Customer,
+    IReadOnlyList<Consent> Consents,
+    IReadOnlyList<string> AnonymousIds,
+    IReadOnlyList<JsonElement> Events)
+{
+    public static CustomerResponse From(CustomerExport export) => new(
+        export.CustomerId, export.Customer, export.Consents, export.AnonymousIds,
+        [.. export.Events.Select(e => JsonSerializer.SerializeToElement(
+            new
+            {
+                e.EventId, e.Kind, e.OccurredAt, e.ReceivedAt, Body = JsonSerializer.Deserialize<JsonElement>(e.Body),
+            },
+            JsonSerializerOptions.Web))]);
+}

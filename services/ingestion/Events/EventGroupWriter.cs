@@ -1,0 +1,281 @@
+using Ecom.Contracts.Behaviour;
+using Ecom.Contracts.Catalogue;
+using Ecom.Contracts.Customers;
+using Ecom.Ingestion.Cleaning;
+using Ecom.Ingestion.Customers;
+using Ecom.Ingestion.Envelopes;
+using Ecom.Ingestion.Operations;
+using Ecom.Ingestion.Products;
+using Ecom.Ingestion.RawLog;
+using Ecom.Ingestion.Refunds;
+using Ecom.Messaging;
+using Ecom.Storage.Erasure;
+using Npgsql;
+
+namespace Ecom.Ingestion.Events;
+
+/// <summary>
+/// Writes the events of several requests in one transaction: keys, raw log, outbox, master data, rejections and counts.
+/// If it returns, everything is durable. If it throws, nothing is.
+/// </summary>
+internal sealed class EventGroupWriter(
+    NpgsqlDataSource database,
+    Outbox outbox,
+    ErasedIds erased,
+    EventPartitionStore partitions,
+    ConsentStore consents,
+    CounterStore counters,
+    MoneyConverter money)
+{
+    private const int MaxMessageEvents = 100;
+
+    /// <returns>The outcome of each event, in order.</returns>
+    public async Task<IReadOnlyList<EventOutcome>> WriteAsync(
+        IReadOnlyList<ReadEvent> received, CancellationToken cancellation)
+    {
+        foreach (var day in received.Select(e => DateOnly.FromDateTime(e.ReceivedAt.UtcDateTime)).Distinct())
+        {
+            await partitions.EnsureAsync(day, cancellation);
+        }
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.ShareAsync(connection, cancellation);
+
+        var events = await RefundedOrderReader.CompleteAsync(connection, received, cancellation);
+        events = await AliasStore.CheckAsync(connection, events, cancellation);
+        var outcomes = new EventOutcome?[events.Count];
+        await RejectAsync(connection, events, outcomes, cancellation);
+        var leaders = FindLeaders(events, outcomes);
+        await ClaimAsync(connection, events, leaders, outcomes, cancellation);
+        var products = await WriteProductsAsync(connection, events, leaders, outcomes, cancellation);
+        var accepted = events.Where((_, i) => leaders[i] == i && outcomes[i] is null).ToArray();
+        var rejected = events.Where((_, i) => outcomes[i]?.Status == OutcomeStatus.Rejected);
+        accepted = await consents.ApplyAsync(connection, accepted, rejected, cancellation);
+        var links = await WriteCustomersAsync(connection, accepted, cancellation);
+        var (entries, messages) = Compose(accepted, products, links);
+        await LogWriter.AppendAsync(connection, entries, cancellation);
+        await outbox.AddAsync(connection, messages, cancellation);
+
+        var final = ResolveOutcomes(events, leaders, outcomes);
+        await RejectionStore.AddAsync(connection, Rejections(events, final), cancellation);
+        await counters.AddAsync(connection, events, final, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return final;
+    }
+
+    private async Task RejectAsync(
+        NpgsqlConnection connection,
+        IReadOnlyList<ReadEvent> events,
+        EventOutcome?[] outcomes,
+        CancellationToken cancellation)
+    {
+        var erasedIds = await erased.FindAsync(
+            connection, events.SelectMany(e => new[] { e.CustomerId, e.AnonymousId }), cancellation);
+        for (var i = 0; i < events.Count; i++)
+        {
+            var read = events[i];
+            var isErased = erasedIds.Covers(read.CustomerId ?? read.AnonymousId, read.OccurredAt)
+                || erasedIds.Contains(read.AnonymousId ?? "");
+            var rejection = isErased
+                ? new Rejection(Reasons.Erased, "$", "the customer asked to be forgotten")
+                : read.Rejection;
+            if (rejection is not null)
+            {
+                outcomes[i] = new EventOutcome(OutcomeStatus.Rejected, read.EventId, rejection);
+            }
+        }
+    }
+
+    // Returns, for each event, the index of the first event in the batch with the same key. That is the event itself
+    // unless it is a duplicate.
+    private static int[] FindLeaders(IReadOnlyList<ReadEvent> events, EventOutcome?[] outcomes)
+    {
+        var seen = new Dictionary<(string Kind, string Client, string Id), int>(events.Count);
+        var leaders = new int[events.Count];
+        for (var i = 0; i < events.Count; i++)
+        {
+            leaders[i] = i;
+            if (outcomes[i] is not null)
+            {
+                continue;
+            }
+
+            var read = events[i];
+            (string Kind, string Client, string? Id)[] keys =
+            [
+                ("", read.Client, read.MessageId), (read.Kind, "", read.BusinessId),
+            ];
+            foreach (var (kind, client, id) in keys)
+            {
+                if (id is not null && leaders[i] == i && !seen.TryAdd((kind, client, id), i))
+                {
+                    leaders[i] = leaders[seen[(kind, client, id)]];
+                }
+            }
+        }
+
+        return leaders;
+    }
+
+    private static async Task ClaimAsync(
+        NpgsqlConnection connection,
+        IReadOnlyList<ReadEvent> events,
+        int[] leaders,
+        EventOutcome?[] outcomes,
+        CancellationToken cancellation)
+    {
+        var claiming = events
+            .Where((read, i) => leaders[i] == i && outcomes[i] is null && read.Message is not ProductChanged)
+            .ToArray();
+        var first = await EventKeyStore.ClaimAsync(connection, claiming, cancellation);
+        for (var i = 0; i < events.Count; i++)
+        {
+            if (first.TryGetValue(events[i].EventId, out var firstId))
+            {
+                outcomes[i] = new EventOutcome(OutcomeStatus.Duplicate, firstId);
+            }
+        }
+    }
+
+    // A product that changes twice in a batch is written in two rounds, so that each change gets its own version.
+    private async Task<IReadOnlyDictionary<Guid, ProductChanged>> WriteProductsAsync(
+        NpgsqlConnection connection,
+        IReadOnlyList<ReadEvent> events,
+        int[] leaders,
+        EventOutcome?[] outcomes,
+        CancellationToken cancellation)
+    {
+        var written = new Dictionary<Guid, ProductChanged>();
+        var waiting = Enumerable.Range(0, events.Count)
+            .Where(i => leaders[i] == i && outcomes[i] is null && events[i].Message is ProductChanged)
+            .ToList();
+        while (waiting.Count > 0)
+        {
+            var round = waiting.DistinctBy(i => ((ProductChanged)events[i].Message!).ProductId).ToArray();
+            var changes = await ProductStore.CompleteAsync(
+                connection, [.. round.Select(i => events[i])], money, cancellation);
+            var restocked = round.Where(i => events[i].Stated?.Contains("stock") is true)
+                .Select(i => ((ProductChanged)events[i].Message!).ProductId);
+            var versions = await ProductStore.WriteAsync(connection, changes, [.. restocked], cancellation);
+            foreach (var i in round)
+            {
+                var change = changes.FirstOrDefault(change => change.EventId == events[i].EventId);
+                if (change is null)
+                {
+                    outcomes[i] = new EventOutcome(OutcomeStatus.Rejected, events[i].EventId, new Rejection(
+                        Reasons.NameMissing, "$.name", "the product is not known yet: send all its fields"));
+                }
+                else if (versions[change.ProductId] is var version && version.EventId == change.EventId)
+                {
+                    written[change.EventId] =
+                        change with { Version = version.Version, StockReportedAt = version.StockReportedAt };
+                }
+                else
+                {
+                    outcomes[i] = new EventOutcome(OutcomeStatus.Duplicate, version.EventId);
+                }
+            }
+
+            waiting = [.. waiting.Except(round)];
+        }
+
+        return written;
+    }
+
+    // Returns the events whose link is published: the first for each new link, and all on shared browsers.
+    private static async Task<IReadOnlySet<Guid>> WriteCustomersAsync(
+        NpgsqlConnection connection, ReadEvent[] accepted, CancellationToken cancellation)
+    {
+        await CustomerStore.WriteAsync(connection, accepted.Where(e => e.Message is CustomerIdentified), cancellation);
+        var linking = accepted
+            .Where(e => e is { AnonymousId: not null, CustomerId: not null }
+                && (e.Link ?? e.Message) is CustomerIdentified)
+            .ToArray();
+        if (linking.Length == 0)
+        {
+            return new HashSet<Guid>();
+        }
+
+        var first = linking.DistinctBy(e => (e.AnonymousId, e.CustomerId)).ToArray();
+        var added = await CustomerStore.LinkAsync(
+            connection, [.. first.Select(e => (e.AnonymousId!, e.CustomerId!))], first[0].ReceivedAt, cancellation);
+        var shared = await SharedBrowserStore.DetectAsync(
+            connection, [.. first.Select(e => e.AnonymousId!)], cancellation);
+        var published = first.Where(e => added.Contains((e.AnonymousId!, e.CustomerId!)))
+            .Concat(linking.Where(e => e.Message is CustomerIdentified || shared.Contains(e.AnonymousId!)))
+            .ToArray();
+        await SignIns.AddAsync(
+            connection, published.Select(e => new SignIn(e.AnonymousId!, e.CustomerId!, e.OccurredAt)), cancellation);
+        return published.Select(e => e.EventId).ToHashSet();
+    }
+
+    // Events that share a bus message come first, so that each message's rows are adjacent in the log.
+    private static (List<LogEntry> Entries, List<OutboxMessage> Messages) Compose(
+        ReadEvent[] accepted, IReadOnlyDictionary<Guid, ProductChanged> products, IReadOnlySet<Guid> linked)
+    {
+        var entries = new List<LogEntry>(accepted.Length);
+        var messages = new List<OutboxMessage>();
+        CustomerIdentified? GetLink(ReadEvent read) => linked.Contains(read.EventId) ? read.Link : null;
+
+        AddMany(typeof(InteractionsRecorded), "interactions", accepted.Where(e => e.Message is Interaction));
+        AddMany(typeof(CustomEventsRecorded), "events", accepted.Where(e => e.Message is CustomEvent));
+        foreach (var read in accepted.Where(e => e.Message is not (Interaction or CustomEvent)))
+        {
+            var message = products.GetValueOrDefault(read.EventId) ?? read.Message!;
+            var entry = new LogEntry(read, message, read.EventId, GetLink(read));
+            entries.Add(entry);
+            messages.Add(new OutboxMessage(read.EventId, message.GetType(), entry.Json, read.TraceParent));
+        }
+
+        messages.AddRange(accepted.Select(GetLink).OfType<CustomerIdentified>()
+            .Select(link => new OutboxMessage(link.EventId, link, link.TraceParent)));
+        return (entries, messages);
+
+        void AddMany(Type message, string property, IEnumerable<ReadEvent> events)
+        {
+            foreach (var chunk in events.Chunk(MaxMessageEvents))
+            {
+                var busMessageId = Guid.CreateVersion7(chunk[0].ReceivedAt);
+                var own = chunk.Select(e => new LogEntry(e, e.Message!, busMessageId, GetLink(e))).ToArray();
+                entries.AddRange(own);
+                messages.Add(new OutboxMessage(
+                    busMessageId,
+                    message,
+                    ManyEventsJson.Write(property, own.Select(entry => entry.Json)),
+                    chunk.Select(e => e.TraceParent).FirstOrDefault(trace => trace is not null)));
+            }
+        }
+    }
+
+    private static EventOutcome[] ResolveOutcomes(IReadOnlyList<ReadEvent> events, int[] leaders, EventOutcome?[] outcomes) =>
+        [.. leaders.Select((leader, i) =>
+        {
+            var outcome = outcomes[leader] ?? new EventOutcome(OutcomeStatus.Accepted, events[leader].EventId);
+            return leader == i ? outcome : new EventOutcome(OutcomeStatus.Duplicate, outcome.EventId);
+        })];
+
+    private static List<NewRejection> Rejections(IReadOnlyList<ReadEvent> events, EventOutcome[] outcomes)
+    {
+        var rejections = new List<NewRejection>();
+        foreach (var (read, outcome) in events.Zip(outcomes))
+        {
+            // Events of an erased customer are counted but not stored.
+            if (outcome.Status == OutcomeStatus.Duplicate || outcome.Rejection?.Reason == Reasons.Erased)
+            {
+                continue;
+            }
+
+            if (outcome.Rejection is { } rejection)
+            {
+                rejections.Add(new NewRejection(
+                    read.EventId, false, read, rejection.Reason, rejection.Path, rejection.Detail, read.Payload));
+            }
+
+            rejections.AddRange(read.RejectedLines.Select(line => new NewRejection(
+                Guid.CreateVersion7(read.ReceivedAt), true, read, line.Reason, line.Path, null, line.Payload)));
+        }
+
+        return rejections;
+    }
+}

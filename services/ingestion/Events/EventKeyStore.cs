@@ -1,0 +1,132 @@
+using Ecom.Ingestion.Envelopes;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Ingestion.Events;
+
+/// <summary>Deduplicates events using the tables message_keys, order_keys, payment_keys and business_keys.</summary>
+internal static class EventKeyStore
+{
+    // Claims message ids, then the business ids of new messages. Returns the events with a key that was already
+    // claimed.
+    private const string ClaimAll = """
+        with incoming as (
+            select * from unnest(@Clients, @MessageIds, @EventIds, @Kinds, @BusinessIds)
+                as i (client, message_id, event_id, kind, id)
+        ),
+        fresh as (
+            insert into message_keys (client, message_id, event_id)
+            select client, message_id, event_id from incoming order by client, message_id
+            on conflict do nothing
+            returning event_id
+        ),
+        named as (
+            select event_id, kind, id from incoming join fresh using (event_id) where id is not null
+        ),
+        orders as (
+            insert into order_keys (order_id, event_id)
+            select id, event_id from named where kind = 'OrderPlaced' order by id
+            on conflict do nothing
+            returning event_id
+        ),
+        payments as (
+            insert into payment_keys (payment_id, event_id)
+            select id, event_id from named where kind = 'PaymentAttempted' order by id
+            on conflict do nothing
+            returning event_id
+        ),
+        others as (
+            insert into business_keys (kind, id, event_id)
+            select kind, id, event_id from named where kind not in ('OrderPlaced', 'PaymentAttempted')
+            order by kind, id
+            on conflict do nothing
+            returning event_id
+        )
+        select event_id from incoming
+        except select event_id from fresh
+        union all select event_id from named where event_id not in (
+            select event_id from orders union all select event_id from payments
+            union all select event_id from others)
+        """;
+
+    /// <summary>Claims the events' keys in the open transaction. No two of the events may share a key.</summary>
+    /// <returns>The id of the original event for each duplicate.</returns>
+    public static async Task<IReadOnlyDictionary<Guid, Guid>> ClaimAsync(
+        NpgsqlConnection connection, IReadOnlyCollection<ReadEvent> events, CancellationToken cancellation)
+    {
+        if (events.Count == 0)
+        {
+            return new Dictionary<Guid, Guid>();
+        }
+
+        var known = events.All(e => e.BusinessId is null)
+            ? await ClaimMessagesAsync(connection, events, cancellation)
+            : (await connection.QueryAsync<Guid>(ClaimAll, Parameters(events), cancellation)).ToHashSet();
+        return known.Count == 0
+            ? new Dictionary<Guid, Guid>()
+            : await FindFirstAsync(connection, [.. events.Where(e => known.Contains(e.EventId))], cancellation);
+    }
+
+    // Most batches contain only interactions, for which a simpler statement costs half as much.
+    private static async Task<HashSet<Guid>> ClaimMessagesAsync(
+        NpgsqlConnection connection, IReadOnlyCollection<ReadEvent> events, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into message_keys (client, message_id, event_id)
+            select * from unnest(@Clients, @MessageIds, @EventIds) as i (client, message_id, event_id)
+            order by client, message_id
+            on conflict do nothing
+            returning event_id
+            """;
+
+        var fresh = await connection.QueryAsync<Guid>(
+            Sql,
+            new
+            {
+                Clients = events.Select(e => e.Client).ToArray(),
+                MessageIds = events.Select(e => e.MessageId).ToArray(),
+                EventIds = events.Select(e => e.EventId).ToArray(),
+            },
+            cancellation);
+        var known = events.Select(e => e.EventId).ToHashSet();
+        known.ExceptWith(fresh);
+        return known;
+    }
+
+    // These are subqueries because joins would scan all keys until there are a million of them.
+    private static async Task<IReadOnlyDictionary<Guid, Guid>> FindFirstAsync(
+        NpgsqlConnection connection, IReadOnlyCollection<ReadEvent> events, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select i.event_id, coalesce(
+                case i.kind
+                    when 'OrderPlaced' then (select event_id from order_keys where order_id = i.id)
+                    when 'PaymentAttempted' then (select event_id from payment_keys where payment_id = i.id)
+                    else (select event_id from business_keys b where b.kind = i.kind and b.id = i.id)
+                end,
+                (select event_id from message_keys m where m.client = i.client and m.message_id = i.message_id))
+                as first_event_id
+            from unnest(@Clients, @MessageIds, @EventIds, @Kinds, @BusinessIds)
+                as i (client, message_id, event_id, kind, id)
+            """;
+
+        var rows = await connection.QueryAsync<Row>(Sql, Parameters(events), cancellation);
+        return rows.ToDictionary(row => row.EventId, row => row.FirstEventId);
+    }
+
+    private static object Parameters(IReadOnlyCollection<ReadEvent> events) => new
+    {
+        Clients = events.Select(e => e.Client).ToArray(),
+        MessageIds = events.Select(e => e.MessageId).ToArray(),
+        EventIds = events.Select(e => e.EventId).ToArray(),
+        Kinds = events.Select(e => e.Kind).ToArray(),
+        BusinessIds = events.Select(e => e.BusinessId).ToArray(),
+    };
+
+    private sealed record Row
+    {
+        public required Guid EventId { get; init; }
+
+        public required Guid FirstEventId { get; init; }
+    }
+}

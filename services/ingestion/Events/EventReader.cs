@@ -1,0 +1,157 @@
+using System.Text.Json;
+using Ecom.Contracts.Behaviour;
+using Ecom.Contracts.Customers;
+using Ecom.Ingestion.Envelopes;
+using Ecom.Ingestion.Vocabulary;
+using Ecom.Shops.Cleaning;
+using Ecom.Shops.Privacy;
+
+namespace Ecom.Ingestion.Events;
+
+/// <summary>
+/// Converts one event's JSON to a contract message or a rejection. It reads no clock and has no state.
+/// </summary>
+internal sealed class EventReader(
+    EventVocabulary vocabulary, PersonalData personal, int maxEventBytes, int maxDepth)
+{
+    private const string Unknown = "unknown";
+
+    /// <param name="json">One well-formed JSON value.</param>
+    /// <param name="receipt">The details of the request.</param>
+    /// <param name="type">The event's type if the route determines it, or null to read it from the event.</param>
+    public ReadEvent Read(ReadOnlyMemory<byte> json, Receipt receipt, string? type = null)
+    {
+        var eventId = Guid.CreateVersion7(receipt.ReceivedAt);
+        if (json.Length > maxEventBytes)
+        {
+            return Unreadable(eventId, receipt, new Rejection(
+                Reasons.EventTooLarge, "$", $"{json.Length} bytes, at most {maxEventBytes}"));
+        }
+
+        try
+        {
+            var options = new JsonDocumentOptions { MaxDepth = maxDepth };
+            using var document = JsonDocument.Parse(receipt.Context?.MergeInto(json, options) ?? json, options);
+            return document.RootElement.ValueKind == JsonValueKind.Object
+                ? Read(document.RootElement, eventId, receipt, type)
+                : Unreadable(eventId, receipt, new Rejection(Reasons.NotAnObject, "$"));
+        }
+        catch (JsonException)
+        {
+            // The caller has checked that the JSON is well-formed, so only the depth can be the cause.
+            return Unreadable(eventId, receipt, new Rejection(
+                Reasons.EventTooDeep, "$", $"at most {maxDepth} levels"));
+        }
+        catch (InvalidOperationException)
+        {
+            // A lone surrogate in a field name throws wherever names are compared.
+            return Unreadable(eventId, receipt, new Rejection(Reasons.InvalidText, "$", "the name of a field"));
+        }
+    }
+
+    private ReadEvent Read(JsonElement json, Guid eventId, Receipt receipt, string? type)
+    {
+        var errors = new EventErrors();
+        if (receipt.Context?.Error is { } unusable)
+        {
+            errors.Ignore(unusable);
+        }
+
+        var root = new Fields(json, "$", errors);
+        var name = root.Text("event");
+        type ??= root.Text("type") ?? (name is null ? null : "track");
+        var entry = vocabulary.Find(root, type, name);
+        var envelope = ReadEnvelope(root, eventId, receipt, type, isCustom: entry?.Kind == nameof(CustomEvent));
+        if (entry is { NeedsUser: true } && envelope.CustomerId is null && envelope.AnonymousId is null)
+        {
+            errors.Reject(errors.FindIgnored("$.userId") ?? errors.FindIgnored("$.anonymousId")
+                ?? new Rejection(Reasons.MissingUser, "$", "neither userId nor anonymousId"));
+        }
+
+        var mapped = errors.Rejection is null ? entry?.Map(envelope) : null;
+        if (receipt.IsPublic && mapped?.Message is not (null or Interaction or CustomEvent))
+        {
+            errors.Reject(new Rejection(Reasons.PublicKey, "$", "a public key can only send visitor events"));
+        }
+
+        var read = new ReadEvent
+        {
+            EventId = eventId,
+            MessageId = envelope.MessageId.Length > CleanText.MaxIdLength ? eventId.ToString() : envelope.MessageId,
+            Client = receipt.Client,
+            Kind = mapped?.Kind ?? Name(type, name),
+            CustomerId = Storable(envelope.CustomerId),
+            AnonymousId = Storable(envelope.AnonymousId),
+            Consents = envelope.CustomerId is { Length: <= CleanText.MaxIdLength } ? envelope.Consents : [],
+            IsAlias = type == "alias",
+            OccurredAt = envelope.OccurredAt,
+            ReceivedAt = receipt.ReceivedAt,
+            SentAt = receipt.SentAt,
+            TraceParent = receipt.TraceParent,
+            Backfill = envelope.Backfill,
+            LineCount = mapped is { LineCount: > 0 } ? mapped.LineCount : CountLines(json, entry),
+            RejectedLines = mapped?.RejectedLines ?? [],
+        };
+
+        return errors.Rejection is null && mapped?.Message is { } message
+            ? read with
+            {
+                Message = message,
+                FromOrder = mapped.FromOrder,
+                Payload = mapped.FromOrder is null && !read.IsAlias ? null : Redacted(),
+                BusinessId = mapped.BusinessId,
+                PhoneHash = mapped.PhoneHash,
+                LeftOut = receipt.Ignored.Count == 0 ? errors.Ignored : [.. errors.Ignored, .. receipt.Ignored],
+                Link = message is CustomerIdentified ? null : IdentityMapping.Link(envelope),
+            }
+            : read with
+            {
+                Rejection = errors.Rejection,
+                Payload = Redacted(),
+            };
+
+        string Redacted() => Redaction.Redact(json, personal, ("type", type), ("messageId", read.MessageId));
+    }
+
+    private Envelope ReadEnvelope(Fields root, Guid eventId, Receipt receipt, string? type, bool isCustom)
+    {
+        var envelope = Envelope.Read(root, eventId, receipt, personal, isCustom);
+        if (ConsentReader.Read(envelope, isIdentify: type is "identify" or "alias") is { Count: > 0 } consents)
+        {
+            envelope = envelope with { Consents = consents };
+        }
+
+        if (type != "alias")
+        {
+            return envelope;
+        }
+
+        // The previous id now belongs to the customer, like a browser id.
+        root.RequiredId("userId", Reasons.UserIdMissing);
+        var before = root.RequiredId("previousId", Reasons.PreviousIdMissing);
+        return envelope with { AnonymousId = before == envelope.CustomerId ? null : before };
+    }
+
+    private static ReadEvent Unreadable(Guid eventId, Receipt receipt, Rejection rejection) => new()
+    {
+        EventId = eventId,
+        MessageId = eventId.ToString(),
+        Client = receipt.Client,
+        Kind = Unknown,
+        Rejection = rejection,
+        OccurredAt = receipt.ReceivedAt,
+        ReceivedAt = receipt.ReceivedAt,
+    };
+
+    private static int CountLines(JsonElement json, VocabularyEntry? entry) =>
+        entry is { HasLines: true }
+        && json.TryGetProperty("properties", out var properties) && properties.ValueKind == JsonValueKind.Object
+        && properties.TryGetProperty("products", out var products) && products.ValueKind == JsonValueKind.Array
+            ? products.GetArrayLength()
+            : 0;
+
+    private static string Name(string? type, string? name) =>
+        CleanText.Truncate((type == "track" ? name : type) ?? Unknown, CleanText.MaxIdLength);
+
+    private static string? Storable(string? id) => id is null ? null : CleanText.Truncate(id, CleanText.MaxIdLength);
+}

@@ -1,0 +1,197 @@
+using System.Diagnostics;
+using System.Text;
+using System.Text.Json;
+using Ecom.Contracts.Catalogue;
+using Ecom.Contracts.Orders;
+using Ecom.Hosting.Keys;
+using Ecom.Ingestion.Envelopes;
+using Ecom.Ingestion.Products;
+using Ecom.Shops.Cleaning;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Ingestion.Events;
+
+/// <summary>
+/// Processes an event request: checks the limits, reads the events, writes them and builds the response.
+/// </summary>
+internal sealed class Intake(
+    EventReader events,
+    ProductReader products,
+    EventWriter writer,
+    RejectionStore rejections,
+    RequestBodies bodies,
+    ApiKeys keys,
+    IOptions<IngestionOptions> options,
+    TimeProvider clock)
+{
+    private const int BusySeconds = 1;
+
+    // Each event creates dozens of spans across the services, so a trace that starts here covers only the first events
+    // of a batch.
+    private const int TracedEvents = 10;
+
+    public ReadEvent ReadEvent(ReadOnlyMemory<byte> json, Receipt receipt) => events.Read(json, receipt);
+
+    public ReadEvent ReadEvent(ReadOnlyMemory<byte> json, Receipt receipt, string type) =>
+        events.Read(json, receipt, type);
+
+    public ReadEvent ReadProduct(ReadOnlyMemory<byte> json, Receipt receipt) => products.Read(json, receipt);
+
+    public ReadEvent ReadProduct(ReadOnlyMemory<byte> json, Receipt receipt, string productId) =>
+        products.Read(json, receipt, productId);
+
+    public async Task<Results<Accepted<BatchResponse>, ProblemHttpResult>> ReceiveBatchAsync(
+        HttpContext context,
+        Func<ReadOnlyMemory<byte>, Batch> slice,
+        Func<ReadOnlyMemory<byte>, Receipt, ReadEvent> read,
+        CancellationToken cancellation)
+    {
+        var (body, problem) = await bodies.ReadAsync(context, cancellation);
+        if (problem is not null)
+        {
+            return problem;
+        }
+
+        Batch batch;
+        try
+        {
+            batch = slice(body);
+        }
+        catch (JsonException error)
+        {
+            return IngestionProblems.Malformed(error.Message);
+        }
+
+        var max = EventRoute.GetMaxEvents(context, options.Value.MaxBatchEvents);
+        if (batch.Events.Count > max)
+        {
+            return IngestionProblems.TooLarge($"{batch.Events.Count} entries, at most {max} in one request.");
+        }
+
+        var receipt = NewReceipt(context, batch.SentAt) with
+        {
+            Context = BatchContext.Read(batch.Context, options.Value.MaxDepth),
+            Ignored = batch.Ignored,
+        };
+        var rest = Activity.Current is { HasRemoteParent: true } ? receipt : receipt with { TraceParent = null };
+        var received = batch.Events
+            .Select((json, i) => read(json, i < TracedEvents ? receipt : rest))
+            .ToArray();
+        if (await WriteAsync(received) is not { } outcomes)
+        {
+            return IngestionProblems.Busy(context, "Too many requests wait to be written.", BusySeconds);
+        }
+
+        IngestionTelemetry.Received(outcomes);
+        TagSubjects(received);
+        return TypedResults.Accepted((string?)null, BatchResponse.From(received, outcomes));
+    }
+
+    public async Task<Results<Accepted<TrackResponse>, ProblemHttpResult>> ReceiveOneAsync(
+        HttpContext context,
+        Func<ReadOnlyMemory<byte>, Receipt, ReadEvent> read,
+        CancellationToken cancellation)
+    {
+        var (body, problem) = await bodies.ReadAsync(context, cancellation);
+        if (problem is not null)
+        {
+            return problem;
+        }
+
+        try
+        {
+            BatchSlicer.Check(body);
+        }
+        catch (JsonException error)
+        {
+            return IngestionProblems.Malformed(error.Message);
+        }
+
+        return await WriteOneAsync(context, read(body, NewReceipt(context, sentAt: null)));
+    }
+
+    /// <summary>
+    /// Reads a rejected event again as of its original receipt, and marks it as replayed if it is now accepted.
+    /// </summary>
+    public async Task<Results<Accepted<TrackResponse>, ProblemHttpResult>> ReplayAsync(
+        HttpContext context, StoredRejection rejection, ReadOnlyMemory<byte> json, CancellationToken cancellation)
+    {
+        // Times are validated against the original receipt, so that a replay neither fixes a wrong clock nor changes
+        // the event's age.
+        var receipt = NewReceipt(context, rejection.SentAt) with
+        {
+            Client = rejection.Client,
+            ReceivedAt = rejection.ReceivedAt,
+            IsPublic = keys.IsPublic(rejection.Client),
+        };
+        var received = rejection.Kind == nameof(ProductChanged)
+            ? products.Read(json, receipt)
+            : events.Read(json, receipt);
+        var response = await WriteOneAsync(context, received);
+        if (response.Result is Accepted<TrackResponse> { Value.Result.EventId: var eventId })
+        {
+            await rejections.MarkReplayedAsync(rejection.Id, eventId, clock.GetUtcNow(), cancellation);
+        }
+
+        return response;
+    }
+
+    private async Task<Results<Accepted<TrackResponse>, ProblemHttpResult>> WriteOneAsync(
+        HttpContext context, ReadEvent received)
+    {
+        if (await WriteAsync([received]) is not { } outcomes)
+        {
+            return IngestionProblems.Busy(context, "Too many requests wait to be written.", BusySeconds);
+        }
+
+        IngestionTelemetry.Received(outcomes);
+        TagSubjects([received]);
+        var result = EventResult.From(received, outcomes[0]);
+        return outcomes[0].Status == OutcomeStatus.Rejected
+            ? IngestionProblems.Rejected(result)
+            : TypedResults.Accepted(
+                (string?)null, new TrackResponse(Activity.Current?.TraceId.ToHexString(), result));
+    }
+
+    // Tags the span so that the trace, which includes every consumer's span, can be found by order or customer.
+    private static void TagSubjects(IReadOnlyCollection<ReadEvent> received)
+    {
+        if (Activity.Current is not { IsAllDataRequested: true } span)
+        {
+            return;
+        }
+
+        string[] orders = [.. received.Select(read => read.Message).OfType<OrderPlaced>()
+            .Select(order => order.OrderId).Distinct()];
+        string[] customers = [.. received.Select(read => read.CustomerId).OfType<string>().Distinct()];
+        span.SetTag("ecom.order.id", orders.Length > 0 ? orders : null);
+        span.SetTag("ecom.customer.id", customers.Length > 0 ? customers : null);
+    }
+
+    // A queued request holds its slot and memory until it is written, even if the client disconnects.
+    private Task<IReadOnlyList<EventOutcome>?> WriteAsync(IReadOnlyList<ReadEvent> received) =>
+        writer.WriteAsync(received, CancellationToken.None);
+
+    private Receipt NewReceipt(HttpContext context, DateTimeOffset? sentAt) => new(
+        context.User.Identity?.Name ?? throw new InvalidOperationException("The endpoint must require a key."),
+        EventClock.ToMicrosecond(clock.GetUtcNow()),
+        sentAt,
+        Activity.Current is { Recorded: true } activity ? activity.Id : null)
+    {
+        IsPublic = !context.User.HasScope(Scopes.Ingest),
+        AnonymousId = context.Request.Headers.TryGetValue("AnonymousId", out var browser)
+            ? ParseBrowserId(browser.ToString())
+            : null,
+    };
+
+    // RudderStack's libraries encode this header in Base64.
+    private static string? ParseBrowserId(string header)
+    {
+        var bytes = new byte[header.Length];
+        var text = Convert.TryFromBase64String(header, bytes, out var length)
+            ? Encoding.UTF8.GetString(bytes, 0, length)
+            : header;
+        return CleanText.Clean(text) is { Length: <= CleanText.MaxIdLength } id ? id : null;
+    }
+}

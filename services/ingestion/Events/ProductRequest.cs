@@ -1,0 +1,70 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Ecom.Ingestion.Events;
+
+// These types only describe the bodies in the OpenAPI document. The handlers read the JSON themselves.
+
+/// <summary>A product. With a name it replaces the stored product; without one, only the given fields change.</summary>
+/// <example>
+/// {"product_id": "mug", "name": "Stoneware mug", "category": "Home / Kitchen", "price": 12.99, "currency": "GBP",
+///  "stock": 40, "attributes": {"colour": "red"}}
+/// </example>
+internal sealed record ProductRequest
+{
+    /// <summary>The product's id. Required in a batch; otherwise it must match the id in the path.</summary>
+    [JsonPropertyName("product_id")]
+    public string? ProductId { get; init; }
+
+    /// <summary>The display name. Required for a new product unless <see cref="Merge"/> is true.</summary>
+    public string? Name { get; init; }
+
+    public string? Brand { get; init; }
+
+    /// <summary>The category path, with levels separated by <c>/</c> or <c>&gt;</c>.</summary>
+    public string? Category { get; init; }
+
+    /// <summary>The list price in major units of <see cref="Currency"/>, such as 12.99.</summary>
+    public decimal? Price { get; init; }
+
+    /// <summary>The shop's cost of one unit, in major units of <see cref="Currency"/>.</summary>
+    public decimal? Cost { get; init; }
+
+    /// <summary>An ISO 4217 code. The default is the shop's base currency.</summary>
+    public string? Currency { get; init; }
+
+    /// <summary>The number of units in stock. After a delivery, send it without other fields.</summary>
+    public int? Stock { get; init; }
+
+    /// <summary>Whether the product is on sale.</summary>
+    public bool? Active { get; init; }
+
+    /// <summary>The time from which it is on sale, inclusive.</summary>
+    [JsonPropertyName("available_from")]
+    public DateTimeOffset? AvailableFrom { get; init; }
+
+    /// <summary>The time until which it is on sale, exclusive.</summary>
+    [JsonPropertyName("available_until")]
+    public DateTimeOffset? AvailableUntil { get; init; }
+
+    /// <summary>Up to 50 attributes by name. Each is a string, a number or an array of them.</summary>
+    public JsonElement? Attributes { get; init; }
+
+    /// <summary>The time of the change. The default is the time of receipt.</summary>
+    [JsonPropertyName("changed_at")]
+    public DateTimeOffset? ChangedAt { get; init; }
+
+    /// <summary>Whether this is imported history.</summary>
+    public bool? Backfill { get; init; }
+
+    /// <summary>Whether to change only the given fields even if there is a name. Null then removes a value.</summary>
+    public bool? Merge { get; init; }
+}
+
+/// <summary>A batch of products.</summary>
+/// <param name="Products">Up to 500 products.</param>
+/// <example>
+/// {"products": [{"product_id": "mug", "name": "Stoneware mug", "price": 12.99, "stock": 40},
+///  {"product_id": "tea", "name": "Green tea", "price": 4.5, "stock": 200}]}
+/// </example>
+internal sealed record ProductBatchRequest(IReadOnlyList<ProductRequest> Products);

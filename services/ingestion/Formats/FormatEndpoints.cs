@@ -1,0 +1,75 @@
+using Ecom.Hosting.OpenApi;
+using Ecom.Ingestion.Envelopes;
+using Ecom.Ingestion.Events;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Ingestion.Formats;
+
+/// <summary>Maps the endpoints for events in formats other than Segment's.</summary>
+internal static class FormatEndpoints
+{
+    private static readonly EventRoute _forAll = new(IsOfLibraries: false);
+    private static readonly EventRoute _forGoogle = new(IsOfLibraries: true, KeyParameter: "api_secret");
+
+    public static void MapFormats(this IEndpointRouteBuilder events)
+    {
+        events.MapPost("/v1/events", SendCloudEvents).WithName(nameof(SendCloudEvents)).WithMetadata(_forAll)
+            .Accepts<CloudEventRequest>(CloudEvents.EventMediaType, CloudEvents.BatchMediaType, "application/json")
+            .WithBody<CloudEventRequest[]>(CloudEvents.BatchMediaType)
+            .WithBody<SentEvent>(
+                "application/json",
+                """{"event": "Product Viewed", "userId": "ann", "properties": {"product_id": "mug"}}""")
+            .AlsoProduces<BatchResponse>()
+            .Produces<TrackResponse>(StatusCodes.Status202Accepted)
+            .ProducesProblem(StatusCodes.Status422UnprocessableEntity)
+            .WithSummary("CloudEvents 1.0: one with its attributes in the body or in headers, or a batch.");
+        events.MapPost("/mp/collect", SendGoogleEvents).WithName(nameof(SendGoogleEvents)).WithMetadata(_forGoogle)
+            .Accepts<GoogleEventsRequest>("application/json", "text/plain")
+            .Produces<BatchResponse>()
+            .ProducesErrors(422)
+            .WithSummary("Events of Google Analytics 4, in its Measurement Protocol; api_secret is the key.")
+            .WithDescription(
+                "ip_override and user_agent, of the request or in an event's params, are context.ip and "
+                + "context.userAgent. user_location.country_id is context.country. device.category (mobile, tablet "
+                + "or desktop) takes precedence over the user agent. user_data becomes an identify event with "
+                + "country, region and city of the first address, and with email_address and phone_number if they "
+                + "are sent unhashed. Google's SHA-256 hashes cannot be matched with Ecom's keyed ones, so they are "
+                + "not kept. Each result lists in ignored what was left out of these fields.");
+    }
+
+    private static async Task<IResult> SendCloudEvents(
+        HttpContext context, Intake intake, CloudEvents format, CancellationToken cancellation)
+    {
+        var request = context.Request;
+        if (request.ContentType?.StartsWith(CloudEvents.BatchMediaType, StringComparison.OrdinalIgnoreCase) is true)
+        {
+            return await intake.ReceiveBatchAsync(context, BatchSlicer.SliceArray, Read, cancellation);
+        }
+
+        if (BinaryCloudEvents.IsBinary(request))
+        {
+            return await intake.ReceiveOneAsync(
+                context, (data, receipt) => Read(BinaryCloudEvents.ToJson(request, data), receipt), cancellation);
+        }
+
+        return request.ContentType?.StartsWith(CloudEvents.EventMediaType, StringComparison.OrdinalIgnoreCase) is true
+            ? await intake.ReceiveOneAsync(context, Read, cancellation)
+            : TypedResults.Problem(
+                title: "Not a CloudEvent",
+                detail: $"Send the content type {CloudEvents.EventMediaType}, or the header ce-type. "
+                    + "Events in Segment's format go to /v1/batch.",
+                statusCode: StatusCodes.Status400BadRequest);
+
+        ReadEvent Read(ReadOnlyMemory<byte> json, Receipt receipt) =>
+            intake.ReadEvent(format.Translate(json), receipt);
+    }
+
+    private static Task<Results<Accepted<BatchResponse>, ProblemHttpResult>> SendGoogleEvents(
+        HttpContext context, Intake intake, IOptions<IngestionOptions> options, CancellationToken cancellation) =>
+        intake.ReceiveBatchAsync(
+            context,
+            body => GoogleAnalytics.Translate(body, options.Value.MaxBatchEvents),
+            intake.ReadEvent,
+            cancellation);
+}

@@ -1,0 +1,130 @@
+using Ecom.Contracts.Behaviour;
+using Ecom.Hosting.Keys;
+using Ecom.Ingestion.Vocabulary;
+using Ecom.Messaging;
+using Ecom.Shops.Cleaning;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Ecom.Ingestion.Operations;
+
+/// <summary>Maps the monitoring endpoints for counts and recent events.</summary>
+internal static class OperationsEndpoints
+{
+    private const int MaxEvents = 500;
+    private const int ShownCharacters = 2;
+
+    public static void MapOperations(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/summary", GetSummary).WithName(nameof(GetSummary)).WithTags("Operations")
+            .RequireScope(Scopes.Ops, Scopes.Read)
+            .WithSummary("Everything ever received: accepted by kind, duplicates, rejected by reason, lines.");
+        app.MapGet("/v1/events/recent", GetRecentEvents).WithName(nameof(GetRecentEvents)).WithTags("Operations")
+            .RequireScope(Scopes.Ops)
+            .WithSummary("The newest accepted events, with people's ids masked; event selects one name.")
+            .WithDescription(
+                "event is a name as the shop sends it. All custom events are searched, and of the "
+                + "others the newest 10,000 events.");
+    }
+
+    private static async Task<Summary> GetSummary(
+        CounterStore counters, Outbox outbox, CancellationToken cancellation)
+    {
+        var counts = await counters.ReadAsync(cancellation);
+        var backlog = await outbox.ReadBacklogAsync(cancellation);
+        Dictionary<string, long> By(string name) => counts
+            .Where(count => count.Key.Name == name)
+            .ToDictionary(count => count.Key.Label, count => count.Value);
+        long Sum(string name) => By(name).Values.Sum();
+        return new Summary
+        {
+            Accepted = Sum(CounterStore.Accepted),
+            AcceptedByKind = By(CounterStore.Accepted),
+            Duplicates = Sum(CounterStore.Duplicate),
+            DuplicatesByKind = By(CounterStore.Duplicate),
+            CustomEvents = By(CounterStore.CustomEvents),
+            Rejected = Sum(CounterStore.Rejected),
+            RejectedByReason = By(CounterStore.Rejected),
+            Lines = new LineSummary
+            {
+                Accepted = Sum(CounterStore.LinesAccepted),
+                Duplicates = Sum(CounterStore.LinesDuplicate),
+                Rejected = Sum(CounterStore.LinesRejected),
+                RejectedByReason = By(CounterStore.LinesRejected),
+            },
+            Outbox = new OutboxSummary { Rows = backlog.Rows, OldestSeconds = backlog.OldestSeconds },
+        };
+    }
+
+    private static async Task<IReadOnlyList<RecentEvent>> GetRecentEvents(
+        RecentEventReader events,
+        EventVocabulary vocabulary,
+        CancellationToken cancellation,
+        [FromQuery(Name = "event")] string? name = null,
+        int limit = 50)
+    {
+        var max = Math.Clamp(limit, 1, MaxEvents);
+        var recent = CleanText.Clean(name) is not { } eventName ? await events.ReadAsync(max, cancellation)
+            : vocabulary.GetLogKind(eventName) is (nameof(CustomEvent), var custom)
+                ? await events.ReadNamedAsync(custom, max, cancellation)
+            : await events.ReadKindAsync(vocabulary.GetLogKind(eventName).Kind, max, cancellation);
+        return [.. recent.Select(e => e with
+        {
+            CustomerId = Mask(e.CustomerId),
+            AnonymousId = Mask(e.AnonymousId),
+        })];
+    }
+
+    // Shows enough to distinguish two people on a page, but too little to identify one.
+    private static string? Mask(string? id) => id is null ? null : id[..Math.Min(ShownCharacters, id.Length)] + "***";
+}
+
+/// <summary>The total counts of everything received.</summary>
+internal sealed record Summary
+{
+    /// <summary>The number of accepted events.</summary>
+    public required long Accepted { get; init; }
+
+    public required IReadOnlyDictionary<string, long> AcceptedByKind { get; init; }
+
+    /// <summary>The number of events that had been received before.</summary>
+    public required long Duplicates { get; init; }
+
+    public required IReadOnlyDictionary<string, long> DuplicatesByKind { get; init; }
+
+    /// <summary>The number of accepted custom events by name.</summary>
+    public required IReadOnlyDictionary<string, long> CustomEvents { get; init; }
+
+    /// <summary>The number of invalid events.</summary>
+    public required long Rejected { get; init; }
+
+    public required IReadOnlyDictionary<string, long> RejectedByReason { get; init; }
+
+    public required LineSummary Lines { get; init; }
+
+    public required OutboxSummary Outbox { get; init; }
+}
+
+/// <summary>Counts of order and refund lines. The three counts add up to the number of lines sent.</summary>
+internal sealed record LineSummary
+{
+    /// <summary>The number of accepted lines.</summary>
+    public required long Accepted { get; init; }
+
+    /// <summary>The number of lines that had been received before.</summary>
+    public required long Duplicates { get; init; }
+
+    /// <summary>The number of invalid lines.</summary>
+    public required long Rejected { get; init; }
+
+    public required IReadOnlyDictionary<string, long> RejectedByReason { get; init; }
+}
+
+/// <summary>The messages waiting to be published.</summary>
+internal sealed record OutboxSummary
+{
+    /// <summary>The number of waiting messages.</summary>
+    public required long Rows { get; init; }
+
+    /// <summary>The age of the oldest waiting message, in seconds.</summary>
+    public required double OldestSeconds { get; init; }
+}

@@ -1,0 +1,81 @@
+using Ecom.Ingestion.RawLog;
+using Npgsql;
+
+namespace Ecom.Ingestion.Operations;
+
+/// <summary>Reads the newest accepted events for monitoring.</summary>
+internal sealed class RecentEventReader(NpgsqlDataSource database)
+{
+    private const string Columns = """
+        event_id, kind, subject, client, customer_id, anonymous_id, occurred_at, received_at, backfill,
+        body::json #>> '{traceParent}' as trace_parent
+        """;
+
+    private const string NewestFirst = "order by events.transaction_id desc, events.position desc";
+
+    // This query has its own index.
+    internal const string ByName = $"""
+        select {Columns} from events
+        where kind = 'CustomEvent' and subject = @name
+        {NewestFirst}
+        limit @limit
+        """;
+
+    private const int Searched = 10_000;
+
+    /// <summary>Reads the newest events, newest first.</summary>
+    public Task<IReadOnlyList<RecentEvent>> ReadAsync(int limit, CancellationToken cancellation) =>
+        ReadAsync($"select {Columns} from events {NewestFirst} limit @limit", new { limit }, cancellation);
+
+    /// <summary>Reads the custom events with the given name, newest first.</summary>
+    public Task<IReadOnlyList<RecentEvent>> ReadNamedAsync(string name, int limit, CancellationToken cancellation) =>
+        ReadAsync(ByName, new { name, limit }, cancellation);
+
+    /// <summary>Reads the events of a kind among the newest 10,000, newest first.</summary>
+    public Task<IReadOnlyList<RecentEvent>> ReadKindAsync(string kind, int limit, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select {Columns}
+            from (select * from events {NewestFirst} limit @Searched) as events
+            where kind = @kind
+            {NewestFirst}
+            limit @limit
+            """;
+
+        return ReadAsync(Sql, new { kind, limit, Searched }, cancellation);
+    }
+
+    private async Task<IReadOnlyList<RecentEvent>> ReadAsync(
+        string sql, object parameters, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return await connection.QueryLogAsync<RecentEvent>(sql, parameters, cancellation);
+    }
+}
+
+/// <summary>A summary of an accepted event.</summary>
+internal sealed record RecentEvent
+{
+    public required Guid EventId { get; init; }
+
+    public required string Kind { get; init; }
+
+    public required string? Subject { get; init; }
+
+    /// <summary>The client name of the API key that sent it.</summary>
+    public required string Client { get; init; }
+
+    public required string? CustomerId { get; init; }
+
+    public required string? AnonymousId { get; init; }
+
+    public required DateTimeOffset OccurredAt { get; init; }
+
+    public required DateTimeOffset ReceivedAt { get; init; }
+
+    /// <summary>Whether it is imported history.</summary>
+    public required bool Backfill { get; init; }
+
+    /// <summary>The W3C trace context of the request.</summary>
+    public required string? TraceParent { get; init; }
+}

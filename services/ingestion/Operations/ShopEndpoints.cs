@@ -1,0 +1,160 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Ecom.Contracts.Catalogue;
+using Ecom.Contracts.Orders;
+using Ecom.Contracts.Payments;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Shops;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Ingestion.Operations;
+
+/// <summary>Reads and changes the shop's settings. All services apply a change within seconds.</summary>
+internal static class ShopEndpoints
+{
+    // The message types that contain amounts in the base currency.
+    private static readonly string[] _withAmounts =
+        [nameof(OrderPlaced), nameof(OrderRefunded), nameof(PaymentAttempted), nameof(ProductChanged)];
+
+    private static readonly JsonSerializerOptions _file = new(JsonSerializerDefaults.Web) { WriteIndented = true };
+
+    public static void MapShop(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/shop", GetShop).WithName(nameof(GetShop)).WithTags("Shop")
+            .RequireScope(Scopes.Ingest, Scopes.Read, Scopes.Ops)
+            .WithSummary("Name, country, time zone, base currency, languages and rates of the shop.");
+        app.MapPut("/v1/shop", PutShop).WithName(nameof(PutShop))
+            .ProducesErrors(409)
+            .WithTags("Shop")
+            .WithBodyLimit(8 * BodyLimits.MiB)
+            .RequireScope(Scopes.Admin)
+            .WithSummary("Sets all of these. The base currency cannot change once there are amounts in it.");
+    }
+
+    private static ShopDescription GetShop(Shop shop) => ShopDescription.From(shop.Description);
+
+    private static async Task<Results<Ok<ShopDescription>, ValidationProblem, ProblemHttpResult>> PutShop(
+        ShopDescription stated,
+        Shop shop,
+        CounterStore counters,
+        IConfiguration configuration,
+        CancellationToken cancellation)
+    {
+        var options = stated.ToOptions();
+        var problems = options.Problems().ToDictionary(
+            problem => JsonNamingPolicy.CamelCase.ConvertName(problem.Field), problem => new[] { problem.Problem });
+        if (problems.Count > 0)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        if (configuration[$"{ShopOptions.Section}:{nameof(ShopOptions.Path)}"] is not { } path)
+        {
+            return Conflict("There is no settings file: set Shop__Path for all services, or Shop__TimeZone etc.");
+        }
+
+        if (FindOverride(ShopDescription.From(shop.Description), stated, configuration) is { } variable)
+        {
+            return Conflict($"{variable} is set in the environment of the services, which takes precedence. Start them "
+                + "without it (./ecom up keeps it in .local/config/shop-variables.json), then set it here.");
+        }
+
+        if (options.BaseCurrency != shop.BaseCurrency
+            && await CountAmountsAsync(counters, cancellation) is > 0 and var count)
+        {
+            return Conflict($"{count:N0} events and products already have amounts in {shop.BaseCurrency}, which cannot "
+                + "be converted. Only an empty shop can change its base currency.");
+        }
+
+        // Other services may reach the file through their own links, so the target is replaced instead of the link.
+        if (new FileInfo(path) is { LinkTarget: not null } link)
+        {
+            path = link.ResolveLinkTarget(returnFinalTarget: true)!.FullName;
+        }
+
+        await using (var file = File.Create(path + ".new"))
+        {
+            await JsonSerializer.SerializeAsync(file, stated, _file, cancellation);
+            file.Flush(flushToDisk: true);
+        }
+
+        File.Move(path + ".new", path, overwrite: true);
+        return TypedResults.Ok(stated);
+    }
+
+    // Finds a changed setting that the environment overrides, because changing it in the file would have no effect.
+    private static string? FindOverride(ShopDescription now, ShopDescription provided, IConfiguration configuration)
+    {
+        var before = JsonSerializer.SerializeToElement(now, _file);
+        var after = JsonSerializer.SerializeToElement(provided, _file);
+        return after.EnumerateObject()
+            .Where(field => !JsonElement.DeepEquals(field.Value, before.GetProperty(field.Name)))
+            .Select(field => string.Concat(field.Name[..1].ToUpperInvariant(), field.Name.AsSpan(1)))
+            .SelectMany(field => new[] { $"{ShopOptions.Section}:{field}", $"{IngestionOptions.Section}:{field}" })
+            .Where(key => configuration.GetSection(key).Exists())
+            .Select(key => key.Replace(":", "__", StringComparison.Ordinal))
+            .FirstOrDefault();
+    }
+
+    private static async Task<long> CountAmountsAsync(CounterStore counters, CancellationToken cancellation) =>
+        (await counters.ReadAsync(cancellation))
+            .Where(count => count.Key.Name == CounterStore.Accepted && _withAmounts.Contains(count.Key.Label))
+            .Sum(count => count.Value);
+
+    private static ProblemHttpResult Conflict(string detail) => TypedResults.Problem(
+        title: "The shop was not changed", detail: detail, statusCode: StatusCodes.Status409Conflict);
+}
+
+/// <summary>The shop's settings.</summary>
+/// <example>
+/// {"name": "Tea Shop", "country": "GB", "timeZone": "Europe/London", "baseCurrency": "GBP", "languages": ["en"],
+///  "rates": [{"currency": "EUR", "rate": 0.85}]}
+/// </example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record ShopDescription
+{
+    /// <summary>The shop's display name.</summary>
+    public string Name { get; init; } = "";
+
+    /// <summary>The ISO 3166 code of the shop's main market.</summary>
+    public string Country { get; init; } = "";
+
+    /// <summary>The IANA name of the shop's time zone, for example "Europe/Berlin".</summary>
+    public string TimeZone { get; init; } = "UTC";
+
+    /// <summary>ISO 4217 code of the currency that all amounts are converted to.</summary>
+    public string BaseCurrency { get; init; } = "GBP";
+
+    /// <summary>The languages of the shop's pages, with the main one first.</summary>
+    public IReadOnlyList<string> Languages { get; init; } = [];
+
+    /// <summary>The exchange rates of other currencies to the base currency.</summary>
+    public IReadOnlyList<CurrencyRate> Rates { get; init; } = [];
+
+    /// <summary>The names of the custom events that are counted per customer.</summary>
+    public IReadOnlyList<string> Events { get; init; } = [];
+
+    public static ShopDescription From(ShopOptions options) => new()
+    {
+        Name = options.Name,
+        Country = options.Country,
+        TimeZone = options.TimeZone,
+        BaseCurrency = options.BaseCurrency,
+        Languages = options.Languages,
+        Rates = options.Rates,
+        Events = options.Events,
+    };
+
+    public ShopOptions ToOptions() => new()
+    {
+        Name = Name,
+        Country = Country,
+        TimeZone = TimeZone,
+        BaseCurrency = BaseCurrency,
+        Languages = Languages,
+        Rates = Rates,
+        Events = Events,
+    };
+}

@@ -1,0 +1,109 @@
+using System.Text.Json;
+using Ecom.Contracts.Catalogue;
+using Ecom.Ingestion.Cleaning;
+using Ecom.Ingestion.Envelopes;
+using Ecom.Ingestion.Vocabulary;
+using Ecom.Shops.Cleaning;
+using Ecom.Shops.Privacy;
+
+namespace Ecom.Ingestion.Products;
+
+/// <summary>
+/// Converts a catalogue product to <see cref="ProductChanged"/>. Its version is assigned when it is written.
+/// </summary>
+internal sealed class ProductReader(
+    MoneyConverter converter, PersonalData personal, int maxEventBytes, int maxDepth)
+{
+    private readonly MoneyReader _money = new(converter);
+
+    /// <param name="json">One well-formed JSON value.</param>
+    /// <param name="receipt">The details of the request.</param>
+    /// <param name="productId">The id from the URL, or null to read it from the product.</param>
+    public ReadEvent Read(ReadOnlyMemory<byte> json, Receipt receipt, string? productId = null)
+    {
+        var errors = new EventErrors();
+        if (json.Length > maxEventBytes)
+        {
+            errors.Reject(new Rejection(Reasons.EventTooLarge, "$", $"at most {maxEventBytes} bytes"));
+            return Result(default, receipt, errors, null);
+        }
+
+        try
+        {
+            using var document = JsonDocument.Parse(json, new JsonDocumentOptions { MaxDepth = maxDepth });
+            return Read(document.RootElement, receipt, errors, productId);
+        }
+        catch (JsonException)
+        {
+            errors.Reject(new Rejection(Reasons.EventTooDeep, "$", $"at most {maxDepth} levels"));
+            return Result(default, receipt, errors, null);
+        }
+    }
+
+    private ReadEvent Read(JsonElement json, Receipt receipt, EventErrors errors, string? productId)
+    {
+        if (json.ValueKind != JsonValueKind.Object)
+        {
+            errors.Reject(new Rejection(Reasons.NotAnObject, "$"));
+            return Result(json, receipt, errors, null);
+        }
+
+        var fields = new Fields(json, "$", errors);
+        var id = ProductFields.Id(fields, productId);
+        var name = fields.Description("name");
+        var isMerged = fields.Flag("merge") ?? false;
+        var provided = ProductFields.ProvidedFields(fields, name, isMerged);
+        var backfill = fields.Flag("backfill") ?? false;
+        var changedAt = ProductFields.ChangedAt(fields, receipt.ReceivedAt, backfill);
+        var (from, until) = ProductFields.Availability(fields);
+        var eventId = Guid.CreateVersion7(receipt.ReceivedAt);
+        var stock = ProductFields.Stock(fields);
+        return Result(json, receipt, errors, new ProductChanged
+        {
+            EventId = eventId,
+            ProductId = id,
+            Version = 0,
+            Name = name ?? (isMerged ? id : ""),
+            Brand = fields.Description("brand"),
+            Category = CategoryPath.Clean(fields.Description("category")),
+            Price = _money.Price(fields, "price", changedAt),
+            Cost = _money.Price(fields, "cost", changedAt),
+            Stock = stock,
+            StockReportedAt = stock is null ? null : changedAt,
+            Active = fields.Flag("active") ?? true,
+            AvailableFrom = from,
+            AvailableUntil = until,
+            Attributes = ProductFields.Attributes(json, fields),
+            ChangedAt = changedAt,
+            ReceivedAt = receipt.ReceivedAt,
+            Backfill = backfill,
+            PartitionKey = id,
+            TraceParent = receipt.TraceParent,
+        }) with
+        { Stated = provided, Payload = Payload(json, errors.Rejection is not null || provided is not null) };
+    }
+
+    private ReadEvent Result(JsonElement json, Receipt receipt, EventErrors errors, ProductChanged? product)
+    {
+        var eventId = product?.EventId ?? Guid.CreateVersion7(receipt.ReceivedAt);
+        var isRejected = errors.Rejection is not null;
+        return new ReadEvent
+        {
+            EventId = eventId,
+            MessageId = eventId.ToString(),
+            Client = receipt.Client,
+            Kind = nameof(ProductChanged),
+            Message = isRejected ? null : product,
+            Rejection = errors.Rejection,
+            OccurredAt = product?.ChangedAt ?? receipt.ReceivedAt,
+            ReceivedAt = receipt.ReceivedAt,
+            TraceParent = receipt.TraceParent,
+            Backfill = product?.Backfill ?? false,
+            LeftOut = errors.Ignored,
+            Payload = Payload(json, isRejected),
+        };
+    }
+
+    private string? Payload(JsonElement json, bool isStored) =>
+        isStored && json.ValueKind != JsonValueKind.Undefined ? Redaction.Redact(json, personal) : null;
+}

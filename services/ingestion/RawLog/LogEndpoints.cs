@@ -1,0 +1,168 @@
+using System.ComponentModel;
+using System.Text.Json;
+using Ecom.Contracts.Behaviour;
+using Ecom.Contracts.Catalogue;
+using Ecom.Contracts.Customers;
+using Ecom.Contracts.Orders;
+using Ecom.Contracts.Payments;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+
+namespace Ecom.Ingestion.RawLog;
+
+/// <summary>Serves past bus messages to services that rebuild their state and to new subscribers.</summary>
+internal static class LogEndpoints
+{
+    private const int MaxMessageEvents = 100;
+    private const int MaxEvents = 10_000;
+
+    private static readonly Dictionary<string, string> _types = new Type[]
+    {
+        typeof(OrderPlaced), typeof(OrderCancelled), typeof(OrderRefunded), typeof(PaymentAttempted),
+        typeof(PaymentDisputed), typeof(ProductChanged), typeof(CustomerIdentified),
+    }.ToDictionary(type => type.Name, type => type.FullName!);
+
+    private static readonly string[] _interactions = Enum.GetNames<InteractionKind>();
+    private static readonly string[] _kinds = [.. _types.Keys, .. _interactions];
+
+    public static void MapLog(this IEndpointRouteBuilder app) =>
+        app.MapGet("/v1/log", GetLog).WithName(nameof(GetLog))
+            .Produces<LogPageResponse>()
+            .RequireScope(Scopes.Read).WithTags("Log")
+            .WithSummary("Bus messages as they were sent: same ids, same content, same grouping; page by cursor.")
+            .WithDescription(
+                "limit counts events (101 to 10,000). A page holds whole messages. next is the cursor for the next "
+                + "page; caughtUp is false while committed events lie behind it: a page can be empty and not caught up "
+                + "while an older transaction is open, so wait a moment before asking again. Events of the shop's own "
+                + "come only with customEvents=true. kinds=OrderPlaced,ProductViewed leaves out other kinds, and "
+                + "anonymousInteractions=false interactions without a customer; a message then holds only the rest of "
+                + "its events. limit, and events in the answer, include what is left out.")
+            .ProducesProblem(StatusCodes.Status400BadRequest);
+
+    private static async Task GetLog(
+        HttpContext context,
+        LogReader log,
+        [AsParameters] Paging paging,
+        [Description(Paging.Deprecated)] string? after,
+        string? kinds,
+        CancellationToken cancellation,
+        int limit = 2_000,
+        bool customEvents = false,
+        bool anonymousInteractions = true)
+    {
+        if (!LogCursor.TryParse(string.IsNullOrEmpty(paging.Cursor) ? after : paging.Cursor, out var cursor))
+        {
+            await TypedResults.Problem(
+                title: "Unknown cursor",
+                detail: "cursor must be a value of next, or be left out.",
+                statusCode: StatusCodes.Status400BadRequest).ExecuteAsync(context);
+            return;
+        }
+
+        var wanted = kinds?.Split(',', StringSplitOptions.TrimEntries) ?? _kinds;
+        if (wanted.Except(_kinds).Any())
+        {
+            await ApiErrors.Field("kinds", $"Must be some of {string.Join(", ", _kinds)}.").ExecuteAsync(context);
+            return;
+        }
+
+        // A reader may fail on an unknown message type, so types that were added later are opt-in.
+        string[] excluded = customEvents ? [.. _kinds.Except(wanted)] : [.. _kinds.Except(wanted), nameof(CustomEvent)];
+        var filter = new LogFilter(excluded, anonymousInteractions ? excluded : [.. excluded.Union(_interactions)]);
+        var max = Math.Clamp(limit, MaxMessageEvents + 1, MaxEvents);
+        var rows = await log.ReadAsync(cursor, max, cancellation, filter);
+        var isFull = rows.Count == max;
+        if (isFull)
+        {
+            // The last message may continue beyond the limit, so it starts the next page instead.
+            var last = rows[^1].BusMessageId;
+            rows.RemoveRange(rows.FindIndex(row => row.BusMessageId == last), rows.Count(r => r.BusMessageId == last));
+        }
+
+        var next = rows.Count == 0 ? cursor : rows[^1].Cursor;
+        var caughtUp = !isFull && !await log.HasMoreAsync(next, cancellation);
+        if (!caughtUp)
+        {
+            paging.LinkNext(next);
+        }
+
+        context.Response.ContentType = "application/json";
+        await using var writer = new Utf8JsonWriter(context.Response.BodyWriter);
+        Write(writer, rows, next, caughtUp);
+        await writer.FlushAsync(cancellation);
+    }
+
+    private static void Write(Utf8JsonWriter writer, List<LogRow> rows, LogCursor next, bool caughtUp)
+    {
+        writer.WriteStartObject();
+        writer.WriteStartArray("messages");
+        for (var i = 0; i < rows.Count;)
+        {
+            var end = i + 1;
+            while (end < rows.Count && rows[end].BusMessageId == rows[i].BusMessageId)
+            {
+                end++;
+            }
+
+            if (rows.FindIndex(i, end - i, row => row.Body is not null) >= 0)
+            {
+                WriteMessage(writer, rows, i, end);
+            }
+
+            for (; i < end; i++)
+            {
+                if (rows[i] is { LinkMessageId: { } linkId, LinkBody: { } link })
+                {
+                    StartMessage(writer, linkId, typeof(CustomerIdentified).FullName!);
+                    writer.WriteRawValue(link, skipInputValidation: true);
+                    writer.WriteEndObject();
+                }
+            }
+        }
+
+        writer.WriteEndArray();
+        writer.WriteNumber("events", rows.Count);
+        writer.WriteString("next", next.ToString());
+        writer.WriteBoolean("caughtUp", caughtUp);
+        writer.WriteEndObject();
+    }
+
+    private static void WriteMessage(Utf8JsonWriter writer, List<LogRow> rows, int start, int end)
+    {
+        if (_types.TryGetValue(rows[start].Kind, out var type))
+        {
+            StartMessage(writer, rows[start].BusMessageId, type);
+            writer.WriteRawValue(rows[start].Body!, skipInputValidation: true);
+        }
+        else
+        {
+            var isCustom = rows[start].Kind == nameof(CustomEvent);
+            StartMessage(
+                writer,
+                rows[start].BusMessageId,
+                (isCustom ? typeof(CustomEventsRecorded) : typeof(InteractionsRecorded)).FullName!);
+            writer.WriteStartObject();
+            writer.WriteStartArray(isCustom ? "events" : "interactions");
+            for (var i = start; i < end; i++)
+            {
+                if (rows[i].Body is { } body)
+                {
+                    writer.WriteRawValue(body, skipInputValidation: true);
+                }
+            }
+
+            writer.WriteEndArray();
+            writer.WriteEndObject();
+        }
+
+        writer.WriteEndObject();
+    }
+
+    private static void StartMessage(Utf8JsonWriter writer, Guid messageId, string type)
+    {
+        writer.WriteStartObject();
+        writer.WriteString("messageId", messageId);
+        writer.WriteString("type", type);
+        writer.WritePropertyName("body");
+    }
+}

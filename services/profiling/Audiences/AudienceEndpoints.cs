@@ -1,0 +1,300 @@
+using System.Runtime.CompilerServices;
+using System.Security.Claims;
+using Ecom.Contracts.Payments;
+using Ecom.Features;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Profiling.Profiles;
+using Ecom.Rules.Checking;
+using Ecom.Shops.Cleaning;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Profiling.Audiences;
+
+/// <summary>The endpoints for previewing, saving and exporting audiences.</summary>
+internal static class AudienceEndpoints
+{
+    private const int MaxLimit = 1_000;
+    private const int MaxListedPurposes = 20;
+    private const int Concurrency = 8;
+
+    public static void MapAudiences(this IEndpointRouteBuilder app)
+    {
+        var group = app.MapGroup("/v1/audiences").WithTags("Audiences");
+        group.MapGet("/fields", GetAudienceFields).WithName(nameof(GetAudienceFields))
+            .WithSummary("The fields that conditions can use.").RequireScope(Scopes.Read);
+        group.MapPost("/preview", PreviewAudience).WithName(nameof(PreviewAudience))
+            .WithSummary("How many customers a condition matches, with a sample.").RequireScope(Scopes.Read);
+        group.MapPost("", PostAudience).WithName(nameof(PostAudience))
+            .ProducesErrors(409)
+            .WithSummary("Saves an audience and keeps it current.").RequireScope(Scopes.Ops);
+        group.MapGet("", GetAudiences).WithName(nameof(GetAudiences))
+            .WithSummary("Audiences with their sizes; retired ones with retired=true.").RequireScope(Scopes.Read);
+        group.MapGet("/{id:guid}", GetAudience).WithName(nameof(GetAudience))
+            .ProducesErrors(404)
+            .WithSummary("One audience.").RequireScope(Scopes.Read);
+        group.MapGet("/{id:guid}/members", GetAudienceMembers).WithName(nameof(GetAudienceMembers))
+            .ProducesErrors(404)
+            .WithSummary("Members, by id.").RequireScope(Scopes.Read);
+        group.MapGet("/{id:guid}/export", ExportAudience).WithName(nameof(ExportAudience))
+            .Produces<AudienceMember>(contentType: "application/x-ndjson")
+            .ProducesErrors(404)
+            .WithSummary("All members, as csv or ndjson; with nextProduct=true each with a product to offer.")
+            .RequireScope(Scopes.Read);
+        group.MapPost("/{id:guid}/retire", RetireAudience).WithName(nameof(RetireAudience))
+            .ProducesErrors(404)
+            .WithSummary("Ends an audience.").RequireScope(Scopes.Ops);
+    }
+
+    private static async Task<Ok<IReadOnlyList<FieldResponse>>> GetAudienceFields(
+        AudienceStore store, CancellationToken cancellation)
+    {
+        var (traits, _) = await store.ReadFieldsAsync(cancellation);
+        return TypedResults.Ok<IReadOnlyList<FieldResponse>>([
+            .. new CustomerFields(traits).All.Append(CustomerFields.ForInterest("Mugs"))
+                .Append(CustomerFields.ForEvents(30, "Newsletter Signed Up")).Select(field =>
+            new FieldResponse(field.Name, field.Type == RuleType.Text ? "text" : "number", field.Text))]);
+    }
+
+    private static async Task<Results<Ok<AudiencePreviewResponse>, ValidationProblem>> PreviewAudience(
+        AudienceRequest request, AudienceStore store, AudienceScanStore scan, CancellationToken cancellation)
+    {
+        var (traits, hour) = await store.ReadFieldsAsync(cancellation);
+        var fields = new CustomerFields(traits, request.Condition ?? "");
+        var problems = request.Validate(fields, needsName: false, out var condition);
+        if (condition is null)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        var found = await scan.CountAsync(fields, condition.Rule, condition.Purpose, hour, cancellation);
+        return TypedResults.Ok(new AudiencePreviewResponse
+        {
+            Size = found.Size,
+            Consenting = found.Consenting,
+            Sample = [.. found.Sample.Select(profile => AudienceMember.From(profile, enteredAt: null))],
+            Notes = await GetNotesAsync(
+                condition, found.Size > 0 && found.Size == found.Consenting, store, cancellation),
+        });
+    }
+
+    private static async Task<Results<Created<AudienceSaved>, ValidationProblem, ProblemHttpResult>> PostAudience(
+        AudienceRequest request,
+        AudienceStore store,
+        IOptions<ProfilingOptions> options,
+        TimeProvider clock,
+        ClaimsPrincipal user,
+        CancellationToken cancellation)
+    {
+        var (traits, _) = await store.ReadFieldsAsync(cancellation);
+        var problems = request.Validate(
+            new CustomerFields(traits, request.Condition ?? ""), needsName: true, out var condition);
+        if (condition is null)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        var now = clock.GetUtcNow();
+        var audience = new Audience
+        {
+            AudienceId = Guid.CreateVersion7(now),
+            Name = CleanText.Clean(request.Name)!,
+            Purpose = condition.Purpose,
+            Condition = condition.Text,
+            ControlShare = request.ControlShare,
+            CreatedBy = user.Identity?.Name ?? "",
+            CreatedAt = now,
+        };
+        if (!await store.TryAddAsync(audience, options.Value.MaxAudiences, cancellation))
+        {
+            return TypedResults.Problem(
+                title: "Not saved",
+                detail: $"Another audience is called \"{audience.Name}\", or there are "
+                    + $"{options.Value.MaxAudiences} already (Profiling:MaxAudiences): rename it, or retire one.",
+                statusCode: StatusCodes.Status409Conflict);
+        }
+
+        return TypedResults.Created(
+            $"/v1/audiences/{audience.AudienceId}",
+            new AudienceSaved(audience, await GetNotesAsync(condition, matchesAllToday: false, store, cancellation)));
+    }
+
+    private static async Task<Results<Ok<Page<Audience>>, ValidationProblem>> GetAudiences(
+        AudienceStore store,
+        [AsParameters] Paging paging,
+        CancellationToken cancellation,
+        int limit = 100,
+        bool retired = false)
+    {
+        if (ValidateLimit(limit) is { } problem)
+        {
+            return problem;
+        }
+
+        var after = Guid.Empty;
+        if (!string.IsNullOrEmpty(paging.Cursor) && !Guid.TryParse(paging.Cursor, out after))
+        {
+            return ApiErrors.Field("cursor", "Must be a value of next.");
+        }
+
+        var found = await store.ListAsync(after, limit, retired, cancellation);
+        return TypedResults.Ok(new Page<Audience>(found, paging.LinkNext(found, limit, one => one.AudienceId)));
+    }
+
+    private static async Task<Results<Ok<Audience>, ProblemHttpResult>> GetAudience(
+        Guid id, AudienceStore store, CancellationToken cancellation) =>
+        await store.FindAsync(id, cancellation) is { } audience ? TypedResults.Ok(audience) : NotFound();
+
+    private static async Task<Results<Ok<Page<AudienceMember>>, ValidationProblem, ProblemHttpResult>>
+        GetAudienceMembers(
+            Guid id,
+            AudienceStore store,
+            ProfileStore profiles,
+            [AsParameters] Paging paging,
+            CancellationToken cancellation,
+            int limit = 100)
+    {
+        if (ValidateLimit(limit) is { } problem)
+        {
+            return problem;
+        }
+
+        if (await store.FindAsync(id, cancellation) is not { RetiredAt: null })
+        {
+            return NotFound();
+        }
+
+        var members = await store.ReadMembersAsync(id, paging.Cursor ?? "", limit, cancellation);
+        return TypedResults.Ok(new Page<AudienceMember>(
+            await DescribeAsync(members, profiles, cancellation),
+            paging.LinkNext(members, limit, member => member.CustomerId)));
+    }
+
+    private static async Task<IResult> ExportAudience(
+        Guid id,
+        AudienceStore store,
+        ProfileStore profiles,
+        NextProducts products,
+        CancellationToken cancellation,
+        string format = "csv",
+        bool nextProduct = false)
+    {
+        if (format is not ("csv" or "ndjson"))
+        {
+            return TypedResults.ValidationProblem(
+                new Dictionary<string, string[]> { ["format"] = ["Must be csv or ndjson."] });
+        }
+
+        if (await store.FindAsync(id, cancellation) is not { RetiredAt: null })
+        {
+            return NotFound();
+        }
+
+        // Check before the first line is sent. After that, a failure can only abort the connection.
+        if (nextProduct && await products.TryPreviewAsync(customerId: "", 1, cancellation) is null)
+        {
+            return TypedResults.Problem(
+                title: "Recommendation does not answer",
+                detail: "Try again later, or leave out nextProduct.",
+                statusCode: StatusCodes.Status503ServiceUnavailable);
+        }
+
+        var members = ReadAllAsync(id, store, profiles, nextProduct ? products : null, cancellation);
+        return format == "csv" ? new MemberCsvResult(members, nextProduct) : new NdjsonResult<AudienceMember>(members);
+    }
+
+    private static async Task<Results<Ok<Audience>, ProblemHttpResult>> RetireAudience(
+        Guid id, AudienceStore store, TimeProvider clock, CancellationToken cancellation)
+    {
+        await store.RetireAsync(id, clock.GetUtcNow(), cancellation);
+        return await GetAudience(id, store, cancellation);
+    }
+
+    private static async IAsyncEnumerable<AudienceMember> ReadAllAsync(
+        Guid id,
+        AudienceStore store,
+        ProfileStore profiles,
+        NextProducts? products,
+        [EnumeratorCancellation] CancellationToken cancellation)
+    {
+        var after = string.Empty;
+        while (await store.ReadMembersAsync(id, after, MaxLimit, cancellation) is { Count: > 0 } page)
+        {
+            var members = await DescribeAsync(page, profiles, cancellation);
+            foreach (var batch in members.Chunk(Concurrency))
+            {
+                var offered = products is null ? batch : await Task.WhenAll(batch.Select(async member => member with
+                {
+                    NextProduct = await products.FindAsync(member.CustomerId, cancellation),
+                }));
+                foreach (var member in offered)
+                {
+                    yield return member;
+                }
+            }
+
+            after = page[^1].CustomerId;
+        }
+    }
+
+    private static async Task<IReadOnlyList<AudienceMember>> DescribeAsync(
+        IReadOnlyList<(string CustomerId, DateTimeOffset EnteredAt)> members,
+        ProfileStore profiles,
+        CancellationToken cancellation)
+    {
+        var entered = members.ToDictionary(member => member.CustomerId, member => member.EnteredAt);
+        var known = await profiles.ReadAsync([.. entered.Keys], cancellation);
+        return [.. known.Select(profile => AudienceMember.From(profile, entered[profile.CustomerId]))];
+    }
+
+    private static async Task<IReadOnlyList<string>> GetNotesAsync(
+        CheckedCondition condition, bool matchesAllToday, AudienceStore store, CancellationToken cancellation)
+    {
+        var notes = new List<string>();
+        if (condition.MatchesEverybody)
+        {
+            notes.Add($"It matches everyone who consented to \"{condition.Purpose}\", whatever they do.");
+        }
+        else if (matchesAllToday)
+        {
+            notes.Add($"Today it matches everyone who consented to \"{condition.Purpose}\".");
+        }
+
+        foreach (var (what, asked) in Measure.FindAll(condition.Text))
+        {
+            if (what != CustomerFields.Interest && !await store.HasEventAsync(asked, cancellation))
+            {
+                notes.Add(StandardEvents.Find(asked)?.Kind is nameof(PaymentAttempted) or nameof(PaymentDisputed)
+                    ? $"Audiences cannot count \"{asked}\": profiling receives no payments, so it is always 0."
+                    : $"No event \"{asked}\" was received in the last year: names must match exactly.");
+            }
+            else if (what == CustomerFields.Interest && !await store.IsSoldAsync(asked, cancellation))
+            {
+                notes.Add($"No product has the category or brand \"{asked}\": names must match exactly.");
+            }
+        }
+
+        var consents = await store.CountConsentsAsync(cancellation);
+        if (!consents.ContainsKey(condition.Purpose))
+        {
+            notes.Add(consents.Count == 0
+                ? "Nobody has consented to anything yet: send consents with identify events."
+                : $"Nobody has consented to \"{condition.Purpose}\". Purposes with consent: "
+                    + $"{string.Join(", ", consents.Keys.Take(MaxListedPurposes))}.");
+        }
+
+        return notes;
+    }
+
+    private static ValidationProblem? ValidateLimit(int limit) => limit is >= 1 and <= MaxLimit
+        ? null
+        : TypedResults.ValidationProblem(
+            new Dictionary<string, string[]> { ["limit"] = [$"Must be between 1 and {MaxLimit}."] });
+
+    private static ProblemHttpResult NotFound() => TypedResults.Problem(
+        title: "No such audience",
+        detail: "GET /v1/audiences lists the active ones.",
+        statusCode: StatusCodes.Status404NotFound);
+}

@@ -1,0 +1,122 @@
+using Ecom.Messaging;
+using Ecom.Profiling.Profiles;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Profiling.Audiences;
+
+/// <summary>
+/// Maintains audience memberships in the <c>audience_members</c> table. Only the profile job writes to it.
+/// </summary>
+internal sealed class AudienceMemberStore(TimeProvider clock)
+{
+    private volatile ActiveAudiences? _active;
+
+    /// <summary>Updates the memberships of customers whose profiles changed, in the current transaction.</summary>
+    /// <returns>The messages to publish.</returns>
+    public async Task<IReadOnlyList<OutboxMessage>> UpdateAsync(
+        NpgsqlConnection connection, IReadOnlyCollection<ProfileChange> changes, CancellationToken cancellation)
+    {
+        var ids = changes.Select(change => change.After.CustomerId).ToArray();
+        var (active, hour) = await ReadActiveAsync(connection, cancellation);
+        if (active is null)
+        {
+            return [];
+        }
+
+        var members = (await connection.QueryAsync<(Guid, string)>(
+            "select audience_id, customer_id from audience_members where customer_id = any(@ids)",
+            new { ids },
+            cancellation)).ToHashSet();
+        var byId = changes.ToDictionary(change => change.After.CustomerId);
+        var moves = new List<AudienceMove>();
+        await using (var command = new NpgsqlCommand(
+            $"""
+            select p.customer_id{active.Values.Columns} from profiles p {active.Values.Joins}
+            where p.customer_id = any(@ids)
+            """,
+            connection))
+        {
+            command.Parameters.Add(new NpgsqlParameter<string[]>("ids", ids));
+            active.Values.AddParameters(command);
+            var vector = active.Values.CreateVector();
+            await using var row = await command.ExecuteReaderAsync(cancellation);
+            while (await row.ReadAsync(cancellation))
+            {
+                var values = active.Values.Read(row, 1, hour, vector);
+                moves.AddRange(active.Evaluate(byId[row.GetString(0)], values, members));
+            }
+        }
+
+        var now = clock.GetUtcNow();
+        await MoveAsync(connection, moves, now, cancellation);
+        return await AudienceEventWriter.AddAsync(connection, moves, now, cancellation);
+    }
+
+    /// <summary>
+    /// Returns the active audiences (null if there are none) and the hour up to which days are counted.
+    /// </summary>
+    public async Task<(ActiveAudiences? Followed, DateTimeOffset Hour)> ReadActiveAsync(
+        NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select audience_id, name, purpose, condition, control_share, created_by, created_at, filled_at
+            from audiences where retired_at is null and filled_at is not null order by audience_id;
+            select name from trait_names order by name;
+            select hour from audience_clock;
+            """;
+
+        await using var results = await connection.QueryMultipleAsync(Sql, null, cancellation);
+        Audience[] audiences = [.. await results.ReadAsync<Audience>()];
+        string[] traits = [.. await results.ReadAsync<string>()];
+        DateTimeOffset hour = await results.ReadSingleAsync<DateTime>();
+        var active = _active;
+        if (active?.Matches(audiences, traits) != true)
+        {
+            _active = active = new ActiveAudiences(audiences, traits);
+        }
+
+        return (audiences.Length > 0 ? active : null, hour);
+    }
+
+    /// <summary>Adds and removes members in the current transaction.</summary>
+    public static async Task MoveAsync(
+        NpgsqlConnection connection,
+        IReadOnlyCollection<AudienceMove> moves,
+        DateTimeOffset now,
+        CancellationToken cancellation)
+    {
+        // Former members also count for the comparison with the control group.
+        const string Sql = """
+            insert into audience_members (audience_id, customer_id, entered_at, is_control)
+            select audience_id, customer_id, @now, is_control
+            from unnest(@Audiences, @Customers, @Enters, @Controls)
+                as move (audience_id, customer_id, enters, is_control) where enters
+            on conflict do nothing;
+            insert into audience_entries (audience_id, customer_id, entered_at, is_control)
+            select audience_id, customer_id, @now, is_control
+            from unnest(@Audiences, @Customers, @Enters, @Controls)
+                as move (audience_id, customer_id, enters, is_control)
+            join audiences using (audience_id) where enters and control_share > 0
+            on conflict do nothing;
+            delete from audience_members m
+            using unnest(@Audiences, @Customers, @Enters) as move (audience_id, customer_id, enters)
+            where not enters and m.audience_id = move.audience_id and m.customer_id = move.customer_id;
+            """;
+
+        if (moves.Count > 0)
+        {
+            await connection.ExecuteAsync(
+                Sql,
+                new
+                {
+                    now,
+                    Audiences = moves.Select(move => move.Audience.AudienceId).ToArray(),
+                    Customers = moves.Select(move => move.CustomerId).ToArray(),
+                    Enters = moves.Select(move => move.Enters).ToArray(),
+                    Controls = moves.Select(move => move.Audience.IsControl(move.CustomerId)).ToArray(),
+                },
+                cancellation);
+        }
+    }
+}

@@ -1,0 +1,96 @@
+using System.ComponentModel.DataAnnotations;
+using Ecom.Rules.Evaluation;
+using Ecom.Shops.Cleaning;
+
+namespace Ecom.Profiling.Audiences;
+
+/// <summary>A request to preview or save an audience.</summary>
+/// <example>
+/// {"name": "Lapsed customers", "purpose": "marketing", "condition": "orders >= 2 and days_inactive >= 60",
+///  "controlShare": 0.1}
+/// </example>
+internal sealed record AudienceRequest
+{
+    /// <summary>The name, 1–100 characters, unique among active audiences. It is not required for a preview.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>The purpose for which members are contacted. Only customers who consented to it are members.</summary>
+    [Required]
+    public string? Purpose { get; init; }
+
+    /// <summary>A condition in the rule language, over the fields of <c>GET /v1/audiences/fields</c>.</summary>
+    [Required]
+    public string? Condition { get; init; }
+
+    /// <summary>
+    /// The share of members held out of lists and messages as a control group, from 0 to 0.5. The default is 0.
+    /// </summary>
+    public double ControlShare { get; init; }
+
+    /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
+    public Dictionary<string, string[]> Validate(CustomerFields fields, bool needsName, out CheckedCondition? valid)
+    {
+        var purpose = CleanText.Clean(Purpose)?.ToLowerInvariant();
+        var problems = ValidateOtherFields(needsName, purpose);
+        valid = null;
+        var condition = Condition ?? "";
+        if (!fields.Language.TryCompile(condition, out var rule, out var errors))
+        {
+            problems["condition"] =
+            [
+                .. errors.Select(diagnostic => diagnostic.ToString()),
+                .. errors.Any(diagnostic => diagnostic.Code == "unknown-feature")
+                    ? [$"Fields are {string.Join(", ", fields.All.Select(field => field.Name))}."]
+                    : Array.Empty<string>(),
+            ];
+            return problems;
+        }
+
+        var reach = ConditionReach.Analyse(fields, rule);
+        if (condition.Contains('\0'))
+        {
+            problems["condition"] = ["It contains the character U+0000."];
+        }
+        else if (rule.Lists.Count > 0)
+        {
+            problems["condition"] = ["There are no lists here: write values, such as city in (\"Brest\", \"Rennes\")."];
+        }
+        else if (reach == Reach.Nobody)
+        {
+            problems["condition"] = ["It can never hold, whatever customers do: see GET /v1/audiences/fields."];
+        }
+
+        valid = problems.Count == 0
+            ? new CheckedCondition(purpose!, condition, rule, reach == Reach.Everybody) : null;
+        return problems;
+    }
+
+    private Dictionary<string, string[]> ValidateOtherFields(bool needsName, string? purpose)
+    {
+        var problems = new Dictionary<string, string[]>();
+        if (needsName && CleanText.Clean(Name) is not { Length: <= CleanText.MaxIdLength })
+        {
+            problems["name"] = ["Give it a name of 1 to 100 characters."];
+        }
+
+        if (purpose is not { Length: <= CleanText.MaxIdLength })
+        {
+            problems["purpose"] =
+                ["Say what you contact its members for, such as \"marketing\": only those who consented to it are in."];
+        }
+
+        if (ControlShare is not (>= 0 and <= 0.5))
+        {
+            problems["controlShare"] = ["Must be 0 to 0.5, such as 0.1 for a tenth of the members."];
+        }
+
+        return problems;
+    }
+}
+
+/// <summary>A validated audience condition.</summary>
+/// <param name="Purpose">The normalized, lower-case purpose.</param>
+/// <param name="Text">The condition as written.</param>
+/// <param name="Rule">The compiled condition.</param>
+/// <param name="MatchesEverybody">Whether the condition is always true.</param>
+internal sealed record CheckedCondition(string Purpose, string Text, CompiledRule Rule, bool MatchesEverybody);

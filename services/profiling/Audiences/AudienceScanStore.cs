@@ -1,0 +1,149 @@
+using Ecom.Messaging;
+using Ecom.Profiling.Profiles;
+using Ecom.Rules.Evaluation;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Profiling.Audiences;
+
+/// <summary>Evaluates a condition for all customers, using their most recently built profiles.</summary>
+internal sealed class AudienceScanStore(NpgsqlDataSource database, Outbox outbox, TimeProvider clock)
+{
+    private const int SampleSize = 10;
+    private const int BatchSize = 5_000;
+
+    // Precedes each statement over all customers. A table that is being filled has stale statistics, which would make a
+    // nested loop per customer look cheap.
+    private const string DisableNestedLoops = "select set_config('enable_nestloop', 'off', true);";
+
+    /// <summary>Counts the customers that a condition matches, without saving anything.</summary>
+    /// <param name="fields">The fields that the condition was compiled with.</param>
+    /// <param name="rule">The condition.</param>
+    /// <param name="purpose">Only customers who consented to this purpose are counted.</param>
+    /// <param name="hour">The full hour up to which days are counted.</param>
+    /// <param name="cancellation">Cancels the query.</param>
+    public async Task<AudienceSize> CountAsync(
+        CustomerFields fields, CompiledRule rule, string purpose, DateTimeOffset hour, CancellationToken cancellation)
+    {
+        const string Consenting = """
+            select count(*) from consents c where purpose = @purpose and granted and not exists (
+                select from consents n
+                where n.customer_id = c.customer_id and n.purpose = 'profiling' and not n.granted)
+            """;
+
+        var consenting = database.ExecuteScalarAsync<long>(Consenting, new { purpose }, cancellation);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        var (size, sample) = await MatchAsync(connection, fields, rule, purpose, hour, cancellation);
+        return new AudienceSize(
+            size, await consenting, await ProfileTableStore.ReadAsync(connection, sample, cancellation));
+    }
+
+    private static async Task<(long Size, IReadOnlyCollection<string> Sample)> MatchAsync(
+        NpgsqlConnection connection,
+        CustomerFields fields,
+        CompiledRule rule,
+        string purpose,
+        DateTimeOffset hour,
+        CancellationToken cancellation)
+    {
+        var values = new CustomerValueReader(fields, rule.Features);
+        var filter = new ConditionQuery(values, rule.Expression);
+        var matching = $"from profiles p {values.Joins} where @purpose = any(p.purposes) and {filter.Sql}";
+        await using var command = new NpgsqlCommand(
+            DisableNestedLoops + (filter.IsComplete
+                ? $"select (select count(*) {matching}), array(select p.customer_id {matching} limit {SampleSize})"
+                : $"select p.customer_id{values.Columns} {matching}"),
+            connection);
+        command.Parameters.Add(new NpgsqlParameter<string>("purpose", purpose));
+        values.AddParameters(command);
+        filter.AddParameters(command, hour);
+        await using var row = await command.ExecuteReaderAsync(cancellation);
+        await row.NextResultAsync(cancellation);
+        if (filter.IsComplete)
+        {
+            await row.ReadAsync(cancellation);
+            return (row.GetInt64(0), row.GetFieldValue<string[]>(1));
+        }
+
+        var (size, sample, vector) = (0L, new List<string>(SampleSize), values.CreateVector());
+        while (await row.ReadAsync(cancellation))
+        {
+            if (rule.Matches(values.Read(row, 1, hour, vector)) && ++size <= SampleSize)
+            {
+                sample.Add(row.GetString(0));
+            }
+        }
+
+        return (size, sample);
+    }
+
+    /// <summary>Adds customers who match an audience, and removes those who don't.</summary>
+    /// <param name="audience">The audience.</param>
+    /// <param name="rule">The audience's condition.</param>
+    /// <param name="fields">The fields that the condition was compiled with.</param>
+    /// <param name="cause">The cause reported in the messages, or null to publish none.</param>
+    /// <param name="hour">The full hour up to which days are counted.</param>
+    /// <param name="cancellation">Cancels the scan. The next run continues the work.</param>
+    public async Task ReconcileAsync(
+        Audience audience,
+        CompiledRule rule,
+        CustomerFields fields,
+        string? cause,
+        DateTimeOffset hour,
+        CancellationToken cancellation)
+    {
+        var values = new CustomerValueReader(fields, rule.Features);
+        var filter = new ConditionQuery(values, rule.Expression);
+        var moves = new List<AudienceMove>();
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var command = new NpgsqlCommand(
+            $"""
+            {DisableNestedLoops}
+            select p.customer_id, m.customer_id is not null{values.Columns} from profiles p {values.Joins}
+            left join audience_members m on m.audience_id = @audience and m.customer_id = p.customer_id
+            where @purpose = any(p.purposes) and (m.customer_id is not null or ({filter.Sql}))
+            """,
+            connection);
+        command.CommandTimeout = 0;
+        command.Parameters.Add(new NpgsqlParameter<string>("purpose", audience.Purpose));
+        command.Parameters.Add(new NpgsqlParameter<Guid>("audience", audience.AudienceId));
+        values.AddParameters(command);
+        filter.AddParameters(command, hour);
+        var vector = values.CreateVector();
+        await using var row = await command.ExecuteReaderAsync(cancellation);
+        await row.NextResultAsync(cancellation);
+        while (await row.ReadAsync(cancellation))
+        {
+            var belongs = rule.Matches(values.Read(row, 2, hour, vector));
+            if (belongs != row.GetBoolean(1))
+            {
+                moves.Add(new AudienceMove(audience, row.GetString(0), belongs, cause));
+            }
+
+            if (moves.Count == BatchSize)
+            {
+                await MoveAsync(moves, cancellation);
+                moves.Clear();
+            }
+        }
+
+        await MoveAsync(moves, cancellation);
+    }
+
+    private async Task MoveAsync(List<AudienceMove> moves, CancellationToken cancellation)
+    {
+        var now = clock.GetUtcNow();
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await AudienceMemberStore.MoveAsync(connection, moves, now, cancellation);
+        var messages = await AudienceEventWriter.AddAsync(connection, moves, now, cancellation);
+        await outbox.AddAsync(connection, messages, cancellation);
+        await transaction.CommitAsync(cancellation);
+    }
+}
+
+/// <summary>The customers that a condition matches.</summary>
+/// <param name="Size">The number of matching customers.</param>
+/// <param name="Consenting">The number of customers who consented to the purpose.</param>
+/// <param name="Sample">A sample of the matching customers.</param>
+internal sealed record AudienceSize(long Size, long Consenting, IReadOnlyList<CustomerProfile> Sample);

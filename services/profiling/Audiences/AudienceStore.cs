@@ -1,0 +1,143 @@
+using Ecom.Features;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Profiling.Audiences;
+
+/// <summary>Reads and writes audiences and their members for the API.</summary>
+internal sealed class AudienceStore(NpgsqlDataSource database)
+{
+    // A withdrawn consent takes effect immediately, even before the customer's profile is rebuilt.
+    private const string Consenting = """
+        exists (select from consents c
+                where c.customer_id = m.customer_id and c.purpose = a.purpose and c.granted)
+        and not exists (select from consents c
+                where c.customer_id = m.customer_id and c.purpose = 'profiling' and not c.granted)
+        """;
+
+    private const string Read = $"""
+        select a.audience_id, a.name, a.purpose, a.condition, a.control_share, a.created_by, a.created_at, a.filled_at,
+               a.retired_at,
+               (select count(*) from audience_members m
+                where m.audience_id = a.audience_id and a.retired_at is null and not m.is_control
+                  and {Consenting}) as size
+        from audiences a
+        """;
+
+    /// <summary>Saves an audience. The profile job fills it later.</summary>
+    /// <returns>False if an active audience has the same name or the maximum number has been reached.</returns>
+    public async Task<bool> TryAddAsync(Audience audience, int max, CancellationToken cancellation)
+    {
+        const string Sql = """
+            with added as (
+                insert into audiences (audience_id, name, purpose, condition, control_share, created_by, created_at)
+                select @AudienceId, @Name, @Purpose, @Condition, @ControlShare, @CreatedBy, @CreatedAt
+                where (select count(*) from audiences where retired_at is null) < @most
+                on conflict (name) where retired_at is null do nothing
+                returning 1
+            )
+            select exists (select from added)
+            """;
+
+        return await database.ExecuteScalarAsync<bool>(
+            Sql,
+            new
+            {
+                audience.AudienceId,
+                audience.Name,
+                audience.Purpose,
+                audience.Condition,
+                audience.ControlShare,
+                audience.CreatedBy,
+                audience.CreatedAt,
+                most = max,
+            },
+            cancellation);
+    }
+
+    /// <summary>Returns the audiences after a cursor, in creation order.</summary>
+    public async Task<IReadOnlyList<Audience>> ListAsync(
+        Guid after, int count, bool retired, CancellationToken cancellation)
+    {
+        return await database.QueryAsync<Audience>(
+            Read + """
+                 where a.audience_id > @after and (@retired or a.retired_at is null)
+                order by a.audience_id limit @count
+                """,
+            new { after, count, retired },
+            cancellation);
+    }
+
+    public async Task<Audience?> FindAsync(Guid audienceId, CancellationToken cancellation)
+    {
+        return await database.QuerySingleOrDefaultAsync<Audience>(
+            Read + " where a.audience_id = @audienceId", new { audienceId }, cancellation);
+    }
+
+    /// <summary>
+    /// Returns the members after a cursor with their entry times, ordered by id and excluding the control group.
+    /// </summary>
+    public async Task<IReadOnlyList<(string CustomerId, DateTimeOffset EnteredAt)>> ReadMembersAsync(
+        Guid audienceId, string after, int count, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select m.customer_id, m.entered_at
+            from audience_members m join audiences a using (audience_id)
+            where m.audience_id = @audienceId and m.customer_id > @after and a.retired_at is null and not m.is_control
+              and {Consenting}
+            order by m.customer_id limit @count
+            """;
+
+        return await database.QueryAsync<(string, DateTimeOffset)>(
+            Sql, new { audienceId, after, count }, cancellation);
+    }
+
+    /// <summary>Retires an audience. Its members are deleted within the hour.</summary>
+    public async Task RetireAsync(Guid audienceId, DateTimeOffset now, CancellationToken cancellation)
+    {
+        await database.ExecuteAsync(
+            "update audiences set retired_at = @now where audience_id = @audienceId and retired_at is null",
+            new { audienceId, now },
+            cancellation);
+    }
+
+    /// <summary>Returns the names of custom traits and the full hour up to which days are counted.</summary>
+    public async Task<(string[] Traits, DateTimeOffset Hour)> ReadFieldsAsync(CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var results = await connection.QueryMultipleAsync(
+            "select name from trait_names order by name; select hour from audience_clock", null, cancellation);
+        return ([.. await results.ReadAsync<string>()], await results.ReadSingleAsync<DateTime>());
+    }
+
+    /// <summary>Returns the number of customers who consented to each purpose.</summary>
+    public async Task<IReadOnlyDictionary<string, long>> CountConsentsAsync(CancellationToken cancellation)
+    {
+        var rows = await database.QueryAsync<(string Purpose, long Customers)>(
+            "select purpose, count(*) from consents where granted group by purpose order by 2 desc, 1",
+            null,
+            cancellation);
+        return rows.ToDictionary(row => row.Purpose, row => row.Customers);
+    }
+
+    /// <summary>Returns whether any standard or custom event with the name is stored.</summary>
+    public async Task<bool> HasEventAsync(string name, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select exists (select from custom_events where name in (@name, @standard))
+                or exists (select from order_events where name = @standard and day is not null)
+            """;
+
+        return await database.ExecuteScalarAsync<bool>(
+            Sql, new { name, standard = StandardEvents.Find(name)?.Name ?? name }, cancellation);
+    }
+
+    /// <summary>Returns whether any product has the category or brand.</summary>
+    public async Task<bool> IsSoldAsync(string categoryOrBrand, CancellationToken cancellation)
+    {
+        return await database.ExecuteScalarAsync<bool>(
+            "select exists (select from products where @name = any(categories) or brand = @name)",
+            new { name = categoryOrBrand },
+            cancellation);
+    }
+}

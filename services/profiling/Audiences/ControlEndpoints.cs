@@ -1,0 +1,130 @@
+using Ecom.Algorithms.Evaluation;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Profiling.Audiences;
+
+/// <summary>The endpoint that compares an audience's members with its control group.</summary>
+internal static class ControlEndpoints
+{
+    // With fewer customers, one large order moves the mean more than any campaign.
+    private const int MinCustomers = 30;
+    private const double Z95 = 1.96;
+
+    // The normal approximation needs this many buyers to be expected in the smaller group.
+    private const double MinExpectedBuyers = 5;
+
+    public static void MapControlGroups(this IEndpointRouteBuilder app) =>
+        app.MapGet("/v1/audiences/{id:guid}/comparison", GetComparison).WithName(nameof(GetComparison))
+            .ProducesErrors(404)
+            .WithSummary("Orders and spend of members and control group since they entered, with a 95 % interval.")
+            .WithTags("Audiences").RequireScope(Scopes.Read);
+
+    private static async Task<Results<Ok<GroupComparison>, ProblemHttpResult>> GetComparison(
+        Guid id, AudienceStore audiences, ControlGroupReader groups, CancellationToken cancellation)
+    {
+        if (await audiences.FindAsync(id, cancellation) is not { RetiredAt: null, ControlShare: > 0 })
+        {
+            return TypedResults.Problem(
+                title: "No such control group",
+                detail: "The audience is unknown or retired, or was saved without controlShare.",
+                statusCode: StatusCodes.Status404NotFound);
+        }
+
+        var found = await groups.ReadAsync(id, cancellation);
+        return TypedResults.Ok(
+            Compare(found.FirstOrDefault(one => !one.IsControl), found.FirstOrDefault(one => one.IsControl)));
+    }
+
+    /// <summary>Compares the groups if they have enough customers and buyers. An empty group is null.</summary>
+    internal static GroupComparison Compare(GroupResult? members, GroupResult? control)
+    {
+        var note = FindShortage(members, control);
+        return new GroupComparison
+        {
+            Members = GroupResponse.From(members),
+            Control = GroupResponse.From(control),
+            Orders = note is null
+                ? Difference.Compute(members!, control!, one => one.Orders, one => one.VarianceOfOrders, digits: 4) : null,
+            Spent = note is null
+                ? Difference.Compute(members!, control!, one => one.Spent, one => one.VarianceOfSpent, digits: 0) : null,
+            Note = note,
+        };
+    }
+
+    private static string? FindShortage(GroupResult? members, GroupResult? control)
+    {
+        if (members is not { Customers: >= MinCustomers } || control is not { Customers: >= MinCustomers })
+        {
+            return $"Too few to compare: each group needs {MinCustomers} customers.";
+        }
+
+        // Only the total is checked, because a minimum for the control group alone would hide the strongest campaigns.
+        var buyers = members.Buyers + control.Buyers;
+        var needed = (long)Math.Ceiling(
+            MinExpectedBuyers * (members.Customers + control.Customers)
+            / Math.Min(members.Customers, control.Customers));
+        return buyers < needed
+            ? $"Too few buyers to compare: both groups together have {buyers} and need {needed}."
+            : null;
+    }
+
+    /// <summary>The results of the members and the control group, and the differences between them.</summary>
+    internal sealed record GroupComparison
+    {
+        public required GroupResponse Members { get; init; }
+
+        public required GroupResponse Control { get; init; }
+
+        /// <summary>The difference in orders per customer. Null if there are too few customers or buyers.</summary>
+        public required Difference? Orders { get; init; }
+
+        /// <summary>
+        /// The difference in spend per customer, in minor units of the base currency. Null if there are too few
+        /// customers or buyers.
+        /// </summary>
+        public required Difference? Spent { get; init; }
+
+        /// <summary>The reason why the groups were not compared, or null if they were.</summary>
+        public required string? Note { get; init; }
+    }
+
+    /// <summary>The results of a group since its customers entered the audience.</summary>
+    /// <param name="Customers">The number of customers who entered, including those who have left since.</param>
+    /// <param name="OrdersEach">The mean number of orders per customer.</param>
+    /// <param name="SpentEach">The mean spend per customer after refunds, in minor units of the base currency.</param>
+    /// <param name="Buyers">The number of customers with at least one order.</param>
+    internal sealed record GroupResponse(int Customers, double OrdersEach, double SpentEach, int Buyers)
+    {
+        public static GroupResponse From(GroupResult? group) => group is null
+            ? new GroupResponse(0, 0, 0, 0)
+            : new GroupResponse(group.Customers, Math.Round(group.Orders, 4), Math.Round(group.Spent), group.Buyers);
+    }
+
+    /// <summary>The members' mean minus the control group's mean.</summary>
+    /// <param name="Value">The difference.</param>
+    /// <param name="From">The lower bound of the 95% confidence interval.</param>
+    /// <param name="To">The upper bound of the 95% confidence interval.</param>
+    /// <param name="IsCertain">
+    /// Whether the difference is statistically significant: the interval does not contain 0.
+    /// </param>
+    internal sealed record Difference(double Value, double From, double To, bool IsCertain)
+    {
+        public static Difference Compute(
+            GroupResult members,
+            GroupResult control,
+            Func<GroupResult, double> mean,
+            Func<GroupResult, double> variance,
+            int digits)
+        {
+            var value = mean(members) - mean(control);
+            var margin = Z95 * Math.Sqrt(ArmSample.VarianceOfDifference(
+                new ArmSample(members.Customers, mean(members), variance(members)),
+                new ArmSample(control.Customers, mean(control), variance(control))));
+            return new Difference(
+                Math.Round(value, digits), Math.Round(value - margin, digits), Math.Round(value + margin, digits),
+                Math.Abs(value) > margin);
+        }
+    }
+}

@@ -1,0 +1,345 @@
+using System.Text.Json;
+using Ecom.Contracts.Behaviour;
+using Ecom.Contracts.Customers;
+using Ecom.Contracts.Orders;
+using Ecom.Features;
+using Ecom.Messaging;
+using Ecom.Storage.Erasure;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Profiling.Behaviour;
+
+/// <summary>
+/// Records the activity of customers and anonymous browsers in the tables <c>customers</c>, <c>consents</c>,
+/// <c>browsers</c>, <c>customer_browsers</c>, <c>browser_visits</c>, <c>orders</c>, <c>cancelled_orders</c> and
+/// <c>refunds</c>. Messages from all queues are written in batches, and each affected customer is marked as changed.
+/// </summary>
+internal sealed class CustomerHistoryWriter
+{
+    private const int MaxBatchSize = 256;
+
+    // Profiles are refreshed twice a second, so visits can wait this long to be merged into one change per customer.
+    private static readonly TimeSpan _batchDelay = TimeSpan.FromMilliseconds(250);
+
+    private readonly NpgsqlDataSource _database;
+    private readonly ErasedIds _erased;
+    private readonly MessageBatcher<ReceivedMessage> _groups;
+
+    public CustomerHistoryWriter(NpgsqlDataSource database, ErasedIds erased)
+    {
+        _database = database;
+        _erased = erased;
+        _groups = new MessageBatcher<ReceivedMessage>(
+            MaxBatchSize, RecordTogetherAsync, linger: _batchDelay)
+        {
+            CanWait = received => received.Message is InteractionsRecorded,
+        };
+    }
+
+    /// <summary>Records a message exactly once, batched with other messages.</summary>
+    /// <param name="entry">The message's inbox entry.</param>
+    /// <param name="message">An order, a cancellation, a refund, an identification, or interactions.</param>
+    /// <param name="cancellation">Stops waiting.</param>
+    public Task RecordAsync(InboxEntry entry, object message, CancellationToken cancellation) =>
+        _groups.WriteAsync(new ReceivedMessage(entry, message), cancellation);
+
+    private async Task RecordTogetherAsync(IReadOnlyList<ReceivedMessage> group, CancellationToken cancellation)
+    {
+        await using var connection = await _database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var added = await InboxEntry.RecordAsync(connection, group.Select(received => received.Entry), cancellation);
+        var messages = group
+            .Where(received => added.Contains(received.Entry))
+            .DistinctBy(received => received.Entry)
+            .Select(received => received.Message)
+            .ToArray();
+        if (messages.Length == 0)
+        {
+            return;
+        }
+
+        var changes = CustomerChange.From(messages);
+        var erased = await FindErasedAsync(connection, changes, cancellation);
+        await using var batch = new NpgsqlBatch(connection);
+        AddOrders(batch, [.. messages.OfType<OrderPlaced>()], erased);
+        AddCancellations(batch, [.. messages.OfType<OrderCancelled>()]);
+        AddRefunds(batch, [.. messages.OfType<OrderRefunded>()], erased);
+        CustomerChange[] retained = [.. changes.Where(change => !erased.Contains(change.Owner.Id))];
+        var browsers = retained.Where(change => change.Owner.IsBrowser).ToArray();
+        AddBrowsers(batch, browsers);
+        AddBrowserVisits(batch, [.. GetVisits(messages, erased).Where(visit => visit.CustomerId is null)]);
+        InterestStore.Add(batch, GetVisits(messages, erased));
+        CustomEventStore.Add(batch, GetCustomEvents(messages, erased).Concat(GetVisits(messages, erased).Select(item =>
+            (Owner.From(item.CustomerId, item.AnonymousId)!.Value, StandardEvents.GetName(item.Kind), item.OccurredAt))));
+        AddLinks(batch, [.. messages.OfType<CustomerIdentified>()], erased);
+        AddCustomers(batch, [.. retained.Where(change => !change.Owner.IsBrowser)]);
+        CustomerTraitStore.Add(
+            batch, messages.OfType<CustomerIdentified>().Where(identified => !erased.Contains(identified.CustomerId)));
+        MarkLinkedCustomers(batch, browsers);
+        if (batch.BatchCommands.Count > 0)
+        {
+            await batch.ExecuteNonQueryAsync(cancellation);
+        }
+
+        await transaction.CommitAsync(cancellation);
+    }
+
+    private static IEnumerable<Interaction> GetVisits(IEnumerable<object> all, ErasedSet erased) => all
+        .OfType<InteractionsRecorded>()
+        .SelectMany(visit => visit.Interactions)
+        .Where(item => !item.Source.IsBot && FindOwner(item.CustomerId, item.AnonymousId, item.OccurredAt, erased) is not null);
+
+    private static IEnumerable<(Owner, string, DateTimeOffset)> GetCustomEvents(
+        IEnumerable<object> all, ErasedSet erased) => all
+        .OfType<CustomEventsRecorded>()
+        .SelectMany(message => message.Events)
+        .Where(item => !item.Source.IsBot)
+        .Select(item => (Owner: FindOwner(item.CustomerId, item.AnonymousId, item.OccurredAt, erased), Did: item))
+        .Where(one => one.Owner is not null)
+        .Select(one => (one.Owner!.Value, one.Did.Name, one.Did.OccurredAt));
+
+    // Read under the lock that erasures wait for. A customer who is not erased by now is deleted after this commit.
+    private async Task<ErasedSet> FindErasedAsync(
+        NpgsqlConnection connection, IReadOnlyCollection<CustomerChange> changes, CancellationToken cancellation)
+    {
+        await using var batch = new NpgsqlBatch(connection);
+        ErasureLock.Share(batch);
+        var query = _erased.AddLookup(batch, changes.Select(change => change.Owner.Id));
+        await using var reader = await batch.ExecuteReaderAsync(cancellation);
+        await reader.NextResultAsync(cancellation);
+        return await query.ReadAsync(reader, cancellation);
+    }
+
+    // An erased customer's order is stored as an anonymous basket.
+    private static void AddOrders(NpgsqlBatch batch, OrderPlaced[] orders, ErasedSet erased)
+    {
+        const string Sql = """
+            insert into orders (order_id, customer_id, anonymous_id, placed_at, spent, products, discounted)
+            select order_id, customer_id, anonymous_id, placed_at, spent,
+                   array(select jsonb_array_elements_text(products::jsonb)), discounted
+            from unnest($1, $2, $3, $4, $5, $6, $7)
+                as placed (order_id, customer_id, anonymous_id, placed_at, spent, products, discounted)
+            order by order_id
+            on conflict (order_id) do nothing
+            """;
+
+        if (orders.Length > 0)
+        {
+            var owners = Array.ConvertAll(
+                orders, order => FindOwner(order.CustomerId, order.AnonymousId, order.PlacedAt, erased));
+            batch.Add(
+                Sql,
+                Column(orders.Select(order => order.OrderId)),
+                Column(owners.Select(GetCustomerId)),
+                Column(owners.Select(GetBrowserId)),
+                Column(orders.Select(order => order.PlacedAt)),
+                Column(orders.Select(order => order.Total.BaseAmount)),
+                Column(orders.Select(order => ProductsJson(order.Lines))),
+                Column(orders.Select(IsDiscounted)));
+        }
+    }
+
+    // A cancellation may arrive before its order, and may not include the customer.
+    private static void AddCancellations(NpgsqlBatch batch, OrderCancelled[] cancellations)
+    {
+        const string Cancel = """
+            insert into cancelled_orders (order_id, cancelled_at)
+            select order_id, min(at) from unnest($1, $2) as cancelled (order_id, at) group by order_id order by order_id
+            on conflict do nothing
+            """;
+        const string Mark = """
+            insert into changed_customers (customer_id, live, visit, imported_at)
+            select customer_id, not imported, false, case when imported then now() end
+            from (
+                select o.customer_id, imported
+                from unnest($1, $2) as cancelled (order_id, imported) join orders o using (order_id)
+                union all
+                select b.customer_id, imported
+                from unnest($1, $2) as cancelled (order_id, imported) join orders o using (order_id)
+                join customer_browsers b using (anonymous_id)
+            ) concerned
+            where customer_id is not null
+            """;
+
+        if (cancellations.Length > 0)
+        {
+            batch.Add(
+                Cancel,
+                Column(cancellations.Select(cancelled => cancelled.OrderId)),
+                Column(cancellations.Select(cancelled => cancelled.CancelledAt.ToUniversalTime())));
+            batch.Add(
+                Mark,
+                Column(cancellations.Select(cancelled => cancelled.OrderId)),
+                Column(cancellations.Select(cancelled => cancelled.Backfill)));
+        }
+    }
+
+    private static void AddRefunds(NpgsqlBatch batch, OrderRefunded[] refunds, ErasedSet erased)
+    {
+        const string Sql = """
+            insert into refunds (refund_id, customer_id, anonymous_id, order_id, amount, products, refunded_at)
+            select refund_id, customer_id, anonymous_id, order_id, amount,
+                   array(select jsonb_array_elements_text(products::jsonb)), refunded_at
+            from unnest($1, $2, $3, $4, $5, $6, $7)
+                as refunded (refund_id, customer_id, anonymous_id, order_id, amount, products, refunded_at)
+            where customer_id is not null or anonymous_id is not null
+            order by refund_id
+            on conflict (refund_id) do nothing
+            """;
+
+        if (refunds.Length > 0)
+        {
+            var owners = Array.ConvertAll(
+                refunds, refund => FindOwner(refund.CustomerId, refund.AnonymousId, refund.RefundedAt, erased));
+            batch.Add(
+                Sql,
+                Column(refunds.Select(refund => refund.RefundId)),
+                Column(owners.Select(GetCustomerId)),
+                Column(owners.Select(GetBrowserId)),
+                Column(refunds.Select(refund => refund.OrderId)),
+                Column(refunds.Select(refund => refund.Total.BaseAmount)),
+                Column(refunds.Select(refund => ProductsJson(refund.Lines))),
+                Column(refunds.Select(refund => refund.RefundedAt)));
+        }
+    }
+
+    // Rows are locked in key order to prevent deadlocks between replicas. A writer that records or links a browser
+    // holds its row from here on, so the later of two concurrent writers sees the other's changes and marks the
+    // affected customers.
+    private static void AddBrowsers(NpgsqlBatch batch, CustomerChange[] changes)
+    {
+        const string Sql = """
+            insert into browsers (anonymous_id)
+            select * from unnest($1) order by 1
+            on conflict (anonymous_id) do update set anonymous_id = excluded.anonymous_id where false
+            """;
+
+        if (changes.Length > 0)
+        {
+            batch.Add(Sql, Column(changes.Select(change => change.Owner.Id)));
+        }
+    }
+
+    private static void AddBrowserVisits(NpgsqlBatch batch, Interaction[] visits)
+    {
+        const string Sql = """
+            insert into browser_visits (anonymous_id, at, views, carts)
+            select anonymous_id, at, sum(is_view::int), sum(is_cart::int)
+            from unnest($1, $2, $3, $4) as visit (anonymous_id, at, is_view, is_cart)
+            group by anonymous_id, at
+            on conflict (anonymous_id, at) do update
+            set views = browser_visits.views + excluded.views, carts = browser_visits.carts + excluded.carts
+            """;
+
+        if (visits.Length > 0)
+        {
+            batch.Add(
+                Sql,
+                Column(visits.Select(visit => visit.AnonymousId)),
+                Column(visits.Select(visit => visit.OccurredAt.ToUniversalTime())),
+                Column(visits.Select(visit => visit.Kind == InteractionKind.ProductViewed)),
+                Column(visits.Select(visit => visit.Kind == InteractionKind.ProductAdded)));
+        }
+    }
+
+    private static void AddLinks(NpgsqlBatch batch, CustomerIdentified[] identified, ErasedSet erased)
+    {
+        const string Sql = """
+            insert into customer_browsers (customer_id, anonymous_id)
+            select distinct customer_id, anonymous_id from unnest($1, $2) as link (customer_id, anonymous_id)
+            order by customer_id, anonymous_id
+            on conflict do nothing
+            """;
+        const string Share = """
+            update customer_browsers b set shared = true
+            where anonymous_id = any($1) and not shared
+                and exists (select from customer_browsers where anonymous_id = b.anonymous_id offset 1)
+            """;
+
+        var links = identified
+            .Where(link => link.AnonymousId is not null)
+            .Where(link => !erased.Contains(link.CustomerId) && !erased.Contains(link.AnonymousId!))
+            .ToArray();
+        if (links.Length > 0)
+        {
+            batch.Add(
+                Sql, Column(links.Select(link => link.CustomerId)), Column(links.Select(link => link.AnonymousId)));
+            batch.Add(Share, Column(links.Select(link => link.AnonymousId)));
+            SignIns.Add(batch, links.Select(link => new SignIn(link.AnonymousId!, link.CustomerId, link.IdentifiedAt)));
+        }
+    }
+
+    private static void MarkLinkedCustomers(NpgsqlBatch batch, CustomerChange[] browsers)
+    {
+        const string Sql = """
+            insert into changed_customers (customer_id, live, visit, imported_at)
+            select customer_id, live, visit, case when imported then now() end
+            from unnest($1, $2, $3, $4) as change (anonymous_id, live, visit, imported)
+            join customer_browsers using (anonymous_id)
+            """;
+
+        AddMarks(batch, Sql, browsers);
+    }
+
+    private static void AddCustomers(NpgsqlBatch batch, CustomerChange[] changes)
+    {
+        const string Upsert = """
+            insert into customers (customer_id, last_seen_at, views, carts)
+            select customer_id, last_seen_at, views, carts
+            from unnest($1, $2, $3, $4) as change (customer_id, last_seen_at, views, carts)
+            order by customer_id
+            on conflict (customer_id) do update
+            set last_seen_at = greatest(customers.last_seen_at, excluded.last_seen_at),
+                views = customers.views + excluded.views, carts = customers.carts + excluded.carts
+            """;
+        const string Mark = """
+            insert into changed_customers (customer_id, live, visit, imported_at)
+            select customer_id, live, visit, case when imported then now() end
+            from unnest($1, $2, $3, $4) as change (customer_id, live, visit, imported)
+            """;
+
+        if (changes.Length > 0)
+        {
+            batch.Add(
+                Upsert,
+                Column(changes.Select(change => change.Owner.Id)),
+                Column(changes.Select(change => change.LastSeenAt)),
+                Column(changes.Select(change => change.Views)),
+                Column(changes.Select(change => change.Carts)));
+            AddMarks(batch, Mark, changes);
+        }
+    }
+
+    private static void AddMarks(NpgsqlBatch batch, string sql, CustomerChange[] changes)
+    {
+        if (changes.Length > 0)
+        {
+            batch.Add(
+                sql,
+                Column(changes.Select(change => change.Owner.Id)),
+                Column(changes.Select(change => change.IsLive)),
+                Column(changes.Select(change => change.IsVisit)),
+                Column(changes.Select(change => change.IsImported)));
+        }
+    }
+
+    private static string ProductsJson(IEnumerable<OrderLine> lines) =>
+        JsonSerializer.Serialize(lines.Select(line => line.ProductId));
+
+    private static bool IsDiscounted(OrderPlaced order) => order.Coupons.Count > 0 || order.Lines.Any(line =>
+        line.Coupon is not null || line.ListPrice?.BaseAmount > line.UnitPrice.BaseAmount);
+
+    // Returns null if the event has no owner or its owner was erased.
+    private static Owner? FindOwner(string? customer, string? anonymous, DateTimeOffset at, ErasedSet erased) =>
+        Owner.From(customer, anonymous) is { } owner && !erased.Covers(owner.Id, at) ? owner : null;
+
+    private static string? GetCustomerId(Owner? owner) => owner is { IsBrowser: false } customer ? customer.Id : null;
+
+    private static string? GetBrowserId(Owner? owner) => owner is { IsBrowser: true } browser ? browser.Id : null;
+
+    private static NpgsqlParameter<TValue[]> Column<TValue>(IEnumerable<TValue> values) =>
+        new() { TypedValue = [.. values] };
+
+    private sealed record ReceivedMessage(InboxEntry Entry, object Message);
+}

@@ -1,0 +1,124 @@
+using System.Text.Json;
+using Ecom.Contracts.Customers;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Profiling.Behaviour;
+
+/// <summary>
+/// Stores the traits and consents from identify events in the <c>customers</c>, <c>consents</c> and <c>trait_names</c>
+/// tables.
+/// </summary>
+internal static class CustomerTraitStore
+{
+    /// <summary>Adds the updates to a batch. They must follow the commands that insert the customers' rows.</summary>
+    public static void Add(NpgsqlBatch batch, IEnumerable<CustomerIdentified> identified)
+    {
+        var provided = identified.ToArray();
+        AddTraits(batch, [.. provided.SelectMany(GetTraits, (one, trait) => (one, trait.Name, trait.Value))]);
+        AddNames(batch, [.. provided.SelectMany(one => one.Traits.Keys).Distinct()]);
+        AddConsents(batch, [.. provided.SelectMany(one => one.Consents, (one, consent) => (one, consent))]);
+    }
+
+    private static IEnumerable<(string Name, object? Value)> GetTraits(CustomerIdentified one) =>
+        new (string Name, object? Value)[]
+        {
+            ("country", one.Country),
+            ("registered_at", one.RegisteredAt),
+            ("place", one is { Region: null, City: null } ? null : new { region = one.Region, city = one.City }),
+            ("birth_year", one.BirthYear),
+            ("gender", one.Gender),
+        }
+        .Where(trait => trait.Value is not null)
+        .Concat(one.Traits.Select(trait => ("trait_" + trait.Key, (object?)trait.Value)));
+
+    // The latest value by event time wins, not the last to arrive.
+    private static void AddTraits(NpgsqlBatch batch, (CustomerIdentified By, string Name, object? Value)[] provided)
+    {
+        const string Sql = """
+            with said as (
+                select distinct on (customer_id, name) customer_id, name, value::jsonb as value, at
+                from unnest($1, $2, $3, $4) with ordinality as said (customer_id, name, value, at, position)
+                order by customer_id, name, at desc, position desc
+            ), newer as (
+                select customer_id, jsonb_object_agg(name, value) as given, jsonb_object_agg(name, at) as times
+                from said join customers using (customer_id)
+                where coalesce((told_at ->> name)::timestamptz <= at, true)
+                group by customer_id
+            )
+            update customers as c
+            set told_at = told_at || times,
+                country = coalesce(given ->> 'country', country),
+                registered_at = coalesce((given ->> 'registered_at')::timestamptz, registered_at),
+                region = case when given ? 'place' then given -> 'place' ->> 'region' else region end,
+                city = case when given ? 'place' then given -> 'place' ->> 'city' else city end,
+                birth_year = coalesce((given ->> 'birth_year')::int, birth_year),
+                gender = coalesce(given ->> 'gender', gender),
+                traits = traits || (
+                    select coalesce(jsonb_object_agg(substr(key, 7), value), '{}') from jsonb_each(given)
+                    where starts_with(key, 'trait_'))
+            from newer
+            where c.customer_id = newer.customer_id
+            """;
+
+        if (provided.Length > 0)
+        {
+            batch.Add(
+                Sql,
+                Column(provided.Select(one => one.By.CustomerId)),
+                Column(provided.Select(one => one.Name)),
+                Column(provided.Select(one => JsonSerializer.Serialize(one.Value))),
+                Column(provided.Select(one => one.By.IdentifiedAt)));
+        }
+    }
+
+    private static void AddNames(NpgsqlBatch batch, string[] names)
+    {
+        const string Sql = """
+            insert into trait_names (name) select name from unnest($1) as given (name) order by name
+            on conflict do nothing
+            """;
+
+        if (names.Length > 0)
+        {
+            batch.Add(Sql, Column(names));
+        }
+    }
+
+    // A customer who grants consent is marked, so that audiences can report it as the cause of entry.
+    private static void AddConsents(NpgsqlBatch batch, (CustomerIdentified By, Consent Consent)[] provided)
+    {
+        const string Sql = """
+            with said as (
+                select distinct on (customer_id, purpose) customer_id, purpose, granted, at, imported, source
+                from unnest($1, $2, $3, $4, $5, $6) as said (customer_id, purpose, granted, at, imported, source)
+                order by customer_id, purpose, at desc, granted
+            ), marked as (
+                insert into changed_customers (customer_id, live, visit, consent, imported_at)
+                select customer_id, false, false, true, case when imported then now() end
+                from said left join consents c using (customer_id, purpose)
+                where said.granted and c.granted is not true and (c.at is null or c.at < said.at)
+            )
+            insert into consents as c (customer_id, purpose, granted, at, source)
+            select customer_id, purpose, granted, at, source from said order by customer_id, purpose
+            on conflict (customer_id, purpose) do update
+            set granted = excluded.granted, at = excluded.at, source = excluded.source
+            where excluded.at > c.at or (excluded.at = c.at and not excluded.granted)
+            """;
+
+        if (provided.Length > 0)
+        {
+            batch.Add(
+                Sql,
+                Column(provided.Select(one => one.By.CustomerId)),
+                Column(provided.Select(one => one.Consent.Purpose)),
+                Column(provided.Select(one => one.Consent.Granted)),
+                Column(provided.Select(one => one.Consent.At)),
+                Column(provided.Select(one => one.By.Backfill)),
+                Column(provided.Select(one => one.Consent.Source)));
+        }
+    }
+
+    private static NpgsqlParameter<TValue[]> Column<TValue>(IEnumerable<TValue> values) =>
+        new() { TypedValue = [.. values] };
+}

@@ -1,0 +1,100 @@
+using System.Runtime.InteropServices;
+using Ecom.Algorithms.Customers;
+using Npgsql;
+
+namespace Ecom.Profiling.Predictions;
+
+/// <summary>Reads the orders and visits from which customers are scored.</summary>
+internal static class CustomerActivityReader
+{
+    // Ordered by customer, so that each customer's rows are adjacent.
+    private const string Orders = """
+        select own.customer_id, (date_part('epoch', own.placed_at) * 1000)::bigint,
+               greatest(0, own.spent - coalesce(back.amount, 0))::float8, cardinality(own.products)
+        from customer_orders own
+        left join (
+            select customer_id, order_id, sum(amount) as amount from customer_refunds
+            where customer_id = any($1) group by customer_id, order_id
+        ) back using (customer_id, order_id)
+        where own.customer_id = any($1) and not exists (
+            select from consents n
+            where n.customer_id = own.customer_id and n.purpose = 'profiling' and not n.granted)
+        order by own.customer_id, own.placed_at, own.order_id
+        """;
+
+    /// <summary>
+    /// Returns each customer's non-cancelled orders (oldest first, net of refunds) and their visits since the given
+    /// time. Customers without orders and those who withdrew "profiling" consent are omitted.
+    /// </summary>
+    public static async Task<IReadOnlyDictionary<string, CustomerActivity>> ReadAsync(
+        NpgsqlConnection connection,
+        IReadOnlyCollection<string> customerIds,
+        DateTimeOffset since,
+        CancellationToken cancellation)
+    {
+        var visits = await ReadVisitsAsync(connection, customerIds, since, cancellation);
+        var found = new Dictionary<string, CustomerActivity>(customerIds.Count);
+        var (customer, orders) = ("", new List<CustomerOrder>());
+        await using var command = new NpgsqlCommand(Orders, connection);
+        command.Parameters.Add(new NpgsqlParameter<string[]> { TypedValue = [.. customerIds] });
+        await using var row = await command.ExecuteReaderAsync(cancellation);
+        while (await row.ReadAsync(cancellation))
+        {
+            var own = row.GetString(0);
+            if (own != customer)
+            {
+                End();
+                customer = own;
+            }
+
+            var lines = row.GetInt32(3);
+            orders.Add(new CustomerOrder(row.GetInt64(1), row.GetDouble(2), lines, lines));
+        }
+
+        End();
+        return found;
+
+        void End()
+        {
+            if (orders.Count > 0)
+            {
+                found.Add(customer, new CustomerActivity([.. orders], visits.GetValueOrDefault(customer, [])));
+                orders.Clear();
+            }
+        }
+    }
+
+    private static async Task<Dictionary<string, CustomerVisit[]>> ReadVisitsAsync(
+        NpgsqlConnection connection,
+        IReadOnlyCollection<string> customerIds,
+        DateTimeOffset since,
+        CancellationToken cancellation)
+    {
+        const string Sql = """
+            select customer_id, (date_part('epoch', hour) * 1000)::bigint, views, carts, searches
+            from (
+                select customer_id, 'c:' || customer_id as owner, null::customer_browsers as link
+                from unnest($1) as customer_id
+                union all
+                select customer_id, 'b:' || anonymous_id, b from customer_browsers b where customer_id = any($1)
+            ) owners
+            cross join lateral (
+                select hour, sum(views)::int as views, sum(carts)::int as carts, sum(searches)::int as searches
+                from active_hours where owner = owners.owner and hour > $2 and owns(link, at) group by hour) as active
+            """;
+
+        var visits = new Dictionary<string, List<CustomerVisit>>();
+        await using var command = new NpgsqlCommand(Sql, connection);
+        command.Parameters.Add(new NpgsqlParameter<string[]> { TypedValue = [.. customerIds] });
+        command.Parameters.Add(new NpgsqlParameter<DateTime> { TypedValue = since.UtcDateTime });
+        await using var row = await command.ExecuteReaderAsync(cancellation);
+        while (await row.ReadAsync(cancellation))
+        {
+            ref var own = ref CollectionsMarshal.GetValueRefOrAddDefault(visits, row.GetString(0), out _);
+            var hour = row.GetInt64(1);
+            (own ??= []).Add(new CustomerVisit(hour, hour, row.GetInt32(2), row.GetInt32(3), row.GetInt32(4)));
+        }
+
+        return visits.ToDictionary(own => own.Key, own => own.Value.ToArray());
+    }
+}

@@ -1,0 +1,19 @@
+using Ecom.Profiling.Segments;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Profiling.Predictions;
+
+/// <summary>Creates the response for a model that has not been trained or cannot be loaded.</summary>
+internal static class MissingModel
+{
+    public static ProblemHttpResult Problem(CurrentSegments current) => Create(
+        current.Trouble, "No segmentation yet", "Train one: POST /v1/runs of training with trainer \"segments\".");
+
+    public static ProblemHttpResult Problem(CurrentPurchases current) => Create(
+        current.Trouble, "No purchase models yet", "Train them: POST /v1/runs of training with trainer \"purchases\".");
+
+    private static ProblemHttpResult Create(string? error, string title, string advice) => TypedResults.Problem(
+        title: error is null ? title : "Model not loaded",
+        detail: error is null ? advice : $"{error} Profiling keeps trying, and its log says why.",
+        statusCode: StatusCodes.Status404NotFound);
+}

@@ -1,0 +1,86 @@
+using Ecom.Algorithms.Customers;
+using Ecom.Contracts.Models;
+using Ecom.Profiling.Segments;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Profiling.Predictions;
+
+/// <summary>Reads the inputs of customer predictions: the <c>promoted_models</c> table and customers' orders.</summary>
+internal sealed class PredictionStore(NpgsqlDataSource database)
+{
+    /// <summary>Makes a promoted model the current one. An older promotion is ignored.</summary>
+    public async Task PromoteAsync(ModelPromoted promoted, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into promoted_models (model, model_version, artefact_path, artefact_sha256, promoted_at)
+            values (@Model, @Version, @ArtefactPath, @ArtefactSha256, @PromotedAt)
+            on conflict (model) do update
+            set model_version = excluded.model_version, artefact_path = excluded.artefact_path,
+                artefact_sha256 = excluded.artefact_sha256, promoted_at = excluded.promoted_at
+            where promoted_models.promoted_at < excluded.promoted_at
+            """;
+
+        await database.ExecuteAsync(
+            Sql,
+            new
+            {
+                promoted.Model,
+                promoted.Version,
+                promoted.ArtefactPath,
+                promoted.ArtefactSha256,
+                promoted.PromotedAt,
+            },
+            cancellation);
+    }
+
+    /// <returns>Null before the first promotion.</returns>
+    public async Task<PromotedArtefact?> ReadCurrentAsync(string model, CancellationToken cancellation)
+    {
+        return await database.QuerySingleOrDefaultAsync<PromotedArtefact>(
+            "select model_version, artefact_path, artefact_sha256 from promoted_models where model = @model",
+            new { model },
+            cancellation);
+    }
+
+    /// <summary>
+    /// Returns a customer's orders and visits. They are empty if the customer withdrew "profiling" consent.
+    /// </summary>
+    public async Task<CustomerActivity> ReadPastAsync(
+        string customerId, DateTimeOffset now, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        var found = await CustomerActivityReader.ReadAsync(connection, [customerId], GetVisitCutoff(now), cancellation);
+        return found.GetValueOrDefault(customerId) ?? new CustomerActivity([], []);
+    }
+
+    /// <summary>Returns the time from which visits are used.</summary>
+    public static DateTimeOffset GetVisitCutoff(DateTimeOffset now) => now.AddDays(-CustomerRow.VisitDays);
+
+    /// <summary>
+    /// Returns the training data for lifetime models: all customers of a small shop, or a sample of a large one.
+    /// </summary>
+    public async Task<IReadOnlyList<BuyingDays>> ReadBuyingDaysAsync(int max, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select count(distinct day)::int as days, min(day) as first, max(day) as last, sum(spent)::float8 as spent
+            from (
+                select customer_id, floor(date_part('epoch', placed_at) / 86400)::int as day, spent from customer_orders
+                where abs(hashtext(customer_id)::bigint)
+                    % greatest(1, (select count(*) from customers) / @most) = 0
+            ) own group by customer_id
+            """;
+
+        return await database.QueryAsync<BuyingDays>(Sql, new { most = max }, cancellation);
+    }
+
+    /// <summary>Returns the customer ids after the given one, in order.</summary>
+    public static async Task<string[]> ReadCustomersAsync(
+        NpgsqlConnection connection, string after, int count, CancellationToken cancellation)
+    {
+        return [.. await connection.QueryAsync<string>(
+            "select customer_id from customers where customer_id > @after order by customer_id limit @count",
+            new { after, count },
+            cancellation)];
+    }
+}

@@ -1,0 +1,161 @@
+using System.Text.Json;
+using Dapper;
+using Ecom.Profiling.Profiles;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Profiling.Predictions;
+
+/// <summary>
+/// Stores the predictions for all customers, so that they can be sorted, in the <c>predictions</c> and <c>scorings</c>
+/// tables.
+/// </summary>
+internal sealed class ScoredCustomerStore(NpgsqlDataSource database)
+{
+    static ScoredCustomerStore() => SqlMapper.AddTypeHandler(new JsonColumnReader<IReadOnlyDictionary<string, double>>());
+
+    private const string Select = """
+        select customer_id, model_version, buys_30_days as buys_within_30_days, buys_90_days as buys_within_90_days,
+               expected_spend, at_risk, expected_orders, lifetime_value, active, made_at
+        from predictions
+        """;
+
+    /// <summary>The available sort orders, which are all descending.</summary>
+    public static IReadOnlyList<string> Orders { get; } = ["atRisk", "buysWithin30Days", "expectedSpend"];
+
+    /// <summary>Returns the latest scoring run over all customers, or null before the first.</summary>
+    public async Task<Scoring?> ReadLastAsync(CancellationToken cancellation)
+    {
+        return await database.QuerySingleOrDefaultAsync<Scoring>(
+            "select model_version, scored_at, lifetime, lifetime_fault from scorings", null, cancellation);
+    }
+
+    /// <summary>Saves the state of the latest scoring run.</summary>
+    public async Task SaveLastAsync(Scoring scoring, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into scorings (model_version, scored_at, lifetime, lifetime_fault)
+            values (@ModelVersion, @ScoredAt, @lifetime::jsonb, @LifetimeFault)
+            on conflict (only_row) do update
+            set model_version = excluded.model_version, scored_at = excluded.scored_at, lifetime = excluded.lifetime,
+                lifetime_fault = excluded.lifetime_fault
+            """;
+
+        await database.ExecuteAsync(
+            Sql,
+            new
+            {
+                scoring.ModelVersion,
+                scoring.ScoredAt,
+                scoring.LifetimeFault,
+                lifetime = scoring.Lifetime is null ? null : JsonSerializer.Serialize(scoring.Lifetime),
+            },
+            cancellation);
+    }
+
+    /// <summary>Stores predictions in the connection's transaction.</summary>
+    public static async Task SaveAsync(
+        NpgsqlConnection connection, IReadOnlyCollection<ScoredCustomer> scored, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into predictions (customer_id, model_version, buys_30_days, buys_90_days, expected_spend, at_risk,
+                expected_orders, lifetime_value, active, made_at)
+            select * from unnest(
+                @Customers, @Versions, @Soon, @Later, @Spends, @Risks, @Orders, @Values, @Active, @Times)
+            on conflict (customer_id) do update
+            set model_version = excluded.model_version, buys_30_days = excluded.buys_30_days,
+                buys_90_days = excluded.buys_90_days, expected_spend = excluded.expected_spend,
+                at_risk = excluded.at_risk, expected_orders = excluded.expected_orders,
+                lifetime_value = excluded.lifetime_value, active = excluded.active, made_at = excluded.made_at,
+                redis_position = excluded.redis_position
+            """;
+
+        if (scored.Count == 0)
+        {
+            return;
+        }
+
+        await connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                Customers = scored.Select(one => one.CustomerId).ToArray(),
+                Versions = scored.Select(one => one.ModelVersion).ToArray(),
+                Soon = scored.Select(one => one.BuysWithin30Days).ToArray(),
+                Later = scored.Select(one => one.BuysWithin90Days).ToArray(),
+                Spends = scored.Select(one => one.ExpectedSpend).ToArray(),
+                Risks = scored.Select(one => one.AtRisk).ToArray(),
+                Orders = scored.Select(one => one.ExpectedOrders).ToArray(),
+                Values = scored.Select(one => one.LifetimeValue).ToArray(),
+                Active = scored.Select(one => one.Active).ToArray(),
+                Times = scored.Select(one => one.MadeAt.UtcDateTime).ToArray(),
+            },
+            cancellation);
+    }
+
+    /// <summary>Deletes predictions in the connection's transaction.</summary>
+    /// <returns>The ids of the customers who had a prediction.</returns>
+    public static Task<List<string>> DeleteAsync(
+        NpgsqlConnection connection, string[] customerIds, CancellationToken cancellation)
+    {
+        // Updating the profile's position lets a repair find the customer if Redis loses the deletion.
+        const string Sql = """
+            with gone as (delete from predictions where customer_id = any(@customerIds) returning customer_id),
+            noted as (
+                update profiles set redis_position = default
+                where customer_id = any(array(select customer_id from gone)))
+            select customer_id from gone
+            """;
+
+        return connection.QueryAsync<string>(Sql, new { customerIds }, cancellation);
+    }
+
+    /// <summary>Returns the stored predictions of the given customers.</summary>
+    public static Task<List<ScoredCustomer>> FindAsync(
+        NpgsqlConnection connection, IReadOnlyCollection<string> customerIds, CancellationToken cancellation) =>
+        connection.QueryAsync<ScoredCustomer>(
+            $"{Select} where customer_id = any(@ids)", new { ids = customerIds.ToArray() }, cancellation);
+
+    /// <summary>Returns a page of predictions in descending order, optionally for one segment.</summary>
+    public async Task<IReadOnlyList<ScoredCustomer>> ReadAsync(
+        string sort, string? segment, int skip, int count, CancellationToken cancellation)
+    {
+        var column = sort switch
+        {
+            "buysWithin30Days" => "buys_30_days",
+            "expectedSpend" => "expected_spend",
+            _ => "at_risk",
+        };
+
+        // With an "or" condition, PostgreSQL would scan all predictions to find a small segment.
+        var inSegment = segment is null
+            ? ""
+            : "and customer_id in (select customer_id from customer_segments where segment = @segment)";
+        var sql = $"""
+            {Select}
+            where model_version is not null {inSegment}
+            order by {column} desc, customer_id
+            offset @skip limit @count
+            """;
+
+        return await database.QueryAsync<ScoredCustomer>(sql, new { segment, skip, count }, cancellation);
+    }
+}
+
+/// <summary>A scoring run over all customers.</summary>
+internal sealed record Scoring
+{
+    /// <summary>The version of the purchase models, or null if there were none.</summary>
+    public int? ModelVersion { get; init; }
+
+    public DateTimeOffset ScoredAt { get; init; }
+
+    /// <summary>The parameters of the lifetime models, or null if there are none.</summary>
+    public IReadOnlyDictionary<string, double>? Lifetime { get; init; }
+
+    /// <summary>The reason why there are no lifetime models.</summary>
+    public string? LifetimeFault { get; init; }
+
+    /// <summary>Whether the lifetime models failed only because there are too few customers.</summary>
+    public bool IsTooFew => LifetimeFault?.StartsWith("Too few", StringComparison.Ordinal) == true;
+}

@@ -1,0 +1,62 @@
+using Ecom.Profiling.Behaviour;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Profiling.Privacy;
+
+/// <summary>Reads the data stored about a customer besides the profile, for an export.</summary>
+internal sealed class CustomerExportStore(NpgsqlDataSource database)
+{
+    public Task<IReadOnlyList<ExportedAudience>> ReadAudiencesAsync(string customerId, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select name as audience, purpose, entered_at from audience_members join audiences using (audience_id)
+            where customer_id = @customerId and retired_at is null order by entered_at, name
+            """;
+
+        return ReadAsync<ExportedAudience>(Sql, new { customerId }, cancellation);
+    }
+
+    public Task<IReadOnlyList<ExportedProduct>> ReadProductsAsync(string customerId, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select product_id, name
+            from (
+                select product_id, weight from touched_products where owner = @Key
+                union all
+                select product_id, weight
+                from customer_browsers b join touched_products on owner = 'b:' || anonymous_id and owns(b, at)
+                where customer_id = @customerId
+            ) own
+            left join products using (product_id)
+            group by product_id, name order by sum(weight) desc, product_id
+            """;
+
+        return ReadAsync<ExportedProduct>(
+            Sql, new { customerId, new Owner(customerId, IsBrowser: false).Key }, cancellation);
+    }
+
+    private async Task<IReadOnlyList<T>> ReadAsync<T>(string sql, object values, CancellationToken cancellation)
+    {
+        return await database.QueryAsync<T>(sql, values, cancellation);
+    }
+}
+
+/// <summary>An audience that a customer belongs to.</summary>
+internal sealed record ExportedAudience
+{
+    public required string Audience { get; init; }
+
+    public required string Purpose { get; init; }
+
+    public required DateTimeOffset EnteredAt { get; init; }
+}
+
+/// <summary>A product that a customer interacted with.</summary>
+internal sealed record ExportedProduct
+{
+    public required string ProductId { get; init; }
+
+    /// <summary>The product name, or null if it is unknown.</summary>
+    public required string? Name { get; init; }
+}

@@ -1,0 +1,48 @@
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Profiling.Profiles;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Profiling.Privacy;
+
+/// <summary>The endpoint that exports the data stored about a customer.</summary>
+internal static class ExportEndpoints
+{
+    public static void MapExport(this IEndpointRouteBuilder app) =>
+        app.MapGet("/v1/customers/{customerId}/export", ExportCustomer)
+            .WithName(nameof(ExportCustomer))
+            .ProducesErrors(404)
+            .WithSummary("Everything that profiling holds about a customer.")
+            .WithTags("Privacy")
+            .RequireScope(Scopes.Admin);
+
+    private static async Task<Results<Ok<CustomerExport>, ProblemHttpResult>> ExportCustomer(
+        string customerId,
+        ProfileStore profiles,
+        ProfileCache cache,
+        CustomerExportStore holdings,
+        CancellationToken cancellation)
+    {
+        var known = (await cache.TryFindAsync(customerId))?.Read()
+            ?? await profiles.FindAsync(customerId, cancellation);
+        if (known is null)
+        {
+            return TypedResults.Problem(
+                title: "Nothing is held about this customer", statusCode: StatusCodes.Status404NotFound);
+        }
+
+        return TypedResults.Ok(new CustomerExport(
+            known,
+            await holdings.ReadAudiencesAsync(customerId, cancellation),
+            await holdings.ReadProductsAsync(customerId, cancellation)));
+    }
+}
+
+/// <summary>The data stored about a customer.</summary>
+/// <param name="Profile">The customer's profile, with interests and predictions.</param>
+/// <param name="Audiences">The audiences that the customer belongs to.</param>
+/// <param name="Products">
+/// The products that the customer viewed, added to the cart or rated, highest weight first.
+/// </param>
+internal sealed record CustomerExport(
+    CustomerProfile Profile, IReadOnlyList<ExportedAudience> Audiences, IReadOnlyList<ExportedProduct> Products);

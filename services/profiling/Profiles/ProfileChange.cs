@@ -1,0 +1,31 @@
+namespace Ecom.Profiling.Profiles;
+
+/// <summary>A profile before and after an update.</summary>
+/// <param name="Before">The profile before the update, with its previous segment.</param>
+/// <param name="After">The profile after the update.</param>
+/// <param name="Cause">The cause of the update.</param>
+internal sealed record ProfileChange(CustomerProfile Before, CustomerProfile After, ProfileCause Cause)
+{
+    /// <summary>Whether the change is a live event that other services may react to.</summary>
+    public bool IsLive => Cause.IsLive;
+}
+
+/// <summary>
+/// The cause of a profile update. No flag is set if the cause is the passing of time or a new segmentation.
+/// </summary>
+internal sealed record ProfileCause
+{
+    public required string CustomerId { get; init; }
+
+    /// <summary>Whether the change is a live event that other services may react to.</summary>
+    public bool IsLive { get; init; }
+
+    /// <summary>Whether there was a visit.</summary>
+    public bool IsVisit { get; init; }
+
+    /// <summary>Whether the customer granted or renewed a consent.</summary>
+    public bool IsConsent { get; init; }
+
+    /// <summary>Whether all changes came from imported history.</summary>
+    public bool IsImported { get; init; }
+}

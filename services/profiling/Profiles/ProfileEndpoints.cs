@@ -1,0 +1,156 @@
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Profiling.Predictions;
+using Ecom.Profiling.Segments;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Profiling.Profiles;
+
+/// <summary>The endpoints for customer profiles and segments.</summary>
+internal static class ProfileEndpoints
+{
+    private const int MaxLimit = 1_000;
+    private const int MaxProducts = 10;
+
+    public static void MapProfiles(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/customers/{customerId}/profile", GetProfile)
+            .WithName(nameof(GetProfile))
+            .ProducesErrors(404)
+            .WithSummary("Orders, money, recency, visits, segment, interests and predictions of a customer; with "
+                + "nextProducts=3 also what to offer next.")
+            .IgnoreUnknownParameters()
+            .RequireScope(Scopes.Read);
+        app.MapGet("/v1/segments", GetSegments)
+            .WithName(nameof(GetSegments))
+            .ProducesErrors(404)
+            .WithSummary("Segments with sizes and centres in natural units.")
+            .RequireScope(Scopes.Read);
+        app.MapGet("/v1/segments/{segment}/customers", GetCustomersOfSegment)
+            .WithName(nameof(GetCustomersOfSegment))
+            .ProducesErrors(404)
+            .WithSummary("Customers of a segment by id; cursor is the last id of the page before.")
+            .RequireScope(Scopes.Read);
+    }
+
+    private static async Task<Results<ProfileJson, ValidationProblem, ProblemHttpResult>> GetProfile(
+        string customerId,
+        ProfileCache cache,
+        ProfileStore profiles,
+        NextProducts products,
+        CancellationToken cancellation,
+        int nextProducts = 0)
+    {
+        if (nextProducts is < 0 or > MaxProducts)
+        {
+            return TypedResults.ValidationProblem(
+                new Dictionary<string, string[]> { ["nextProducts"] = [$"Must be between 0 and {MaxProducts}."] });
+        }
+
+        // On a cache miss (not built yet, or Redis is down or lost its data), read the profile from the tables. Redis
+        // is refilled later.
+        var known = await cache.TryFindAsync(customerId)
+            ?? (await profiles.FindAsync(customerId, cancellation) is { } found ? ProfileJson.From(found) : null);
+        if (known is null)
+        {
+            return TypedResults.Problem(
+                title: "No such customer",
+                detail: "No order, visit or identification of this customer has arrived.",
+                statusCode: StatusCodes.Status404NotFound);
+        }
+
+        return nextProducts == 0 ? known
+            : known.With(known.Read().HasOptedOut ? null
+                : await products.TryPreviewAsync(customerId, nextProducts, cancellation));
+    }
+
+    private static async Task<Results<Ok<SegmentsResponse>, ProblemHttpResult>> GetSegments(
+        CurrentSegments current, SegmentStore store, CancellationToken cancellation)
+    {
+        if (current.Served is not { } served)
+        {
+            return MissingModel.Problem(current);
+        }
+
+        // Read before the sizes, so that the sizes are complete if no customer is waiting.
+        var waiting = await store.CountWaitingAsync(served.Version, cancellation);
+        var sizes = await store.CountAsync(cancellation);
+        return TypedResults.Ok(new SegmentsResponse
+        {
+            ModelVersion = served.Version,
+            CustomersWaiting = waiting,
+            Segments = [.. served.Model.Segments.Select(segment => new SegmentResponse
+            {
+                Name = segment.Name,
+                Customers = sizes.GetValueOrDefault(segment.Name),
+                TypicalRecencyDays = Unscale(served, segment.Centroid, 0),
+                TypicalOrders = Unscale(served, segment.Centroid, 1),
+                TypicalSpent = Unscale(served, segment.Centroid, 2),
+            })],
+        });
+    }
+
+    private static async Task<Results<Ok<IReadOnlyList<string>>, ValidationProblem, ProblemHttpResult>>
+        GetCustomersOfSegment(
+            string segment,
+            CurrentSegments current,
+            SegmentStore store,
+            [AsParameters] Paging paging,
+            CancellationToken cancellation,
+            int limit = 100)
+    {
+        if (limit is < 1 or > MaxLimit)
+        {
+            return TypedResults.ValidationProblem(
+                new Dictionary<string, string[]> { ["limit"] = [$"Must be between 1 and {MaxLimit}."] });
+        }
+
+        if (await current.RejectUnknownAsync(segment, store, cancellation) is { } rejection)
+        {
+            return rejection;
+        }
+
+        var customers = await store.ReadCustomersAsync(segment, paging.Cursor ?? "", limit, cancellation);
+        paging.LinkNext(customers, limit, customer => customer);
+        return TypedResults.Ok(customers);
+    }
+
+    // Centroids are z-scores of log1p values.
+    private static double Unscale(ServedSegments served, double[] centroid, int dimension)
+    {
+        var scaling = served.Model.Scaling;
+        var value = (centroid[dimension] * scaling.Deviations[dimension]) + scaling.Means[dimension];
+        return Math.Round(Math.Exp(value) - 1, 2);
+    }
+}
+
+/// <summary>The segmentation currently in use.</summary>
+internal sealed record SegmentsResponse
+{
+    /// <summary>The version of the model.</summary>
+    public required int ModelVersion { get; init; }
+
+    /// <summary>The number of customers who are waiting for a segment to be assigned.</summary>
+    public required long CustomersWaiting { get; init; }
+
+    public required IReadOnlyList<SegmentResponse> Segments { get; init; }
+}
+
+/// <summary>A segment with its size and typical values.</summary>
+internal sealed record SegmentResponse
+{
+    public required string Name { get; init; }
+
+    /// <summary>The number of customers in the segment.</summary>
+    public required long Customers { get; init; }
+
+    /// <summary>The days since the last order, at the centre of the segment.</summary>
+    public required double TypicalRecencyDays { get; init; }
+
+    /// <summary>The number of orders, at the centre of the segment.</summary>
+    public required double TypicalOrders { get; init; }
+
+    /// <summary>The typical spend, in minor units of the base currency.</summary>
+    public required double TypicalSpent { get; init; }
+}

@@ -1,0 +1,194 @@
+using System.Data;
+using Ecom.Messaging;
+using Ecom.Profiling.Audiences;
+using Ecom.Profiling.Behaviour;
+using Ecom.Profiling.Predictions;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Profiling.Profiles;
+
+/// <summary>Rebuilds the profiles of changed customers, with their segments, predictions and audiences.</summary>
+internal sealed class ProfileStore(
+    NpgsqlDataSource database, Outbox outbox, InterestStore interests, CustomerScoreWriter scores, AudienceMemberStore audiences)
+{
+    /// <summary>
+    /// Computes a profile for a request and marks it for a refresh. Only a refresh writes to the cache, so that a newer
+    /// profile is never overwritten.
+    /// </summary>
+    /// <returns>Null for an unknown customer.</returns>
+    public async Task<CustomerProfile?> FindAsync(string customerId, CancellationToken cancellation)
+    {
+        const string RequestRefresh = """
+            insert into changed_customers (customer_id, live, visit)
+            select @customerId, false, false
+            where not exists (select from changed_customers where customer_id = @customerId)
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        var interestsById = await interests.ReadAsync(connection, [customerId], cancellation);
+        var found = await ProfileTableStore.FindAsync(connection, customerId, interestsById, cancellation);
+        if (found is not null)
+        {
+            await connection.ExecuteAsync(RequestRefresh, new { customerId }, cancellation);
+            found = found with
+            {
+                Predictions = (await ScoredCustomerStore.FindAsync(connection, [customerId], cancellation))
+                    .SingleOrDefault(),
+            };
+        }
+
+        return found;
+    }
+
+    /// <summary>Returns the most recently built profiles of the given customers, ordered by id.</summary>
+    public async Task<IReadOnlyList<CustomerProfile>> ReadAsync(
+        IReadOnlyCollection<string> customerIds, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return await ProfileTableStore.ReadAsync(connection, customerIds, cancellation);
+    }
+
+    /// <summary>
+    /// Rebuilds a batch of changed profiles atomically. It removes their marks, computes them, calls
+    /// <paramref name="assign"/> to set each segment and <paramref name="cache"/> to cache them, and publishes the
+    /// changes.
+    /// </summary>
+    /// <remarks>
+    /// No row that events update is locked in the meantime. A change during the batch adds a mark for the next batch.
+    /// Everything is read from one snapshot, so a change is never seen without its mark, which would hide that it was
+    /// live. A concurrent refresh of the same customer waits for this one's marks and then fails.
+    /// </remarks>
+    /// <param name="after">
+    /// The customer id after which the batch starts, or an empty string for the first batch.
+    /// </param>
+    /// <param name="due">The marks to process.</param>
+    /// <param name="count">The maximum number of profiles.</param>
+    /// <param name="assign">Assigns a segment to a profile.</param>
+    /// <param name="cache">Writes profiles to the cache.</param>
+    /// <param name="toMessages">Returns the messages to publish for the batch.</param>
+    /// <param name="cancellation">Cancels the operation and rolls back the batch.</param>
+    /// <returns>The ids of the batch's customers, in order.</returns>
+    public async Task<IReadOnlyList<string>> RefreshAsync(
+        string after,
+        DueMarks due,
+        int count,
+        Func<CustomerProfile, CustomerProfile> assign,
+        Func<IReadOnlyList<CustomerProfile>, Task> cache,
+        Func<IReadOnlyList<ProfileChange>, IEnumerable<object>> toMessages,
+        CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(
+            IsolationLevel.RepeatableRead, cancellation);
+        var taken = await connection.QueryAsync<ProfileCause>(BuildTakeSql(due), new { after, count }, cancellation);
+        if (taken.Count == 0)
+        {
+            return [];
+        }
+
+        var causes = taken.ToDictionary(cause => cause.CustomerId);
+        var interestsById = await interests.ReadAsync(connection, causes.Keys, cancellation);
+        var before = await ProfileTableStore.BuildAsync(connection, causes.Keys, interestsById, cancellation);
+        var changes = before
+            .Select(profile => new ProfileChange(profile, assign(profile), causes[profile.CustomerId]))
+            .ToArray();
+        var scored = await scores.ScoreAsync(connection, causes.Keys, cancellation);
+        await cache([.. changes.Select(change => change.After with
+        {
+            Predictions = scored.GetValueOrDefault(change.After.CustomerId),
+        })]);
+        await SaveSegmentsAsync(connection, changes, cancellation);
+        var moves = await audiences.UpdateAsync(connection, changes, cancellation);
+        var messages = toMessages(changes).Select(message => new OutboxMessage(Guid.CreateVersion7(), message));
+        await outbox.AddAsync(connection, [.. messages, .. moves], cancellation);
+        await transaction.CommitAsync(cancellation);
+        return [.. causes.Keys];
+    }
+
+    // Returns the statement that removes a batch of marks and reports why each profile is due.
+    private static string BuildTakeSql(DueMarks due)
+    {
+        // The predicate is inlined, so that an index can find the few due marks among the many from imports or visits.
+        var marks = due switch
+        {
+            DueMarks.News => "imported_at is null and not visit and (live or consent or by_clock)",
+            DueMarks.NewsAndVisits => "imported_at is null and (live or visit or consent or by_clock)",
+            DueMarks.AllButVisits => "(imported_at is not null or not visit)",
+            _ => "imported_at is null and not visit",
+        };
+        return $"""
+            with taken as (
+                delete from changed_customers
+                where customer_id = any(array(
+                    select distinct customer_id from changed_customers
+                    where {marks} and customer_id > @after
+                    order by customer_id limit @count))
+                returning customer_id, live, visit, consent, imported_at
+            )
+            select customer_id, bool_or(live) as is_live, bool_or(visit) as is_visit, bool_or(consent) as is_consent,
+                   bool_and(imported_at is not null) as is_imported
+            from taken group by customer_id order by customer_id
+            """;
+    }
+
+    /// <summary>Writes the segments that changed.</summary>
+    private static async Task SaveSegmentsAsync(
+        NpgsqlConnection connection, IReadOnlyCollection<ProfileChange> changes, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into customer_segments (customer_id, segment, segment_version, segment_since)
+            select * from unnest(@Customers, @Segments, @Versions, @Since)
+            on conflict (customer_id) do update
+            set segment = excluded.segment, segment_version = excluded.segment_version,
+                segment_since = excluded.segment_since
+            """;
+        const string Leave = "delete from customer_segments where customer_id = any(@gone)";
+
+        var gone = changes.Where(change => change is { Before.Segment: not null, After.Segment: null })
+            .Select(change => change.After.CustomerId).ToArray();
+        if (gone.Length > 0)
+        {
+            await connection.ExecuteAsync(Leave, new { gone }, cancellation);
+        }
+
+        var moved = changes
+            .Where(change => change.After.Segment is not null
+                && (change.Before.Segment, change.Before.SegmentVersion)
+                    != (change.After.Segment, change.After.SegmentVersion))
+            .Select(change => change.After)
+            .ToArray();
+        if (moved.Length > 0)
+        {
+            await connection.ExecuteAsync(
+                Sql,
+                new
+                {
+                    Customers = moved.Select(profile => profile.CustomerId).ToArray(),
+                    Segments = moved.Select(profile => profile.Segment).ToArray(),
+                    Versions = moved.Select(profile => profile.SegmentVersion).ToArray(),
+                    Since = moved.Select(profile => profile.SegmentSince).ToArray(),
+                },
+                cancellation);
+        }
+    }
+}
+
+/// <summary>Selects which change marks make a profile due for a refresh.</summary>
+internal enum DueMarks
+{
+    /// <summary>
+    /// Changes in an individual customer's activity, consent or inactivity. Excludes visits and changes that affect all
+    /// customers.
+    /// </summary>
+    News,
+
+    /// <summary>The same changes, plus visits.</summary>
+    NewsAndVisits,
+
+    /// <summary>All changes except visits and imports.</summary>
+    AllButVisitsAndImports,
+
+    /// <summary>All changes except visits that were not imported.</summary>
+    AllButVisits,
+}

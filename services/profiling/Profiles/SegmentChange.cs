@@ -1,0 +1,103 @@
+using Ecom.Contracts.Profiles;
+using Ecom.Profiling.Segments;
+
+namespace Ecom.Profiling.Profiles;
+
+/// <summary>Assigns segments to updated profiles and creates the messages to publish.</summary>
+internal static class SegmentChange
+{
+    private const int CustomersPerMessage = 100;
+
+    /// <summary>
+    /// Returns the profile with its segment under the current segmentation. A customer who has no orders or objects to
+    /// profiling gets no segment.
+    /// </summary>
+    public static CustomerProfile Assign(CustomerProfile profile, ServedSegments? segments, DateTimeOffset now)
+    {
+        if (profile.HasOptedOut || profile.ToRfm() is not { } rfm)
+        {
+            return profile with { Segment = null, SegmentVersion = null, SegmentSince = null };
+        }
+
+        if (segments is null)
+        {
+            return profile;
+        }
+
+        var segment = segments.Model.Assign(rfm).Name;
+        return profile with
+        {
+            Segment = segment,
+            SegmentVersion = segments.Version,
+            SegmentSince = segment == profile.Segment ? profile.SegmentSince : now,
+        };
+    }
+
+    /// <summary>
+    /// Returns the messages for a batch of profiles: everything for live changes, and only the segment for others.
+    /// </summary>
+    public static IEnumerable<object> ToMessages(IReadOnlyList<ProfileChange> changes, DateTimeOffset now)
+    {
+        var live = changes.Where(change => change.IsLive)
+            .SelectMany(change => ToMessages(change.Before, change.After, now));
+        var assigned = changes
+            .Where(change => !change.IsLive && change.After.Segment is not null
+                && (change.Before.Segment, change.Before.SegmentVersion)
+                    != (change.After.Segment, change.After.SegmentVersion))
+            .GroupBy(change => change.After.SegmentVersion!.Value)
+            .SelectMany(version => version.Chunk(CustomersPerMessage).Select(chunk => new SegmentsAssigned
+            {
+                Customers =
+                [
+                    .. chunk.Select(change => new AssignedSegment
+                    {
+                        CustomerId = change.After.CustomerId,
+                        Segment = change.After.Segment!,
+                    }),
+                ],
+                ModelVersion = version.Key,
+                AssignedAt = now,
+            }));
+        return live.Concat(assigned);
+    }
+
+    /// <summary>
+    /// Returns the messages for a live change. A first assignment, or a change caused by a new segmentation, is not
+    /// reported as a move.
+    /// </summary>
+    public static IEnumerable<object> ToMessages(CustomerProfile before, CustomerProfile after, DateTimeOffset now)
+    {
+        yield return new CustomerProfileChanged
+        {
+            CustomerId = after.CustomerId,
+            Segment = after.Segment,
+            LastOrderAt = after.LastOrderAt,
+            Orders = after.Orders,
+            Spent = after.Kept,
+            ChangedAt = now,
+        };
+        if (before.Segment is not { } left
+            || after.Segment is not { } entered
+            || left == entered
+            || before.SegmentVersion != after.SegmentVersion)
+        {
+            yield break;
+        }
+
+        var version = after.SegmentVersion!.Value;
+        yield return new CustomerLeftSegment
+        {
+            CustomerId = after.CustomerId,
+            Segment = left,
+            ModelVersion = version,
+            LeftAt = now,
+        };
+        yield return new CustomerEnteredSegment
+        {
+            CustomerId = after.CustomerId,
+            Segment = entered,
+            ModelVersion = version,
+            EnteredAt = now,
+        };
+    }
+}

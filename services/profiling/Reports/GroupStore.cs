@@ -1,0 +1,98 @@
+using Ecom.Shops;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Profiling.Reports;
+
+/// <summary>
+/// Groups customers by their attributes and purchases. Customers who withdrew "profiling" consent are excluded.
+/// </summary>
+internal sealed class GroupStore(NpgsqlDataSource database, Shop shop, TimeProvider clock)
+{
+    private const int TimeoutSeconds = 120;
+
+    private const string NotOptedOut = """
+        not exists (
+            select from consents n
+            where n.customer_id = profiles.customer_id and n.purpose = 'profiling' and not n.granted)
+        """;
+
+    /// <param name="by">
+    /// One or more of <see cref="Grouping.Names"/>. Each one subdivides the groups of the previous one.
+    /// </param>
+    /// <param name="skip">The number of groups to skip.</param>
+    /// <param name="limit">The maximum number of groups.</param>
+    /// <param name="cancellation">Cancels the query.</param>
+    public async Task<IReadOnlyList<CustomerGroup>> ReadAsync(
+        IReadOnlyList<string> by, int skip, int limit, CancellationToken cancellation)
+    {
+        var quintiles = by.Contains("spent") ? await ReadQuintilesAsync(cancellation) : [];
+        Grouping[] groupings = [.. by.Select(name => Grouping.Create(name, quintiles))];
+        var columns = groupings.Select((_, at) => $"g{at}").ToArray();
+
+        // Bands are sorted in their natural order, and strings by their number of customers.
+        var order = groupings.Select((grouping, at) => grouping.Bands is null
+            ? $"sum(count(*)) over (partition by {string.Join(", ", columns[..(at + 1)])}) desc, g{at}"
+            : $"g{at}");
+        var sql = $"""
+            with own as (
+                select {string.Join(", ", groupings.Select((grouping, at) => $"{grouping.Sql} as g{at}"))},
+                       orders, greatest(0, spent - refunded) as kept
+                from profiles left join customer_segments using (customer_id)
+                where {NotOptedOut}
+            )
+            select array[{string.Join(", ", columns.Select(column => $"{column}::text"))}] as values,
+                   count(*)::int as customers, (count(*) filter (where orders > 0))::int as buyers,
+                   sum(orders)::bigint as orders, sum(kept)::bigint as spent
+            from own
+            group by {string.Join(", ", columns)}
+            order by {string.Join(", ", order)}
+            offset @skip limit @limit
+            """;
+        var rows = await database.QueryAsync<GroupRow>(
+            sql,
+            new { skip, limit, now = clock.GetUtcNow(), zone = shop.TimeZone.Id },
+            cancellation,
+            timeoutSeconds: TimeoutSeconds);
+        return [.. rows.Select(row => new CustomerGroup(
+            groupings.Select((grouping, at) => (grouping.Name, Value: grouping.Describe(row.Values[at])))
+                .ToDictionary(one => one.Name, one => one.Value),
+            row.Customers,
+            row.Buyers,
+            row.Orders,
+            row.Spent))];
+    }
+
+    private async Task<IReadOnlyList<long>> ReadQuintilesAsync(CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select unnest(percentile_disc(array[0.2, 0.4, 0.6, 0.8]) within group (order by spent - refunded))
+            from profiles
+            where spent > refunded and {NotOptedOut}
+            """;
+
+        return await database.QueryAsync<long>(Sql, null, cancellation, timeoutSeconds: TimeoutSeconds);
+    }
+
+    private sealed record GroupRow
+    {
+        public required string?[] Values { get; init; }
+
+        public required int Customers { get; init; }
+
+        public required int Buyers { get; init; }
+
+        public required long Orders { get; init; }
+
+        public required long Spent { get; init; }
+    }
+}
+
+/// <summary>A group of customers with the same attribute values.</summary>
+/// <param name="Group">The group's attribute values by name. A value is null if it is unknown.</param>
+/// <param name="Customers">The number of customers.</param>
+/// <param name="Buyers">The number of customers who ordered.</param>
+/// <param name="Orders">The number of orders.</param>
+/// <param name="Spent">The total spend after refunds, in minor units of the base currency.</param>
+internal sealed record CustomerGroup(
+    IReadOnlyDictionary<string, string?> Group, int Customers, int Buyers, long Orders, long Spent);

@@ -1,0 +1,145 @@
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Profiling.Segments;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Profiling.Rules;
+
+/// <summary>The endpoints for association rules, which describe what is bought together.</summary>
+internal static class RuleEndpoints
+{
+    private const int MaxLimit = 500;
+
+    public static void MapRules(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/rules", GetRules)
+            .WithName(nameof(GetRules))
+            .WithSummary("Products or categories (between) that go together in all baskets or in those of a segment's "
+                + "customers, by confidence, lift or support.")
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .RequireScope(Scopes.Read);
+        app.MapGet("/v1/baskets/complete", CompleteBasket)
+            .WithName(nameof(CompleteBasket))
+            .WithParameter("products", "The ids of the products in the basket, separated by commas.")
+            .WithParameter("count", "The maximum number of products to suggest.")
+            .WithSummary("Products that complete a basket (products=a,b), each with the rule that says so and "
+                + "its source.")
+            .RequireScope(Scopes.Read);
+        app.MapGet("/v1/rule-runs", GetRuleRuns)
+            .WithName(nameof(GetRuleRuns))
+            .WithSummary("Runs that mine rules, newest first.")
+            .RequireScope(Scopes.Ops, Scopes.Read);
+        app.MapPost("/v1/rule-runs", PostRuleRun)
+            .WithName(nameof(PostRuleRun))
+            .WithSummary("Mines rules now.")
+            .RequireScope(Scopes.Ops);
+    }
+
+    private static async Task<Results<Ok<IEnumerable<RuleResponse>>, ValidationProblem, ProblemHttpResult>> GetRules(
+        [AsParameters] RuleQuery query,
+        [AsParameters] OffsetPaging paging,
+        CurrentRules current,
+        CurrentSegments segments,
+        SegmentStore store,
+        CancellationToken cancellation)
+    {
+        if (query.Validate(paging.Offset) is { } error)
+        {
+            return Invalid(error);
+        }
+
+        if (query.Segment is { } segment && await segments.RejectUnknownAsync(segment, store, cancellation) is { } notFound)
+        {
+            return notFound;
+        }
+
+        var served = current.Served;
+        var rules = paging.Page([.. query.Select(served, paging.Offset)], query.Limit);
+        return TypedResults.Ok(rules.Select(rule => RuleResponse.Create(rule, served)));
+    }
+
+    private static Results<Ok<IEnumerable<RuleResponse>>, ValidationProblem> CompleteBasket(
+        CurrentRules current, string products = "", int count = 10)
+    {
+        var served = current.Served;
+        var basket = IdList.Split(products, served.HasProduct).ToArray();
+        if (basket.Length is < 1 or > MaxLimit || count is < 1 or > MaxLimit)
+        {
+            return Invalid($"products: 1 to {MaxLimit} ids, comma separated; count 1 to {MaxLimit}.");
+        }
+
+        return TypedResults.Ok(served.Complete(basket, count).Select(rule => RuleResponse.Create(rule, served)));
+    }
+
+    private static async Task<Ok<IReadOnlyList<RuleRun>>> GetRuleRuns(
+        RuleStore rules, CancellationToken cancellation) =>
+        TypedResults.Ok(await rules.ReadRunsAsync(20, cancellation));
+
+    private static async Task<Accepted<RuleRun>> PostRuleRun(RuleStore rules, CancellationToken cancellation) =>
+        TypedResults.Accepted("/v1/rule-runs", await rules.RequestRunAsync(cancellation));
+
+    private static ValidationProblem Invalid(string text) =>
+        TypedResults.ValidationProblem(new Dictionary<string, string[]> { ["query"] = [text] });
+}
+
+/// <summary>An association rule with the names of its products or categories.</summary>
+internal sealed record RuleResponse
+{
+    /// <summary>The antecedent: product ids, or a category path such as "Home / Lights".</summary>
+    public required IReadOnlyList<string> From { get; init; }
+
+    public required IReadOnlyList<string> FromNames { get; init; }
+
+    /// <summary>The consequent: a product id or a category path.</summary>
+    public required string To { get; init; }
+
+    public required string ToName { get; init; }
+
+    /// <summary>The share of all baskets, or of the segment's baskets, that contain both sides.</summary>
+    public required double Support { get; init; }
+
+    /// <summary>The share of the baskets with the antecedent that also contain the consequent.</summary>
+    public required double Confidence { get; init; }
+
+    /// <summary>How many times more often both sides occur together than expected by chance.</summary>
+    public required double Lift { get; init; }
+
+    /// <summary>The number of baskets that contain both sides.</summary>
+    public required int Baskets { get; init; }
+
+    /// <summary>The number of baskets that contain the antecedent.</summary>
+    public required int FromBaskets { get; init; }
+
+    /// <summary>
+    /// How many times more often the rule would be wrong if its sides were independent. Null for a rule that was never
+    /// wrong.
+    /// </summary>
+    public double? Conviction { get; init; }
+
+    /// <summary>The p-value, corrected for the number of rules tested. Null if the rule was not tested.</summary>
+    public double? PValue { get; init; }
+
+    /// <summary>
+    /// How the rule was found. exact: item sets in many baskets; pair: two products in a few baskets; customers: bought
+    /// by the same customers at any time; later: bought within 30 days of an order. The counts refer to baskets,
+    /// customers or orders accordingly.
+    /// </summary>
+    public required string Source { get; init; }
+
+    public static RuleResponse Create(MinedRule rule, ServedRules served) => new()
+    {
+        From = rule.Antecedent,
+        FromNames = [.. rule.Antecedent.Select(id => served.GetName(rule, id))],
+        To = rule.Consequent,
+        ToName = served.GetName(rule, rule.Consequent),
+        Support = rule.Support,
+        Confidence = rule.Confidence,
+        Lift = rule.Lift,
+        Baskets = rule.Baskets,
+        FromBaskets = rule.AntecedentBaskets,
+        Conviction = rule.Confidence < 1 ? (1 - (rule.Confidence / rule.Lift)) / (1 - rule.Confidence) : null,
+        PValue = rule.PValue,
+        Source = rule.Source,
+    };
+}

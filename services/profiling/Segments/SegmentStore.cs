@@ -1,0 +1,116 @@
+using Ecom.Contracts.Models;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Profiling.Segments;
+
+/// <summary>Stores the current segmentation and reads the sizes of its segments.</summary>
+internal sealed class SegmentStore(NpgsqlDataSource database)
+{
+    // Customers with orders who have no segment from this version. Those who object to profiling never have one and are
+    // excluded.
+    private const string OutdatedSql = """
+        select customer_id from profiles
+        where orders > 0 and not exists (
+            select from customer_segments s
+            where s.customer_id = profiles.customer_id and s.segment_version = @version)
+          and not exists (
+            select from consents n
+            where n.customer_id = profiles.customer_id and n.purpose = 'profiling' and not n.granted)
+        """;
+
+    /// <summary>
+    /// Makes a promoted segmentation the current one and marks every customer. An older promotion is ignored.
+    /// </summary>
+    public async Task PromoteAsync(ModelPromoted promoted, CancellationToken cancellation)
+    {
+        const string Sql = """
+            with switched as (
+                insert into segment_models (model_version, artefact_path, artefact_sha256, promoted_at)
+                values (@Version, @ArtefactPath, @ArtefactSha256, @PromotedAt)
+                on conflict (only_row) do update
+                set model_version = excluded.model_version, artefact_path = excluded.artefact_path,
+                    artefact_sha256 = excluded.artefact_sha256, promoted_at = excluded.promoted_at
+                where segment_models.promoted_at < excluded.promoted_at
+                returning 1
+            )
+            insert into changed_customers (customer_id, live, visit)
+            select customer_id, false, false from customers where exists (select from switched)
+            """;
+
+        await database.ExecuteAsync(
+            Sql,
+            new { promoted.Version, promoted.ArtefactPath, promoted.ArtefactSha256, promoted.PromotedAt },
+            cancellation);
+    }
+
+    /// <returns>Null before the first promotion.</returns>
+    public async Task<PromotedArtefact?> ReadCurrentAsync(CancellationToken cancellation)
+    {
+        return await database.QuerySingleOrDefaultAsync<PromotedArtefact>(
+            "select model_version, artefact_path, artefact_sha256 from segment_models", null, cancellation);
+    }
+
+    /// <summary>Returns the number of customers in each segment.</summary>
+    public async Task<IReadOnlyDictionary<string, long>> CountAsync(CancellationToken cancellation)
+    {
+        var rows = await database.QueryAsync<(string Segment, long Customers)>(
+            "select segment, count(*) from customer_segments group by segment", null, cancellation);
+        return rows.ToDictionary(row => row.Segment, row => row.Customers);
+    }
+
+    /// <summary>Marks the customers with orders whose segment is not from the given version.</summary>
+    public async Task MarkOutdatedAsync(int version, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            insert into changed_customers (customer_id, live, visit)
+            select customer_id, false, false from ({OutdatedSql}) others
+            """;
+
+        await database.ExecuteAsync(Sql, new { version }, cancellation);
+    }
+
+    /// <summary>
+    /// Counts the customers whose profile is waiting for an update or whose segment is from another version.
+    /// </summary>
+    public async Task<long> CountWaitingAsync(int version, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select count(*) from (
+                select customer_id from changed_customers where not visit union {OutdatedSql}) waiting
+            """;
+
+        return await database.ExecuteScalarAsync<long>(Sql, new { version }, cancellation);
+    }
+
+    /// <summary>Returns whether a segment has any customers.</summary>
+    public async Task<bool> HasCustomersAsync(string segment, CancellationToken cancellation)
+    {
+        return await database.ExecuteScalarAsync<bool>(
+            "select exists (select from customer_segments where segment = @segment)", new { segment }, cancellation);
+    }
+
+    /// <summary>Returns a segment's customer ids after a cursor, in order.</summary>
+    public async Task<IReadOnlyList<string>> ReadCustomersAsync(
+        string segment, string after, int count, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select customer_id from customer_segments
+            where segment = @segment and customer_id > @after
+            order by customer_id
+            limit @count
+            """;
+
+        return await database.QueryAsync<string>(Sql, new { segment, after, count }, cancellation);
+    }
+}
+
+/// <summary>The version and artefact location of a promoted model.</summary>
+internal sealed record PromotedArtefact
+{
+    public required int ModelVersion { get; init; }
+
+    public required string ArtefactPath { get; init; }
+
+    public required string ArtefactSha256 { get; init; }
+}

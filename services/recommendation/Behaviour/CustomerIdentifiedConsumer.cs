@@ -1,0 +1,39 @@
+using Ecom.Contracts.Customers;
+using Ecom.Messaging;
+using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Visitors;
+using MassTransit;
+
+namespace Ecom.Recommendation.Behaviour;
+
+/// <summary>
+/// Records objections to profiling and merges a browser's history, cart and hidden products into its customer.
+/// </summary>
+[Batched(InBundles = true)]
+internal sealed class CustomerIdentifiedConsumer(
+    BrowserLinkStore links, ObjectionStore objections, ListUpdater updater, ImportedVisitorStore imported)
+    : IConsumer<CustomerIdentified>
+{
+    public async Task Consume(ConsumeContext<CustomerIdentified> context)
+    {
+        var identified = context.Message;
+        await objections.RecordAsync(identified, context.CancellationToken);
+        HashSet<string> changed = [Visitor.Customer(identified.CustomerId)];
+        if (identified.AnonymousId is { } anonymousId)
+        {
+            changed.UnionWith(await links.AddAsync(
+                InboxEntry.From(context), identified.CustomerId, anonymousId, identified.IdentifiedAt,
+                context.CancellationToken));
+            changed.Add(Visitor.Anonymous(anonymousId));
+        }
+        else if (!identified.Consents.Any(ObjectionStore.IsAboutProfiling))
+        {
+            return;
+        }
+
+        // Also runs for a redelivered message, because the first attempt may have been interrupted here.
+        await (identified.Backfill
+            ? imported.AddAsync(changed, context.CancellationToken)
+            : updater.ApplyAsync(changed, context.CancellationToken));
+    }
+}

@@ -1,0 +1,98 @@
+using Ecom.Contracts.Behaviour;
+using Ecom.Hosting.Telemetry;
+using Ecom.Messaging;
+using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Visitors;
+using MassTransit;
+
+namespace Ecom.Recommendation.Behaviour;
+
+/// <summary>Records visitors' views and carts, and the popularity of products.</summary>
+[Batched]
+internal sealed class InteractionsRecordedConsumer(
+    VisitorStore visitors, BrowserLinkStore links, OutcomeStore outcomes, ListUpdater updater, ImportedVisitorStore imported)
+    : IConsumer<InteractionsRecorded>
+{
+    // An event lists at most this many products, so a longer cart is incomplete.
+    private const int MaxCartProducts = 100;
+
+    public async Task Consume(ConsumeContext<InteractionsRecorded> context)
+    {
+        var interactions = context.Message.Interactions.Where(IsRelevant).ToArray();
+        using var spans = EventSpans.Start(
+            Telemetry.Source, "process interactions-recorded", interactions.Select(item => item.TraceParent));
+
+        var history = interactions.SelectMany(ToInteractions).ToArray();
+        var days = interactions.Where(IsPositiveSignal).Select(ToDay).ToArray();
+        await outcomes.RecordAsync(OutcomeEvent.From(context.Message), context.CancellationToken);
+        var carts = interactions.Where(ShowsFullCart).Select(item =>
+            new ViewedCart(GetVisitor(item), [.. item.ProductIds!], item.OccurredAt)).ToArray();
+        await visitors.RecordAsync(
+            new VisitorUpdate(InboxEntry.From(context)) { Interactions = history, Days = days, Carts = carts },
+            context.CancellationToken);
+
+        // Carts are written before the message is acknowledged. Lists may be updated slightly later.
+        await imported.AddAsync(
+            [.. interactions.Where(item => item.Backfill).Select(GetVisitor).Distinct()], context.CancellationToken);
+        var live = interactions.Where(item => !item.Backfill).SelectMany(ToInteractions).ToArray();
+        var cartOwners = live.Where(entry => entry.AffectsCart).Select(entry => entry.Visitor)
+            .Concat(interactions.Where(item => !item.Backfill && ShowsFullCart(item)).Select(GetVisitor))
+            .Concat(await links.MergeAsync(
+                live.Select(entry => (entry.Visitor, entry.At)), context.CancellationToken))
+            .ToHashSet();
+        if (cartOwners.Count > 0)
+        {
+            await updater.ApplyAsync(cartOwners, context.CancellationToken);
+        }
+
+        updater.Enqueue(live.Select(entry => entry.Visitor).Where(visitor => !cartOwners.Contains(visitor)));
+    }
+
+    private static bool IsRelevant(Interaction item) =>
+        !item.Source.IsBot
+        && (item.CustomerId ?? item.AnonymousId) is not null
+        && (ShowsCart(item) || IsProductEvent(item));
+
+    private static bool IsProductEvent(Interaction item) =>
+        item.ProductId is not null
+        && item.Kind is InteractionKind.ProductViewed
+            or InteractionKind.ProductClicked
+            or InteractionKind.ProductAdded
+            or InteractionKind.ProductRemoved
+            or InteractionKind.ProductWished
+            or InteractionKind.ProductReviewed
+            or InteractionKind.RecommendationClicked;
+
+    private static bool ShowsCart(Interaction item) =>
+        item is { Kind: InteractionKind.CartViewed or InteractionKind.CheckoutStarted, ProductIds: not null };
+
+    // A checkout can be for a single product that bypassed the cart.
+    private static bool ShowsFullCart(Interaction item) =>
+        item.Kind == InteractionKind.CartViewed && item.ProductIds?.Count < MaxCartProducts;
+
+    private static string GetVisitor(Interaction item) => Visitor.From(item.CustomerId, item.AnonymousId)!;
+
+    // A cart view implies that its products are in the cart, even if no add event was received.
+    private static IEnumerable<ProductInteraction> ToInteractions(Interaction item) => ShowsCart(item)
+        ? item.ProductIds!.Select(
+            product => new ProductInteraction(GetVisitor(item), product, ProductAction.Added, item.OccurredAt))
+        : [new(GetVisitor(item), item.ProductId!, GetKind(item), item.OccurredAt) { Rating = (float?)item.Rating }];
+
+    private static bool IsPositiveSignal(Interaction item) =>
+        !ShowsCart(item) && item.Kind != InteractionKind.ProductRemoved && !(item.Rating < ProductInteraction.MinPositiveRating);
+
+    private static ProductAction GetKind(Interaction item) => item.Kind switch
+    {
+        InteractionKind.ProductAdded => ProductAction.Added,
+        InteractionKind.ProductRemoved => ProductAction.Removed,
+        InteractionKind.ProductWished => ProductAction.Wished,
+        _ => ProductAction.Seen,
+    };
+
+    private static ProductDay ToDay(Interaction item)
+    {
+        var day = new ProductDay(item.ProductId!, DateOnly.FromDateTime(item.OccurredAt.UtcDateTime));
+        return item.Kind == InteractionKind.ProductAdded ? day with { Carts = 1 } : day with { Views = 1 };
+    }
+}

@@ -1,0 +1,63 @@
+using Ecom.Contracts.Orders;
+using Ecom.Messaging;
+using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Visitors;
+using MassTransit;
+
+namespace Ecom.Recommendation.Behaviour;
+
+/// <summary>
+/// Records purchases, to exclude them from recommendations and to count which products are bought together.
+/// </summary>
+[Batched(InBundles = true)]
+internal sealed class OrderPlacedConsumer(
+    VisitorStore visitors, BrowserLinkStore links, OutcomeStore outcomes, ListUpdater updater, ImportedVisitorStore imported)
+    : IConsumer<OrderPlaced>
+{
+    public async Task Consume(ConsumeContext<OrderPlaced> context)
+    {
+        var order = context.Message;
+        if (order.Source.IsBot)
+        {
+            return;
+        }
+
+        var day = DateOnly.FromDateTime(order.PlacedAt.UtcDateTime);
+        var days = order.Lines.Select(line => new ProductDay(line.ProductId, day) { Orders = 1 }).ToArray();
+        var visitor = Visitor.From(order.CustomerId, order.AnonymousId);
+        var purchases = visitor is null
+            ? []
+            : order.Lines
+                .Select(line => new ProductInteraction(visitor, line.ProductId, ProductAction.Bought, order.PlacedAt))
+                .ToArray();
+        await outcomes.RecordAsync(OutcomeEvent.From(order), context.CancellationToken);
+        var basket = new Basket(
+            order.OrderId, visitor, day,
+            [.. order.Lines.Select(line => line.ProductId).Distinct(StringComparer.Ordinal)])
+        {
+            PlacedAt = order.PlacedAt,
+        };
+        await visitors.RecordAsync(
+            new VisitorUpdate(InboxEntry.From(context))
+            {
+                Interactions = purchases,
+                Days = days,
+                Basket = basket,
+                Sold = order.Backfill ? [] : SoldUnitsRow.From(order),
+            },
+            context.CancellationToken);
+
+        // Runs before the acknowledgement, also on redelivery, so that no response contains the purchased products.
+        if (visitor is not null)
+        {
+            await (order.Backfill
+                ? imported.AddAsync([visitor], context.CancellationToken)
+                : UpdateVisitorAsync(visitor, order.PlacedAt, context.CancellationToken));
+        }
+    }
+
+    private async Task UpdateVisitorAsync(string visitor, DateTimeOffset at, CancellationToken cancellation) =>
+        await updater.ApplyAsync(
+            [visitor, .. await links.MergeAsync([(visitor, at)], cancellation)], cancellation);
+}

@@ -1,0 +1,165 @@
+using System.Text.Json;
+using Ecom.Recommendation.Placements;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Recommendation.Experiments;
+
+/// <summary>Stores experiments and their states in the table <c>experiments</c>.</summary>
+internal sealed class ExperimentStore(NpgsqlDataSource database, TimeProvider clock)
+{
+    private const string Columns = """
+        select number, name, version, state, body::text as body, stopped_arms, winner, started_at, stopped_at,
+               changed_by, changed_at
+        from experiments
+        """;
+
+    /// <summary>All experiments, newest first.</summary>
+    public Task<IReadOnlyList<Experiment>> ReadAllAsync(CancellationToken cancellation) =>
+        ReadAsync("order by number desc", null, cancellation);
+
+    public Task<IReadOnlyList<Experiment>> ReadRunningAsync(CancellationToken cancellation) =>
+        ReadAsync("where state = 'running'", null, cancellation);
+
+    public async Task<Experiment?> FindAsync(string name, CancellationToken cancellation) =>
+        (await ReadAsync("where name = @name", new { name }, cancellation)).SingleOrDefault();
+
+    /// <summary>Adds or changes a draft.</summary>
+    /// <returns>False if the experiment has already started, because visitors would change arms.</returns>
+    public async Task<bool> PutDraftAsync(
+        string name, ExperimentPlan plan, string who, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into experiments (name, version, state, body, changed_by, changed_at)
+            values (@name, 1, 'draft', @body::jsonb, @who, @now)
+            on conflict (name) do update
+            set version = experiments.version + 1, body = excluded.body, changed_by = excluded.changed_by,
+                changed_at = excluded.changed_at
+            where experiments.state = 'draft'
+            """;
+
+        var body = JsonSerializer.Serialize(plan, JsonSerializerOptions.Web);
+        return await ChangeAsync(
+            name, "drafted", Sql, new { name, body, who, now = clock.GetUtcNow() }, who, cancellation);
+    }
+
+    /// <summary>Starts a draft.</summary>
+    /// <returns>False when it is not a draft.</returns>
+    /// <exception cref="PostgresException">
+    /// A unique violation, if another experiment is running on the placement.
+    /// </exception>
+    public Task<bool> StartAsync(string name, string who, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update experiments
+            set state = 'running', version = version + 1, started_at = @now, changed_by = @who, changed_at = @now
+            where name = @name and state = 'draft'
+            """;
+
+        return ChangeAsync(name, "started", Sql, new { name, who, now = clock.GetUtcNow() }, who, cancellation);
+    }
+
+    /// <summary>Stops a running experiment, with or without a winner.</summary>
+    public Task<bool> StopAsync(string name, string? winner, string who, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update experiments
+            set state = 'stopped', version = version + 1, winner = @winner, stopped_at = @now, changed_by = @who,
+                changed_at = @now
+            where name = @name and state = 'running'
+            """;
+
+        return ChangeAsync(
+            name, "stopped", Sql, new { name, winner, who, now = clock.GetUtcNow() }, who, cancellation);
+    }
+
+    /// <summary>Stops one arm of a running experiment.</summary>
+    /// <returns>False when it is stopped already.</returns>
+    public Task<bool> StopArmAsync(string name, string arm, string who, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update experiments
+            set stopped_arms = stopped_arms || @arm, version = version + 1, changed_by = @who, changed_at = @now
+            where name = @name and state = 'running' and not @arm = any(stopped_arms)
+            """;
+
+        return ChangeAsync(
+            name, $"arm {arm} stopped", Sql, new { name, arm, who, now = clock.GetUtcNow() }, who, cancellation);
+    }
+
+    private async Task<bool> ChangeAsync(
+        string name, string action, string sql, object parameters, string who, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ChangeStore.LockAsync(connection, cancellation);
+        if (await connection.ExecuteAsync(sql, parameters, cancellation) == 0)
+        {
+            return false;
+        }
+
+        var row = await connection.QuerySingleAsync<ExperimentRow>(
+            $"{Columns} where name = @name", new { name }, cancellation);
+        var change = new Change
+        {
+            Kind = "experiment",
+            Subject = name,
+            Version = row.Version,
+            Action = action,
+            Body = JsonSerializer.Deserialize<JsonElement>(row.Body),
+            ChangedBy = who,
+            ChangedAt = clock.GetUtcNow(),
+        };
+        await ChangeStore.AddAsync(connection, change, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return true;
+    }
+
+    private async Task<IReadOnlyList<Experiment>> ReadAsync(
+        string where, object? parameters, CancellationToken cancellation)
+    {
+        var rows = await database.QueryAsync<ExperimentRow>($"{Columns} {where}", parameters, cancellation);
+        return [.. rows.Select(row => row.ToExperiment())];
+    }
+}
+
+/// <summary>A row of table <c>experiments</c>, with its plan as JSON.</summary>
+internal sealed record ExperimentRow
+{
+    public required int Number { get; init; }
+
+    public required string Name { get; init; }
+
+    public required int Version { get; init; }
+
+    public required string State { get; init; }
+
+    public required string Body { get; init; }
+
+    public required string[] StoppedArms { get; init; }
+
+    public string? Winner { get; init; }
+
+    public DateTimeOffset? StartedAt { get; init; }
+
+    public DateTimeOffset? StoppedAt { get; init; }
+
+    public required string ChangedBy { get; init; }
+
+    public required DateTimeOffset ChangedAt { get; init; }
+
+    public Experiment ToExperiment() => new()
+    {
+        Number = Number,
+        Name = Name,
+        Version = Version,
+        State = State,
+        Plan = JsonSerializer.Deserialize<ExperimentPlan>(Body, JsonSerializerOptions.Web)!,
+        StoppedArms = StoppedArms,
+        Winner = Winner,
+        StartedAt = StartedAt,
+        StoppedAt = StoppedAt,
+        ChangedBy = ChangedBy,
+        ChangedAt = ChangedAt,
+    };
+}

@@ -1,0 +1,54 @@
+using System.Collections.Frozen;
+using Ecom.Algorithms.Recommendation;
+using Ecom.Hosting.Jobs;
+using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Visitors;
+
+namespace Ecom.Recommendation.Lists;
+
+/// <summary>Caches the co-purchased products of each product, with their counts, in each replica.</summary>
+internal sealed class CoPurchaseLists(BasketStore baskets, Catalogue catalogue, ILogger<CoPurchaseLists> logger)
+    : PollingCache("co-purchase lists", TimeSpan.FromSeconds(2), logger)
+{
+    private volatile FrozenDictionary<string, BoughtTogether[]> _lists =
+        FrozenDictionary<string, BoughtTogether[]>.Empty;
+
+    private long _newestBasket;
+
+    /// <summary>Returns the products bought together with a product, best first.</summary>
+    public BoughtTogether[] GetPartners(string productId) => _lists.GetValueOrDefault(productId, []);
+
+    public Product GetProduct(string productId) => catalogue.Intern(productId);
+
+    protected override async Task RefreshAsync(CancellationToken cancellation)
+    {
+        if (await baskets.ReadCoPurchasesAsync(_newestBasket, cancellation) is not { } newer)
+        {
+            return;
+        }
+
+        using var stream = new MemoryStream(newer.Model);
+        _lists = BuildLists((CoPurchase)RecommenderFormat.Read(stream));
+        _newestBasket = newer.NewestBasket;
+    }
+
+    private FrozenDictionary<string, BoughtTogether[]> BuildLists(CoPurchase counts) =>
+        Enumerable.Range(0, counts.ItemIds.Count)
+        .Select(item => (Id: counts.ItemIds[item], List: counts.GetPartners(item)))
+        .Where(product => product.List.Count > 0)
+        .ToFrozenDictionary(
+            product => product.Id,
+            product => product.List.Select(partner => new BoughtTogether(
+                catalogue.Intern(counts.ItemIds[partner.Item]),
+                partner.Score,
+                partner.Evidence.Together,
+                partner.Evidence.WithItem)).ToArray(),
+            StringComparer.Ordinal);
+}
+
+/// <summary>A product that is bought together with another.</summary>
+/// <param name="Product">The product.</param>
+/// <param name="Score">Comparable between the lists of all products.</param>
+/// <param name="Together">The number of baskets with both products.</param>
+/// <param name="AnchorBaskets">The number of baskets with the other product.</param>
+internal readonly record struct BoughtTogether(Product Product, float Score, int Together, int AnchorBaskets);

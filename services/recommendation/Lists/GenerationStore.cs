@@ -1,0 +1,272 @@
+using System.Text.Json;
+using Ecom.Contracts.Models;
+using Ecom.Contracts.Recommendations;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Recommendation.Lists;
+
+/// <summary>
+/// Stores the generations (full sets of lists) and which one is served, in the table <c>generations</c>.
+/// </summary>
+internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
+{
+    private const string Columns = """
+        select generation as number, model_version, trainer, artefact_path, artefact_sha256, state, customer_cursor,
+               customers, products, created_at, switched_at, error, epoch,
+               event_weights, visitors
+        from generations
+        """;
+
+    /// <summary>
+    /// Requests lists for a promoted version and supersedes other pending requests. An outdated promotion is ignored.
+    /// If lists of that version are still retained, they are served immediately, so a rollback takes seconds.
+    /// </summary>
+    public async Task RequestAsync(InboxEntry message, ModelPromoted promoted, CancellationToken cancellation)
+    {
+        const string Lock = "select pg_advisory_xact_lock(hashtext('generations'))";
+        const string IsOlder = "select coalesce(max(promoted_at) > @PromotedAt, false) from generations";
+        const string Supersede = "update generations set state = 'superseded' where state in ('pending', 'running')";
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await connection.ExecuteAsync(Lock, null, cancellation);
+        if (!await message.TryRecordAsync(connection, cancellation))
+        {
+            return;
+        }
+
+        if (!await connection.ExecuteScalarAsync<bool>(IsOlder, new { promoted.PromotedAt }, cancellation))
+        {
+            await connection.ExecuteAsync(Supersede, null, cancellation);
+            await ServeOrEnqueueAsync(connection, promoted, cancellation);
+        }
+
+        await transaction.CommitAsync(cancellation);
+    }
+
+    /// <summary>Requests a rebuild of the current model's lists.</summary>
+    /// <returns>False if there is no current model or a generation is already pending.</returns>
+    public async Task<bool> RequestRefreshAsync(CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into generations (
+                model_version, trainer, artefact_path, artefact_sha256, event_weights, promoted_at, state)
+            select model_version, trainer, artefact_path, artefact_sha256, event_weights, promoted_at, 'pending'
+            from generations
+            where state = 'current'
+              and not exists (select from generations where state in ('pending', 'running'))
+            """;
+
+        return await database.ExecuteAsync(Sql, null, cancellation) == 1;
+    }
+
+    public Task<Generation?> ReadCurrentAsync(CancellationToken cancellation) =>
+        ReadFirstAsync("where state = 'current'", cancellation);
+
+    /// <summary>Returns the generation to build, or null if none is requested.</summary>
+    public Task<Generation?> ReadRequestedAsync(CancellationToken cancellation) =>
+        ReadFirstAsync("where state in ('pending', 'running') order by generation desc", cancellation);
+
+    /// <summary>All generations, newest first.</summary>
+    public async Task<IReadOnlyList<Generation>> ReadAllAsync(int count, CancellationToken cancellation)
+    {
+        return await database.QueryAsync<Generation>(
+            Columns + " order by generation desc limit @count", new { count }, cancellation);
+    }
+
+    /// <summary>Starts or restarts building a requested generation in the given Redis epoch.</summary>
+    public async Task<Generation> StartAsync(Generation requested, string epoch, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update generations set epoch = @epoch, customer_cursor = '', customers = 0, products = 0, visitors = null
+            where generation = @Number and state in ('pending', 'running')
+            """;
+
+        await database.ExecuteAsync(Sql, new { requested.Number, epoch }, cancellation);
+        return requested with { Epoch = epoch, CustomerCursor = "", Customers = 0, Products = 0, Visitors = null };
+    }
+
+    /// <summary>Records that a generation is complete in a new Redis epoch.</summary>
+    public Task MarkRecoveredAsync(long generation, string epoch, CancellationToken cancellation) => database.ExecuteAsync(
+        "update generations set epoch = @epoch where generation = @generation",
+        new { generation, epoch },
+        cancellation);
+
+    /// <summary>Saves the progress of a build, so that another replica can resume it.</summary>
+    /// <returns>False if the generation is no longer requested and the build must stop.</returns>
+    public async Task<bool> SaveProgressAsync(Generation built, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update generations
+            set state = 'running', customer_cursor = @CustomerCursor, customers = @Customers, products = @Products,
+                visitors = @Visitors
+            where generation = @Number and state in ('pending', 'running')
+            """;
+
+        return await database.ExecuteAsync(Sql, built, cancellation) == 1;
+    }
+
+    public async Task FailAsync(long generation, string error, CancellationToken cancellation)
+    {
+        await database.ExecuteAsync(
+            "update generations set state = 'failed', error = @error where generation = @generation",
+            new { generation, error },
+            cancellation);
+    }
+
+    /// <summary>Switches to a finished generation and publishes the change.</summary>
+    /// <returns>False if the generation has been superseded.</returns>
+    public async Task<bool> SwitchAsync(long generation, DateTimeOffset now, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var finished = await connection.QuerySingleOrDefaultAsync<Generation>(
+            $"{Columns} where generation = @generation and state = 'running' for update",
+            new { generation },
+            cancellation);
+        if (finished is null)
+        {
+            return false;
+        }
+
+        await SwitchAsync(connection, finished, now, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return true;
+    }
+
+    /// <summary>
+    /// Marks superseded generations, and those beyond the two retained for rollback, as dropped. The caller must delete
+    /// the lists of the returned generations.
+    /// </summary>
+    public async Task<IReadOnlyList<long>> DropOldAsync(CancellationToken cancellation)
+    {
+        const string Sql = """
+            update generations set state = 'dropped'
+            where (state = 'kept' and generation <> all(array(
+                      select generation from generations where state = 'kept' order by switched_at desc limit 2)))
+               or state = 'superseded'
+            returning generation
+            """;
+
+        return await database.QueryAsync<long>(Sql, null, cancellation);
+    }
+
+    /// <summary>All generations that are marked as dropped.</summary>
+    public async Task<IReadOnlyList<long>> ReadDroppedAsync(CancellationToken cancellation) =>
+        await database.QueryAsync<long>(
+            "select generation from generations where state = 'dropped'", null, cancellation);
+
+    private async Task SwitchAsync(
+        NpgsqlConnection connection, Generation next, DateTimeOffset now, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update generations set state = 'kept' where state = 'current' and generation <> @Generation;
+            update generations set state = 'current', switched_at = @now where generation = @Generation;
+            """;
+
+        await connection.ExecuteAsync(Sql, new { Generation = next.Number, now }, cancellation);
+        var refreshed = new RecommendationsRefreshed
+        {
+            ModelVersion = next.ModelVersion,
+            Trainer = next.Trainer,
+            Customers = next.Customers,
+            Products = next.Products,
+            RefreshedAt = now,
+        };
+        await outbox.AddAsync(connection, [new OutboxMessage(Guid.CreateVersion7(), refreshed)], cancellation);
+    }
+
+    // The version's lists are either served already, retained and served again, or must be built.
+    private async Task ServeOrEnqueueAsync(NpgsqlConnection connection, ModelPromoted promoted, CancellationToken cancellation)
+    {
+        const string Mark = "update generations set promoted_at = @PromotedAt where generation = @Number";
+        const string Insert = """
+            insert into generations (
+                model_version, trainer, artefact_path, artefact_sha256, event_weights, promoted_at, state)
+            values (@Version, @Trainer, @ArtefactPath, @ArtefactSha256, @EventWeights, @PromotedAt, 'pending')
+            """;
+
+        var built = await connection.QuerySingleOrDefaultAsync<Generation>(
+            $"""
+            {Columns}
+            where model_version = @Version and artefact_sha256 = @ArtefactSha256 and state in ('current', 'kept')
+            order by state, generation desc
+            limit 1
+            """,
+            new { promoted.Version, promoted.ArtefactSha256 },
+            cancellation);
+        if (built is null)
+        {
+            await connection.ExecuteAsync(
+                Insert,
+                new
+                {
+                    promoted.Version,
+                    promoted.Trainer,
+                    promoted.ArtefactPath,
+                    promoted.ArtefactSha256,
+                    EventWeights = promoted.EventWeights is { } weights ? JsonSerializer.Serialize(weights) : null,
+                    promoted.PromotedAt,
+                },
+                cancellation);
+            return;
+        }
+
+        await connection.ExecuteAsync(Mark, new { built.Number, promoted.PromotedAt }, cancellation);
+        if (built.State == "kept")
+        {
+            await SwitchAsync(connection, built, promoted.PromotedAt, cancellation);
+        }
+    }
+
+    private Task<Generation?> ReadFirstAsync(string where, CancellationToken cancellation) =>
+        database.QuerySingleOrDefaultAsync<Generation>($"{Columns} {where} limit 1", null, cancellation);
+}
+
+/// <summary>One full set of lists.</summary>
+internal sealed record Generation
+{
+    /// <summary>The sequential number of the generation.</summary>
+    [System.Text.Json.Serialization.JsonPropertyName("generation")]
+    public required long Number { get; init; }
+
+    /// <summary>The version of the model.</summary>
+    public required int ModelVersion { get; init; }
+
+    public required string Trainer { get; init; }
+
+    public required string ArtefactPath { get; init; }
+
+    public required string ArtefactSha256 { get; init; }
+
+    public required string State { get; init; }
+
+    /// <summary>The last visitor whose list has been written.</summary>
+    public required string CustomerCursor { get; init; }
+
+    /// <summary>The number of customer lists written.</summary>
+    public required int Customers { get; init; }
+
+    /// <summary>Customers and browsers whose lists are written; null if none were counted.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public int? Visitors { get; init; }
+
+    /// <summary>The number of product lists written.</summary>
+    public required int Products { get; init; }
+
+    public required DateTimeOffset CreatedAt { get; init; }
+
+    public DateTimeOffset? SwitchedAt { get; init; }
+
+    public string? Error { get; init; }
+
+    /// <summary>The model's learnt weights of the event kinds as JSON, or null if it has none.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public string? EventWeights { get; init; }
+
+    /// <summary>The Redis epoch in which the lists were started or repaired, or null before that.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public string? Epoch { get; init; }
+}

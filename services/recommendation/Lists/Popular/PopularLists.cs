@@ -1,0 +1,74 @@
+using System.Text;
+using Ecom.Hosting.Jobs;
+using Ecom.Recommendation.Products;
+
+namespace Ecom.Recommendation.Lists.Popular;
+
+/// <summary>
+/// Caches the lists shared by all visitors or by a segment. The last known lists are served while Redis is unavailable.
+/// </summary>
+internal sealed class PopularLists(ListStore lists, Catalogue catalogue, ILogger<PopularLists> logger)
+    : PollingCache("popular products", TimeSpan.FromSeconds(1), logger)
+{
+    private volatile SegmentList?[] _segments = [];
+
+    /// <summary>The most popular products, best first.</summary>
+    public RankedProduct[] Popular { get; private set; } = [];
+
+    /// <summary>The products in higher demand than usual, best first.</summary>
+    public RankedProduct[] Trending { get; private set; } = [];
+
+    /// <summary>Returns a segment's popular products, or null if there are none or the number is 0.</summary>
+    public SegmentList? FindSegment(byte number) => _segments is var all && number < all.Length ? all[number] : null;
+
+    protected override async Task RefreshAsync(CancellationToken cancellation)
+    {
+        var read = await lists.ReadPopularAsync();
+        Replace(read.Popular, read.Trending);
+        if (read.Segments is { } segments)
+        {
+            Replace(segments);
+        }
+    }
+
+    /// <summary>
+    /// Replaces the served lists. An empty list means that it was lost, so the last known lists are retained.
+    /// </summary>
+    public void Replace(IReadOnlyList<ListItem> popular, IReadOnlyList<ListItem> trending)
+    {
+        if (popular.Count > 0)
+        {
+            (Popular, Trending) = (Ranked(popular), Ranked(trending));
+        }
+    }
+
+    /// <summary>Replaces the served segment lists.</summary>
+    public void Replace(IReadOnlyList<SegmentItems> segments)
+    {
+        var all = new SegmentList?[byte.MaxValue + 1];
+        foreach (var segment in segments)
+        {
+            all[segment.Number] = new SegmentList(segment.Name, Ranked(segment.Items));
+        }
+
+        _segments = all;
+    }
+
+    private RankedProduct[] Ranked(IReadOnlyList<ListItem> items) =>
+        [.. items.Select(item => new RankedProduct(catalogue.Intern(item.ProductId), item.Score))];
+}
+
+/// <summary>A product with its ranking score.</summary>
+internal readonly record struct RankedProduct(Product Product, float Score);
+
+/// <summary>The popular products of a segment.</summary>
+/// <param name="name">The segment's name in the profiling service.</param>
+/// <param name="products">Best first.</param>
+internal sealed class SegmentList(string name, RankedProduct[] products)
+{
+    public string Name { get; } = name;
+
+    public byte[] Utf8Name { get; } = Encoding.UTF8.GetBytes(name);
+
+    public RankedProduct[] Products { get; } = products;
+}

@@ -1,0 +1,28 @@
+using Ecom.Algorithms.Recommendation;
+using Ecom.Hosting.Jobs;
+using Ecom.Recommendation.Products;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Recommendation.Lists.Popular;
+
+/// <summary>Marks the most popular products once a minute, so that diversification can make room for others.</summary>
+internal sealed class PopularProducts(
+    PopularityStore popularity,
+    Catalogue catalogue,
+    IOptions<RecommendationOptions> options,
+    ILogger<PopularProducts> logger)
+    : PollingCache("product popularity", TimeSpan.FromMinutes(1), logger)
+{
+    private const int MaxProducts = 1_000_000;
+
+    protected override async Task RefreshAsync(CancellationToken cancellation)
+    {
+        var ranked = await popularity.ReadPopularAsync(options.Value.PopularDays, MaxProducts, cancellation);
+        var isPopular = Diversity.FindPopular([.. ranked.Select(item => item.Score)]);
+        foreach (var (at, item) in ranked.Index())
+        {
+            var product = catalogue.Intern(item.ProductId);
+            (product.IsPopular, product.Rank) = (isPopular[at], at);
+        }
+    }
+}

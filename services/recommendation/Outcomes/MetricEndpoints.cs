@@ -1,0 +1,46 @@
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Recommendation.Outcomes;
+
+/// <summary>Endpoints for the outcomes of recommendations.</summary>
+internal static class MetricEndpoints
+{
+    private const int MaxDays = 92;
+    private const int DefaultDays = 7;
+
+    public static void MapMetrics(this IEndpointRouteBuilder app) =>
+        app.MapGet("/v1/metrics/placements", GetPlacementMetrics)
+            .WithName(nameof(GetPlacementMetrics))
+            .WithParameter("from", "The first day, in UTC. The default is a week before the last day.")
+            .WithParameter("to", "The last day, in UTC. The default is today.")
+            .WithSummary("Clicks, carts, orders, revenue and coverage by day, placement, model version and arm.")
+            .RequireScope(Scopes.Read, Scopes.Ops);
+
+    /// <param name="metrics">The metric store.</param>
+    /// <param name="clock">The clock.</param>
+    /// <param name="from">
+    /// The first day (YYYY-MM-DD, UTC). The default gives seven days, including the last day.
+    /// </param>
+    /// <param name="to">The last day. The default is today.</param>
+    /// <param name="placement">The placement to report on. The default is all placements.</param>
+    /// <param name="cancellation">Cancels the request.</param>
+    private static async Task<Results<Ok<IReadOnlyList<PlacementDay>>, ValidationProblem>> GetPlacementMetrics(
+        MetricStore metrics,
+        TimeProvider clock,
+        DateOnly? from,
+        DateOnly? to,
+        string? placement,
+        CancellationToken cancellation)
+    {
+        var last = to ?? DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime);
+        var first = from ?? last.AddDays(1 - DefaultDays);
+        return first > last || last.DayNumber - first.DayNumber >= MaxDays
+            ? TypedResults.ValidationProblem(new Dictionary<string, string[]>
+            {
+                [nameof(from)] = [$"Must not be after \"to\", nor {MaxDays} days or more before it."],
+            })
+            : TypedResults.Ok(await metrics.ReadDaysAsync(first, last, placement, cancellation));
+    }
+}

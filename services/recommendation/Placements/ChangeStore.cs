@@ -1,0 +1,111 @@
+using System.Text.Json;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Recommendation.Placements;
+
+/// <summary>
+/// The audit log of merchandising changes in the table <c>changes</c>. Replicas poll its newest number to detect
+/// changes.
+/// </summary>
+internal sealed class ChangeStore(NpgsqlDataSource database)
+{
+    /// <summary>Acquires the lock that serialises all changes. It is held until the transaction ends.</summary>
+    public static Task LockAsync(NpgsqlConnection connection, CancellationToken cancellation) =>
+        connection.ExecuteAsync("select pg_advisory_xact_lock(hashtext('changes'))", null, cancellation);
+
+    /// <summary>Records a change in the connection's transaction, which holds the lock.</summary>
+    public static Task AddAsync(NpgsqlConnection connection, Change change, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into changes (kind, subject, version, action, body, changed_by, changed_at)
+            values (@Kind, @Subject, @Version, @Action, @Body::jsonb, @ChangedBy, @ChangedAt)
+            """;
+
+        return connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                change.Kind,
+                change.Subject,
+                change.Version,
+                change.Action,
+                Body = change.Body?.GetRawText(),
+                change.ChangedBy,
+                change.ChangedAt,
+            },
+            cancellation);
+    }
+
+    /// <summary>Number of the newest change; 0 before the first.</summary>
+    public async Task<long> ReadNewestAsync(CancellationToken cancellation)
+    {
+        return await database.ExecuteScalarAsync<long>(
+            "select coalesce(max(change), 0) from changes", null, cancellation);
+    }
+
+    /// <summary>The changes of one subject, newest first.</summary>
+    public async Task<IReadOnlyList<Change>> ListAsync(
+        string kind, string subject, int limit, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select kind, subject, version, action, body::text as body, changed_by, changed_at
+            from changes
+            where kind = @kind and subject = @subject
+            order by version desc
+            limit @limit
+            """;
+
+        var rows = await database.QueryAsync<ChangeRow>(Sql, new { kind, subject, limit }, cancellation);
+        return [.. rows.Select(row => new Change
+        {
+            Kind = row.Kind,
+            Subject = row.Subject,
+            Version = row.Version,
+            Action = row.Action,
+            Body = row.Body is null ? null : JsonSerializer.Deserialize<JsonElement>(row.Body),
+            ChangedBy = row.ChangedBy,
+            ChangedAt = row.ChangedAt,
+        })];
+    }
+
+    private sealed record ChangeRow
+    {
+        public required string Kind { get; init; }
+
+        public required string Subject { get; init; }
+
+        public required int Version { get; init; }
+
+        public required string Action { get; init; }
+
+        public string? Body { get; init; }
+
+        public required string ChangedBy { get; init; }
+
+        public required DateTimeOffset ChangedAt { get; init; }
+    }
+}
+
+/// <summary>An entry in the change history.</summary>
+internal sealed record Change
+{
+    /// <summary>The kind of subject: placement, rule or experiment.</summary>
+    public required string Kind { get; init; }
+
+    public required string Subject { get; init; }
+
+    /// <summary>The subject's version after the change.</summary>
+    public required int Version { get; init; }
+
+    /// <summary>The action, such as set, deleted or activated.</summary>
+    public required string Action { get; init; }
+
+    /// <summary>The subject after the change, or null if it was deleted.</summary>
+    public JsonElement? Body { get; init; }
+
+    /// <summary>The client name of the API key, or the service component that made the change.</summary>
+    public required string ChangedBy { get; init; }
+
+    public required DateTimeOffset ChangedAt { get; init; }
+}

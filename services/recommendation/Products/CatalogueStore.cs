@@ -1,0 +1,134 @@
+using Dapper;
+using Ecom.Contracts.Catalogue;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Recommendation.Products;
+
+/// <summary>
+/// Stores the product data that recommendations need in the table <c>products</c>. The highest version wins.
+/// </summary>
+internal sealed class CatalogueStore(NpgsqlDataSource database)
+{
+    private const string Separator = ", ";
+
+    private const string IsNewStock =
+        "(excluded.stock is distinct from products.stock or @StockReportedAt > products.told_at)";
+
+    // Locks the row first, so that concurrent orders are taken into account.
+    private const string Upsert = $"""
+        select from products where product_id = @ProductId for update;
+        insert into products (
+            product_id, version, name, brand, category, price, currency, stock, active,
+            available_from, available_until, attributes, told_at, left_over)
+        values (@ProductId, @Version, @Name, @Brand, @Category, @Price, @Currency, @Stock, @Active,
+            @AvailableFrom, @AvailableUntil, @Attributes, coalesce(@StockReportedAt, @ChangedAt),
+            @Stock - (
+                select coalesce(sum(units), 0)::int from sold_units
+                where product_id = @ProductId and placed_at > coalesce(@StockReportedAt, @ChangedAt)))
+        on conflict (product_id) do update
+        set version = excluded.version, name = excluded.name, brand = excluded.brand, category = excluded.category,
+            price = excluded.price, currency = excluded.currency, stock = excluded.stock, active = excluded.active,
+            available_from = excluded.available_from, available_until = excluded.available_until,
+            attributes = excluded.attributes, updated_at = clock_timestamp(),
+            told_at = case when {IsNewStock} then excluded.told_at else products.told_at end,
+            left_over = case when {IsNewStock}
+                then excluded.stock - (
+                    select coalesce(sum(units), 0)::int from sold_units
+                    where product_id = excluded.product_id and placed_at > excluded.told_at)
+                else products.left_over end
+        where products.version < excluded.version;
+        delete from sold_units
+        where product_id = @ProductId and placed_at <= (select told_at from products where product_id = @ProductId);
+        """;
+
+    public async Task UpsertAsync(ProductChanged product, CancellationToken cancellation)
+    {
+        await database.ExecuteAsync(
+            Upsert,
+            new
+            {
+                product.ProductId,
+                product.Version,
+                product.Name,
+                product.Brand,
+                product.Category,
+                Price = product.Price?.BaseAmount,
+                Currency = product.Price?.BaseCurrency,
+                product.Stock,
+                product.Active,
+                product.AvailableFrom,
+                product.AvailableUntil,
+                product.StockReportedAt,
+                product.ChangedAt,
+                Attributes = (product.Attributes ?? new Dictionary<string, string>())
+                    .SelectMany(one => Values(one.Value).Select(value => $"{one.Key}:{value}")).ToArray(),
+            },
+            cancellation);
+    }
+
+    // Ingestion joins multiple values into one string. A product with the sizes S and M must match each of them.
+    private static IEnumerable<string> Values(string text) =>
+        text.Contains(Separator, StringComparison.Ordinal) ? text.Split(Separator).Prepend(text) : [text];
+
+    /// <summary>Returns the products changed since the given database time, and the current database time.</summary>
+    public async Task<(IReadOnlyList<CatalogueProduct> Changed, DateTimeOffset Now)> ReadChangedAsync(
+        DateTimeOffset since, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select clock_timestamp();
+            select product_id, version, name, brand, category, price, currency, stock, active,
+                   available_from, available_until, attributes,
+                   coalesce(left_over <= 0, false) as sold_out
+            from products
+            where updated_at >= @since
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var results = await connection.QueryMultipleAsync(Sql, new { since }, cancellation);
+        var now = await results.ReadSingleAsync<DateTime>();
+        return ((await results.ReadAsync<CatalogueProduct>()).AsList(), new DateTimeOffset(now));
+    }
+}
+
+/// <summary>The product data that recommendations use.</summary>
+internal sealed record CatalogueProduct
+{
+    public required string ProductId { get; init; }
+
+    /// <summary>Increases with each change of the product.</summary>
+    public required long Version { get; init; }
+
+    public required string Name { get; init; }
+
+    public string? Brand { get; init; }
+
+    /// <summary>Path, levels separated by " / "; null if unknown.</summary>
+    public string? Category { get; init; }
+
+    /// <summary>List price in minor units of the shop's base currency; null if unknown.</summary>
+    public long? Price { get; init; }
+
+    /// <summary>Currency of the price, ISO 4217.</summary>
+    public string? Currency { get; init; }
+
+    /// <summary>The units in stock. Null means unknown, not zero.</summary>
+    public int? Stock { get; init; }
+
+    /// <summary>Whether live orders have used up that stock.</summary>
+    public bool SoldOut { get; init; }
+
+    public required bool Active { get; init; }
+
+    /// <summary>The start of availability, inclusive; null if there is none.</summary>
+    public DateTimeOffset? AvailableFrom { get; init; }
+
+    /// <summary>The end of availability, exclusive; null if there is none.</summary>
+    public DateTimeOffset? AvailableUntil { get; init; }
+
+    /// <summary>Additional attributes, as "name:value".</summary>
+    public string[] Attributes { get; init; } = [];
+
+    /// <summary>Whether it can be shown, ignoring its availability dates.</summary>
+    public bool CanBeSold => Active && Stock is not 0 && !SoldOut;
+}

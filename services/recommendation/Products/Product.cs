@@ -1,0 +1,136 @@
+using System.Text;
+using System.Text.Json;
+
+namespace Ecom.Recommendation.Products;
+
+/// <summary>
+/// A product in memory. One instance exists for the lifetime of the process, so lists can reference it and requests
+/// need no lookup. Its master data is replaced when it changes.
+/// </summary>
+/// <param name="id">The shop's id.</param>
+/// <param name="number">A dense index from 0, in the order in which this process first saw the products.</param>
+internal sealed class Product(string id, int number)
+{
+    private volatile ProductFacts _facts = ProductFacts.Unknown(id);
+    private volatile bool _isPopular;
+    private volatile int _rank = int.MaxValue;
+
+    public string Id { get; } = id;
+
+    public int Number { get; } = number;
+
+    /// <summary>Represents the ID where the full text would be too long.</summary>
+    public ulong Hash { get; } = IdHash.Compute(id);
+
+    /// <summary>Whether it is one of the few most popular products.</summary>
+    public bool IsPopular
+    {
+        get => _isPopular;
+        set => _isPopular = value;
+    }
+
+    /// <summary>The number of products that are more popular, or the maximum integer if there was no demand.</summary>
+    public int Rank
+    {
+        get => _rank;
+        set => _rank = value;
+    }
+
+    /// <summary>The current master data. Read it once per decision, because it can be replaced at any time.</summary>
+    public ProductFacts Facts
+    {
+        get => _facts;
+        set => _facts = value;
+    }
+}
+
+/// <summary>A product's master data, with the values that responses need precomputed.</summary>
+internal sealed class ProductFacts
+{
+    // Price bands are a third of an octave wide, so products in a band cost about the same.
+    private const double BandsPerOctave = 3;
+
+    private readonly long _from;
+    private readonly long _until;
+
+    private ProductFacts(string id, CatalogueProduct? master, bool isUnlisted = false)
+    {
+        Master = master;
+        IsUnlisted = isUnlisted;
+        CanBeSold = master?.CanBeSold ?? !isUnlisted;
+        _from = master?.AvailableFrom?.UtcTicks ?? long.MinValue;
+        _until = master?.AvailableUntil?.UtcTicks ?? long.MaxValue;
+        Brand = GetCode(master?.Brand);
+        Category = GetCode(master?.Category);
+        PriceBand = master?.Price is > 0 and var price ? (int)(Math.Log2(price) * BandsPerOctave) : -1;
+        JsonId = JsonEncodedText.Encode(id);
+        JsonName = master?.Name is { } name ? JsonEncodedText.Encode(name) : null;
+        SpokenName = Encoding.UTF8.GetBytes(master?.Name ?? id);
+    }
+
+    /// <summary>The catalogue entry, or null if the shop never sent the product.</summary>
+    public CatalogueProduct? Master { get; }
+
+    /// <summary>Whether the shop has a catalogue and this product is not in it.</summary>
+    public bool IsUnlisted { get; }
+
+    /// <summary>Whether it may be shown. In a shop without a catalogue, every product may.</summary>
+    public bool CanBeSold { get; }
+
+    /// <summary>
+    /// Returns whether the product can be shown at the given time, considering its availability dates.
+    /// </summary>
+    public bool CanBeSoldAt(DateTimeOffset now) => CanBeSold && now.UtcTicks >= _from && now.UtcTicks < _until;
+
+    /// <summary>A hash of the brand, or 0 if it is unknown.</summary>
+    public int Brand { get; }
+
+    /// <summary>A hash of the category, or 0 if it is unknown.</summary>
+    public int Category { get; }
+
+    /// <summary>Equal for products that cost about the same; -1 if unknown.</summary>
+    public int PriceBand { get; }
+
+    public JsonEncodedText JsonId { get; }
+
+    /// <summary>The JSON-encoded name, or null if the catalogue has none.</summary>
+    public JsonEncodedText? JsonName { get; }
+
+    /// <summary>The name in UTF-8, or the ID if there is no name.</summary>
+    public byte[] SpokenName { get; }
+
+    public static ProductFacts Unknown(string id) => new(id, null);
+
+    public static ProductFacts Unlisted(string id) => new(id, null, isUnlisted: true);
+
+    public static ProductFacts From(CatalogueProduct master) => new(master.ProductId, master);
+
+    /// <summary>
+    /// Returns the similarity of two products from 0 to 1. Category has the most weight, then brand, then price.
+    /// </summary>
+    public float SimilarityTo(ProductFacts other) =>
+        (Category != 0 && Category == other.Category ? 0.5f : 0)
+        + (Brand != 0 && Brand == other.Brand ? 0.3f : 0)
+        + (PriceBand >= 0 && PriceBand == other.PriceBand ? 0.2f : 0);
+
+    private static int GetCode(string? text) => string.IsNullOrEmpty(text) ? 0 : (int)IdHash.Compute(text) | 1;
+}
+
+/// <summary>A hash of ids that is the same in every process: FNV-1a, 64 bits, mixed at the end.</summary>
+internal static class IdHash
+{
+    private const ulong Start = 14695981039346656037;
+    private const ulong Prime = 1099511628211;
+
+    public static ulong Compute(ReadOnlySpan<char> id)
+    {
+        var hash = Start;
+        foreach (var letter in id)
+        {
+            hash = (hash ^ letter) * Prime;
+        }
+
+        hash = (hash ^ (hash >> 33)) * 0xff51afd7ed558ccd;
+        return hash ^ (hash >> 33);
+    }
+}

@@ -1,0 +1,13 @@
+using Ecom.Contracts.Catalogue;
+using MassTransit;
+
+namespace Ecom.Recommendation.Products;
+
+/// <summary>
+/// Stores a product's name, category, stock and availability. The highest version wins, so it is idempotent.
+/// </summary>
+internal sealed class ProductChangedConsumer(CatalogueStore catalogue) : IConsumer<ProductChanged>
+{
+    public Task Consume(ConsumeContext<ProductChanged> context) =>
+        catalogue.UpsertAsync(context.Message, context.CancellationToken);
+}

@@ -1,0 +1,78 @@
+using Ecom.Hosting.Keys;
+using Ecom.Recommendation.Visitors;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Recommendation.Ratings;
+
+/// <summary>Endpoints for rating predictions.</summary>
+internal static class RatingEndpoints
+{
+    private const int MaxIdLength = 100;
+
+    public static void MapRatings(this IEndpointRouteBuilder app) =>
+        app.MapGet("/v1/ratings", GetRating)
+            .WithName(nameof(GetRating))
+            .WithSummary("Predicts the rating that a customer or browser would give a product.")
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .RequireScope(Scopes.Read);
+
+    private static async Task<Results<Ok<PredictedRating>, ValidationProblem, ProblemHttpResult>> GetRating(
+        CurrentRatings current,
+        RatingStore ratings,
+        Objections objections,
+        string productId,
+        string? customerId,
+        string? anonymousId,
+        CancellationToken cancellation)
+    {
+        if (Visitor.From(customerId, anonymousId) is not { } visitor
+            || new[] { productId, customerId, anonymousId }.Any(id => id is { Length: 0 or > MaxIdLength }))
+        {
+            return TypedResults.ValidationProblem(new Dictionary<string, string[]>
+            {
+                ["customerId"] =
+                    [$"productId, and customerId or anonymousId, are required: 1 to {MaxIdLength} characters."],
+            });
+        }
+
+        if (current.Served is not { } served)
+        {
+            return TypedResults.Problem(
+                title: "No rating model",
+                detail: "There is none yet. Train one: POST /v1/runs of training with trainer \"ratings\".",
+                statusCode: StatusCodes.Status404NotFound);
+        }
+
+        var own = objections.UnlessObjecting(visitor) is null
+            ? []
+            : await ratings.ReadRatingsAsync(visitor, cancellation);
+        return TypedResults.Ok(new PredictedRating
+        {
+            ProductId = productId,
+            Rating = Math.Round(served.Model.Predict(own, productId), 2),
+            OwnRatings = own.Count,
+            IsProductRated = served.Model.Contains(productId),
+            ModelVersion = served.Version,
+        });
+    }
+}
+
+/// <summary>A predicted rating and the data that it is based on.</summary>
+internal sealed record PredictedRating
+{
+    public required string ProductId { get; init; }
+
+    /// <summary>The predicted rating on the shop's scale, from 1 to 5.</summary>
+    public required double Rating { get; init; }
+
+    /// <summary>
+    /// The number of products that the visitor has rated. All visitors without ratings get the same prediction.
+    /// </summary>
+    public required int OwnRatings { get; init; }
+
+    /// <summary>Whether anyone had rated the product. If not, the prediction is based only on the visitor.</summary>
+    public required bool IsProductRated { get; init; }
+
+    /// <summary>The version of the model.</summary>
+    public required int ModelVersion { get; init; }
+}

@@ -1,0 +1,127 @@
+using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Products;
+
+namespace Ecom.Recommendation.Serving;
+
+/// <summary>A product that can be shown, with its ranking signals.</summary>
+internal struct Candidate
+{
+    public Product Product;
+
+    /// <summary>The master data at the time of the request.</summary>
+    public ProductFacts Facts;
+
+    /// <summary>The product in the history or cart that is the reason for this candidate, or null.</summary>
+    public Product? Because;
+
+    /// <summary>Baskets with both the product and <see cref="Because"/>; 0 where none were counted.</summary>
+    public int Together;
+
+    /// <summary>Baskets with <see cref="Because"/>.</summary>
+    public int AnchorBaskets;
+
+    /// <summary>The score from the source list, comparable only within that list.</summary>
+    public float Score;
+
+    /// <summary>
+    /// The ranking key, highest first: an integer for the list (earlier lists are higher) plus a fraction for the
+    /// position in it.
+    /// </summary>
+    public float Relevance;
+
+    public ListSource Source;
+
+    /// <summary>Whether the served model chose it.</summary>
+    public bool IsFromModel;
+
+    /// <summary>Whether it is one of the few most popular products.</summary>
+    public bool IsPopular;
+
+    /// <summary>Whether it has already been ranked.</summary>
+    public bool IsTaken;
+
+    /// <summary>The largest term of <see cref="Score"/>, if that is a sum.</summary>
+    public float Strongest;
+
+    /// <summary>The similarity to the closest product ranked before it, from 0 to 1.</summary>
+    public float Similarity;
+
+    /// <summary>How recently it was shown to the visitor, from 0 (not known to have been shown) to 1.</summary>
+    public float Shown;
+
+    /// <summary>
+    /// The probability that it appears at its position. It is set once the candidate is in the response.
+    /// </summary>
+    public double Propensity;
+}
+
+/// <summary>
+/// The distinct candidates of one request, in retrieval order. Each thread reuses one instance, so a request allocates
+/// nothing.
+/// </summary>
+internal sealed class Candidates
+{
+    [ThreadStatic]
+    private static Candidates? _current;
+
+    private Candidate[] _items = new Candidate[256];
+    private int[] _stamps = [];
+    private int[] _places = [];
+    private int _stamp;
+
+    public int Count { get; private set; }
+
+    public Span<Candidate> Items => _items.AsSpan(0, Count);
+
+    /// <summary>Returns the current thread's instance, cleared.</summary>
+    /// <param name="products">The exclusive upper bound of product numbers.</param>
+    public static Candidates Begin(int products)
+    {
+        var candidates = _current ??= new Candidates();
+        candidates.Count = 0;
+        candidates._stamp++;
+        if (candidates._stamps.Length < products)
+        {
+            Array.Resize(ref candidates._stamps, products + 1_024);
+            Array.Resize(ref candidates._places, products + 1_024);
+        }
+
+        return candidates;
+    }
+
+    /// <summary>Returns whether the product was added or skipped in this request.</summary>
+    public bool IsKnown(Product product) => product.Number < _stamps.Length && _stamps[product.Number] == _stamp;
+
+    /// <summary>Returns the index of a product in <see cref="Items"/>, or -1 if it is not there.</summary>
+    public int IndexOf(Product product) => IsKnown(product) ? _places[product.Number] : -1;
+
+    /// <summary>Marks a product so that it is not considered again.</summary>
+    public void Skip(Product product) => Mark(product, -1);
+
+    /// <summary>Adds a product that is not known yet.</summary>
+    public ref Candidate Add(Product product, ProductFacts facts)
+    {
+        if (Count == _items.Length)
+        {
+            Array.Resize(ref _items, _items.Length * 2);
+        }
+
+        Mark(product, Count);
+        ref var item = ref _items[Count++];
+        item = new Candidate { Product = product, Facts = facts, IsPopular = product.IsPopular };
+        return ref item;
+    }
+
+    private void Mark(Product product, int place)
+    {
+        // A product that became known after the request began.
+        if (product.Number >= _stamps.Length)
+        {
+            Array.Resize(ref _stamps, product.Number + 1_024);
+            Array.Resize(ref _places, product.Number + 1_024);
+        }
+
+        _stamps[product.Number] = _stamp;
+        _places[product.Number] = place;
+    }
+}

@@ -1,0 +1,143 @@
+using System.Text;
+using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Rules;
+using Ecom.Recommendation.Visitors;
+
+namespace Ecom.Recommendation.Serving;
+
+/// <summary>Explains how each stage of a recommendation treated one product.</summary>
+internal sealed record Explanation
+{
+    public required string ProductId { get; init; }
+
+    public required string Placement { get; init; }
+
+    /// <summary>The experiment that the visitor takes part in, or null.</summary>
+    public string? Experiment { get; init; }
+
+    /// <summary>The arm whose settings apply, or null outside experiments.</summary>
+    public string? Arm { get; init; }
+
+    /// <summary>The visitor's segment, or null if it is unknown or has no popular products.</summary>
+    public string? Segment { get; init; }
+
+    /// <summary>The position in the response, starting at 1, or null if the product is not shown.</summary>
+    public int? Position { get; init; }
+
+    /// <summary>
+    /// Why the product is not shown: an exclusion (see <see cref="Exclusion"/>), not_listed (none of the placement's
+    /// lists contains it), not_reached (enough other candidates came first), rule (a rule excludes it) or outranked. It
+    /// is null if the product is shown.
+    /// </summary>
+    public string? NotShownBecause { get; init; }
+
+    /// <summary>The placement's lists that contain the product, in the order in which they fill the response.</summary>
+    public required IReadOnlyList<SourceList> Lists { get; init; }
+
+    /// <summary>
+    /// Why the product is excluded regardless of its lists: not_sold, anchor, bought, hidden, in_cart, asked_out,
+    /// shown_before, filtered (allowed again if the filter is relaxed) or seen (allowed again if nothing else is left).
+    /// It is null if the product is not excluded.
+    /// </summary>
+    public string? Exclusion { get; init; }
+
+    /// <summary>How the product was ranked, or null if it was not a candidate.</summary>
+    public ExplainedRank? Ranking { get; init; }
+
+    /// <summary>The rules that apply to the product, highest priority first.</summary>
+    public required IReadOnlyList<AppliedRule> Rules { get; init; }
+
+    /// <summary>The version of the served model, or null if there is none yet.</summary>
+    public int? ModelVersion { get; init; }
+
+    /// <summary>The parts of the request that had no effect.</summary>
+    public required IReadOnlyList<string> Ignored { get; init; }
+
+    /// <summary>Whether Redis is unavailable, so that only cached visitor data is used.</summary>
+    public required bool Degraded { get; init; }
+}
+
+/// <summary>A list that contains the product.</summary>
+internal sealed record SourceList
+{
+    public required string List { get; init; }
+
+    /// <summary>The position in the list, starting at 1.</summary>
+    public required int Rank { get; init; }
+
+    /// <summary>The number of products in the list.</summary>
+    public required int Length { get; init; }
+
+    /// <summary>The score, comparable only within the list, or null if the list has no scores.</summary>
+    public float? Score { get; init; }
+
+    public required Reason Reason { get; init; }
+
+    /// <summary>Creates the entry for a list, with the reason that the response would give.</summary>
+    public static SourceList Create(
+        Product product,
+        ListSource source,
+        int at,
+        int length,
+        float? score,
+        Product? because,
+        VisitorState state,
+        (int Together, int Of) counts = default,
+        string? segment = null)
+    {
+        var reason = ReasonText.Create(new Candidate { Product = product, Source = source, Because = because }, state);
+        counts = reason.Because is null ? default : counts;
+        var counted = counts.Of > 0 ? $"{counts.Together} of {counts.Of} baskets with " : string.Empty;
+        return new SourceList
+        {
+            List = PlacementSources.GetName(source),
+            Rank = at + 1,
+            Length = length,
+            Score = score,
+            Reason = new Reason
+            {
+                Code = Encoding.UTF8.GetString(reason.Code),
+                Text = Encoding.UTF8.GetString(reason.Text) + counted
+                    + (reason.Because is { } other ? other.Facts.Master?.Name ?? other.Id : segment),
+                ProductId = reason.Because?.Id,
+                Segment = segment,
+                Together = counts.Of > 0 ? counts.Together : null,
+                Of = counts.Of > 0 ? counts.Of : null,
+            },
+        };
+    }
+}
+
+/// <summary>The values that a candidate was ranked by.</summary>
+internal sealed record ExplainedRank
+{
+    /// <summary>The list that the candidate came from.</summary>
+    public required string List { get; init; }
+
+    /// <summary>The total number of candidates.</summary>
+    public required int Candidates { get; init; }
+
+    /// <summary>An integer for the list (earlier lists are higher) plus a fraction for the position in it.</summary>
+    public required float Relevance { get; init; }
+
+    /// <summary>
+    /// Whether it is one of the most popular products. With diversity, each such product demotes the following ones.
+    /// </summary>
+    public required bool IsPopular { get; init; }
+
+    /// <summary>
+    /// The similarity to the closest product ranked before it, from 0 to 1. With diversity, it demotes the product.
+    /// </summary>
+    public required float Likeness { get; init; }
+
+    /// <summary>
+    /// How recently the product was shown to the visitor, from 0 to 1. With rotation, it demotes the product.
+    /// </summary>
+    public required float ShownLately { get; init; }
+
+    /// <summary>
+    /// The position before rules were applied, starting at 1, or null if it is beyond the range that rules consider.
+    /// </summary>
+    public int? BeforeRules { get; init; }
+}

@@ -1,0 +1,238 @@
+using System.Reflection;
+using Ecom.Hosting.Http;
+using Ecom.Recommendation.Experiments;
+using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Rules;
+using Ecom.Shops.Cleaning;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Ecom.Recommendation.Serving;
+
+/// <summary>The query parameters of a recommendation request, before validation.</summary>
+internal readonly struct RecommendationQuery
+{
+    private const int MaxIdLength = 100;
+    private const int MaxIds = 50;
+    private const int MaxPairLength = (2 * MaxIdLength) + 1;
+
+    /// <summary>The names of all parameters.</summary>
+    public static readonly IReadOnlyList<string> Names =
+    [
+        .. typeof(RecommendationQuery).GetProperties()
+            .Select(property => property.GetCustomAttribute<FromQueryAttribute>()?.Name)
+            .OfType<string>(),
+    ];
+
+    public RecommendationQuery()
+    {
+    }
+
+    /// <summary>The placement name, as listed by GET /v1/placements. The default is home.</summary>
+    [FromQuery(Name = "placement")]
+    public string? Placement { get; init; }
+
+    /// <summary>The ID of a known customer.</summary>
+    [FromQuery(Name = "customerId")]
+    public string? CustomerId { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The browser ID of an anonymous visitor.</summary>
+    [FromQuery(Name = "anonymousId")]
+    public string? AnonymousId { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The product on the page, for the placements "product" and "also-bought".</summary>
+    [FromQuery(Name = "productId")]
+    public string? ProductId { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>
+    /// The products in the cart, repeated or comma-separated. The default is the cart derived from the visitor's
+    /// events.
+    /// </summary>
+    [FromQuery(Name = "cart")]
+    public string[]? Cart { get; init; }
+
+    /// <summary>
+    /// The number of products to return, from 1 to the configured maximum. The default comes from the placement.
+    /// </summary>
+    [FromQuery(Name = "count")]
+    public int? Count { get; init; }
+
+    /// <summary>
+    /// Limits results to these categories and their subcategories. Repeat the parameter for several values.
+    /// </summary>
+    [FromQuery(Name = "category")]
+    public string[]? Category { get; init; }
+
+    /// <summary>Limits results to these brands. Repeat the parameter for several values.</summary>
+    [FromQuery(Name = "brand")]
+    public string[]? Brand { get; init; }
+
+    /// <summary>
+    /// Limits results to products with these attributes, each as name:value. If a name is repeated, any of its values
+    /// matches.
+    /// </summary>
+    [FromQuery(Name = "attribute")]
+    public string[]? Attribute { get; init; }
+
+    /// <summary>The minimum price, in minor units of the base currency.</summary>
+    [FromQuery(Name = "priceMin")]
+    public long? PriceMin { get; init; }
+
+    /// <summary>The maximum price, in minor units of the base currency.</summary>
+    [FromQuery(Name = "priceMax")]
+    public long? PriceMax { get; init; }
+
+    /// <summary>The products to exclude. Repeat the parameter for several values.</summary>
+    [FromQuery(Name = "exclude")]
+    public string[]? Exclude { get; init; }
+
+    /// <summary>
+    /// If true, the response is shorter when too few products match the filter, and unknown parameters are rejected. If
+    /// false, other products fill the response, and unknown parameters are listed in <c>ignored</c>. The default is the
+    /// placement's setting for filters and false for parameters.
+    /// </summary>
+    [FromQuery(Name = "strict")]
+    public bool? Strict { get; init; }
+
+    /// <summary>The <c>next</c> value of a previous response. Products from earlier pages are not repeated.</summary>
+    [FromQuery(Name = "cursor")]
+    public string? Cursor { get; init; }
+
+    /// <summary>
+    /// Set to true if no visitor will see the response, to exclude it from metrics. The default is false.
+    /// </summary>
+    [FromQuery(Name = "preview")]
+    public bool? Preview { get; init; }
+
+    /// <summary>Validates the query and returns the request, or null if the query is invalid.</summary>
+    /// <param name="settings">The placements.</param>
+    /// <param name="maxCount">The maximum number of products in a response.</param>
+    /// <param name="errors">The validation errors by parameter, or null if there are none.</param>
+    /// <param name="isProduct">Distinguishes an ID that contains a comma from a list of IDs.</param>
+    public RecommendationRequest? Validate(
+        SettingsSnapshot settings,
+        int maxCount,
+        out Dictionary<string, string[]>? errors,
+        Func<string, bool>? isProduct = null)
+    {
+        errors = null;
+        var found = settings.Find(Placement ?? "home");
+        long? unit = null;
+        var arm = found is null
+            ? null
+            : settings.FindArm(found, CustomerId, AnonymousId, out unit);
+        var count = Count ?? (arm?.Placement ?? found)?.Count ?? 1;
+        var cart = GetAnchors(isProduct);
+        if (found is null)
+        {
+            AddError(ref errors, "placement", $"Unknown. One of: {settings.PlacementNames()}.");
+        }
+
+        if (count < 1 || count > maxCount)
+        {
+            AddError(ref errors, "count", $"Must be between 1 and {maxCount}.");
+        }
+
+        if (!IsValidId(CustomerId))
+        {
+            AddError(ref errors, "customerId", $"At most {MaxIdLength} characters.");
+        }
+
+        if (!IsValidId(AnonymousId))
+        {
+            AddError(ref errors, "anonymousId", $"At most {MaxIdLength} characters.");
+        }
+
+        CheckIds(ref errors, "cart", cart);
+        CheckIds(ref errors, "exclude", Exclude ?? []);
+        CheckIds(ref errors, "category", Category ?? []);
+        CheckIds(ref errors, "brand", Brand ?? []);
+        CheckAttributes(ref errors, Attribute ?? []);
+        if (PriceMin > PriceMax)
+        {
+            AddError(ref errors, "priceMin", "Must not be above priceMax.");
+        }
+
+        var cursor = string.IsNullOrEmpty(Cursor) ? null : PageCursor.Parse(Cursor);
+        if (cursor is null && !string.IsNullOrEmpty(Cursor))
+        {
+            AddError(ref errors, "cursor", "Must be a value of next.");
+        }
+
+        return errors is not null || found is null
+            ? null
+            : ToRequest(
+                arm?.Placement ?? found, arm, unit, arm?.Rules ?? settings.GetRules(found.Name), cart, count, cursor);
+    }
+
+    private RecommendationRequest ToRequest(
+        Placement placement,
+        Arm? arm,
+        long? unit,
+        RuleSet rules,
+        IReadOnlyList<string> anchors,
+        int count,
+        PageCursor? cursor)
+    {
+        var filter = new ProductFilter
+        {
+            Categories = [.. (Category ?? []).Select(one => CategoryPath.CleanFilter(one))],
+            Brands = Brand ?? [],
+            Attributes = Attribute ?? [],
+            PriceMin = PriceMin,
+            PriceMax = PriceMax,
+        };
+        return new RecommendationRequest
+        {
+            Placement = placement,
+            Rules = rules,
+            Arm = arm,
+            Unit = unit,
+            CustomerId = CustomerId,
+            AnonymousId = AnonymousId,
+            Anchors = anchors,
+            Count = count,
+            Filter = filter.IsEmpty ? null : filter,
+            Strict = Strict ?? placement.Strict,
+            Exclude = Exclude ?? [],
+            IsPreview = Preview ?? false,
+            Cursor = cursor,
+        };
+    }
+
+    private IReadOnlyList<string> GetAnchors(Func<string, bool>? isProduct)
+    {
+        if (Cart is not { Length: > 0 } cart)
+        {
+            return ProductId is null ? [] : [ProductId];
+        }
+
+        return [.. cart
+            .SelectMany(part => IdList.Split(part, isProduct))
+            .Prepend(ProductId ?? string.Empty)
+            .Where(id => id.Length > 0)
+            .Distinct(StringComparer.Ordinal)];
+    }
+
+    private static void CheckIds(
+        ref Dictionary<string, string[]>? errors, string name, IReadOnlyList<string> ids)
+    {
+        if (ids.Count > MaxIds || ids.Any(id => !IsValidId(id)))
+        {
+            AddError(ref errors, name, $"At most {MaxIds} values of at most {MaxIdLength} characters.");
+        }
+    }
+
+    private static void CheckAttributes(ref Dictionary<string, string[]>? errors, IReadOnlyList<string> attributes)
+    {
+        if (attributes.Count > MaxIds
+            || attributes.Any(one => one.IndexOf(':') is not (>= 1 and <= MaxIdLength) || one.Length > MaxPairLength))
+        {
+            AddError(ref errors, "attribute", $"At most {MaxIds} values of the form name:value.");
+        }
+    }
+
+    private static bool IsValidId(string? id) => id is null || id.Length <= MaxIdLength;
+
+    private static void AddError(ref Dictionary<string, string[]>? errors, string name, string message) =>
+        (errors ??= [])[name] = [message];
+}

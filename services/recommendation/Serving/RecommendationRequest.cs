@@ -1,0 +1,112 @@
+using System.Buffers.Text;
+using System.Runtime.InteropServices;
+using Ecom.Recommendation.Experiments;
+using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Rules;
+
+namespace Ecom.Recommendation.Serving;
+
+/// <summary>A validated recommendation request.</summary>
+internal sealed record RecommendationRequest
+{
+    public required Placement Placement { get; init; }
+
+    /// <summary>The business rules that apply to the placement.</summary>
+    public RuleSet Rules { get; init; } = RuleSet.None;
+
+    /// <summary>The experiment arm that provides the placement, or null outside experiments.</summary>
+    public Arm? Arm { get; init; }
+
+    /// <summary>The experiment's randomisation unit, or null outside experiments.</summary>
+    public long? Unit { get; init; }
+
+    public required string? CustomerId { get; init; }
+
+    public required string? AnonymousId { get; init; }
+
+    /// <summary>The product on the page or the products in the cart. They are never recommended.</summary>
+    public required IReadOnlyList<string> Anchors { get; init; }
+
+    /// <summary>
+    /// The products for which similar and co-purchased products are looked up: the anchors or, if there are none, the
+    /// visitor's known cart.
+    /// </summary>
+    public IReadOnlyList<string> Seeds { get => field ?? Anchors; init; }
+
+    public required int Count { get; init; }
+
+    /// <summary>The filter, or null to accept all products.</summary>
+    public ProductFilter? Filter { get; init; }
+
+    /// <summary>Whether the response is shortened when too few products match the filter.</summary>
+    public bool Strict { get; init; }
+
+    /// <summary>The IDs of the products to exclude.</summary>
+    public IReadOnlyList<string> Exclude { get; init; } = [];
+
+    /// <summary>Whether no visitor will see the response, so that it is excluded from all metrics.</summary>
+    public bool IsPreview { get; init; }
+
+    /// <summary>The products shown on earlier pages, or null for the first page.</summary>
+    public PageCursor? Cursor { get; init; }
+
+    /// <summary>The parts of the request that have no effect.</summary>
+    public IReadOnlyList<string> Ignored { get; init; } = [];
+}
+
+/// <summary>
+/// The products shown on earlier pages, held by the client. The next page repeats none of them, even if another replica
+/// serves it or the lists have changed.
+/// </summary>
+/// <remarks>Contains four bytes of each product's hash, in base64url. At worst, a collision omits a product.</remarks>
+internal sealed class PageCursor(uint[] shown)
+{
+    private const int MaxShown = 500;
+
+    /// <returns>Null if the text is not a valid cursor.</returns>
+    public static PageCursor? Parse(string text)
+    {
+        var bytes = new byte[Base64Url.GetMaxDecodedLength(text.Length)];
+        if (!Base64Url.IsValid(text)
+            || !Base64Url.TryDecodeFromChars(text, bytes, out var length)
+            || length % sizeof(uint) != 0
+            || length > MaxShown * sizeof(uint))
+        {
+            return null;
+        }
+
+        return new PageCursor(MemoryMarshal.Cast<byte, uint>(bytes.AsSpan(0, length)).ToArray());
+    }
+
+    public bool Has(Product product) => shown.AsSpan().Contains((uint)product.Hash);
+
+    /// <summary>Writes the cursor that follows one more page, as UTF-8.</summary>
+    /// <param name="before">The earlier pages, or null if this is the first.</param>
+    /// <param name="page">Products of the page.</param>
+    /// <param name="target">The buffer to write to. <see cref="GetLength"/> returns the required size.</param>
+    /// <returns>The number of bytes written, or 0 if there is no next page.</returns>
+    public static int Write(PageCursor? before, ReadOnlySpan<Product> page, Span<byte> target)
+    {
+        var count = before is null ? 0 : before.Shown.Length;
+        if (page.IsEmpty || count + page.Length > MaxShown)
+        {
+            return 0;
+        }
+
+        Span<uint> all = stackalloc uint[count + page.Length];
+        before?.Shown.CopyTo(all);
+        foreach (var product in page)
+        {
+            all[count++] = (uint)product.Hash;
+        }
+
+        return Base64Url.EncodeToUtf8(MemoryMarshal.AsBytes(all[..count]), target);
+    }
+
+    /// <summary>Returns the number of bytes that <see cref="Write"/> needs for a page of the given size.</summary>
+    public static int GetLength(PageCursor? before, int page) =>
+        Base64Url.GetEncodedLength(((before?.Shown.Length ?? 0) + page) * sizeof(uint));
+
+    private ReadOnlySpan<uint> Shown => shown;
+}

@@ -1,0 +1,217 @@
+using System.Text.Json;
+using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Lists.Popular;
+using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Rules;
+using Ecom.Recommendation.Visitors;
+
+namespace Ecom.Recommendation.Serving;
+
+/// <content>The same stages once more, watched for one product: nothing is left to chance, counted, noted or
+/// announced.</content>
+internal sealed partial class Recommendations
+{
+    /// <summary>Explains how each stage treats a product.</summary>
+    /// <returns>Null if neither the catalogue nor the model knows the product.</returns>
+    public async Task<Explanation?> ExplainAsync(RecommendationRequest request, string productId)
+    {
+        if (catalogue.Find(productId) is not { } product)
+        {
+            return null;
+        }
+
+        var model = current.Served;
+        var visitor = objections.UnlessObjecting(Visitor.From(request.CustomerId, request.AnonymousId));
+        var values = await lists.ReadAsync(model, visitor, GetSeeds(model, request));
+        return Explain(await WithCartAsync(request, model, values), product, model, visitor, values);
+    }
+
+    private Explanation Explain(
+        RecommendationRequest request, Product product, ServedModel? model, string? visitor, VisitorValues values)
+    {
+        var candidates = Candidates.Begin(catalogue.Count);
+        var now = clock.GetUtcNow();
+        var retrieval = CreateRetrieval(request, model, values, candidates, now);
+        var isKnown = request.CustomerId is not null;
+        var pool = Math.Max(MinCandidates, request.Count);
+        Retrieve(request, retrieval, candidates, pool);
+        ApplyRotation(request.Placement, visitor, candidates.Items);
+        Span<int> ranked = stackalloc int[pool];
+        ranked = ranked[..Selection.Rank(candidates.Items, request.Placement, request.Count, ranked)];
+        Span<int> places = stackalloc int[request.Count];
+        Span<bool> pinned = stackalloc bool[request.Count];
+        places = places[..Arrange(request, retrieval, candidates, ranked, now, places, pinned)];
+
+        var facts = product.Facts;
+        var place = candidates.IndexOf(product);
+        var position = place < 0 ? -1 : places.IndexOf(place);
+        var exclusion = retrieval.Evaluate(product, facts, request.Filter);
+        var found = FindLists(product, request, retrieval, model);
+        AppliedRule[] rules = [.. request.Rules.Explain(new RuleCandidate(product.Id, facts.Master), isKnown, now)];
+        return new Explanation
+        {
+            ProductId = product.Id,
+            Placement = request.Placement.Name,
+            Experiment = request.Arm?.Experiment,
+            Arm = request.Arm?.Name,
+            Segment = retrieval.Segment?.Name,
+            Position = position < 0 ? null : position + 1,
+            NotShownBecause = position >= 0 ? null
+                : place >= 0 ? rules.Any(rule => rule.Effect == "exclude") ? "rule" : "outranked"
+                : GetCode(exclusion) ?? (found.Count == 0 ? "not_listed" : "not_reached"),
+            Lists = found,
+            Exclusion = GetCode(exclusion),
+            Ranking = place < 0 ? null : ExplainRank(candidates, place, ranked.IndexOf(place)),
+            Rules = rules,
+            ModelVersion = model?.Generation.ModelVersion,
+            Ignored = request.Ignored,
+            Degraded = model is null || values.IsAway || current.IsLost,
+        };
+    }
+
+    private static ExplainedRank ExplainRank(Candidates candidates, int place, int before)
+    {
+        ref readonly var candidate = ref candidates.Items[place];
+        return new ExplainedRank
+        {
+            List = PlacementSources.GetName(candidate.Source),
+            Candidates = candidates.Count,
+            Relevance = candidate.Relevance,
+            IsPopular = candidate.IsPopular,
+            Likeness = candidate.Similarity,
+            ShownLately = candidate.Shown,
+            BeforeRules = before < 0 ? null : before + 1,
+        };
+    }
+
+    // Includes the lists that the response did not need to read.
+    private List<SourceList> FindLists(
+        Product product, RecommendationRequest request, CandidateRetrieval retrieval, ServedModel? model)
+    {
+        var found = new List<SourceList>();
+        foreach (var source in request.Placement.Chain)
+        {
+            switch (source)
+            {
+                case ListSource.Personal when request.CustomerId is not null:
+                case ListSource.Session when request.CustomerId is null:
+                    AddFromModel(found, retrieval.List, source, product, model, because: null, retrieval.State);
+                    break;
+                case ListSource.Similar:
+                    foreach (var seed in request.Seeds)
+                    {
+                        AddSimilar(found, seed, product, model, retrieval);
+                    }
+
+                    break;
+                case ListSource.BoughtTogether:
+                    foreach (var anchor in request.Seeds)
+                    {
+                        AddCoPurchases(found, anchor, product, retrieval.State);
+                    }
+
+                    break;
+                case ListSource.Segment when retrieval.Segment is { } segment:
+                    AddRanked(found, segment.Products, source, product, retrieval.State, segment.Name);
+                    break;
+                case ListSource.Trending:
+                    AddRanked(found, popular.Trending, source, product, retrieval.State);
+                    break;
+                case ListSource.Popular:
+                    AddRanked(found, popular.Popular, source, product, retrieval.State);
+                    break;
+            }
+        }
+
+        if (Array.IndexOf(catalogue.Shelf, product) is var at and >= 0)
+        {
+            found.Add(SourceList.Create(
+                product,
+                ListSource.Catalogue,
+                at,
+                catalogue.Shelf.Length,
+                score: null,
+                because: null,
+                retrieval.State));
+        }
+
+        return found;
+    }
+
+    private static void AddFromModel(
+        List<SourceList> found,
+        CompactList list,
+        ListSource source,
+        Product product,
+        ServedModel? model,
+        Product? because,
+        VisitorState state)
+    {
+        for (var at = 0; at < list.Count; at++)
+        {
+            if (model!.Products[list.ProductAt(at)] == product)
+            {
+                because ??= list.ReasonAt(at) is var reason and >= 0 ? model.Products[reason] : null;
+                found.Add(SourceList.Create(product, source, at, list.Count, list.ScoreAt(at), because, state));
+                return;
+            }
+        }
+    }
+
+    private void AddSimilar(
+        List<SourceList> found, string seed, Product product, ServedModel? model, CandidateRetrieval retrieval)
+    {
+        var list = retrieval.SimilarTo(seed);
+        var because = catalogue.Intern(seed);
+        if (list.Count > 0)
+        {
+            AddFromModel(found, list, ListSource.Similar, product, model, because, retrieval.State);
+        }
+        else
+        {
+            AddRanked(found, byAttributes.GetSimilar(seed), ListSource.Similar, product, retrieval.State, because: because);
+        }
+    }
+
+    private void AddCoPurchases(List<SourceList> found, string anchor, Product product, VisitorState state)
+    {
+        var list = coPurchases.GetPartners(anchor);
+        if (Array.FindIndex(list, pair => pair.Product == product) is var at and >= 0)
+        {
+            found.Add(SourceList.Create(
+                product,
+                ListSource.BoughtTogether,
+                at,
+                list.Length,
+                list[at].Score,
+                coPurchases.GetProduct(anchor),
+                state,
+                (list[at].Together, list[at].AnchorBaskets)));
+        }
+    }
+
+    private static void AddRanked(
+        List<SourceList> found,
+        RankedProduct[] list,
+        ListSource source,
+        Product product,
+        VisitorState state,
+        string? segment = null,
+        Product? because = null)
+    {
+        // The popular list ends with products that had no demand.
+        if (Array.FindIndex(list, item => item.Product == product && item.Score > 0) is var at and >= 0)
+        {
+            found.Add(SourceList.Create(
+                product, source, at, list.Length, list[at].Score, because, state, segment: segment));
+        }
+    }
+
+    private static string? GetCode(Eligibility eligibility) => eligibility switch
+    {
+        Eligibility.Fits => null,
+        Eligibility.Excluded => "asked_out",
+        _ => JsonNamingPolicy.SnakeCaseLower.ConvertName(eligibility.ToString()),
+    };
+}

@@ -1,0 +1,213 @@
+using System.Buffers;
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Unicode;
+using Ecom.Recommendation.Experiments;
+using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Visitors;
+
+namespace Ecom.Recommendation.Serving;
+
+/// <summary>Writes responses directly from the candidates, without intermediate objects.</summary>
+internal static class ResponseWriter
+{
+    private const int MaxNumberLength = 64;
+
+    private static readonly JsonEncodedText[] _sources =
+        [.. Enum.GetValues<ListSource>().Select(source => JsonEncodedText.Encode(PlacementSources.GetName(source)))];
+
+    [ThreadStatic]
+    private static ArrayBufferWriter<byte>? _buffer;
+
+    /// <summary>Writes the response in the shape of <see cref="RecommendationResponse"/>.</summary>
+    /// <param name="head">The fields other than the products.</param>
+    /// <param name="candidates">The candidates.</param>
+    /// <param name="places">The indexes of the selected candidates.</param>
+    /// <param name="state">The visitor's state, used for the reasons.</param>
+    public static Utf8Response Write(
+        in ResponseHead head, ReadOnlySpan<Candidate> candidates, ReadOnlySpan<int> places, VisitorState state)
+    {
+        var buffer = _buffer ??= new ArrayBufferWriter<byte>();
+        buffer.ResetWrittenCount();
+        using var json = new Utf8JsonWriter(buffer, new JsonWriterOptions { SkipValidation = true });
+        json.WriteStartObject();
+        json.WriteString("recommendationId"u8, head.Id);
+        json.WriteString("placement"u8, head.Placement);
+        if (head.Arm is { } arm)
+        {
+            json.WriteString("experiment"u8, arm.Experiment);
+            json.WriteString("arm"u8, arm.Name);
+        }
+
+        json.WriteString("source"u8, places.IsEmpty ? "none" : _sources[(int)candidates[places[0]].Source].Value);
+        json.WriteBoolean("personalised"u8, head.Personalised);
+        json.WriteStartArray("items"u8);
+        for (var at = 0; at < places.Length; at++)
+        {
+            WriteItem(json, at + 1, candidates[places[at]], state, head.Segment);
+        }
+
+        json.WriteEndArray();
+        WriteModel(json, head);
+        WriteDiagnostics(json, head);
+        WriteNext(json, head.Cursor, candidates, places);
+        json.WriteEndObject();
+        json.Flush();
+        return new Utf8Response(buffer.WrittenSpan);
+    }
+
+    private static void WriteItem(
+        Utf8JsonWriter json, int position, in Candidate candidate, VisitorState state, ReadOnlySpan<byte> segment)
+    {
+        json.WriteStartObject();
+        json.WriteNumber("position"u8, position);
+        json.WriteString("productId"u8, candidate.Facts.JsonId);
+        if (candidate.Facts.JsonName is { } name)
+        {
+            json.WriteString("name"u8, name);
+        }
+        else
+        {
+            json.WriteNull("name"u8);
+        }
+
+        WriteRounded(json, "score"u8, float.IsFinite(candidate.Score) ? candidate.Score : 0, "G6");
+        json.WriteString("source"u8, _sources[(int)candidate.Source]);
+        WriteReason(json, candidate, ReasonText.Create(candidate, state), segment);
+        json.WriteEndObject();
+    }
+
+    private static void WriteReason(
+        Utf8JsonWriter json, in Candidate candidate, ReasonText reason, ReadOnlySpan<byte> segment)
+    {
+        var because = reason.Because?.Facts;
+        var isFromSegment = candidate.Source == ListSource.Segment;
+        json.WriteStartObject("reason"u8);
+        json.WriteString("code"u8, reason.Code);
+        json.WritePropertyName("text"u8);
+        json.WriteStringValueSegment(reason.Text, isFinalSegment: false);
+        if (because is not null && candidate.AnchorBaskets > 0)
+        {
+            Span<byte> counts = stackalloc byte[MaxNumberLength];
+            Utf8.TryWrite(counts, $"{candidate.Together} of {candidate.AnchorBaskets} baskets with ", out var length);
+            json.WriteStringValueSegment(counts[..length], isFinalSegment: false);
+        }
+
+        json.WriteStringValueSegment(isFromSegment ? segment : because?.SpokenName, isFinalSegment: true);
+        if (because is not null)
+        {
+            json.WriteString("productId"u8, because.JsonId);
+        }
+
+        if (isFromSegment)
+        {
+            json.WriteString("segment"u8, segment);
+        }
+
+        if (because is not null && candidate.AnchorBaskets > 0)
+        {
+            json.WriteNumber("together"u8, candidate.Together);
+            json.WriteNumber("of"u8, candidate.AnchorBaskets);
+        }
+
+        json.WriteEndObject();
+    }
+
+    private static void WriteModel(Utf8JsonWriter json, in ResponseHead head)
+    {
+        if (head.Model?.Generation is not { } generation)
+        {
+            json.WriteNull("model"u8);
+            return;
+        }
+
+        json.WriteStartObject("model"u8);
+        json.WriteNumber("version"u8, generation.ModelVersion);
+        json.WriteString("trainer"u8, generation.Trainer);
+        json.WriteNumber("generation"u8, generation.Number);
+        WriteRounded(json, "ageSeconds"u8, head.ModelAgeSeconds, "F1");
+        json.WriteEndObject();
+    }
+
+    private static void WriteDiagnostics(Utf8JsonWriter json, in ResponseHead head)
+    {
+        json.WriteBoolean("degraded"u8, !head.DegradedBecause.IsEmpty);
+        if (!head.DegradedBecause.IsEmpty)
+        {
+            json.WriteString("degradedBecause"u8, head.DegradedBecause);
+        }
+
+        if (!head.Filtered.IsEmpty)
+        {
+            json.WriteString("filtered"u8, head.Filtered);
+            json.WriteNumber("fitting"u8, head.Matching);
+        }
+
+        if (head.Ignored is { Count: > 0 } ignored)
+        {
+            json.WritePropertyName("ignored"u8);
+            JsonSerializer.Serialize(json, ignored);
+        }
+    }
+
+    private static void WriteNext(
+        Utf8JsonWriter json, PageCursor? before, ReadOnlySpan<Candidate> candidates, ReadOnlySpan<int> places)
+    {
+        var page = new Product[places.Length];
+        for (var at = 0; at < places.Length; at++)
+        {
+            page[at] = candidates[places[at]].Product;
+        }
+
+        Span<byte> text = stackalloc byte[PageCursor.GetLength(before, page.Length)];
+        if (PageCursor.Write(before, page, text) is var length and > 0)
+        {
+            json.WriteString("next"u8, text[..length]);
+        }
+    }
+
+    private static void WriteRounded<T>(Utf8JsonWriter json, ReadOnlySpan<byte> name, T number, string format)
+        where T : IUtf8SpanFormattable
+    {
+        Span<byte> digits = stackalloc byte[MaxNumberLength];
+        number.TryFormat(digits, out var length, format, CultureInfo.InvariantCulture);
+        json.WritePropertyName(name);
+        json.WriteRawValue(digits[..length], skipInputValidation: true);
+    }
+}
+
+/// <summary>The fields of a response other than its products.</summary>
+internal readonly ref struct ResponseHead
+{
+    public string Id { get; init; }
+
+    /// <summary>Null outside experiments.</summary>
+    public required Arm? Arm { get; init; }
+
+    /// <summary>The placement's name: letters, digits and hyphens.</summary>
+    public required ReadOnlySpan<byte> Placement { get; init; }
+
+    public required bool Personalised { get; init; }
+
+    /// <summary>Name of the visitor's segment; empty if unknown.</summary>
+    public ReadOnlySpan<byte> Segment { get; init; }
+
+    public required ServedModel? Model { get; init; }
+
+    public required double ModelAgeSeconds { get; init; }
+
+    /// <summary>The reason why the response is degraded, or empty if it is not.</summary>
+    public required ReadOnlySpan<byte> DegradedBecause { get; init; }
+
+    /// <summary>The outcome of the filter, or empty if there is no filter.</summary>
+    public required ReadOnlySpan<byte> Filtered { get; init; }
+
+    public required int Matching { get; init; }
+
+    public required PageCursor? Cursor { get; init; }
+
+    /// <summary>The parts of the request that had no effect. It is null or empty if there are none.</summary>
+    public IReadOnlyList<string>? Ignored { get; init; }
+}

@@ -1,0 +1,119 @@
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Recommendation.Visitors;
+
+/// <summary>Stores baskets and co-purchase counts in the tables <c>baskets</c> and <c>bought_together</c>.</summary>
+internal sealed class BasketStore(NpgsqlDataSource database)
+{
+    private const int DaysKept = 366;
+    private const int RowsAtOnce = 5_000;
+
+    /// <summary>Writes baskets within the transaction that records their orders.</summary>
+    public static Task AddAsync(
+        NpgsqlConnection connection, IReadOnlyCollection<Basket> baskets, CancellationToken cancellation)
+    {
+        // An array of arrays would have to be rectangular, so products are joined with a character that no ID contains.
+        const string Sql = """
+            insert into baskets (day, products)
+            select day, string_to_array(products, e'\n') from unnest(@Days, @Products) as b(day, products)
+            """;
+
+        return baskets.Count == 0 ? Task.CompletedTask : connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                Days = baskets.Select(basket => basket.Day.ToDateTime(TimeOnly.MinValue)).ToArray(),
+                Products = baskets.Select(basket => string.Join('\n', basket.Products)).ToArray(),
+            },
+            cancellation);
+    }
+
+    /// <summary>
+    /// Returns the numbers of the newest basket and of the newest one in the stored counts. Each is 0 if there is none.
+    /// </summary>
+    public async Task<(long Newest, long Counted)> ReadNewestAsync(CancellationToken cancellation)
+    {
+        const string Sql = """
+            select coalesce((select max(number) from baskets), 0) as newest,
+                   coalesce((select newest_basket from bought_together), 0) as counted
+            """;
+
+        return await database.QuerySingleAsync<(long, long)>(Sql, null, cancellation);
+    }
+
+    /// <summary>Returns the products of the most recent baskets.</summary>
+    /// <param name="days">The number of days to read, ending at the newest basket.</param>
+    /// <param name="largest">The maximum basket size. Larger baskets are skipped.</param>
+    /// <param name="count">The maximum number of baskets.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    public async Task<IReadOnlyList<string[]>> ReadBasketsAsync(
+        int days, int largest, int count, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select products from baskets
+            where day > (select max(day) from baskets) - @days and cardinality(products) <= @largest
+            order by day desc, number desc
+            limit @count
+            """;
+
+        var rows = await database.QueryAsync<BasketRow>(Sql, new { days, largest, count }, cancellation);
+        return [.. rows.Select(row => row.Products)];
+    }
+
+    /// <summary>Stores the counts of all pairs.</summary>
+    public async Task WriteCoPurchasesAsync(long newestBasket, byte[] model, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into bought_together (newest_basket, model) values (@newestBasket, @model)
+            on conflict (only_row) do update set newest_basket = excluded.newest_basket, model = excluded.model
+            """;
+
+        await database.ExecuteAsync(Sql, new { newestBasket, model }, cancellation);
+    }
+
+    /// <summary>
+    /// Returns the stored counts, or null if the caller already has those for the same newest basket.
+    /// </summary>
+    public async Task<(long NewestBasket, byte[] Model)?> ReadCoPurchasesAsync(
+        long known, CancellationToken cancellation)
+    {
+        const string Sql = "select newest_basket, model from bought_together where newest_basket <> @known";
+
+        var row = await database.QuerySingleOrDefaultAsync<CoPurchaseRow>(Sql, new { known }, cancellation);
+        return row is null ? null : (row.NewestBasket, row.Model);
+    }
+
+    /// <summary>Deletes baskets that are too old to be counted, a few thousand rows at a time.</summary>
+    public async Task PruneAsync(CancellationToken cancellation)
+    {
+        const string Sql = """
+            delete from baskets
+            where ctid = any(array(
+                select ctid from baskets
+                where day < (select max(day) from baskets) - @DaysKept
+                order by day
+                limit @RowsAtOnce))
+            """;
+
+        await database.ExecuteAsync(Sql, new { DaysKept, RowsAtOnce }, cancellation);
+    }
+
+    private sealed record BasketRow
+    {
+        public required string[] Products { get; init; }
+    }
+
+    private sealed record CoPurchaseRow
+    {
+        public required long NewestBasket { get; init; }
+
+        public required byte[] Model { get; init; }
+    }
+}
+
+/// <summary>An order's distinct products and its visitor, which is null if unknown.</summary>
+internal sealed record Basket(string OrderId, string? Visitor, DateOnly Day, IReadOnlyCollection<string> Products)
+{
+    public DateTimeOffset PlacedAt { get; init; }
+}

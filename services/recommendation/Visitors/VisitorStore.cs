@@ -1,0 +1,364 @@
+using Dapper;
+using Ecom.Messaging;
+using Ecom.Storage.Erasure;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Recommendation.Visitors;
+
+/// <summary>Stores visitors' interactions with products, and each product's daily interaction counts.</summary>
+internal sealed class VisitorStore
+{
+    /// <summary>Matches the rows of <c>visitor_products</c> whose product is hidden or rated poorly.</summary>
+    public const string IsDisliked = "(hidden or coalesce(rating < 3, false))";
+
+    private const int MaxMessages = 256;
+    private static readonly TimeSpan _batchDelay = TimeSpan.FromMilliseconds(100);
+
+    private readonly NpgsqlDataSource _database;
+    private readonly ErasedIds _erased;
+    private readonly MessageBatcher<VisitorUpdate> _groups;
+
+    public VisitorStore(NpgsqlDataSource database, ErasedIds erased)
+    {
+        _database = database;
+        _erased = erased;
+        _groups = new MessageBatcher<VisitorUpdate>(
+            MaxMessages, RecordBatchAsync, linger: _batchDelay)
+        {
+            CanWait = update => update.IsOnlyViews,
+        };
+    }
+
+    /// <summary>Records a message's updates exactly once, batched with other messages.</summary>
+    public Task RecordAsync(VisitorUpdate update, CancellationToken cancellation) =>
+        _groups.WriteAsync(update, cancellation);
+
+    /// <summary>
+    /// Returns the last visitor in key order, which is a customer if there is one, or null if there are no visitors.
+    /// </summary>
+    public Task<string?> FindLastAsync(CancellationToken cancellation) =>
+        _database.ExecuteScalarAsync<string?>("select max(visitor) from visitor_products", null, cancellation);
+
+    /// <summary>Hides or unhides a product for a visitor. The newest request wins.</summary>
+    public async Task HideAsync(
+        string visitor, string productId, bool hidden, DateTimeOffset at, CancellationToken cancellation)
+    {
+        // Hiding a product does not count as an interaction.
+        const string Sql = """
+            insert into visitor_products (visitor, product_id, bought, last_at, hidden, hidden_at)
+            values (@visitor, @productId, false, '-infinity', @hidden, @at)
+            on conflict (visitor, product_id) do update
+            set hidden = excluded.hidden, hidden_at = excluded.hidden_at, browser = null
+            where excluded.hidden_at >= coalesce(visitor_products.hidden_at, '-infinity')
+            """;
+
+        await using var connection = await _database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.ShareAsync(connection, cancellation);
+        if ((await _erased.FindAsync(connection, [visitor], cancellation)).Count == 0)
+        {
+            await connection.ExecuteAsync(Sql, new { visitor, productId, hidden, at }, cancellation);
+            await transaction.CommitAsync(cancellation);
+        }
+    }
+
+    /// <summary>
+    /// Returns a page of histories, ordered by visitor, for all customers and recently seen browsers.
+    /// </summary>
+    /// <param name="after">The cursor. Only visitors after it are returned.</param>
+    /// <param name="seenSince">Browsers and cart entries without activity since this time are skipped.</param>
+    /// <param name="count">The maximum number of histories.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    public Task<VisitorHistories> ReadAfterAsync(
+        string after, DateTimeOffset seenSince, int count, CancellationToken cancellation)
+    {
+        const string Filter = """
+            visitor = any(array(
+                select visitor from visitor_products
+                where visitor > @after and (visitor like 'c:%' or greatest(last_at, hidden_at) > @seenSince)
+                group by visitor
+                order by visitor
+                limit @count))
+            """;
+
+        return ReadAsync(
+            Histories(Filter, "left join visitor_segments"), new { after, seenSince, count }, cancellation);
+    }
+
+    /// <summary>
+    /// Reads the histories of visitors whose values are about to be written, and logs them in
+    /// <see cref="RecentWriteStore"/>. A visitor without history is omitted unless their segment is known.
+    /// </summary>
+    public Task<VisitorHistories> ReadAsync(
+        IReadOnlyCollection<string> visitors, DateTimeOffset seenSince, CancellationToken cancellation)
+    {
+        var histories = Histories(
+            "visitor = any(@Visitors)", "full join (select * from visitor_segments where visitor = any(@Visitors))");
+        return ReadAsync(
+            $"{histories}; {RecentWriteStore.Record}", new { Visitors = visitors.ToArray(), seenSince }, cancellation);
+    }
+
+    /// <summary>Deletes a customer and their browsers, and records their erasure.</summary>
+    /// <returns>The visitors that were deleted.</returns>
+    public async Task<IReadOnlyCollection<string>> EraseAsync(
+        InboxEntry message, string customerId, IReadOnlyCollection<string> anonymousIds, CancellationToken cancellation)
+    {
+        const string Browsers = "delete from identities where customer_id = @customerId returning anonymous_id";
+        const string Delete = $"""
+            {RecentWriteStore.Erase};
+            delete from visitor_products where visitor = any(@Visitors);
+            delete from visitor_segments where visitor = any(@Visitors);
+            delete from profiling_consents where customer_id = @customerId;
+            delete from sign_ins where customer_id = @customerId;
+            update bought_orders set visitor = null, browser = null where visitor = any(@Visitors);
+            """;
+
+        await using var connection = await _database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.TakeAsync(connection, cancellation);
+        await message.TryRecordAsync(connection, cancellation);
+        var linked = await connection.QueryAsync<string>(Browsers, new { customerId }, cancellation);
+        string[] visitors =
+        [
+            Visitor.Customer(customerId), .. anonymousIds.Concat(linked).Distinct().Select(Visitor.Anonymous),
+        ];
+        await connection.ExecuteAsync(Delete, new { Visitors = visitors, customerId }, cancellation);
+        await _erased.RecordAsync(connection, visitors, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return visitors;
+    }
+
+    private async Task RecordBatchAsync(IReadOnlyList<VisitorUpdate> group, CancellationToken cancellation)
+    {
+        await using var connection = await _database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.ShareAsync(connection, cancellation);
+        var added = await InboxEntry.RecordAsync(connection, group.Select(message => message.Message), cancellation);
+        var messages = group
+            .Where(message => added.Contains(message.Message))
+            .DistinctBy(message => message.Message)
+            .ToArray();
+        if (messages.Length == 0)
+        {
+            return;
+        }
+
+        var interactions = messages.SelectMany(message => message.Interactions).ToArray();
+        var visitors = interactions.Select(entry => entry.Visitor)
+            .Concat(messages.SelectMany(message => message.Carts).Select(cart => cart.Visitor));
+        var erasedIds = await _erased.FindAsync(connection, visitors, cancellation);
+        var retained = interactions.Where(entry => !erasedIds.Covers(entry.Visitor, entry.At)).ToArray();
+        var carts = messages.SelectMany(message => message.Carts).Where(cart => !erasedIds.Covers(cart.Visitor, cart.At));
+        var missing = await ReadMissingAsync(connection, retained, carts, cancellation);
+
+        await UpsertInteractionsAsync(connection, retained.Concat(missing), cancellation);
+        await UpsertDaysAsync(connection, [.. messages.SelectMany(message => message.Days)], cancellation);
+        Basket[] baskets = [.. messages.Select(message => message.Basket).OfType<Basket>()];
+        await BasketStore.AddAsync(connection, baskets, cancellation);
+        await OrderStore.AddAsync(
+            connection,
+            [
+                .. baskets.Select(basket => erasedIds.Covers(basket.Visitor, basket.PlacedAt)
+                    ? basket with { Visitor = null }
+                    : basket),
+            ],
+            cancellation);
+        await SoldUnitsRow.AddAsync(connection, [.. messages.SelectMany(message => message.Sold)], cancellation);
+        await transaction.CommitAsync(cancellation);
+    }
+
+    // The sequence number is taken before the histories are read, and each statement sees all committed data. A reader
+    // with a higher number has therefore seen at least as much.
+    private static string Histories(string filter, string segments)
+    {
+        const string IsLiked = $"not {IsDisliked} and last_at > '-infinity'";
+        const string Objects = """
+            (select not granted from profiling_consents where visitor like 'c:%' and customer_id = substr(visitor, 3))
+            """;
+        return $$"""
+            select nextval('tickets');
+            with histories as (
+                select visitor,
+                       array_agg(product_id order by last_at desc, product_id) filter (where {{IsLiked}}) as products,
+                       array_agg(
+                           case when bought then {{(int)Interest.Bought}}
+                                when rating is not null then {{(int)Interest.Rated}}
+                                when cart_at is not null then {{(int)Interest.Carted}}
+                                when wished then {{(int)Interest.Wished}}
+                                else {{(int)Interest.Seen}} end
+                           order by last_at desc, product_id) filter (where {{IsLiked}}) as interests,
+                       array_agg(product_id) filter (where bought) as bought,
+                       array_agg(product_id) filter (where {{IsDisliked}}) as hidden,
+                       array_agg(product_id) filter (where in_cart and cart_at > @seenSince) as carried
+                from visitor_products
+                where {{filter}}
+                group by visitor
+            )
+            select visitor,
+                   case when {{Objects}} then '{}' else coalesce(products, '{}') end as products,
+                   coalesce(interests, '{}') as interests,
+                   coalesce(bought, '{}') as bought,
+                   coalesce(hidden, '{}') as hidden,
+                   coalesce(carried, '{}') as carried,
+                   coalesce(segment, 0) as segment
+            from histories {{segments}} as segments using (visitor)
+            order by visitor
+            """;
+    }
+
+    private async Task<VisitorHistories> ReadAsync(string sql, object parameters, CancellationToken cancellation)
+    {
+        await using var connection = await _database.OpenConnectionAsync(cancellation);
+        await using var results = await connection.QueryMultipleAsync(sql, parameters, cancellation);
+        var sequence = await results.ReadSingleAsync<long>();
+        return new VisitorHistories(sequence, (await results.ReadAsync<VisitorHistory>()).AsList());
+    }
+
+    // A product that is missing from a viewed cart was removed, even if no event reported it.
+    private static async Task<IEnumerable<ProductInteraction>> ReadMissingAsync(
+        NpgsqlConnection connection,
+        IReadOnlyCollection<ProductInteraction> interactions,
+        IEnumerable<ViewedCart> carts,
+        CancellationToken cancellation)
+    {
+        const string Sql =
+            "select visitor, product_id from visitor_products where visitor = any(@Visitors) and in_cart";
+
+        var newest = carts.GroupBy(cart => cart.Visitor).Select(shown => shown.MaxBy(cart => cart.At)!).ToArray();
+        if (newest.Length == 0)
+        {
+            return [];
+        }
+
+        var known = await connection.QueryAsync<(string Visitor, string ProductId)>(
+            Sql, new { Visitors = newest.Select(cart => cart.Visitor).ToArray() }, cancellation);
+        var held = known
+            .Concat(interactions.Where(entry => entry.Kind == ProductAction.Added)
+                .Select(entry => (entry.Visitor, entry.ProductId)))
+            .ToLookup(product => product.Visitor, product => product.ProductId);
+        return newest.SelectMany(cart => held[cart.Visitor].Except(cart.ProductIds)
+            .Select(product => new ProductInteraction(cart.Visitor, product, ProductAction.Missing, cart.At)));
+    }
+
+    // Rows are written in key order to avoid deadlocks between consumers.
+    private static async Task UpsertInteractionsAsync(
+        NpgsqlConnection connection, IEnumerable<ProductInteraction> interactions, CancellationToken cancellation)
+    {
+        // For events with the same time, a cart removal and the lower rating win, regardless of arrival order.
+        const string Sql = """
+            insert into visitor_products (
+                visitor, product_id, bought, wished, last_at, in_cart, cart_at, rating, rated_at, wished_at, first_at)
+            select visitor, product_id, bought, wished, coalesce(last_at, '-infinity'), in_cart, cart_at, rating,
+                rated_at, wished_at, first_at
+            from unnest(
+                    @Visitors, @Products, @Bought, @Wished, @Times, @InCart, @CartTimes, @Ratings, @RatingTimes,
+                    @WishTimes, @FirstTimes)
+                as touched (
+                    visitor, product_id, bought, wished, last_at, in_cart, cart_at, rating, rated_at, wished_at,
+                    first_at)
+            on conflict (visitor, product_id) do update
+            set bought = visitor_products.bought or excluded.bought,
+                wished = case when excluded.wished_at >= coalesce(visitor_products.wished_at, '-infinity')
+                    then excluded.wished else visitor_products.wished end,
+                wished_at = greatest(visitor_products.wished_at, excluded.wished_at),
+                browser = null,
+                first_at = least(first_event(visitor_products), excluded.first_at),
+                last_at = greatest(visitor_products.last_at, excluded.last_at),
+                in_cart = case
+                    when excluded.cart_at is null then visitor_products.in_cart
+                    when excluded.cart_at > coalesce(visitor_products.cart_at, '-infinity') then excluded.in_cart
+                    when excluded.cart_at = visitor_products.cart_at
+                        then excluded.in_cart and visitor_products.in_cart
+                    else visitor_products.in_cart end,
+                cart_at = greatest(visitor_products.cart_at, excluded.cart_at),
+                rating = case
+                    when excluded.rated_at > coalesce(visitor_products.rated_at, '-infinity') then excluded.rating
+                    when excluded.rated_at = visitor_products.rated_at
+                        then least(excluded.rating, visitor_products.rating)
+                    else visitor_products.rating end,
+                rated_at = greatest(visitor_products.rated_at, excluded.rated_at)
+            """;
+
+        var rows = interactions
+            .GroupBy(entry => (entry.Visitor, entry.ProductId))
+            .OrderBy(group => group.Key.Visitor, StringComparer.Ordinal)
+            .ThenBy(group => group.Key.ProductId, StringComparer.Ordinal)
+            .Select(group => new InteractionRow(group.Key.Visitor, group.Key.ProductId, [.. group]))
+            .ToArray();
+        await connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                Visitors = rows.Select(row => row.Visitor).ToArray(),
+                Products = rows.Select(row => row.ProductId).ToArray(),
+                Bought = rows.Select(row => row.Interactions.Any(entry => entry.Kind == ProductAction.Bought)).ToArray(),
+                Wished = rows.Select(row => row.LastWishlistEvent?.Kind == ProductAction.Wished).ToArray(),
+                WishTimes = rows.Select(row => row.LastWishlistEvent?.At).ToArray(),
+                Times = rows.Select(row => row.LastInteractionAt).ToArray(),
+                FirstTimes = rows.Select(row => row.Interactions.Min(entry => entry.At)).ToArray(),
+                InCart = rows.Select(row => row.LastCartEvent?.Kind == ProductAction.Added).ToArray(),
+                CartTimes = rows.Select(row => row.LastCartEvent?.At).ToArray(),
+                Ratings = rows.Select(row => row.LastRated?.Rating).ToArray(),
+                RatingTimes = rows.Select(row => row.LastRated?.At).ToArray(),
+            },
+            cancellation);
+    }
+
+    private static async Task UpsertDaysAsync(
+        NpgsqlConnection connection, IReadOnlyCollection<ProductDay> days, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into product_days (product_id, day, orders, carts, views)
+            select * from unnest(@Products, @Days, @Orders, @Carts, @Views)
+            on conflict (product_id, day) do update
+            set orders = product_days.orders + excluded.orders,
+                carts = product_days.carts + excluded.carts,
+                views = product_days.views + excluded.views
+            """;
+
+        var rows = days
+            .GroupBy(day => (day.ProductId, day.Day))
+            .OrderBy(group => group.Key.ProductId, StringComparer.Ordinal)
+            .ThenBy(group => group.Key.Day)
+            .ToArray();
+        await connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                Products = rows.Select(row => row.Key.ProductId).ToArray(),
+                Days = rows.Select(row => row.Key.Day.ToDateTime(TimeOnly.MinValue)).ToArray(),
+                Orders = rows.Select(row => row.Sum(day => day.Orders)).ToArray(),
+                Carts = rows.Select(row => row.Sum(day => day.Carts)).ToArray(),
+                Views = rows.Select(row => row.Sum(day => day.Views)).ToArray(),
+            },
+            cancellation);
+    }
+
+    private sealed record InteractionRow(string Visitor, string ProductId, IReadOnlyList<ProductInteraction> Interactions)
+    {
+        // The newest cart event. A removal wins a tie with an addition.
+        public ProductInteraction? LastCartEvent => Interactions
+            .Where(entry => entry.AffectsCart)
+            .OrderBy(entry => entry.At)
+            .ThenBy(entry => entry.Kind == ProductAction.Added ? 0 : 1)
+            .LastOrDefault();
+
+        // Wishlist removals and products missing from a cart do not indicate interest.
+        public DateTimeOffset? LastInteractionAt => Interactions
+            .Where(entry => entry.Kind is not (ProductAction.Unwished or ProductAction.Missing))
+            .Max(entry => (DateTimeOffset?)entry.At);
+
+        public ProductInteraction? LastWishlistEvent => Interactions
+            .Where(entry => entry.Kind is ProductAction.Wished or ProductAction.Unwished)
+            .OrderBy(entry => entry.At)
+            .ThenBy(entry => entry.Kind)
+            .LastOrDefault();
+
+        public ProductInteraction? LastRated => Interactions
+            .Where(entry => entry.Rating is not null)
+            .OrderBy(entry => entry.At)
+            .ThenByDescending(entry => entry.Rating)
+            .LastOrDefault();
+    }
+}

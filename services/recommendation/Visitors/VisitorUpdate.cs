@@ -1,0 +1,26 @@
+using Ecom.Messaging;
+
+namespace Ecom.Recommendation.Visitors;
+
+/// <summary>The visitor and product updates from one message.</summary>
+internal sealed record VisitorUpdate(InboxEntry Message)
+{
+    public IReadOnlyCollection<ProductInteraction> Interactions { get; init; } = [];
+
+    public IReadOnlyCollection<ProductDay> Days { get; init; } = [];
+
+    public IReadOnlyCollection<ViewedCart> Carts { get; init; } = [];
+
+    public Basket? Basket { get; init; }
+
+    public IReadOnlyCollection<SoldUnitsRow> Sold { get; init; } = [];
+
+    /// <summary>
+    /// Whether it contains only views. Unlike carts, orders and ratings, these never remove a product from responses.
+    /// </summary>
+    public bool IsOnlyViews =>
+        Carts.Count == 0 && Interactions.All(entry => entry is { Kind: ProductAction.Seen, Rating: null });
+}
+
+/// <summary>The complete contents of a cart that a visitor viewed.</summary>
+internal sealed record ViewedCart(string Visitor, IReadOnlyCollection<string> ProductIds, DateTimeOffset At);

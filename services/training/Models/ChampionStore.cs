@@ -1,0 +1,206 @@
+using System.Diagnostics;
+using Ecom.Contracts.Models;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
+using Ecom.Training.Tasks;
+using Npgsql;
+
+namespace Ecom.Training.Models;
+
+/// <summary>
+/// Manages champions: promotes, rolls back, records the audit trail and notifies the services that use the model.
+/// </summary>
+internal sealed class ChampionStore(NpgsqlDataSource database, Outbox outbox, ArtefactStore artefacts, TimeProvider clock)
+{
+    /// <summary>Name of the gate in the audit trail.</summary>
+    public const string Gatekeeper = "gate";
+
+    private const string Promoted = "promoted";
+    private const string RolledBack = "rolled-back";
+
+    /// <summary>Path of a version's artefact under this service's address.</summary>
+    public static string ArtefactPath(string model, int version) =>
+        FormattableString.Invariant($"/v1/models/{model}/versions/{version}/artefact");
+
+    /// <summary>
+    /// Returns whether automatic promotion is suspended. That is the case after a rollback, until someone promotes a
+    /// version manually.
+    /// </summary>
+    public static async Task<bool> IsHeldAsync(
+        NpgsqlConnection connection, string model, CancellationToken cancellation) =>
+        await connection.ExecuteScalarAsync<string?>(
+            "select kind from promotions where model = @model order by position desc limit 1",
+            new { model },
+            cancellation) == RolledBack;
+
+    /// <summary>Makes a version champion on a manual request.</summary>
+    /// <remarks>After a rollback, the champion itself can be promoted, which resumes automatic promotion.</remarks>
+    public async Task<ChampionChange> PromoteAsync(
+        string model, int version, string by, string reason, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await LockAsync(connection, model, cancellation);
+        if (await ModelStore.FindAsync(connection, model, version, cancellation) is not { } next)
+        {
+            return ChampionChange.UnknownVersion;
+        }
+
+        var champion = await ModelStore.FindChampionAsync(connection, model, cancellation);
+        if (champion?.Version == version && !await IsHeldAsync(connection, model, cancellation))
+        {
+            return ChampionChange.AlreadyChampion;
+        }
+
+        if (!await IsIntactAsync(next, cancellation))
+        {
+            return ChampionChange.Damaged;
+        }
+
+        await ReplaceAsync(connection, champion, next, by, reason, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return ChampionChange.Done;
+    }
+
+    /// <summary>Makes an earlier champion the champion again.</summary>
+    /// <param name="model">The model.</param>
+    /// <param name="toVersion">
+    /// A version that was champion before, or null for the one that the current champion replaced.
+    /// </param>
+    /// <param name="by">The client name of the caller.</param>
+    /// <param name="reason">The reason for the audit trail.</param>
+    /// <param name="cancellation">Cancels the operation without changing anything.</param>
+    public async Task<ChampionChange> RollBackAsync(
+        string model, int? toVersion, string by, string reason, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await LockAsync(connection, model, cancellation);
+        var champion = await ModelStore.FindChampionAsync(connection, model, cancellation);
+        var target = toVersion ?? await FindReplacedAsync(connection, champion, cancellation);
+        if (champion is null || target is null)
+        {
+            return ChampionChange.NoEarlierChampion;
+        }
+
+        if (target == champion.Version)
+        {
+            return ChampionChange.AlreadyChampion;
+        }
+
+        if (await ModelStore.FindAsync(connection, model, target.Value, cancellation) is not { } next)
+        {
+            return ChampionChange.UnknownVersion;
+        }
+
+        if (!await WasChampionAsync(connection, next, cancellation))
+        {
+            return ChampionChange.NeverChampion;
+        }
+
+        if (!await IsIntactAsync(next, cancellation))
+        {
+            return ChampionChange.Damaged;
+        }
+
+        await PublishRollbackAsync(connection, champion, next, reason, cancellation);
+        await ReplaceAsync(connection, champion, next, by, reason, cancellation, RolledBack);
+        await transaction.CommitAsync(cancellation);
+        return ChampionChange.Done;
+    }
+
+    /// <summary>Sets the champion in the connection's transaction, which must have locked the model's row.</summary>
+    public async Task ReplaceAsync(
+        NpgsqlConnection connection,
+        VersionRow? champion,
+        VersionRow next,
+        string by,
+        string reason,
+        CancellationToken cancellation,
+        string kind = Promoted)
+    {
+        const string Sql = """
+            delete from aliases where model = @Model and alias = 'challenger' and version = @Version;
+            insert into aliases (model, alias, version, set_at) values (@Model, 'champion', @Version, @Now)
+            on conflict (model, alias) do update set version = excluded.version, set_at = excluded.set_at;
+            insert into promotions (model, version, previous_version, kind, promoted_by, reason, promoted_at)
+            values (@Model, @Version, @Previous, @kind, @by, @reason, @Now)
+            """;
+
+        var now = clock.GetUtcNow();
+        await connection.ExecuteAsync(
+            Sql,
+            new { next.Model, next.Version, Previous = champion?.Version, kind, by, reason, Now = now },
+            cancellation);
+        var message = new ModelPromoted
+        {
+            Model = next.Model,
+            Version = next.Version,
+            PreviousVersion = champion?.Version,
+            Trainer = next.Trainer,
+            ArtefactPath = ArtefactPath(next.Model, next.Version),
+            ArtefactSha256 = next.ArtefactSha256,
+            EventWeights = TunedConfig.Read(next.Settled)?.EventWeights,
+            PromotedBy = by,
+            PromotedAt = now,
+        };
+        await outbox.AddAsync(
+            connection, [new OutboxMessage(Guid.NewGuid(), message, Activity.Current?.Id)], cancellation);
+        Telemetry.Promotions.Add(1, new TagList { { "ecom.model", next.Model }, { "kind", kind } });
+    }
+
+    /// <summary>Serialises the changes to one model until the transaction ends.</summary>
+    private static Task<int> LockAsync(NpgsqlConnection connection, string model, CancellationToken cancellation) =>
+        connection.ExecuteAsync("select 1 from models where name = @model for update", new { model }, cancellation);
+
+    private async Task PublishRollbackAsync(
+        NpgsqlConnection connection,
+        VersionRow from,
+        VersionRow to,
+        string reason,
+        CancellationToken cancellation)
+    {
+        var message = new ModelRolledBack
+        {
+            Model = to.Model,
+            FromVersion = from.Version,
+            ToVersion = to.Version,
+            Reason = reason,
+            RolledBackAt = clock.GetUtcNow(),
+        };
+        await outbox.AddAsync(
+            connection, [new OutboxMessage(Guid.NewGuid(), message, Activity.Current?.Id)], cancellation);
+    }
+
+    // Returns the version that the champion replaced when it was promoted. Rollbacks are ignored, because repeated ones
+    // would otherwise alternate between two versions.
+    private static async Task<int?> FindReplacedAsync(
+        NpgsqlConnection connection, VersionRow? champion, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select previous_version
+            from promotions
+            where model = @Model and version = @Version and kind = 'promoted'
+            order by position desc
+            limit 1
+            """;
+
+        return champion is null
+            ? null
+            : await connection.QuerySingleOrDefaultAsync<int?>(
+                Sql, new { champion.Model, champion.Version }, cancellation);
+    }
+
+    private static async Task<bool> WasChampionAsync(
+        NpgsqlConnection connection, VersionRow version, CancellationToken cancellation) =>
+        await connection.ExecuteScalarAsync<bool>(
+            "select exists (select from promotions where model = @Model and version = @Version)",
+            new { version.Model, version.Version },
+            cancellation);
+
+    private async Task<bool> IsIntactAsync(VersionRow version, CancellationToken cancellation)
+    {
+        await using var artefact = await artefacts.OpenAsync(version, cancellation);
+        return artefact is not null;
+    }
+}

@@ -1,0 +1,107 @@
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Training.Monitoring;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Net.Http.Headers;
+
+namespace Ecom.Training.Models;
+
+/// <summary>Reads the registry: models, versions, artefacts.</summary>
+internal static class ModelEndpoints
+{
+    private const int MaxMeasurements = 200;
+
+    public static void MapModels(this IEndpointRouteBuilder app)
+    {
+        var models = app.MapGroup("/v1/models").WithTags("Models").RequireScope(Scopes.Read, Scopes.Ops);
+        models.MapGet("/", ListAsync).WithName("ListModels")
+            .WithSummary("Models with their champion and challenger.");
+        models.MapGet("/{name}", GetAsync).WithName("GetModel")
+            .ProducesErrors(404)
+            .WithSummary("A model: champion, challenger, who promoted what and why, live quality.");
+        models.MapGet("/{name}/versions", ListVersionsAsync).WithName("ListVersions")
+            .ProducesErrors(404)
+            .WithSummary("Versions of a model, newest first, with metrics and gate result.");
+        models.MapGet("/{name}/versions/{version:int}", GetVersionAsync).WithName("GetVersion")
+            .ProducesErrors(404)
+            .WithSummary("A version.");
+        models.MapGet("/{name}/versions/{version:int}/artefact", DownloadAsync).WithName("DownloadArtefact")
+            .Produces<Stream>(contentType: "application/octet-stream")
+            .ProducesErrors(404, 500)
+            .WithSummary("The artefact; its ETag is its SHA-256.");
+    }
+
+    public static ProblemHttpResult UnknownModel(string name) => TypedResults.Problem(
+        title: "No such model",
+        detail: $"There is no model '{name}' yet. GET /v1/trainers says which trainer makes which model.",
+        statusCode: StatusCodes.Status404NotFound);
+
+    public static ProblemHttpResult UnknownVersion(string name, int version) => TypedResults.Problem(
+        title: "No such version",
+        detail: $"Model '{name}' has no version {version}. GET /v1/models/{name}/versions lists them.",
+        statusCode: StatusCodes.Status404NotFound);
+
+    private static async Task<IReadOnlyList<ModelRow>> ListAsync(
+        ModelStore registry, CancellationToken cancellation) => await registry.ListModelsAsync(cancellation);
+
+    private static async Task<Results<Ok<ModelResponse>, ProblemHttpResult>> GetAsync(
+        string name, ModelStore registry, QualityStore quality, CancellationToken cancellation)
+    {
+        if (await registry.FindModelAsync(name, cancellation) is not { } model)
+        {
+            return UnknownModel(name);
+        }
+
+        var outcomes = await quality.ListOutcomesAsync(name, MaxMeasurements, cancellation);
+        return TypedResults.Ok(new ModelResponse
+        {
+            Name = model.Name,
+            LastVersion = model.LastVersion,
+            Champion = model.Champion,
+            Challenger = model.Challenger,
+            Promotions = await registry.ListPromotionsAsync(name, cancellation),
+            Outcomes = [.. outcomes.Select(OutcomesResponse.Create)],
+        });
+    }
+
+    private static async Task<Results<Ok<IEnumerable<VersionResponse>>, ProblemHttpResult>> ListVersionsAsync(
+        string name, ModelStore registry, CancellationToken cancellation)
+    {
+        if (await registry.FindModelAsync(name, cancellation) is null)
+        {
+            return UnknownModel(name);
+        }
+
+        var versions = await registry.ListVersionsAsync(name, cancellation);
+        return TypedResults.Ok(versions.Select(VersionResponse.From));
+    }
+
+    private static async Task<Results<Ok<VersionResponse>, ProblemHttpResult>> GetVersionAsync(
+        string name, int version, ModelStore registry, CancellationToken cancellation) =>
+        await registry.FindAsync(name, version, cancellation) is { } row
+            ? TypedResults.Ok(VersionResponse.From(row))
+            : UnknownVersion(name, version);
+
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> DownloadAsync(
+        string name, int version, ModelStore registry, ArtefactStore artefacts, CancellationToken cancellation)
+    {
+        if (await registry.FindAsync(name, version, cancellation) is not { } row)
+        {
+            return UnknownVersion(name, version);
+        }
+
+        return await artefacts.OpenAsync(row, cancellation) is { } stream
+            ? TypedResults.Stream(
+                stream,
+                "application/octet-stream",
+                $"{name}-{version}.bin",
+                row.TrainedAt,
+                new EntityTagHeaderValue($"\"{row.ArtefactSha256}\""),
+                enableRangeProcessing: true)
+            : TypedResults.Problem(
+                title: "The artefact is missing or damaged",
+                detail: $"The file of {name} version {version} does not have the checksum that was registered. "
+                    + "Restore it, or roll back to another version.",
+                statusCode: StatusCodes.Status500InternalServerError);
+    }
+}

@@ -1,0 +1,135 @@
+using System.Text.Json;
+using Ecom.Training.Monitoring;
+using Ecom.Training.Tasks;
+
+namespace Ecom.Training.Models;
+
+/// <summary>A model with its history.</summary>
+internal sealed record ModelResponse
+{
+    public required string Name { get; init; }
+
+    /// <summary>The highest version number.</summary>
+    public required int LastVersion { get; init; }
+
+    /// <summary>The version in service. Null if there is none.</summary>
+    public int? Champion { get; init; }
+
+    /// <summary>The version that is being compared with the champion. Null if there is none.</summary>
+    public int? Challenger { get; init; }
+
+    /// <summary>The promotions and rollbacks with their author and reason, newest first.</summary>
+    public required IReadOnlyList<PromotionRow> Promotions { get; init; }
+
+    /// <summary>The live quality measured by the services that use the model, newest first.</summary>
+    public required IReadOnlyList<OutcomesResponse> Outcomes { get; init; }
+}
+
+/// <summary>Live quality of a version over a window.</summary>
+internal sealed record OutcomesResponse
+{
+    /// <summary>The version of the model.</summary>
+    public required int Version { get; init; }
+
+    public required DateTimeOffset From { get; init; }
+
+    public required DateTimeOffset To { get; init; }
+
+    /// <summary>The number of outcomes measured.</summary>
+    public required int SampleSize { get; init; }
+
+    /// <summary>The quality metrics by name.</summary>
+    public required IReadOnlyDictionary<string, double> Metrics { get; init; }
+
+    public static OutcomesResponse Create(OutcomesRow row) => new()
+    {
+        Version = row.Version,
+        From = row.FromAt,
+        To = row.ToAt,
+        SampleSize = row.SampleSize,
+        Metrics = JsonSerializer.Deserialize<Dictionary<string, double>>(row.Metrics)!,
+    };
+}
+
+/// <summary>A version of a model.</summary>
+internal sealed record VersionResponse
+{
+    public required string Model { get; init; }
+
+    /// <summary>The version of the model.</summary>
+    public required int Version { get; init; }
+
+    public required string Trainer { get; init; }
+
+    public required Guid RunId { get; init; }
+
+    /// <summary>The seed of the random number generator.</summary>
+    public required int Seed { get; init; }
+
+    /// <summary>The trainer's options by name.</summary>
+    public required JsonElement Options { get; init; }
+
+    /// <summary>The settings that the run's search selected, or null if there was no search.</summary>
+    public JsonElement? Settled { get; init; }
+
+    /// <summary>The name of the primary metric, which the gate uses.</summary>
+    public required string Metric { get; init; }
+
+    /// <summary>The metrics measured on held-out data.</summary>
+    public required IReadOnlyDictionary<string, double> Metrics { get; init; }
+
+    /// <summary>The metrics of each baseline in the same run.</summary>
+    public required IReadOnlyDictionary<string, IReadOnlyDictionary<string, double>> Baselines { get; init; }
+
+    /// <summary>The version that was champion at the time.</summary>
+    public int? ChampionVersion { get; init; }
+
+    /// <summary>The metrics of that champion's training configuration in the same run.</summary>
+    public IReadOnlyDictionary<string, double>? ChampionMetrics { get; init; }
+
+    /// <summary>Whether it passed the quality gate for promotion.</summary>
+    public required bool PassedGate { get; init; }
+
+    /// <summary>The reason why the version passed or failed the gate.</summary>
+    public required string Verdict { get; init; }
+
+    public required DataSet DataSet { get; init; }
+
+    public required string ArtefactPath { get; init; }
+
+    /// <summary>The size of the model file in bytes.</summary>
+    public required long ArtefactBytes { get; init; }
+
+    public required string ArtefactSha256 { get; init; }
+
+    public required DateTimeOffset TrainedAt { get; init; }
+
+    /// <summary>The aliases that point to this version: champion, challenger, or none.</summary>
+    public required IReadOnlyList<string> Aliases { get; init; }
+
+    public static VersionResponse From(VersionRow row) => new()
+    {
+        Model = row.Model,
+        Version = row.Version,
+        Trainer = row.Trainer,
+        RunId = row.RunId,
+        Seed = row.Seed,
+        Options = JsonSerializer.Deserialize<JsonElement>(row.Options),
+        Settled = row.Settled is null ? null : JsonSerializer.Deserialize<JsonElement>(row.Settled),
+        Metric = row.Metric,
+        Metrics = Read<Dictionary<string, double>>(row.Metrics),
+        Baselines = Read<Dictionary<string, IReadOnlyDictionary<string, double>>>(row.Baselines),
+        ChampionVersion = row.ChampionVersion,
+        ChampionMetrics = row.ChampionMetrics is null ? null : Read<Dictionary<string, double>>(row.ChampionMetrics),
+        PassedGate = row.PassedGate,
+        Verdict = row.Verdict,
+        DataSet = Read<DataSet>(row.DataSet),
+        ArtefactPath = ChampionStore.ArtefactPath(row.Model, row.Version),
+        ArtefactBytes = row.ArtefactBytes,
+        ArtefactSha256 = row.ArtefactSha256,
+        TrainedAt = row.TrainedAt,
+        Aliases = row.Aliases,
+    };
+
+    private static T Read<T>(string json) => JsonSerializer.Deserialize<T>(json, JsonSerializerOptions.Web)!;
+}

@@ -1,0 +1,159 @@
+using System.ComponentModel.DataAnnotations;
+using System.Diagnostics;
+using System.Globalization;
+using System.Security.Claims;
+using System.Text.Json;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Training.Trainers;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Training.Runs;
+
+/// <summary>Starts, lists and cancels runs.</summary>
+internal static class RunEndpoints
+{
+    private const int MaxLimit = 500;
+    private const int MaxReasonLength = 1_000;
+
+    public static void MapRuns(this IEndpointRouteBuilder app)
+    {
+        var runs = app.MapGroup("/v1/runs").WithTags("Runs");
+        runs.MapPost("/", StartAsync).RequireScope(Scopes.Ops)
+            .WithName("StartRun")
+            .WithSummary("Queues a run. A known runId starts nothing.");
+        runs.MapGet("/", ListAsync).RequireScope(Scopes.Read, Scopes.Ops)
+            .WithName("ListRuns")
+            .WithParameter("state", "queued, running, succeeded, failed or cancelled.")
+            .WithSummary("Runs, newest first.");
+        runs.MapGet("/{id:guid}", GetAsync).RequireScope(Scopes.Read, Scopes.Ops)
+            .WithName("GetRun")
+            .ProducesErrors(404)
+            .WithSummary("A run: state, progress, log, data set, error.");
+        runs.MapPost("/{id:guid}/cancel", CancelAsync).RequireScope(Scopes.Ops)
+            .WithName("CancelRun")
+            .ProducesErrors(404, 409)
+            .WithSummary("Cancels a queued run at once; a running one is killed within seconds.");
+    }
+
+    private static async Task<Results<Accepted<RunResponse>, Ok<RunResponse>, ValidationProblem>> StartAsync(
+        StartRunRequest request, RunStore runs, ClaimsPrincipal user, CancellationToken cancellation)
+    {
+        var trainer = TrainerCatalogue.Find(request.Trainer ?? string.Empty);
+        if (trainer is null)
+        {
+            return Invalid("trainer", $"There is no trainer '{request.Trainer}'. Known: {TrainerCatalogue.Names}.");
+        }
+
+        if (request.Reason is { Length: > MaxReasonLength })
+        {
+            return Invalid("reason", $"At most {MaxReasonLength} characters.");
+        }
+
+        string options;
+        try
+        {
+            options = trainer.ReadOptions(request.Options).ToJson();
+        }
+        catch (TrainerOptionsException error)
+        {
+            return TypedResults.ValidationProblem(
+                error.Errors.ToDictionary(pair => $"options.{pair.Key}", pair => pair.Value));
+        }
+
+        var run = new NewRun
+        {
+            RunId = request.RunId ?? Guid.NewGuid(),
+            Trainer = trainer.Name,
+            Model = trainer.Model,
+            Reason = string.IsNullOrWhiteSpace(request.Reason) ? "manual" : request.Reason,
+            RequestedBy = user.Identity?.Name ?? "unknown",
+            Options = options,
+            TraceParent = Activity.Current?.Id,
+        };
+        var isNew = await runs.QueueAsync(run, cancellation);
+        var response = RunResponse.From((await runs.FindAsync(run.RunId, cancellation))!);
+        return isNew ? TypedResults.Accepted($"/v1/runs/{run.RunId}", response) : TypedResults.Ok(response);
+    }
+
+    private static async Task<Results<Ok<RunPage>, ValidationProblem>> ListAsync(
+        RunStore runs,
+        [AsParameters] Paging paging,
+        CancellationToken cancellation,
+        string? state = null,
+        string? trainer = null,
+        int limit = 50)
+    {
+        if (state is not null && !RunState.All.Contains(state))
+        {
+            return Invalid("state", $"Must be one of {string.Join(", ", RunState.All)}.");
+        }
+
+        if (limit is < 1 or > MaxLimit)
+        {
+            return Invalid("limit", $"Must be between 1 and {MaxLimit}.");
+        }
+
+        long position = 0;
+        if (paging.Cursor is not null
+            && !long.TryParse(paging.Cursor, NumberStyles.None, CultureInfo.InvariantCulture, out position))
+        {
+            return Invalid("cursor", "Must be a value of next.");
+        }
+
+        var rows = await runs.ListAsync(
+            state, trainer, paging.Cursor is null ? null : position, limit, cancellation);
+        return TypedResults.Ok(new RunPage
+        {
+            Runs = [.. rows.Select(RunResponse.From)],
+            Next = paging.LinkNext(rows, limit, row => row.Position),
+        });
+    }
+
+    private static async Task<Results<Ok<RunResponse>, ProblemHttpResult>> GetAsync(
+        Guid id, RunStore runs, CancellationToken cancellation) =>
+        await runs.FindAsync(id, cancellation) is { } run ? TypedResults.Ok(RunResponse.From(run)) : Unknown(id);
+
+    private static async Task<Results<Ok<RunResponse>, ProblemHttpResult>> CancelAsync(
+        Guid id, RunStore runs, CancellationToken cancellation)
+    {
+        if (await runs.CancelAsync(id, cancellation) is not { } run)
+        {
+            return Unknown(id);
+        }
+
+        return run.CancelRequested
+            ? TypedResults.Ok(RunResponse.From(run))
+            : TypedResults.Problem(
+                title: "The run has ended",
+                detail: $"It is {run.State}; there is nothing to cancel.",
+                statusCode: StatusCodes.Status409Conflict);
+    }
+
+    private static ValidationProblem Invalid(string field, string error) =>
+        TypedResults.ValidationProblem(new Dictionary<string, string[]> { [field] = [error] });
+
+    private static ProblemHttpResult Unknown(Guid id) => TypedResults.Problem(
+        title: "No such run",
+        detail: $"There is no run {id}. GET /v1/runs lists them.",
+        statusCode: StatusCodes.Status404NotFound);
+}
+
+/// <summary>A request to start a training run.</summary>
+/// <example>{"trainer": "als", "options": {"factors": 128}, "reason": "Try more factors."}</example>
+internal sealed record StartRunRequest
+{
+    /// <summary>Name of the trainer.</summary>
+    [Required]
+    public string? Trainer { get; init; }
+
+    /// <summary>Options that differ from the trainer's defaults.</summary>
+    public JsonElement? Options { get; init; }
+
+    /// <summary>The reason for the run. The default is "manual".</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>An optional ID for the run, which makes the request idempotent.</summary>
+    public Guid? RunId { get; init; }
+}

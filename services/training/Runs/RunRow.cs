@@ -1,0 +1,101 @@
+namespace Ecom.Training.Runs;
+
+/// <summary>A run that is to be queued.</summary>
+internal sealed record NewRun
+{
+    public required Guid RunId { get; init; }
+
+    public required string Trainer { get; init; }
+
+    public required string Model { get; init; }
+
+    /// <summary>The reason, such as "manual", "drift" or "degradation".</summary>
+    public required string Reason { get; init; }
+
+    /// <summary>The client name of the API key, or the type of the requesting message.</summary>
+    public required string RequestedBy { get; init; }
+
+    /// <summary>The trainer's complete options as JSON.</summary>
+    public required string Options { get; init; }
+
+    /// <summary>Trace that the run belongs to.</summary>
+    public string? TraceParent { get; init; }
+
+    /// <summary>The earliest start, or null for immediately. Later runs can overtake it until then.</summary>
+    public DateTimeOffset? NotBefore { get; init; }
+}
+
+/// <summary>The progress of a run.</summary>
+/// <param name="Share">The progress, from 0 to 1.</param>
+/// <param name="Stage">The current stage.</param>
+/// <param name="Predictions">The predicted time and memory of its fits, or null until they are known.</param>
+internal sealed record RunProgress(
+    double Share, string Stage, IReadOnlyList<Training.Tasks.PredictedFit>? Predictions = null);
+
+/// <summary>How a run ended.</summary>
+/// <param name="State">One of <see cref="RunState"/>.</param>
+/// <param name="Log">The last lines that its process wrote.</param>
+internal sealed record RunEnd(string State, string Log)
+{
+    public string? Error { get; init; }
+
+    public Training.Tasks.DataSet? DataSet { get; init; }
+}
+
+/// <summary>The states of a run.</summary>
+internal static class RunState
+{
+    public const string Queued = "queued";
+    public const string Running = "running";
+    public const string Succeeded = "succeeded";
+    public const string Failed = "failed";
+    public const string Cancelled = "cancelled";
+
+    public static IReadOnlyList<string> All { get; } = [Queued, Running, Succeeded, Failed, Cancelled];
+}
+
+/// <summary>A row of <c>runs</c>.</summary>
+internal sealed record RunRow
+{
+    public required long Position { get; init; }
+
+    public required Guid RunId { get; init; }
+
+    public required string Trainer { get; init; }
+
+    public required string Model { get; init; }
+
+    public required string Reason { get; init; }
+
+    public required string RequestedBy { get; init; }
+
+    public required string Options { get; init; }
+
+    public required string State { get; init; }
+
+    public required double Progress { get; init; }
+
+    public required string Stage { get; init; }
+
+    public required string Log { get; init; }
+
+    public string? Error { get; init; }
+
+    public required bool CancelRequested { get; init; }
+
+    public required int Attempt { get; init; }
+
+    public string? Owner { get; init; }
+
+    public string? DataSet { get; init; }
+
+    public string? Predictions { get; init; }
+
+    public string? TraceParent { get; init; }
+
+    public required DateTimeOffset QueuedAt { get; init; }
+
+    public DateTimeOffset? StartedAt { get; init; }
+
+    public DateTimeOffset? EndedAt { get; init; }
+}

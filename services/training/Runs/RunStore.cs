@@ -1,0 +1,227 @@
+using System.Text.Json;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Training.Runs;
+
+/// <summary>Stores training runs in the table <c>runs</c>.</summary>
+internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
+{
+    private const string Columns = """
+        position, run_id, trainer, model, reason, requested_by, options::text as options, state, progress, stage, log,
+        error, cancel_requested, attempt, owner, data_set::text as data_set,
+        predictions::text as predictions, trace_parent, queued_at, started_at,
+        ended_at
+        """;
+
+    /// <summary>
+    /// Queues a run in the connection's transaction, if there is one. An existing run with the same ID is unchanged.
+    /// </summary>
+    /// <returns>False if the run already existed.</returns>
+    public async Task<bool> QueueAsync(NpgsqlConnection connection, NewRun run, CancellationToken cancellation)
+    {
+        const string Sql = """
+            with model as (
+                insert into models (name) values (@Model) on conflict do nothing
+            )
+            insert into runs (
+                run_id, trainer, model, reason, requested_by, options, trace_parent, queued_at, not_before, stage)
+            values (
+                @RunId, @Trainer, @Model, @Reason, @RequestedBy, @Options::jsonb, @TraceParent, @Now,
+                @NotBefore, @Stage)
+            on conflict (run_id) do nothing
+            """;
+
+        return await connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                run.RunId,
+                run.Trainer,
+                run.Model,
+                run.Reason,
+                run.RequestedBy,
+                run.Options,
+                run.TraceParent,
+                run.NotBefore,
+                Stage = run.NotBefore is { } start ? $"waiting until {start:u} (RetrainPause)" : "waiting",
+                Now = clock.GetUtcNow(),
+            },
+            cancellation) == 1;
+    }
+
+    /// <summary>Queues a run on a new connection.</summary>
+    public async Task<bool> QueueAsync(NewRun run, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return await QueueAsync(connection, run, cancellation);
+    }
+
+    /// <summary>Queues the run that a message requests, unless the message is a duplicate.</summary>
+    public async Task QueueOnceAsync(InboxEntry entry, NewRun run, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        if (await entry.TryRecordAsync(connection, cancellation))
+        {
+            await QueueAsync(connection, run, cancellation);
+            await transaction.CommitAsync(cancellation);
+        }
+    }
+
+    public async Task<RunRow?> FindAsync(Guid runId, CancellationToken cancellation)
+    {
+        return await database.QuerySingleOrDefaultAsync<RunRow>(
+            $"select {Columns} from runs where run_id = @runId", new { runId }, cancellation);
+    }
+
+    /// <summary>Runs, newest first.</summary>
+    /// <param name="state">Only those in this state; null for all.</param>
+    /// <param name="trainer">Only those of this trainer; null for all.</param>
+    /// <param name="before">Only those with a smaller position; null for the newest.</param>
+    /// <param name="limit">Maximum number.</param>
+    /// <param name="cancellation">Cancels the query.</param>
+    public async Task<IReadOnlyList<RunRow>> ListAsync(
+        string? state, string? trainer, long? before, int limit, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select {Columns}
+            from runs
+            where (@state::text is null or state = @state)
+              and (@trainer::text is null or trainer = @trainer)
+              and (@before::bigint is null or position < @before)
+            order by position desc
+            limit @limit
+            """;
+
+        return await database.QueryAsync<RunRow>(Sql, new { state, trainer, before, limit }, cancellation);
+    }
+
+    /// <summary>Returns the models that have a run to start or to take over.</summary>
+    public async Task<IReadOnlyList<string>> ListModelsWithWorkAsync(CancellationToken cancellation)
+    {
+        const string Sql = """
+            select model
+            from runs
+            where state in ('queued', 'running') and (not_before is null or not_before <= @Now)
+            group by model
+            order by min(position)
+            """;
+
+        return [.. await database.QueryAsync<string>(Sql, new { Now = clock.GetUtcNow() }, cancellation)];
+    }
+
+    /// <summary>
+    /// Claims the next run of a model whose lease the caller holds. A run that is still "running" has lost its owner,
+    /// because an owner would hold that lease.
+    /// </summary>
+    public async Task<RunRow?> ClaimAsync(string model, string owner, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            update runs
+            set state = 'running', owner = @owner, attempt = attempt + 1, started_at = @Now, progress = 0,
+                stage = 'starting', log = ''
+            where run_id = (
+                select run_id from runs
+                where model = @model and state in ('queued', 'running') and (not_before is null or not_before <= @Now)
+                order by state desc, position
+                limit 1)
+            returning {Columns}
+            """;
+
+        return await database.QuerySingleOrDefaultAsync<RunRow>(
+            Sql, new { model, owner, Now = clock.GetUtcNow() }, cancellation);
+    }
+
+    /// <summary>Saves the progress of a run.</summary>
+    /// <returns>True if the run should be cancelled or no longer belongs to this owner.</returns>
+    public async Task<bool> ReportAsync(
+        Guid runId, string owner, RunProgress progress, string log, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update runs
+            set progress = @Share, stage = @Stage, log = @log, predictions = @Predictions::jsonb
+            where run_id = @runId and owner = @owner and state = 'running'
+            returning cancel_requested
+            """;
+
+        return await database.QuerySingleOrDefaultAsync<bool?>(
+            Sql,
+            new
+            {
+                runId,
+                owner,
+                progress.Share,
+                progress.Stage,
+                log,
+                Predictions = progress.Predictions is null
+                    ? null
+                    : JsonSerializer.Serialize(progress.Predictions, JsonSerializerOptions.Web),
+            },
+            cancellation) ?? true;
+    }
+
+    /// <summary>Ends a run that this owner holds.</summary>
+    /// <returns>False if another owner has taken over the run, in which case the caller must change nothing.</returns>
+    public async Task<bool> EndAsync(
+        NpgsqlConnection connection, Guid runId, string owner, RunEnd end, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update runs
+            set state = @State, stage = @Stage, progress = case when @State = 'succeeded' then 1 else progress end,
+                error = @Error, log = @Log, data_set = @DataSet::jsonb, ended_at = @Now, owner = null
+            where run_id = @runId and owner = @owner and state = 'running'
+            """;
+
+        return await connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                runId,
+                owner,
+                end.State,
+                Stage = end.State,
+                end.Error,
+                end.Log,
+                DataSet = end.DataSet is null ? null : JsonSerializer.Serialize(end.DataSet, JsonSerializerOptions.Web),
+                Now = clock.GetUtcNow(),
+            },
+            cancellation) == 1;
+    }
+
+    public async Task<bool> EndAsync(Guid runId, string owner, RunEnd end, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return await EndAsync(connection, runId, owner, end, cancellation);
+    }
+
+    /// <summary>Returns a run to the queue when its owner stops, without counting the attempt.</summary>
+    public async Task RequeueAsync(Guid runId, string owner, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update runs
+            set state = 'queued', owner = null, attempt = attempt - 1, stage = 'waiting', progress = 0
+            where run_id = @runId and owner = @owner and state = 'running'
+            """;
+
+        await database.ExecuteAsync(Sql, new { runId, owner }, cancellation);
+    }
+
+    /// <summary>Cancels a queued run immediately, or signals the owner of a running one to cancel it.</summary>
+    /// <returns>The run afterwards; null if there is none.</returns>
+    public async Task<RunRow?> CancelAsync(Guid runId, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update runs
+            set cancel_requested = true,
+                state = case when state = 'queued' then 'cancelled' else state end,
+                stage = case when state = 'queued' then 'cancelled' else stage end,
+                ended_at = case when state = 'queued' then @Now else ended_at end
+            where run_id = @runId and state in ('queued', 'running')
+            """;
+
+        await database.ExecuteAsync(Sql, new { runId, Now = clock.GetUtcNow() }, cancellation);
+        return await FindAsync(runId, cancellation);
+    }
+}

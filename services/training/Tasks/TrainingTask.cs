@@ -1,0 +1,112 @@
+using System.Text.Json;
+using Ecom.Algorithms.Evaluation;
+using Ecom.Training.Products;
+
+namespace Ecom.Training.Tasks;
+
+/// <summary>The task of a training process: one line of JSON on its standard input.</summary>
+internal sealed record TrainingTask
+{
+    public required Guid RunId { get; init; }
+
+    /// <summary>Name of the trainer.</summary>
+    public required string Trainer { get; init; }
+
+    /// <summary>The trainer's options, complete.</summary>
+    public required JsonElement Options { get; init; }
+
+    /// <summary>The training configuration of the current champion, or null if there is none.</summary>
+    public ChampionConfig? Champion { get; init; }
+
+    /// <summary>The catalogue, by product id; empty if none is known, or the trainer needs none.</summary>
+    public IReadOnlyList<CatalogueProduct> Catalogue { get; init; } = [];
+
+    /// <summary>The memory limit of the process, in MiB.</summary>
+    public required int MemoryLimitMegabytes { get; init; }
+
+    /// <summary>Threads to use.</summary>
+    public required int Threads { get; init; }
+
+    /// <summary>File to write the artefact to.</summary>
+    public required string ArtefactFile { get; init; }
+}
+
+/// <summary>The champion's training configuration. With the same data, it produces the same model.</summary>
+internal sealed record ChampionConfig
+{
+    /// <summary>The champion's version.</summary>
+    public required int Version { get; init; }
+
+    public required string Trainer { get; init; }
+
+    public required JsonElement Options { get; init; }
+
+    /// <summary>The settings that its run's search selected, or null if there was no search.</summary>
+    public TunedConfig? Settled { get; init; }
+}
+
+/// <summary>One line of JSON on the standard output of a training process; one of the members is set.</summary>
+internal sealed record TrainingReport
+{
+    /// <summary>The progress from 0 to 1, sent together with <see cref="Stage"/>.</summary>
+    public double? Progress { get; init; }
+
+    /// <summary>The current stage.</summary>
+    public string? Stage { get; init; }
+
+    /// <summary>The predicted time and memory of the fits.</summary>
+    public IReadOnlyList<PredictedFit>? Predictions { get; init; }
+
+    /// <summary>Why the run fails, and what to do.</summary>
+    public string? Error { get; init; }
+
+    /// <summary>The result of a successful run.</summary>
+    public TrainingResult? Result { get; init; }
+}
+
+/// <summary>The measurements of a training process. The artefact is in the file that the task names.</summary>
+internal sealed record TrainingResult
+{
+    public required IReadOnlyDictionary<string, double> Metrics { get; init; }
+
+    /// <summary>Metrics of each baseline on the same split, by trainer name.</summary>
+    public required IReadOnlyDictionary<string, IReadOnlyDictionary<string, double>> Baselines { get; init; }
+
+    /// <summary>
+    /// The metrics of the champion's configuration on the same split, or null if there is no champion.
+    /// </summary>
+    public IReadOnlyDictionary<string, double>? Champion { get; init; }
+
+    /// <summary>
+    /// The paired gain in the primary metric over the champion's configuration. It is null if there is no champion or
+    /// no paired comparison is possible.
+    /// </summary>
+    public ConfidenceInterval? Gain { get; init; }
+
+    public required DataSet DataSet { get; init; }
+
+    /// <summary>The settings that the search selected, or null if there was no search.</summary>
+    public TunedConfig? Settled { get; init; }
+}
+
+/// <summary>The data that a run used.</summary>
+internal sealed record DataSet
+{
+    /// <summary>Path it was read from.</summary>
+    public required string Source { get; init; }
+
+    /// <summary>The number of rows.</summary>
+    public required long Rows { get; init; }
+
+    /// <summary>The SHA-256 of the rows in canonical order. Identical data has the same checksum.</summary>
+    public required string Checksum { get; init; }
+
+    /// <summary>Time of the first row.</summary>
+    public required DateTimeOffset From { get; init; }
+
+    /// <summary>Time of the last row.</summary>
+    public required DateTimeOffset To { get; init; }
+
+    /// <summary>The start of the test set, or null if the split is not by time.</summary>
+    public DateTimeOffset? Cut { get; init; }
+}

@@ -1,0 +1,86 @@
+using System.Text.Json;
+using Ecom.Algorithms.Recommendation;
+using Ecom.Algorithms.Recommendation.Tuning;
+using Ecom.Training.Tasks;
+
+namespace Ecom.Training.Trainers.Recommenders;
+
+/// <summary>
+/// Trains the default recommender, which tunes its methods within a work budget and blends them by their validation
+/// results.
+/// </summary>
+/// <remarks>
+/// Settings and weights are chosen once per run, on the newest share of the training set. The final fit reuses them,
+/// and so does a later run that measures this version as champion. The search is limited by predicted work rather than
+/// elapsed time. The same data, options and seed therefore give the same blend, unless the run's log says that the
+/// search was cut short.
+/// </remarks>
+internal sealed class BlendTrainer : RecommenderTrainer
+{
+    private const double TimeLimitFactor = 10;
+
+    public override string Name => "blend";
+
+    public override IReadOnlyList<string> Baselines => [PopularityTrainer.TrainerName, ItemKnnTrainer.TrainerName];
+
+    public override TrainerOptions ReadOptions(JsonElement? given) => TrainerOptionsReader.Read<BlendOptions>(given);
+
+    protected override IReadOnlyList<ModelCost> Predict(DataShape shape, RecommenderOptions options) =>
+        options.Settled?.Blend is { } blend
+            ? [new ModelCost(Name, RecommenderTuning.EstimateCost(shape, blend))]
+            : RecommenderTuning.EstimateCost(shape, ToTuning((BlendOptions)options));
+
+    protected override RecommenderOptions Tune(
+        RecommenderData data,
+        RecommenderOptions options,
+        int threads,
+        Action<string> report,
+        CancellationToken cancellation)
+    {
+        var own = (BlendOptions)options;
+        var split = SplitValidation(data, own.ValidationShare);
+        if (split.IsEmpty)
+        {
+            throw new TrainingException(
+                "Nothing to choose settings on: in the newest part no customer with a history chose a new product. "
+                + "Import a longer history, or set validationShare so that the cut lies between events.");
+        }
+
+        var weights = LearntWeights.Learn(split, own, threads, report, cancellation);
+        // On a machine ten times slower than predicted, finishing in time matters more than a reproducible model.
+        var (started, limit) = (TimeProvider.System.GetTimestamp(), TimeLimitFactor * TimeSpan.FromSeconds(own.SearchSeconds));
+        var tuned = RecommenderTuning.Tune(
+            split.Known.With(weights).ToTrainingSet(),
+            split.Targets,
+            split.Excluded,
+            ToTuning(own) with
+            {
+                Threads = threads,
+                Brake = () => TimeProvider.System.GetElapsedTime(started) > limit,
+            },
+            new CallbackProgress(report),
+            cancellation);
+        return own with { Settled = new TunedConfig { Blend = tuned, EventWeights = weights } };
+    }
+
+    protected override IRecommender Fit(
+        RecommenderData data, TrainerOptions options, int threads, CancellationToken cancellation)
+    {
+        var own = (BlendOptions)options;
+        var tuned = own.Settled?.Blend
+            ?? throw new InvalidOperationException("A blend must be tuned before it is fitted.");
+        return tuned.Fit(data.ToTrainingSet(), threads, own.Seed, cancellation);
+    }
+
+    private static TuningOptions ToTuning(BlendOptions options) => new()
+    {
+        Budget = TimeSpan.FromSeconds(options.SearchSeconds),
+        MostBytes = options.MostMegabytes * 1024L * 1024,
+        Seed = options.Seed,
+    };
+
+    private sealed class CallbackProgress(Action<string> report) : IProgress<string>
+    {
+        public void Report(string value) => report(value);
+    }
+}

@@ -1,0 +1,39 @@
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Logging;
+
+namespace Ecom.Hosting.Health;
+
+/// <summary>Logs each change of a health check's status once, regardless of how often health is requested.</summary>
+internal sealed partial class HealthChangeLogger(ILogger<HealthChangeLogger> logger) : IHealthCheckPublisher
+{
+    private readonly Dictionary<string, HealthStatus> _known = [];
+
+    public Task PublishAsync(HealthReport report, CancellationToken cancellationToken)
+    {
+        foreach (var (name, check) in report.Entries)
+        {
+            if (_known.GetValueOrDefault(name, HealthStatus.Healthy) == check.Status)
+            {
+                continue;
+            }
+
+            _known[name] = check.Status;
+            if (check.Status == HealthStatus.Healthy)
+            {
+                LogHealthy(name);
+            }
+            else
+            {
+                LogStatusChanged(name, check.Status, check.Description ?? check.Exception?.Message);
+            }
+        }
+
+        return Task.CompletedTask;
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Check {Check} is {Status}: {Reason}")]
+    private partial void LogStatusChanged(string check, HealthStatus status, string? reason);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Check {Check} is healthy again")]
+    private partial void LogHealthy(string check);
+}

@@ -1,0 +1,56 @@
+using System.Globalization;
+using System.Security.Claims;
+
+namespace Ecom.Hosting.Keys;
+
+/// <summary>An accepted API key.</summary>
+public sealed record ApiKey
+{
+    /// <summary>The name of the client that owns the key.</summary>
+    public required string Client { get; init; }
+
+    /// <summary>SHA-256 of the key.</summary>
+    public required byte[] Hash { get; init; }
+
+    /// <summary>The scopes granted to the key.</summary>
+    public required IReadOnlyList<string> Scopes { get; init; }
+
+    /// <summary>The time from which the key is rejected, or null if it never expires.</summary>
+    public DateTimeOffset? ExpiresAt { get; init; }
+
+    /// <summary>The key's rate limit, or null to use the default.</summary>
+    public int? RequestsPerSecond { get; init; }
+
+    /// <summary>The rate limit per IP address if the key is public, or null to use the default.</summary>
+    public int? VisitorRequestsPerSecond { get; init; }
+
+    /// <summary>
+    /// The origins that may use the key, or null if the key is not for browsers and the origin is not checked.
+    /// </summary>
+    internal Origins? Origins { get; init; }
+
+    /// <summary>
+    /// The principal for requests with this key. It is shared by all of them and must not be modified.
+    /// </summary>
+    internal ClaimsPrincipal Principal => field ??= new ClaimsPrincipal(new ClaimsIdentity(Claims(), ApiKeys.Scheme));
+
+    private IEnumerable<Claim> Claims()
+    {
+        yield return new Claim(ClaimTypes.Name, Client);
+        foreach (var scope in Scopes)
+        {
+            yield return new Claim(ApiKeyHandler.ScopeClaim, scope);
+        }
+
+        if (RequestsPerSecond is { } rate)
+        {
+            yield return new Claim(ApiKeyHandler.RateClaim, rate.ToString(CultureInfo.InvariantCulture));
+        }
+
+        if (VisitorRequestsPerSecond is { } visitorRate)
+        {
+            yield return new Claim(
+                ApiKeyHandler.VisitorRateClaim, visitorRate.ToString(CultureInfo.InvariantCulture));
+        }
+    }
+}

@@ -1,0 +1,27 @@
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Ecom.Hosting.Keys;
+
+internal static class ApiKeyExtensions
+{
+    public static void AddApiKeys(this WebApplicationBuilder builder)
+    {
+        builder.Services.AddOptions<ApiKeyOptions>()
+            .BindConfiguration(ApiKeyOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddHosted<ApiKeys>();
+
+        // AddAuthentication would also load the data protection key ring, which only cookies need.
+        builder.Services.AddWebEncoders()
+            .AddAuthenticationCore(options => options.DefaultScheme = ApiKeyHandler.SchemeName);
+        new AuthenticationBuilder(builder.Services)
+            .AddScheme<AuthenticationSchemeOptions, ApiKeyHandler>(ApiKeyHandler.SchemeName, null);
+        builder.Services.AddAuthorizationBuilder()
+            .SetFallbackPolicy(new AuthorizationPolicyBuilder().RequireAuthenticatedUser().Build());
+        builder.Services.AddSingleton<ClientRateLimiter>();
+        builder.Services.AddSingleton<VisitorRateLimiter>();
+        builder.Services.AddPageAccess();
+    }
+}

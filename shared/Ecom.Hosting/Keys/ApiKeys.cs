@@ -1,0 +1,118 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Ecom.Hosting.Jobs;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Hosting.Keys;
+
+/// <summary>
+/// The keys that this service accepts, read from a file of hashes and reloaded when the file changes.
+/// </summary>
+public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvider clock, ILogger<ApiKeys> logger)
+    : PollingCache("the key file", TimeSpan.FromSeconds(2), logger)
+{
+    /// <summary>Name of the authentication scheme that reads keys from requests.</summary>
+    public const string Scheme = "ApiKey";
+
+    private volatile IReadOnlyList<ApiKey> _keys = [];
+    private volatile string? _badEntries;
+    private string? _loadedText;
+
+    /// <summary>
+    /// Reports that the file cannot be read or names its invalid entries. Null if there is no problem.
+    /// </summary>
+    public override string? Trouble => base.Trouble ?? _badEntries;
+
+    /// <summary>Finds a key in constant time, regardless of which hash matches.</summary>
+    /// <returns>Null if no client has this key.</returns>
+    public ApiKey? Find(string key) => FindByHash(SHA256.HashData(Encoding.UTF8.GetBytes(key)));
+
+    /// <summary>
+    /// Finds a key by its SHA-256 hash, to check whether a session that started with it may continue.
+    /// </summary>
+    /// <returns>Null if the key is no longer accepted.</returns>
+    public ApiKey? FindByHash(ReadOnlySpan<byte> hash)
+    {
+        ApiKey? found = null;
+        foreach (var candidate in _keys)
+        {
+            if (CryptographicOperations.FixedTimeEquals(candidate.Hash, hash) && IsValid(candidate))
+            {
+                found = candidate;
+            }
+        }
+
+        return found;
+    }
+
+    /// <summary>
+    /// Returns whether any key allows the origin. The specific key is checked when the request presents it.
+    /// </summary>
+    public bool AllowOrigin(string origin) => _keys.Any(key => IsValid(key) && key.Origins?.Allow(origin) is true);
+
+    /// <summary>
+    /// Returns whether all of a client's keys are public, in which case anyone may have sent its data.
+    /// </summary>
+    public bool IsPublic(string client)
+    {
+        var keys = _keys.Where(key => key.Client == client).ToArray();
+        return keys.Length > 0 && keys.All(key => !key.Principal.HasScope(Hosting.Keys.Scopes.Ingest));
+    }
+
+    /// <summary>
+    /// Counts the clients that have the scope or admin, to decide whether a second client could approve a change.
+    /// </summary>
+    public int CountClients(string scope) => _keys
+        .Where(IsValid)
+        .Where(key => key.Scopes.Contains(scope) || key.Scopes.Contains(Hosting.Keys.Scopes.Admin))
+        .Select(key => key.Client)
+        .Distinct(StringComparer.Ordinal)
+        .Count();
+
+    /// <inheritdoc />
+    protected override async Task RefreshAsync(CancellationToken cancellation)
+    {
+        // The content is compared because a symbolic link keeps its timestamp when its target changes.
+        var path = options.Value.Path ?? throw new InvalidOperationException("Keys:Path is not set.");
+        var text = await File.ReadAllTextAsync(path, cancellation);
+        if (text != _loadedText)
+        {
+            Load(JsonSerializer.Deserialize<KeyFile>(text, JsonSerializerOptions.Web)?.Keys
+                ?? throw new JsonException($"{path} has no list \"keys\"."));
+            _loadedText = text;
+        }
+    }
+
+    private static string DescribeEntry(JsonElement entry, int index) =>
+        entry.ValueKind == JsonValueKind.Object
+        && entry.TryGetProperty("client", out var client) && client.ValueKind == JsonValueKind.String
+            ? $"entry {index + 1} ({client})"
+            : $"entry {index + 1}";
+
+    private bool IsValid(ApiKey key) => key.ExpiresAt is not { } end || clock.GetUtcNow() < end;
+
+    private void Load(IReadOnlyList<JsonElement> entries)
+    {
+        var bad = new List<string>();
+        _keys = [.. entries.Select(Read).OfType<ApiKey>()];
+        _badEntries = bad.Count == 0 ? null : $"The key file has mistakes in {string.Join(", ", bad.Distinct())}.";
+        LogLoaded(_keys.Count);
+
+        ApiKey? Read(JsonElement entry, int index) => KeyEntry.Read(entry, mistake =>
+        {
+            var name = DescribeEntry(entry, index);
+            bad.Add(name);
+            LogBadEntry(name, mistake);
+        });
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Count} API keys loaded")]
+    private partial void LogLoaded(int count);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Key file, {Entry}: {Mistake}")]
+    private partial void LogBadEntry(string entry, string mistake);
+
+    private sealed record KeyFile(IReadOnlyList<JsonElement>? Keys);
+}

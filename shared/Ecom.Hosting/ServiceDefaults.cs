@@ -1,0 +1,109 @@
+using Ecom.Hosting.Health;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Jobs;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Hosting.Telemetry;
+using Ecom.Shops;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
+using Scalar.AspNetCore;
+
+namespace Ecom.Hosting;
+
+/// <summary>
+/// Configures what all services share: shop settings, telemetry, health checks, API keys, problem details and the API
+/// reference.
+/// </summary>
+public static class ServiceDefaults
+{
+    /// <summary>
+    /// Adds the defaults of every service. Call it first, then AddPostgres, AddRedis and AddMessaging as needed.
+    /// </summary>
+    /// <param name="builder">The service's builder.</param>
+    /// <param name="service">
+    /// The service's name in kebab case, for example "feature-store". It prefixes the service's queues and keys.
+    /// </param>
+    public static WebApplicationBuilder AddServiceDefaults(this WebApplicationBuilder builder, string service)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(service);
+
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.AddServerHeader = false);
+        builder.Services.TryAddSingleton(TimeProvider.System);
+        builder.Services.AddSingleton(new ServiceIdentity(service));
+        builder.AddShop(service);
+        builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(15));
+
+        builder.Services.AddHostedService<IdleMemory>();
+        builder.AddTelemetry(service);
+        builder.AddApiKeys();
+        builder.AddProblems();
+        builder.AddHealth();
+        builder.Services.AddApiReference(service);
+        return builder;
+    }
+
+    /// <summary>Adds a hosted service that other components can also inject.</summary>
+    public static IServiceCollection AddHosted<T>(this IServiceCollection services)
+        where T : class, IHostedService =>
+        services.AddSingleton<T>().AddHostedService(provider => provider.GetRequiredService<T>());
+
+    /// <summary>
+    /// Maps health checks, metrics, the OpenAPI document, the reference page and, with AddMessaging, <c>/v1/errors</c>.
+    /// Also adds the middleware for problem details, keys, rate limits and body limits.
+    /// </summary>
+    /// <remarks>
+    /// Every endpoint requires a key unless it opts out, and <c>RequireScope</c> declares its scopes. A GET endpoint
+    /// rejects undeclared query parameters unless it uses
+    /// <see cref="QueryParameterExtensions.IgnoreUnknownParameters"/>.
+    /// </remarks>
+    /// <param name="app">The service.</param>
+    /// <param name="useBeforeKeys">Adds middleware that must run before authentication.</param>
+    public static WebApplication MapServiceDefaults(
+        this WebApplication app, Action<IApplicationBuilder>? useBeforeKeys = null)
+    {
+        app.UseRoutingWithIds();
+        app.UseExceptionHandler();
+        app.UseStatusCodePages();
+        app.UseCors();
+        useBeforeKeys?.Invoke(app);
+        app.UseAuthentication();
+        var limit = app.Services.GetRequiredService<ClientRateLimiter>();
+        app.Use(next => context => limit.EnforceAsync(context, next));
+        app.UseAuthorization();
+        app.UseMiddleware<QueryParameters>();
+        app.Use(BodyLimits.EnforceAsync);
+
+        app.MapHealth();
+        app.MapPrometheusScrapingEndpoint("/metrics").AllowAnonymous();
+        app.MapOpenApi().AllowAnonymous();
+        app.MapScalarApiReference("/docs", reference => reference.DisableDefaultFonts()).AllowAnonymous();
+        foreach (var endpoints in app.Services.GetServices<DefaultEndpoints>())
+        {
+            endpoints.Map(app);
+        }
+
+        return app;
+    }
+
+    private static void AddShop(this WebApplicationBuilder builder, string service)
+    {
+        builder.Services.AddOptions<ShopOptions>()
+            .Configure<IConfiguration>(ShopFile.Bind)
+            // A service's own base currency setting overrides the shop's.
+            .PostConfigure<IConfiguration>((shop, configuration) =>
+                shop.BaseCurrency = configuration[$"{service}:BaseCurrency"] ?? shop.BaseCurrency)
+            .ValidateOnStart();
+        builder.Services.AddSingleton<IValidateOptions<ShopOptions>, ShopOptions.Validator>();
+        builder.Services.AddSingleton<Shop>();
+        if (ShopFile.GetPath(builder.Configuration) is not null)
+        {
+            builder.Services.AddHostedService<ShopFile>();
+        }
+    }
+}

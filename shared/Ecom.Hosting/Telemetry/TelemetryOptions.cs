@@ -1,0 +1,32 @@
+using System.ComponentModel.DataAnnotations;
+
+namespace Ecom.Hosting.Telemetry;
+
+/// <summary>
+/// The <c>Telemetry</c> configuration section. The OTLP address comes from the standard OTEL_EXPORTER_OTLP_ENDPOINT.
+/// </summary>
+public sealed class TelemetryOptions
+{
+    /// <summary>Name of the section.</summary>
+    public const string Section = "Telemetry";
+
+    /// <summary>
+    /// The fraction of new traces to sample, from 0 to 1, without a rate limit. A caller's sampling decision always
+    /// wins. If it is not set, up to <see cref="RateLimitedSampler.MaxPerSecond"/> new traces per second are sampled.
+    /// </summary>
+    [Range(0.0, 1.0)]
+    public double? SampleRatio { get; init; }
+
+    /// <summary>
+    /// A request that takes at least this long exports a span even if it was not sampled. The default is 1 second.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:00:00.001", "1.00:00:00")]
+    public TimeSpan SlowRequest { get; init; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>
+    /// A message or job run that takes at least this long exports a span even if it was not sampled. The default is 5
+    /// seconds.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:00:00.001", "1.00:00:00")]
+    public TimeSpan SlowWork { get; init; } = TimeSpan.FromSeconds(5);
+}

@@ -1,0 +1,129 @@
+using Ecom.Import.Orders;
+
+namespace Ecom.Import.Reading;
+
+/// <summary>The totals of an import, counted while the files are read.</summary>
+public sealed class HistoryTotals
+{
+    private const string WithoutGoods = "without goods";
+
+    private readonly Dictionary<string, Money> _byCurrency = new(StringComparer.Ordinal);
+
+    /// <summary>The number of orders, including those that were not sales.</summary>
+    public int Orders { get; private set; }
+
+    /// <summary>Lines of orders and returns, without repeated ones.</summary>
+    public int Lines { get; private set; }
+
+    /// <summary>The number of repeated lines, within an order or across overlapping exports.</summary>
+    public int RepeatedLines { get; set; }
+
+    /// <summary>Lines that were kept although they equal another line of their order.</summary>
+    public int IdenticalLines { get; set; }
+
+    /// <summary>The number of orders whose discount was applied to prices that may already be discounted.</summary>
+    public int AssumedDiscounts { get; set; }
+
+    /// <summary>Lines that are part of an event.</summary>
+    public int SentLines { get; private set; }
+
+    /// <summary>The number of orders that were not sales, by status.</summary>
+    public SortedDictionary<string, int> LeftOut { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The number of events other than orders, by name.</summary>
+    public SortedDictionary<string, int> Events { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The number of full refunds and returns.</summary>
+    public int FullRefunds { get; private set; }
+
+    /// <summary>The amounts of partial refunds.</summary>
+    public List<decimal> PartRefunds { get; } = [];
+
+    public DateTimeOffset? First { get; private set; }
+
+    public DateTimeOffset? Last { get; private set; }
+
+    /// <summary>The earliest order, shown as an example.</summary>
+    public ShopOrder? Example { get; private set; }
+
+    /// <summary>
+    /// The amounts by currency, ordered by descending number of sales. An empty key means the shop's currency.
+    /// </summary>
+    public IReadOnlyList<KeyValuePair<string, Money>> Currencies =>
+        [.. _byCurrency.OrderByDescending(one => one.Value.Sales).ThenBy(one => one.Key, StringComparer.Ordinal)];
+
+    public void AddUnsold(string word, int lines)
+    {
+        Orders++;
+        Lines += lines;
+        LeftOut[word] = LeftOut.GetValueOrDefault(word) + 1;
+    }
+
+    /// <summary>Counts the lines of an order that cannot be read.</summary>
+    public void AddUnread(int lines) => Lines += lines;
+
+    public void Add(ShopOrder order, int lines)
+    {
+        Lines += lines;
+        SentLines += order.Sold.Count + order.ReturnedLines;
+        ExtendPeriod(order.PlacedAt);
+        if (!_byCurrency.TryGetValue(order.Currency ?? "", out var money))
+        {
+            _byCurrency.Add(order.Currency ?? "", money = new Money());
+        }
+
+        if (!order.IsSold && order.Returned.Count == 0 && !order.RefersToOrder)
+        {
+            // The order contains only postage or an adjustment.
+            LeftOut[WithoutGoods] = LeftOut.GetValueOrDefault(WithoutGoods) + 1;
+            return;
+        }
+
+        if (!order.IsReturnDocument && !(order.RefersToOrder && order.Sold.Count == 0))
+        {
+            Orders++;
+            money.Sales++;
+            money.Revenue += order.Goods;
+            Example = Example is null || order.PlacedAt < Example.PlacedAt ? order : Example;
+        }
+
+        var refunded = order.RefundAmount ?? order.Returned.Sum(line => line.Amount);
+        if (refunded > 0)
+        {
+            money.Refunds++;
+            money.Refunded += refunded;
+            if (order.Returned.Count > 0 || order.IsFullyRefunded)
+            {
+                FullRefunds++;
+            }
+            else
+            {
+                PartRefunds.Add(refunded);
+            }
+        }
+    }
+
+    public void Add(string name, DateTimeOffset at)
+    {
+        ExtendPeriod(at);
+        Events[name] = Events.GetValueOrDefault(name) + 1;
+    }
+
+    private void ExtendPeriod(DateTimeOffset at)
+    {
+        First = First is null || at < First ? at : First;
+        Last = Last is null || at > Last ? at : Last;
+    }
+
+    /// <summary>Amounts of one currency, in its major unit.</summary>
+    public sealed class Money
+    {
+        public int Sales { get; set; }
+
+        public decimal Revenue { get; set; }
+
+        public int Refunds { get; set; }
+
+        public decimal Refunded { get; set; }
+    }
+}

@@ -1,0 +1,187 @@
+using Ecom.Hosting;
+using Ecom.Hosting.Jobs;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Logging;
+using RabbitMQ.Client;
+using RabbitMQ.Client.Exceptions;
+
+namespace Ecom.Messaging;
+
+/// <summary>
+/// Inspects RabbitMQ independently of MassTransit: whether queues exist, their depth and their consumers.
+/// </summary>
+public sealed partial class Broker(IConfiguration configuration, ServiceIdentity identity, ILogger<Broker> logger)
+    : IAsyncDisposable
+{
+    private readonly SemaphoreSlim _connecting = new(1, 1);
+    private readonly SemaphoreSlim _inspecting = new(1, 1);
+    private readonly Outage _tlsFailures = new();
+    private IConnection? _connection;
+    private IChannel? _inspection;
+    private volatile bool _isBlocked;
+
+    /// <summary>Reads the state of a queue.</summary>
+    /// <returns>Null if it does not exist.</returns>
+    /// <exception cref="BrokerUnreachableException">The broker cannot be reached.</exception>
+    public async Task<QueueState?> ReadQueueAsync(string queue, CancellationToken cancellation)
+    {
+        await _inspecting.WaitAsync(cancellation);
+        var isChannelUsable = false;
+        try
+        {
+            if (_inspection is not { IsOpen: true })
+            {
+                _inspection = await OpenChannelAsync(cancellation);
+            }
+
+            var declared = await _inspection.QueueDeclarePassiveAsync(queue, cancellation);
+            isChannelUsable = true;
+            return new QueueState(queue, declared.MessageCount, declared.ConsumerCount);
+        }
+        catch (OperationInterruptedException error) when (error.ShutdownReason?.ReplyCode == Constants.NotFound)
+        {
+            return null;
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            await AbandonConnectionAsync();
+            throw;
+        }
+        finally
+        {
+            // The broker closes a channel that queried a missing queue, and a cancelled channel is still waiting for
+            // its reply.
+            if (!isChannelUsable && _inspection is { } broken)
+            {
+                _inspection = null;
+                await broken.DisposeAsync();
+            }
+
+            _inspecting.Release();
+        }
+    }
+
+    /// <summary>Opens a dedicated channel with publisher confirms. The caller must dispose it.</summary>
+    public async Task<IChannel> OpenChannelAsync(CancellationToken cancellation)
+    {
+        var connection = await ConnectAsync(cancellation);
+        var options = new CreateChannelOptions(
+            publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true);
+        try
+        {
+            return await connection.CreateChannelAsync(options, cancellation);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            await AbandonConnectionAsync();
+            throw;
+        }
+    }
+
+    /// <summary>
+    /// Closes a connection that timed out, with all its channels, because it could otherwise hang forever. The next use
+    /// reconnects. A connection that is blocked by a broker alarm stays open, because a new one would be blocked too.
+    /// </summary>
+    internal Task AbandonConnectionAsync() => _isBlocked ? Task.CompletedTask : CloseAsync();
+
+    /// <summary>
+    /// Declares a quorum queue that retains a message no matter how often it is requeued, as the last stop for failed
+    /// messages. An existing queue with other arguments is left unchanged, because clients cannot change them.
+    /// </summary>
+    public async Task DeclareRetainingQueueAsync(string queue, CancellationToken cancellation)
+    {
+        // RabbitMQ 4 defaults to 20. Its value for unlimited, -1, makes RabbitMQ 3 drop a message on the first requeue.
+        var arguments = new Dictionary<string, object?>
+        {
+            ["x-queue-type"] = "quorum",
+            ["x-delivery-limit"] = int.MaxValue,
+        };
+        try
+        {
+            await using var channel = await OpenChannelAsync(cancellation);
+            await channel.QueueDeclareAsync(
+                queue, durable: true, exclusive: false, autoDelete: false, arguments, cancellationToken: cancellation);
+        }
+        catch (OperationInterruptedException error)
+            when (error.ShutdownReason?.ReplyCode == Constants.PreconditionFailed)
+        {
+            // The queue was declared by an earlier version and still works.
+        }
+    }
+
+    /// <summary>Closes the connection.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await CloseAsync();
+        _connecting.Dispose();
+        _inspecting.Dispose();
+    }
+
+    // Closing throws if the broker does not respond to that either.
+    private Task CloseAsync() => Interlocked.Exchange(ref _connection, null) is { } connection
+        ? Task.WhenAny(connection.DisposeAsync().AsTask())
+        : Task.CompletedTask;
+
+    private Task SetBlocked(bool isBlocked)
+    {
+        _isBlocked = isBlocked;
+        return Task.CompletedTask;
+    }
+
+    private async Task<IConnection> ConnectAsync(CancellationToken cancellation)
+    {
+        if (_connection is { IsOpen: true } open)
+        {
+            return open;
+        }
+
+        await _connecting.WaitAsync(cancellation);
+        try
+        {
+            if (_connection is { IsOpen: true } opened)
+            {
+                return opened;
+            }
+
+            await CloseAsync();
+            var address = MessagingExtensions.BrokerAddress(configuration);
+            var factory = new ConnectionFactory
+            {
+                Uri = address,
+                Ssl = BrokerTls.CreateOptions(address),
+                AutomaticRecoveryEnabled = false,
+                // Health requests wait for this timeout.
+                RequestedConnectionTimeout = TimeSpan.FromSeconds(3),
+                ClientProvidedName = $"{identity.Name} inspection",
+            };
+            var connection = await factory.CreateConnectionAsync(cancellation);
+            _tlsFailures.TryEnd();
+            _isBlocked = false;
+            connection.ConnectionBlockedAsync += (_, _) => SetBlocked(true);
+            connection.ConnectionUnblockedAsync += (_, _) => SetBlocked(false);
+            return _connection = connection;
+        }
+        catch (BrokerUnreachableException error) when (BrokerTls.DescribeFailure(error) is { } reason)
+        {
+            if (_tlsFailures.ShouldLog(error))
+            {
+                LogTlsFailed(reason);
+            }
+
+            throw;
+        }
+        finally
+        {
+            _connecting.Release();
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "Cannot connect to RabbitMQ with TLS: {Reason}")]
+    private partial void LogTlsFailed(string reason);
+}
+
+/// <summary>The state of a queue as reported by the broker.</summary>
+/// <param name="Queue">The name of the queue.</param>
+/// <param name="Messages">Messages ready to be delivered.</param>
+/// <param name="Consumers">Consumers attached.</param>
+public sealed record QueueState(string Queue, uint Messages, uint Consumers);

@@ -1,0 +1,82 @@
+using Ecom.Hosting.OpenApi;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+
+namespace Ecom.Messaging.Failures;
+
+/// <summary>Permanently discards parked messages and records the reason.</summary>
+internal static class DiscardEndpoints
+{
+    private const int MaxReasonLength = 500;
+
+    public static void MapDiscards(this RouteGroupBuilder group)
+    {
+        group.MapPost("/{id:guid}/discard", DiscardError).WithName(nameof(DiscardError))
+            .ProducesErrors(404, 409)
+            .WithSummary("Discards one parked message.");
+        group.MapPost("/discard", DiscardErrors).WithName(nameof(DiscardErrors))
+            .WithSummary("Discards parked messages of a queue or type, oldest first.");
+    }
+
+    private static async Task<Results<Ok<ErrorItem>, ProblemHttpResult>> DiscardError(
+        Guid id,
+        ErrorDiscard discard,
+        HttpContext context,
+        ParkedMessages parked,
+        ParkedCounts counts,
+        CancellationToken cancellation)
+    {
+        if (Validate(discard) is { } problem)
+        {
+            return problem;
+        }
+
+        var discarded = await parked.DiscardAsync(id, ErrorEndpoints.Client(context), discard.Reason!, cancellation);
+        await counts.RefreshAsync(cancellation);
+        if (await parked.FindAsync(id, cancellation) is not { } row)
+        {
+            return ErrorEndpoints.NotFound();
+        }
+
+        return discarded
+            ? TypedResults.Ok(ErrorItem.From(row))
+            : TypedResults.Problem(
+                title: "Already handled",
+                detail: $"It was {row.State} by {row.HandledBy} at {row.HandledAt:u}. There is nothing left to do.",
+                statusCode: StatusCodes.Status409Conflict);
+    }
+
+    private static async Task<Results<Ok<HandledErrors>, ProblemHttpResult>> DiscardErrors(
+        ErrorDiscard discard,
+        HttpContext context,
+        ParkedMessages parked,
+        ParkedCounts counts,
+        CancellationToken cancellation)
+    {
+        if (Validate(discard) is { } problem)
+        {
+            return problem;
+        }
+
+        var filter = discard.Filter;
+        if (filter is { Queue: null, Type: null })
+        {
+            return ErrorEndpoints.Invalid(
+                "Nothing selected", "Name a queue or a type. Discarded messages will never have an effect.");
+        }
+
+        var discarded = await parked.DiscardAsync(
+            filter, ErrorEndpoints.Limit(discard), ErrorEndpoints.Client(context), discard.Reason!, cancellation);
+        await counts.RefreshAsync(cancellation);
+        return await ErrorEndpoints.CountRemainingAsync(discarded, filter, parked, cancellation);
+    }
+
+    private static ProblemHttpResult? Validate(ErrorDiscard discard) =>
+        string.IsNullOrWhiteSpace(discard.Reason) || discard.Reason.Length > MaxReasonLength
+            ? ErrorEndpoints.Invalid(
+                "No reason",
+                $"reason must say why it can be discarded, in at most {MaxReasonLength} characters.")
+            : null;
+}

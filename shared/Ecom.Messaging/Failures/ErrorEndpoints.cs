@@ -1,0 +1,149 @@
+using System.ComponentModel;
+using System.Globalization;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.Routing;
+using RabbitMQ.Client.Exceptions;
+
+namespace Ecom.Messaging.Failures;
+
+/// <summary>Lists, reads and replays messages that this service failed to handle.</summary>
+internal static class ErrorEndpoints
+{
+    private const int MaxPageSize = 500;
+    private const int MaxBatchSize = 1_000;
+
+    private static readonly string[] _states =
+        [ParkedMessage.Parked, ParkedMessage.Replayed, ParkedMessage.Discarded];
+
+    public static void MapErrors(this IEndpointRouteBuilder app)
+    {
+        var group = app.MapGroup("/v1/errors").RequireScope(Scopes.Ops).WithTags("Errors");
+        group.MapGet("/", ListErrors).WithName(nameof(ListErrors))
+            .WithParameter("type", "The message type, such as OrderPlaced.")
+            .WithParameter("state", "parked, replayed or discarded.")
+            .WithSummary("Failed messages, newest first, and how many there are by queue and fault.");
+        group.MapGet("/{id:guid}", GetError).WithName(nameof(GetError))
+            .ProducesErrors(404)
+            .WithSummary("One failed message: headers, body, fault, stack.");
+        group.MapPost("/{id:guid}/replay", ReplayError).WithName(nameof(ReplayError))
+            .ProducesErrors(404, 409)
+            .WithSummary("Returns one message to its queue. Repeating this is harmless.");
+        group.MapPost("/replay", ReplayErrors).WithName(nameof(ReplayErrors))
+            .WithSummary("Returns parked messages to their queues, oldest first.");
+        group.MapDiscards();
+    }
+
+    private static async Task<Results<Ok<ErrorPage>, ProblemHttpResult>> ListErrors(
+        ParkedMessages parked,
+        string? queue,
+        string? type,
+        [AsParameters] Paging paging,
+        [Description(Paging.Deprecated)] string? before,
+        CancellationToken cancellation,
+        string state = ParkedMessage.Parked,
+        int limit = 50)
+    {
+        if (state != "all" && !_states.Contains(state))
+        {
+            return Invalid("Unknown state", "state must be parked, replayed, discarded or all.");
+        }
+
+        long? position = null;
+        if ((NullIfBlank(paging.Cursor) ?? before) is { Length: > 0 } cursor)
+        {
+            if (!long.TryParse(cursor, NumberStyles.None, CultureInfo.InvariantCulture, out var value))
+            {
+                return Invalid("Unknown cursor", "cursor must be a value of next, or be left out.");
+            }
+
+            position = value;
+        }
+
+        var filter = new ParkedFilter(NullIfBlank(queue), NullIfBlank(type), state == "all" ? null : state);
+        var max = Math.Clamp(limit, 1, MaxPageSize);
+        var rows = await parked.ListAsync(filter, position, max, cancellation);
+        var counts = await parked.CountAsync(filter, cancellation);
+        var next = paging.LinkNext(rows, max, row => row.Position);
+        return TypedResults.Ok(new ErrorPage([.. rows.Select(ErrorItem.From)], next, counts));
+    }
+
+    private static async Task<Results<Ok<ErrorDetail>, ProblemHttpResult>> GetError(
+        Guid id, ParkedMessages parked, CancellationToken cancellation) =>
+        await parked.FindAsync(id, cancellation) is { } row ? TypedResults.Ok(ErrorDetail.From(row)) : NotFound();
+
+    private static async Task<Results<Ok<ErrorItem>, ProblemHttpResult>> ReplayError(
+        Guid id, HttpContext context, Replay replay, ParkedMessages parked, CancellationToken cancellation)
+    {
+        try
+        {
+            return await replay.OneAsync(id, Client(context), cancellation)
+                && await parked.FindAsync(id, cancellation) is { } row
+                    ? TypedResults.Ok(ErrorItem.From(row))
+                    : NotFound();
+        }
+        catch (Exception error) when (error is RabbitMQClientException or BrokerUnreachableException)
+        {
+            return NotPublished(error);
+        }
+    }
+
+    private static async Task<Results<Ok<HandledErrors>, ProblemHttpResult>> ReplayErrors(
+        HttpContext context,
+        Replay replay,
+        ParkedMessages parked,
+        CancellationToken cancellation,
+        [FromBody] ErrorSelection? selection = null)
+    {
+        var filter = (selection ?? new ErrorSelection()).Filter;
+        try
+        {
+            var replayed = await replay.ManyAsync(
+                filter, Limit(selection), Client(context), cancellation);
+            return await CountRemainingAsync(replayed, filter, parked, cancellation);
+        }
+        catch (Exception error) when (error is RabbitMQClientException or BrokerUnreachableException)
+        {
+            return NotPublished(error);
+        }
+    }
+
+    public static async Task<Ok<HandledErrors>> CountRemainingAsync(
+        int handled, ParkedFilter filter, ParkedMessages parked, CancellationToken cancellation)
+    {
+        var left = await parked.CountAsync(filter with { State = ParkedMessage.Parked }, cancellation);
+        return TypedResults.Ok(new HandledErrors(handled, left.Sum(count => count.Messages)));
+    }
+
+    public static int Limit(ErrorSelection? selection) => Math.Clamp(selection?.Limit ?? MaxBatchSize, 1, MaxBatchSize);
+
+    private static string? NullIfBlank(string? text) => string.IsNullOrWhiteSpace(text) ? null : text;
+
+    public static string Client(HttpContext context) =>
+        context.User.Identity?.Name ?? throw new InvalidOperationException("The endpoint must require a key.");
+
+    public static ProblemHttpResult NotFound() => TypedResults.Problem(
+        title: "No such message",
+        detail: "This service has no failed message with this id. GET /v1/errors lists them. A replayed or "
+            + "discarded message is retained for 30 days.",
+        statusCode: StatusCodes.Status404NotFound);
+
+    private static ProblemHttpResult NotPublished(Exception error) => error is PublishException { IsReturn: true }
+        ? TypedResults.Problem(
+            title: "Its queue is gone",
+            detail: "No consumer has this queue any more. Discard the message, or deploy its consumer again first.",
+            statusCode: StatusCodes.Status409Conflict)
+        : TypedResults.Problem(
+            title: "RabbitMQ cannot be reached",
+            detail: "Messages that are not marked as replayed are still parked. Replay them again when the broker is "
+                + "back: repeating this is harmless.",
+            statusCode: StatusCodes.Status503ServiceUnavailable);
+
+    public static ProblemHttpResult Invalid(string title, string detail) => TypedResults.Problem(
+        title: title, detail: detail, statusCode: StatusCodes.Status400BadRequest);
+}

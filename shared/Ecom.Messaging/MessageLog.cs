@@ -1,0 +1,63 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using MassTransit.Serialization;
+
+namespace Ecom.Messaging;
+
+/// <summary>
+/// Reads past bus messages, with their original ids, from the publishing service's log. Register it with
+/// <c>AddServiceClient&lt;MessageLog&gt;("Ingestion")</c>.
+/// </summary>
+/// <param name="http">A client whose base address is the publishing service.</param>
+public sealed class MessageLog(HttpClient http)
+{
+    /// <summary>Reads the page after a cursor.</summary>
+    /// <param name="cursor">The cursor returned by the previous page, or null for the first page.</param>
+    /// <param name="cancellation">The cancellation token.</param>
+    /// <param name="query">The page size and filters. The default is 2,000 events of all kinds.</param>
+    /// <exception cref="HttpRequestException">The service is unreachable or rejects the request.</exception>
+    public async Task<LogPage> ReadAsync(
+        string? cursor, CancellationToken cancellation, string query = "limit=2000&customEvents=true")
+    {
+        var after = cursor is null ? string.Empty : $"&after={Uri.EscapeDataString(cursor)}";
+        var page = $"v1/log?{query}{after}";
+        return await http.GetFromJsonAsync<LogPage>(page, cancellation)
+            ?? throw new InvalidOperationException("The log's response was empty.");
+    }
+}
+
+/// <summary>A page of the log.</summary>
+public sealed record LogPage
+{
+    /// <summary>The messages in log order.</summary>
+    public required IReadOnlyList<LogMessage> Messages { get; init; }
+
+    /// <summary>The number of log events that the page covers, including those that a filter excluded.</summary>
+    public int Events { get; init; }
+
+    /// <summary>Cursor of the next page.</summary>
+    public required string Next { get; init; }
+
+    /// <summary>Whether this page reaches the end of the log.</summary>
+    public required bool CaughtUp { get; init; }
+}
+
+/// <summary>One bus message of the log.</summary>
+public sealed record LogMessage
+{
+    /// <summary>The id that the message had on the bus.</summary>
+    public required Guid MessageId { get; init; }
+
+    /// <summary>Full name of the contract.</summary>
+    public required string Type { get; init; }
+
+    /// <summary>The message as it was sent.</summary>
+    public required JsonElement Body { get; init; }
+
+    /// <summary>Name of the contract without its namespace.</summary>
+    public string Name => Type[(Type.LastIndexOf('.') + 1)..];
+
+    /// <summary>Deserializes the message with the same options as the bus.</summary>
+    public T As<T>() => Body.Deserialize<T>(SystemTextJsonMessageSerializer.Options)
+        ?? throw new InvalidOperationException($"Message {MessageId} of the log is empty.");
+}

@@ -1,0 +1,85 @@
+using Ecom.Messaging.Failures;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Npgsql;
+using RabbitMQ.Client.Exceptions;
+
+namespace Ecom.Messaging;
+
+/// <summary>
+/// Reports healthy if each of this service's queues has a consumer. A connection is not enough, because consumers can
+/// disappear while it stays open. Also reports each queue's depth, consumers and failed messages, and the messages in
+/// the delay queues.
+/// </summary>
+internal sealed class QueueCheck(
+    Broker broker,
+    ConsumerQueues queues,
+    FailureQueues failures,
+    ParkedCounts parked,
+    InFlightMessages held,
+    IEnumerable<TableQueue> tables) : IHealthCheck
+{
+    public async Task<HealthCheckResult> CheckHealthAsync(
+        HealthCheckContext context, CancellationToken cancellationToken = default)
+    {
+        try
+        {
+            return await InspectAsync(cancellationToken);
+        }
+        catch (Exception error) when (error is BrokerUnreachableException or OperationInterruptedException)
+        {
+            return HealthCheckResult.Unhealthy(BrokerTls.DescribeFailure(error) is null
+                ? "RabbitMQ cannot be reached."
+                : "RabbitMQ cannot be reached with TLS. Check its certificate; the service's log has the reason.");
+        }
+    }
+
+    // An unknown count must not read as empty. The database's own check reports that it is unavailable.
+    private static async Task<long> CountAsync(TableQueue table, CancellationToken cancellation)
+    {
+        try
+        {
+            return await table.CountAsync(cancellation);
+        }
+        catch (NpgsqlException)
+        {
+            return 1;
+        }
+    }
+
+    private async Task<HealthCheckResult> InspectAsync(CancellationToken cancellation)
+    {
+        var data = new Dictionary<string, object>();
+        var unconsumed = new List<string>();
+        foreach (var name in queues.Names)
+        {
+            var queue = await broker.ReadQueueAsync(name, cancellation);
+            var errors = await broker.ReadQueueAsync(FailureQueues.GetErrorQueue(name), cancellation);
+            data[name] = new
+            {
+                messages = (queue?.Messages ?? 0) + held.Count(name),
+                consumers = queue?.Consumers ?? 0,
+                errors = parked.Get(name) + (errors?.Messages ?? 0),
+            };
+            if (queue is null || queue.Consumers == 0)
+            {
+                unconsumed.Add(name);
+            }
+        }
+
+        foreach (var (name, delay) in queues.Names.Count == 0 ? [] : failures.Delays)
+        {
+            var waiting = await broker.ReadQueueAsync(name, cancellation);
+            data[name] = new { messages = waiting?.Messages ?? 0, delaySeconds = delay.TotalSeconds };
+        }
+
+        // Counted last, because messages move from the queues to these tables.
+        foreach (var table in tables)
+        {
+            data[table.Name] = new { messages = await CountAsync(table, cancellation) };
+        }
+
+        return unconsumed.Count == 0
+            ? HealthCheckResult.Healthy(data: data)
+            : HealthCheckResult.Unhealthy($"No consumer on {string.Join(", ", unconsumed)}.", data: data);
+    }
+}

@@ -1,0 +1,49 @@
+using Ecom.Hosting;
+using Ecom.Storage.Jobs;
+using Ecom.Storage.Redis;
+using Microsoft.Extensions.Logging;
+using StackExchange.Redis;
+
+namespace Ecom.OnlineState;
+
+/// <summary>
+/// Deletes the keys of replaced generations. It is a separate job because deleting a large generation is slow and must
+/// not delay a recovery.
+/// </summary>
+internal sealed class GenerationDropJob(
+    Generations generations,
+    IConnectionMultiplexer redis,
+    RedisEpoch epochs,
+    ServiceIdentity identity,
+    Leases leases,
+    ILogger<GenerationDropJob> logger) : LeasedJob("drop-generations", TimeSpan.FromSeconds(2), leases, logger)
+{
+    private const int BatchSize = 1_000;
+
+    protected override async Task RunAsync(CancellationToken cancellation)
+    {
+        // An abandoned generation may still be written by its rebuild until a later one is active.
+        var unused = generations.Retired.Where(
+            one => one.Number < generations.Active.Number && one.AgeSeconds >= RebuildJob.Delay.TotalSeconds);
+        foreach (var retired in unused)
+        {
+            foreach (var primary in await epochs.FindServersAsync())
+            {
+                await DeleteAsync(primary, $"{identity.Name}:g{retired.Number}:*", cancellation);
+            }
+
+            await generations.MarkDroppedAsync(retired.Number, cancellation);
+        }
+    }
+
+    private async Task DeleteAsync(IServer primary, string pattern, CancellationToken cancellation)
+    {
+        var database = redis.GetDatabase();
+        var keys = primary.KeysAsync(database.Database, pattern, BatchSize);
+        await foreach (var page in keys.Chunk(BatchSize).WithCancellation(cancellation))
+        {
+            // In a cluster, one command can only contain keys of one slot. A single server accepts them all together.
+            await Task.WhenAll(page.GroupBy(redis.GetHashSlot).Select(slot => database.KeyDeleteAsync([.. slot])));
+        }
+    }
+}

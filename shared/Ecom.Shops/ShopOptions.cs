@@ -1,0 +1,140 @@
+using System.Text.RegularExpressions;
+using Ecom.Shops.Tables;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Shops;
+
+/// <summary>
+/// The <c>Shop</c> configuration section. It is the same for all services and is validated at startup.
+/// </summary>
+public sealed partial class ShopOptions
+{
+    /// <summary>Name of the section.</summary>
+    public const string Section = "Shop";
+
+    private const int MaxNameLength = 100;
+    private const int MaxEvents = 20;
+
+    /// <summary>
+    /// A JSON file with the same settings, reloaded within two seconds of a change. Values in the configuration take
+    /// precedence.
+    /// </summary>
+    public string? Path { get; init; }
+
+    /// <summary>The name of the shop. Empty by default.</summary>
+    public string Name { get; init; } = "";
+
+    /// <summary>
+    /// The ISO 3166 code of the shop's main market, for example <c>DE</c>. Forecasts use its public holidays. Empty by
+    /// default.
+    /// </summary>
+    public string Country { get; init; } = "";
+
+    /// <summary>IANA name of the shop's time zone, for example <c>Europe/Berlin</c>. Default <c>UTC</c>.</summary>
+    public string TimeZone { get; init; } = "UTC";
+
+    /// <summary>ISO 4217 code of the currency that all amounts are converted to. Default <c>GBP</c>.</summary>
+    public string BaseCurrency { get; set; } = "GBP";
+
+    /// <summary>
+    /// Languages of the shop's pages, the main one first, for example <c>de</c> or <c>de-AT</c>. Default: none.
+    /// </summary>
+    public IReadOnlyList<string> Languages { get; init; } = [];
+
+    /// <summary>
+    /// The exchange rates of other currencies, by date. Empty by default, so only the base currency is accepted.
+    /// </summary>
+    public IReadOnlyList<CurrencyRate> Rates { get; init; } = [];
+
+    /// <summary>
+    /// The names of the custom events that features and fraud rules count per customer, for example <c>Newsletter
+    /// Signed Up</c>. Empty by default.
+    /// </summary>
+    public IReadOnlyList<string> Events { get; init; } = [];
+
+    /// <summary>Returns each invalid field with advice on how to fix it.</summary>
+    public IEnumerable<(string Field, string Problem)> Problems()
+    {
+        if (Currencies.MinorDigits(BaseCurrency) is null)
+        {
+            yield return (
+                nameof(BaseCurrency),
+                $"\"{BaseCurrency}\" is not a currency. Write an ISO 4217 code such as EUR.");
+        }
+
+        if (!TimeZoneInfo.TryFindSystemTimeZoneById(TimeZone, out _))
+        {
+            yield return (
+                nameof(TimeZone),
+                $"\"{TimeZone}\" is not a time zone that this system knows. Write an IANA "
+                + "name such as Europe/Berlin, or UTC. If the name is right, install the system's time zones (package "
+                + "tzdata).");
+        }
+
+        if (Country.Length > 0 && Countries.Code(Country) != Country)
+        {
+            yield return (nameof(Country), $"\"{Country}\" is not a country code. Write two capital letters"
+                + $"{(Countries.Code(Country) is { } code ? $": {code}" : ", such as DE")}.");
+        }
+
+        if (Name.Length > MaxNameLength || Name.Any(char.IsControl))
+        {
+            yield return (nameof(Name), $"At most {MaxNameLength} characters, on one line.");
+        }
+
+        foreach (var problem in ValidateLists())
+        {
+            yield return problem;
+        }
+    }
+
+    private IEnumerable<(string Field, string Problem)> ValidateLists()
+    {
+        if (Languages.FirstOrDefault(language => !Language().IsMatch(language)) is { } wrong)
+        {
+            yield return (nameof(Languages), $"\"{wrong}\" is not a language. Write a code such as de or de-AT.");
+        }
+
+        if (Events.Count > MaxEvents || Events.Any(name => name.Length is 0 or > MaxNameLength)
+            || Events.Distinct(StringComparer.OrdinalIgnoreCase).Count() < Events.Count)
+        {
+            yield return (
+                nameof(Events),
+                $"At most {MaxEvents} different names of events, of 1 to {MaxNameLength} characters.");
+        }
+
+        if (Rates.FirstOrDefault(rate => Currencies.MinorDigits(rate.Currency) is null || rate.Rate <= 0) is { } row)
+        {
+            yield return (
+                nameof(Rates),
+                $"\"{row.Currency}\" at {row.Rate} is not a rate. Write an ISO 4217 code, and how "
+                + "much of the base currency one unit is worth.");
+        }
+    }
+
+    [GeneratedRegex(@"^[a-z]{2,3}(-[A-Z][a-z]{3})?(-([A-Z]{2}|[0-9]{3}))?\z")]
+    private static partial Regex Language();
+
+    /// <summary>Validates the options and explains how to fix each error.</summary>
+    public sealed class Validator : IValidateOptions<ShopOptions>
+    {
+        public ValidateOptionsResult Validate(string? name, ShopOptions options) =>
+            options.Problems().ToArray() is { Length: > 0 } problems
+                ? ValidateOptionsResult.Fail(problems.Select(problem =>
+                    $"Shop:{problem.Field} (in the environment: Shop__{problem.Field}): {problem.Problem}"))
+                : ValidateOptionsResult.Success;
+    }
+}
+
+/// <summary>An exchange rate to the base currency.</summary>
+public sealed class CurrencyRate
+{
+    /// <summary>ISO 4217 code.</summary>
+    public string Currency { get; init; } = "";
+
+    /// <summary>The first day (UTC) on which the rate applies. By default it applies from the beginning.</summary>
+    public DateOnly From { get; init; } = DateOnly.MinValue;
+
+    /// <summary>Units of the base currency for one unit of this one.</summary>
+    public decimal Rate { get; init; }
+}

@@ -1,0 +1,22 @@
+using System.Collections.ObjectModel;
+
+namespace Ecom.Storage.Erasure;
+
+/// <summary>Ids that were erased completely, and the erased periods of shared browsers.</summary>
+public sealed class ErasedSet : ReadOnlySet<string>
+{
+    private readonly List<(string Id, DateTimeOffset From, DateTimeOffset Until)> _periods;
+
+    internal ErasedSet(HashSet<string> ids, List<(string Id, DateTimeOffset From, DateTimeOffset Until)> periods)
+        : base(ids) => _periods = periods;
+
+    /// <summary>Whether there is neither an id nor a period.</summary>
+    public bool IsEmpty => Count == 0 && _periods.Count == 0;
+
+    /// <summary>Returns whether an event is covered by an erasure and must not be stored.</summary>
+    /// <param name="id">The event's customer, or its browser if it names no customer.</param>
+    /// <param name="at">Event time.</param>
+    public bool Covers(string? id, DateTimeOffset at) =>
+        id is not null
+        && (Contains(id) || _periods.Exists(period => period.Id == id && period.From <= at && at < period.Until));
+}

@@ -1,0 +1,141 @@
+using System.Diagnostics;
+using Ecom.Hosting;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Storage.Jobs;
+
+/// <summary>
+/// Manages the <c>leases</c> table, which lets one replica run a job and another take over when it dies.
+/// </summary>
+/// <remarks>
+/// One statement renews all of a replica's leases that have the same duration, three times per duration.
+/// </remarks>
+public sealed class Leases(NpgsqlDataSource database, ServiceIdentity identity)
+{
+    private readonly Lock _lock = new();
+    private readonly List<Lease> _held = [];
+    private readonly HashSet<TimeSpan> _renewed = [];
+
+    /// <summary>Acquires the lease if it is free or has expired according to the database's clock.</summary>
+    /// <returns>Null when another replica holds it.</returns>
+    public async Task<Lease?> TryAcquireAsync(string name, TimeSpan duration, CancellationToken cancellation)
+    {
+        // The first condition keeps a waiting replica from locking the row, which is a write, on every poll.
+        const string Sql = """
+            insert into leases (name, owner, expires_at)
+            select @name, @Owner, now() + @duration
+            where not exists (select from leases where name = @name and owner <> @Owner and expires_at >= now())
+            on conflict (name) do update
+            set owner = excluded.owner, expires_at = excluded.expires_at
+            where leases.owner = excluded.owner or leases.expires_at < now()
+            returning name
+            """;
+
+        var requestedAt = Stopwatch.GetTimestamp();
+        if (await WriteAsync(Sql, new { name, Owner = identity.Instance, duration }, cancellation) is [])
+        {
+            return null;
+        }
+
+        var lease = new Lease(this, name, duration, requestedAt);
+        lock (_lock)
+        {
+            _held.Add(lease);
+            if (_renewed.Add(duration))
+            {
+                _ = KeepRenewingAsync(duration);
+            }
+        }
+
+        return lease;
+    }
+
+    /// <summary>
+    /// Renews all leases with the given duration and marks those that this replica no longer owns as lost.
+    /// </summary>
+    internal async Task RenewAsync(TimeSpan duration)
+    {
+        const string Sql = """
+            update leases set expires_at = now() + @duration where name = any(@names) and owner = @Owner returning name
+            """;
+
+        Lease[] held;
+        lock (_lock)
+        {
+            held = [.. _held.Where(lease => lease.Duration == duration && lease.IsHeld)];
+        }
+
+        var names = Array.ConvertAll(held, lease => lease.Name);
+        var requestedAt = Stopwatch.GetTimestamp();
+        using var patience = new CancellationTokenSource(duration / 3);
+        var renewed = await WriteAsync(Sql, new { names, Owner = identity.Instance, duration }, patience.Token);
+        foreach (var lease in held)
+        {
+            if (renewed.Contains(lease.Name))
+            {
+                lease.Extend(requestedAt);
+            }
+            else
+            {
+                lease.MarkLost();
+            }
+        }
+    }
+
+    internal async Task ReleaseAsync(Lease lease)
+    {
+        const string Sql = "delete from leases where name = @Name and owner = @Owner";
+
+        lock (_lock)
+        {
+            // A lost lease belongs to another replica or is about to expire.
+            if (!_held.Remove(lease) || !lease.IsHeld)
+            {
+                return;
+            }
+        }
+
+        try
+        {
+            await database.ExecuteAsync(Sql, new { lease.Name, Owner = identity.Instance }, CancellationToken.None);
+        }
+        catch (NpgsqlException)
+        {
+            // The database is down: the lease expires by itself.
+        }
+    }
+
+    private async Task KeepRenewingAsync(TimeSpan duration)
+    {
+        using var timer = new PeriodicTimer(duration / 3);
+        while (await timer.WaitForNextTickAsync() && ShouldKeepRenewing(duration))
+        {
+            // Leases that are not renewed expire, and their holders report the database error.
+            await RenewAsync(duration).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    // The renewal loop ends with the last lease of a duration and restarts with the next one.
+    private bool ShouldKeepRenewing(TimeSpan duration)
+    {
+        lock (_lock)
+        {
+            return _held.Exists(lease => lease.Duration == duration) || !_renewed.Remove(duration);
+        }
+    }
+
+    private async Task<List<string>> WriteAsync(string sql, object arguments, CancellationToken cancellation)
+    {
+        try
+        {
+            return await database.QueryAsync<string>(sql, arguments, cancellation);
+        }
+        catch (PostgresException error) when (PostgresFailure.IsReadOnly(error))
+        {
+            // A session keeps the read-only setting it started with, so the pool is cleared.
+            database.Clear();
+            throw;
+        }
+    }
+}

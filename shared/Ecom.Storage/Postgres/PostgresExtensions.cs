@@ -1,0 +1,109 @@
+using System.Diagnostics;
+using System.Reflection;
+using Dapper;
+using Ecom.Hosting;
+using Ecom.Shops.Privacy;
+using Ecom.Storage.Erasure;
+using Ecom.Storage.Jobs;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Options;
+using Npgsql;
+
+namespace Ecom.Storage.Postgres;
+
+/// <summary>Configures PostgreSQL for a service: one data source, its own schema and migrations at startup.</summary>
+public static class PostgresExtensions
+{
+    /// <summary>
+    /// Adds the data source for <c>ConnectionStrings:Postgres</c>, with at most 10 connections unless the string sets a
+    /// limit. Runs the assembly's embedded <c>Migrations/*.sql</c> at startup under an advisory lock. Also adds the
+    /// inbox, outbox and leases, and their pruning.
+    /// </summary>
+    /// <param name="builder">The service's builder.</param>
+    /// <param name="migrations">Assembly with the migrations.</param>
+    /// <param name="needsWrites">
+    /// If true, a read-only server makes the service unready. If false, the service continues to serve reads.
+    /// </param>
+    /// <remarks>
+    /// SQL needs no schema names, because the search path is the service's schema. Call this before AddMessaging so
+    /// that migrations run first.
+    /// </remarks>
+    /// <exception cref="InvalidOperationException">When the connection string is not configured.</exception>
+    public static WebApplicationBuilder AddPostgres(
+        this WebApplicationBuilder builder, Assembly migrations, bool needsWrites = false)
+    {
+        DefaultTypeMap.MatchNamesWithUnderscores = true;
+        var configured = builder.Configuration.GetConnectionString("Postgres")
+            ?? throw new InvalidOperationException("ConnectionStrings:Postgres is not configured.");
+
+        builder.Services.AddSingleton(
+            services => CreateDataSource(configured, services.GetRequiredService<ServiceIdentity>()));
+        builder.Services.AddHostedService(
+            services => ActivatorUtilities.CreateInstance<Migrator>(services, migrations));
+        builder.Services.AddOptions<PrivacyOptions>()
+            .BindConfiguration(PrivacyOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddSingleton(services => new PersonalData(
+            Convert.FromBase64String(services.GetRequiredService<IOptions<PrivacyOptions>>().Value.HashKey)));
+        builder.Services.AddSingleton<ErasedIds>();
+        builder.Services.AddExceptionHandler<StorageExceptionHandler>();
+        builder.Services.AddSingleton<Leases>();
+        builder.Services.AddOptions<RetentionOptions>()
+            .BindConfiguration(RetentionOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddHosted<MessageRetention>();
+        builder.Services.AddHealthChecks().Add(new HealthCheckRegistration(
+            "postgres",
+            services => new PostgresCheck(services.GetRequiredService<NpgsqlDataSource>(), needsWrites),
+            failureStatus: null,
+            tags: ["ready"]));
+        return builder;
+    }
+
+    private static NpgsqlDataSource CreateDataSource(string configured, ServiceIdentity identity)
+    {
+        var connection = new NpgsqlConnectionStringBuilder(configured) { SearchPath = identity.Schema };
+        if (!configured.Contains("Maximum Pool Size", StringComparison.OrdinalIgnoreCase))
+        {
+            connection.MaxPoolSize = 10;
+        }
+
+        if (!configured.Contains("Auto Prepare", StringComparison.OrdinalIgnoreCase))
+        {
+            // Parsing and planning took a tenth of the server's time.
+            connection.MaxAutoPrepare = 40;
+        }
+
+        // Sessions hold no state: settings end with their transaction, and code that locks or listens cleans up after
+        // itself. Resetting each session before reuse took a twentieth of the server's time.
+        connection.NoResetOnClose = true;
+        connection.ApplicationName ??= identity.Name;
+        var source = new NpgsqlDataSourceBuilder(connection.ConnectionString);
+
+        // A command without a parent span is a job polling for work. There are many per second and they belong to no
+        // trace.
+        source.ConfigureTracing(tracing => tracing
+            .ConfigureCommandFilter(_ => Activity.Current is not null)
+            .ConfigureBatchFilter(_ => Activity.Current is not null));
+        return source.Build();
+    }
+
+    private sealed class PostgresCheck(NpgsqlDataSource database, bool needsWrites) : IHealthCheck
+    {
+        public async Task<HealthCheckResult> CheckHealthAsync(
+            HealthCheckContext context, CancellationToken cancellationToken = default)
+        {
+            await using var command = database.CreateCommand("show transaction_read_only");
+            if (await command.ExecuteScalarAsync(cancellationToken) is "off")
+            {
+                return HealthCheckResult.Healthy();
+            }
+
+            // A session keeps the read-only setting it started with, so the next check needs a new one.
+            database.Clear();
+            const string Reason = "PostgreSQL is read-only.";
+            return needsWrites ? HealthCheckResult.Unhealthy(Reason) : HealthCheckResult.Degraded(Reason);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using StackExchange.Redis;
+
+namespace Ecom.Storage.Redis;
+
+/// <summary>
+/// Checks that Redis responds. A service with a fallback stays ready without it, because a load balancer would
+/// otherwise drop all replicas together. Redis must have responded once, so that a replica with a wrong address cannot
+/// replace a working one.
+/// </summary>
+internal sealed class RedisCheck(IConnectionMultiplexer redis, bool hasFallback) : IHealthCheck
+{
+    // Load balancers often wait for only a second.
+    private static readonly TimeSpan _timeout = TimeSpan.FromMilliseconds(500);
+
+    private volatile bool _hasResponded;
+
+    public async Task<HealthCheckResult> CheckHealthAsync(
+        HealthCheckContext context, CancellationToken cancellationToken = default)
+    {
+        var isOptional = hasFallback && _hasResponded;
+        try
+        {
+            var latency = await redis.GetDatabase().PingAsync()
+                .WaitAsync(isOptional ? _timeout : Timeout.InfiniteTimeSpan, cancellationToken);
+            _hasResponded = true;
+            return HealthCheckResult.Healthy(data: new Dictionary<string, object>
+            {
+                ["latencyMs"] = latency.TotalMilliseconds,
+            });
+        }
+        catch (Exception error) when (isOptional && error is RedisException or TimeoutException)
+        {
+            return HealthCheckResult.Degraded("Redis is down or slow; the service runs without it.", error);
+        }
+    }
+}

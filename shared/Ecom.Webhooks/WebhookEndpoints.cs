@@ -1,0 +1,134 @@
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+
+namespace Ecom.Webhooks;
+
+/// <summary>Manages webhook subscriptions.</summary>
+internal static class WebhookEndpoints
+{
+    private const int MaxWebhooks = 50;
+    private const int DefaultOverlapHours = 24;
+    private const int MaxOverlapHours = 168;
+
+    public static void Map(IEndpointRouteBuilder app, string scope)
+    {
+        var webhooks = app.MapGroup("/v1/webhooks").RequireScope(scope);
+        webhooks.MapGet("", GetWebhooks).WithName(nameof(GetWebhooks)).WithSummary("All webhooks.");
+        webhooks.MapPost("", AddWebhook)
+            .WithName(nameof(AddWebhook))
+            .ProducesErrors(409)
+            .WithSummary("Subscribes to events from now on; the answer shows the secret, only this once.");
+        webhooks.MapGet("/{webhookId:guid}", GetWebhook).WithName(nameof(GetWebhook))
+            .ProducesErrors(404)
+            .WithSummary("One webhook.");
+        webhooks.MapDelete("/{webhookId:guid}", RemoveWebhook)
+            .WithName(nameof(RemoveWebhook))
+            .ProducesErrors(404)
+            .WithSummary("Ends a subscription and drops its pending deliveries.");
+        webhooks.MapPost("/{webhookId:guid}/rotate", RotateSecret)
+            .WithName(nameof(RotateSecret))
+            .ProducesErrors(404)
+            .WithSummary("Makes a new secret; the old one also signs for a while.");
+        webhooks.MapPost("/{webhookId:guid}/test", TestWebhook)
+            .WithName(nameof(TestWebhook))
+            .ProducesErrors(404)
+            .WithSummary("Sends an event of kind \"test\" at once and returns the receiver's answer.");
+        webhooks.MapDeliveries();
+    }
+
+    private static async Task<Ok<IReadOnlyList<Webhook>>> GetWebhooks(
+        WebhookStore webhooks, CancellationToken cancellation) =>
+        TypedResults.Ok(await webhooks.ListAsync(cancellation));
+
+    private static async Task<Results<Created<SecretResponse>, ValidationProblem, ProblemHttpResult>> AddWebhook(
+        WebhookRequest body,
+        WebhookStore webhooks,
+        WebhookFeed feed,
+        WebhookOptions options,
+        HttpContext http,
+        CancellationToken cancellation)
+    {
+        if (WebhookTarget.Validate(body.Url, options) is { } urlError)
+        {
+            return Invalid("url", urlError);
+        }
+
+        var kinds = body.Kinds ?? [];
+        if (!kinds.All(feed.Kinds.Contains))
+        {
+            return Invalid("kinds", $"Some of: {string.Join(", ", feed.Kinds)}.");
+        }
+
+        var subjects = body.Subjects ?? [];
+        if (await webhooks.FindUnknownAsync(subjects, cancellation) is { } unknown)
+        {
+            return Invalid("subjects", $"{unknown} does not exist.");
+        }
+
+        var by = http.User.Identity!.Name!;
+        if (await webhooks.AddAsync(body.Url!, kinds, subjects, MaxWebhooks, by, cancellation) is not { } created)
+        {
+            return TypedResults.Problem(
+                title: "Too many webhooks",
+                detail: $"There are already {MaxWebhooks}: delete one first.",
+                statusCode: StatusCodes.Status409Conflict);
+        }
+
+        var webhook = await webhooks.FindAsync(created.WebhookId, cancellation);
+        return TypedResults.Created(
+            $"/v1/webhooks/{created.WebhookId}", new SecretResponse { Secret = created.Secret, Webhook = webhook! });
+    }
+
+    private static async Task<Results<Ok<Webhook>, ProblemHttpResult>> GetWebhook(
+        Guid webhookId, WebhookStore webhooks, CancellationToken cancellation) =>
+        await webhooks.FindAsync(webhookId, cancellation) is { } webhook ? TypedResults.Ok(webhook) : NotFound();
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> RemoveWebhook(
+        Guid webhookId, WebhookStore webhooks, CancellationToken cancellation) =>
+        await webhooks.RemoveAsync(webhookId, cancellation) ? TypedResults.NoContent() : NotFound();
+
+    private static async Task<Results<Ok<SecretResponse>, ValidationProblem, ProblemHttpResult>> RotateSecret(
+        Guid webhookId, RotateRequest? body, WebhookStore webhooks, CancellationToken cancellation)
+    {
+        var hours = body?.OverlapHours ?? DefaultOverlapHours;
+        if (hours is < 0 or > MaxOverlapHours)
+        {
+            return Invalid("overlapHours", $"Must be 0 to {MaxOverlapHours}.");
+        }
+
+        if (await webhooks.RotateAsync(webhookId, TimeSpan.FromHours(hours), cancellation) is not { } secret)
+        {
+            return NotFound();
+        }
+
+        var webhook = await webhooks.FindAsync(webhookId, cancellation);
+        return TypedResults.Ok(new SecretResponse { Secret = secret, Webhook = webhook! });
+    }
+
+    private static async Task<Results<Ok<TestResponse>, ProblemHttpResult>> TestWebhook(
+        Guid webhookId, WebhookStore webhooks, WebhookSender sender, CancellationToken cancellation)
+    {
+        if (await webhooks.CreateTestAsync(webhookId, cancellation) is not { } test)
+        {
+            return NotFound();
+        }
+
+        var attempt = await sender.SendAsync(test, cancellation);
+        return TypedResults.Ok(new TestResponse
+        {
+            IsDelivered = attempt.IsDelivered,
+            Status = attempt.Status,
+            Error = attempt.Error,
+        });
+    }
+
+    public static ProblemHttpResult NotFound() => TypedResults.Problem(
+        title: "No such webhook", detail: "GET /v1/webhooks lists them.", statusCode: StatusCodes.Status404NotFound);
+
+    public static ValidationProblem Invalid(string field, string problem) =>
+        TypedResults.ValidationProblem(new Dictionary<string, string[]> { [field] = [problem] });
+}

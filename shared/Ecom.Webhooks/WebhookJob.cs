@@ -1,0 +1,95 @@
+using Ecom.Storage.Jobs;
+using Microsoft.Extensions.Logging;
+
+namespace Ecom.Webhooks;
+
+/// <summary>
+/// Sends events to webhooks from one replica at a time. Webhooks are served in parallel, so a slow receiver delays only
+/// itself. A crash before a response is recorded sends the event again with the same delivery id.
+/// </summary>
+internal sealed class WebhookJob(
+    DeliveryStore deliveries,
+    WebhookSender sender,
+    WebhookFeed feed,
+    Leases leases,
+    TimeProvider clock,
+    ILogger<WebhookJob> logger)
+    : LeasedJob("webhooks", TimeSpan.FromSeconds(1), leases, logger)
+{
+    private const int BatchSize = 40;
+    private const int MaxConcurrency = 4;
+    private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan _pruneInterval = TimeSpan.FromHours(1);
+
+    private DateTimeOffset _nextPruneAt;
+
+    protected override async Task RunAsync(CancellationToken cancellation)
+    {
+        await PruneIfDueAsync(cancellation);
+        if (await deliveries.HasWebhooksAsync(cancellation))
+        {
+            await KeepSendingAsync(cancellation);
+        }
+    }
+
+    private async Task PruneIfDueAsync(CancellationToken cancellation)
+    {
+        if (clock.GetUtcNow() >= _nextPruneAt)
+        {
+            // The next pruning is scheduled first, so that repeated failures cannot block deliveries.
+            _nextPruneAt = clock.GetUtcNow() + _pruneInterval;
+            if (await deliveries.PruneBatchAsync(cancellation))
+            {
+                _nextPruneAt = default;
+            }
+        }
+    }
+
+    private async Task KeepSendingAsync(CancellationToken cancellation)
+    {
+        var busy = new Dictionary<Guid, Task>();
+        try
+        {
+            while (true)
+            {
+                // The lease may be held for months.
+                await PruneIfDueAsync(cancellation);
+                await deliveries.FanOutAsync(cancellation);
+                foreach (var (webhookId, work) in busy.Where(pair => pair.Value.IsCompleted).ToArray())
+                {
+                    busy.Remove(webhookId);
+                    await work;
+                }
+
+                foreach (var webhookId in await deliveries.ListDueWebhooksAsync(cancellation))
+                {
+                    if (!busy.ContainsKey(webhookId))
+                    {
+                        busy.Add(webhookId, DeliverAsync(webhookId, cancellation));
+                    }
+                }
+
+                await Task.Delay(_poll, cancellation);
+            }
+        }
+        finally
+        {
+            // Deliveries in flight must finish before another replica can take over.
+            await Task.WhenAll(busy.Values).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private async Task DeliverAsync(Guid webhookId, CancellationToken cancellation)
+    {
+        var due = await deliveries.ListDueAsync(webhookId, BatchSize, cancellation);
+        await Parallel.ForEachAsync(
+            due,
+            new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrency, CancellationToken = cancellation },
+            async (delivery, token) =>
+            {
+                var attempt = await sender.SendAsync(delivery, token);
+                var state = await deliveries.RecordAttemptAsync(delivery, attempt, token);
+                feed.Count(state == "pending" ? "retry" : state);
+            });
+    }
+}

@@ -1,0 +1,79 @@
+using System.ComponentModel.DataAnnotations;
+
+namespace Ecom.Webhooks;
+
+/// <summary>A request to create a webhook.</summary>
+/// <example>{"url": "https://shop.example/hooks/ecom"}</example>
+internal sealed record WebhookRequest
+{
+    /// <summary>The public HTTPS URL that receives the events. Required.</summary>
+    [Required]
+    public string? Url { get; init; }
+
+    /// <summary>The event kinds to receive. Null or empty means all.</summary>
+    public string[]? Kinds { get; init; }
+
+    /// <summary>
+    /// Limits events to these subject ids, such as audiences, if the service has subjects. Null or empty means all.
+    /// </summary>
+    public string[]? Subjects { get; init; }
+}
+
+/// <summary>A webhook with its new secret, which is returned only once.</summary>
+internal sealed record SecretResponse
+{
+    /// <summary>The signing secret. The entire text, including its prefix, is the HMAC key.</summary>
+    public required string Secret { get; init; }
+
+    public required Webhook Webhook { get; init; }
+}
+
+/// <summary>A request to rotate a webhook's secret.</summary>
+/// <example>{"overlapHours": 24}</example>
+internal sealed record RotateRequest
+{
+    /// <summary>
+    /// The hours during which the previous secret also signs deliveries, from 0 to 168. The default is 24.
+    /// </summary>
+    public int? OverlapHours { get; init; }
+}
+
+/// <summary>Selects the finished deliveries to send again. A delivery must match all provided filters.</summary>
+/// <example>{"since": "2026-03-01T00:00:00Z"}</example>
+internal sealed record ReplayRequest
+{
+    /// <summary>The lowest event position, inclusive. Null means no lower limit.</summary>
+    public long? From { get; init; }
+
+    /// <summary>The highest event position, inclusive. Null means no upper limit.</summary>
+    public long? To { get; init; }
+
+    /// <summary>The earliest event time, inclusive. Null means no lower limit.</summary>
+    public DateTimeOffset? Since { get; init; }
+
+    /// <summary>The latest event time, inclusive. Null means no upper limit.</summary>
+    public DateTimeOffset? Until { get; init; }
+
+    /// <summary>Whether successful deliveries are sent again as well as dead letters.</summary>
+    public bool Delivered { get; init; }
+}
+
+/// <summary>The result of a replay.</summary>
+internal sealed record ReplayResponse
+{
+    /// <summary>The number of deliveries that will be sent again.</summary>
+    public required int Replayed { get; init; }
+}
+
+/// <summary>The result of sending a test event.</summary>
+internal sealed record TestResponse
+{
+    /// <summary>Whether the receiver responded with 2xx.</summary>
+    public required bool IsDelivered { get; init; }
+
+    /// <summary>The receiver's HTTP status, or null if there was no response.</summary>
+    public required int? Status { get; init; }
+
+    /// <summary>The error, or null on success.</summary>
+    public required string? Error { get; init; }
+}

@@ -1,0 +1,125 @@
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Webhooks;
+
+/// <summary>Stores webhook subscriptions.</summary>
+internal sealed class WebhookStore(
+    NpgsqlDataSource database, WebhookFeed feed, WebhookSecrets secrets, TimeProvider clock)
+{
+    private readonly string _select = $"""
+        select webhook_id, url, kinds, {(feed.Subject is null ? "null::text[] as subjects" : "subjects")}, 
+            case when previous_until > @now then previous_until end as previous_until, created_by, created_at,
+            (select count(*)::integer from webhook_deliveries d
+                where d.webhook_id = w.webhook_id and d.state = 'pending') as pending,
+            (select count(*)::integer from webhook_deliveries d
+                where d.webhook_id = w.webhook_id and d.state = 'dead') as dead
+        from webhooks w
+        """;
+
+    public async Task<IReadOnlyList<Webhook>> ListAsync(CancellationToken cancellation)
+    {
+        var sql = $"{_select} order by created_at, webhook_id";
+
+        return await database.QueryAsync<Webhook>(sql, new { now = clock.GetUtcNow().UtcDateTime }, cancellation);
+    }
+
+    public async Task<Webhook?> FindAsync(Guid webhookId, CancellationToken cancellation)
+    {
+        var sql = $"{_select} where webhook_id = @webhookId";
+
+        return await database.QuerySingleOrDefaultAsync<Webhook>(
+            sql, new { webhookId, now = clock.GetUtcNow().UtcDateTime }, cancellation);
+    }
+
+    /// <summary>Returns the first subject that does not exist, or null if all exist.</summary>
+    public async Task<string?> FindUnknownAsync(string[] subjects, CancellationToken cancellation)
+    {
+        if (subjects.Length == 0 || feed.Subject is not { } subject)
+        {
+            return subjects.FirstOrDefault();
+        }
+
+        var sql = $"""
+            select asked from unnest(@subjects) as asked
+            where not exists (select from {subject.Table} where {subject.Column}::text = asked) limit 1
+            """;
+
+        return await database.ExecuteScalarAsync<string?>(sql, new { subjects }, cancellation);
+    }
+
+    /// <summary>Creates a subscription to future events.</summary>
+    /// <returns>The id and secret, or null if the maximum number of webhooks is reached.</returns>
+    public async Task<(Guid WebhookId, string Secret)?> AddAsync(
+        string url, string[] kinds, string[] subjects, int max, string by, CancellationToken cancellation)
+    {
+        var (column, value) = feed.Subject is null ? ("", "") : (", subjects", ", @subjects");
+        var sql = $"""
+            insert into webhooks (webhook_id, url, kinds, secret, seen, created_by, created_at{column})
+            select @webhookId, @url, @kinds, @Encrypted,
+                (select coalesce(max(position), 0) from {feed.Events}), @by, @now{value}
+            where (select count(*) from webhooks) < @most
+            """;
+
+        var now = clock.GetUtcNow();
+        var webhookId = Guid.CreateVersion7(now);
+        var secret = WebhookSecrets.Generate();
+        var added = await database.ExecuteAsync(
+            sql,
+            new
+            {
+                webhookId,
+                url,
+                kinds,
+                subjects,
+                Encrypted = secrets.Encrypt(secret),
+                by,
+                most = max,
+                now = now.UtcDateTime,
+            },
+            cancellation);
+        return added == 1 ? (webhookId, secret) : null;
+    }
+
+    /// <summary>Creates a test delivery for checking a receiver. Returns null if the webhook does not exist.</summary>
+    public async Task<DueDelivery?> CreateTestAsync(Guid webhookId, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select gen_random_uuid() as delivery_id, url, secret, previous_secret, previous_until, 0 as attempts,
+                gen_random_uuid() as event_id, 0::bigint as position, 'test' as kind, 1 as version, @now as at,
+                '{}' as body
+            from webhooks where webhook_id = @webhookId
+            """;
+
+        return await database.QuerySingleOrDefaultAsync<DueDelivery>(
+            Sql, new { webhookId, now = clock.GetUtcNow().UtcDateTime }, cancellation);
+    }
+
+    public async Task<bool> RemoveAsync(Guid webhookId, CancellationToken cancellation)
+    {
+        return await database.ExecuteAsync(
+            "delete from webhooks where webhook_id = @webhookId", new { webhookId }, cancellation) == 1;
+    }
+
+    /// <summary>Generates a new secret. The previous one also signs during the overlap.</summary>
+    /// <returns>The new secret; null if there is no such webhook.</returns>
+    public async Task<string?> RotateAsync(Guid webhookId, TimeSpan overlap, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update webhooks set previous_secret = secret, previous_until = @until, secret = @Encrypted
+            where webhook_id = @webhookId
+            """;
+
+        var secret = WebhookSecrets.Generate();
+        var rotated = await database.ExecuteAsync(
+            Sql,
+            new
+            {
+                webhookId,
+                until = (clock.GetUtcNow() + overlap).UtcDateTime,
+                Encrypted = secrets.Encrypt(secret),
+            },
+            cancellation);
+        return rotated == 1 ? secret : null;
+    }
+}

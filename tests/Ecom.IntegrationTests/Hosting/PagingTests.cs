@@ -1,0 +1,96 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Ecom.Hosting;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Testing;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Hosting;
+
+/// <summary>All lists are paged by limit, cursor and the Link header, and accept their older parameters.</summary>
+public sealed class PagingTests
+{
+    private static readonly long[] _numbers = [10, 20, 30, 40, 50];
+    private static readonly string[] _ids = ["a&b=c", "b> 100%", "zoë"];
+
+    [Theory]
+    [InlineData("/offsets?limit=2", "10 20|30 40|50")]
+    [InlineData("/offsets?limit=2&skip=1", "20 30|40 50|")]
+    [InlineData("/offsets?limit=2&skip=1&cursor=4", "50")]
+    [InlineData("/positions?limit=2&cursor=", "10 20|30 40|50")]
+    [InlineData("/positions?limit=3&After=10", "20 30 40|50")]
+    [InlineData("/positions?limit=3&after=10&cursor=40", "50")]
+    [InlineData("/keys?limit=1", "a&b=c|b> 100%|zoë|")]
+    [InlineData("/keys?limit=2&after=c", "zoë")]
+    public async Task The_links_lead_to_each_item_once(string path, string expected)
+    {
+        await using var host = await ServiceHost.StartAsync(
+            builder => builder.AddServiceDefaults("lists"), MapLists, new Dictionary<string, string?>());
+        using var client = host.CreateClient(Scopes.Admin);
+
+        var pages = await Pages.ReadAllAsync(client, path);
+
+        Assert.Equal(expected, string.Join('|', pages.Select(page => string.Join(' ', page.EnumerateArray()))));
+    }
+
+    [Theory]
+    [InlineData("forecasting", "/v1/suppliers?cursor=-1")]
+    [InlineData("forecasting", "/v1/forecasts?cursor=3000000000")]
+    [InlineData("fraud", "/v1/alerts?cursor=x")]
+    [InlineData("ingestion", "/v1/log?cursor=x")]
+    [InlineData("ingestion", "/v1/errors?cursor=x")]
+    public async Task A_malformed_cursor_is_rejected(string service, string path)
+    {
+        await using var host = await QueryParameterTests.StartAsync(service);
+        using var client = host.CreateClient(Scopes.Admin);
+
+        using var response = await client.GetAsync(path);
+
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        var problem = await response.Content.ReadFromJsonAsync<JsonElement>();
+        Assert.StartsWith("cursor must", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("forecasting")]
+    [InlineData("fraud")]
+    [InlineData("ingestion")]
+    [InlineData("profiling")]
+    public async Task Every_list_takes_a_cursor_and_marks_its_older_parameter_as_deprecated(string service)
+    {
+        await using var host = await QueryParameterTests.StartAsync(service);
+        using var client = host.CreateClient(Scopes.Admin);
+        var document = (await client.GetFromJsonAsync<JsonNode>("/openapi/v1.json"))!;
+
+        var older = (
+            from path in document["paths"]!.AsObject()
+            let parameters = path.Value!["get"]?["parameters"]?.AsArray().ToDictionary(one => (string)one!["name"]!)
+            where parameters?.ContainsKey("limit") == true
+            from parameter in parameters
+            where parameter.Key is "skip" or "after" or "before"
+            select (path.Key, parameters.ContainsKey("cursor"), (string?)parameter.Value!["description"])).ToArray();
+
+        Assert.NotEmpty(older);
+        Assert.All(older, list => Assert.Equal((list.Key, true, "Deprecated. Use cursor."), list));
+    }
+
+    private static void MapLists(WebApplication app)
+    {
+        app.MapServiceDefaults();
+        app.MapGet("/offsets", ([AsParameters] OffsetPaging paging, int limit) =>
+            paging.Page([.. _numbers.Skip(paging.Offset).Take(limit)], limit));
+        app.MapGet("/positions", ([AsParameters] PositionPaging paging, int limit) =>
+            paging.Page([.. _numbers.Where(number => number > paging.Position).Take(limit)], limit, number => number));
+        app.MapGet("/keys", ([AsParameters] KeyPaging paging, int limit) =>
+        {
+            string[] ids = [.. _ids.Where(id => string.CompareOrdinal(id, paging.Key) > 0).Take(limit)];
+            paging.LinkNext(ids, limit, id => id);
+            return ids;
+        });
+    }
+}

@@ -1,0 +1,84 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using Ecom.Contracts.Customers;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Xunit;
+using static Ecom.IntegrationTests.Profiling.ShopMessages;
+
+namespace Ecom.IntegrationTests.Profiling;
+
+/// <summary>A customer who is erased or objects to profiling no longer appears anywhere.</summary>
+public sealed class PrivacyTests(Backends backends) : ProfilingFixture(backends)
+{
+    private const string Purpose = "marketing";
+
+    [Fact]
+    public async Task After_erasure_or_withdrawn_consent_a_customer_appears_in_no_response()
+    {
+        var now = DateTimeOffset.UtcNow;
+        using var client = Service.CreateClient("admin");
+        await PromoteAsync("purchases", 1, PredictionTests.Learn(now.ToUnixTimeMilliseconds()));
+        await Eventually.BeTrueAsync(async () => await CountAsync("scorings where model_version = 1") == 1);
+        foreach (var customer in new[] { "ann-7", "bob-7", "eve-7" })
+        {
+            await PublishAsync(ConsentChange(customer, Purpose, true, now.AddHours(-1)));
+            await PublishAsync(Order($"o-{customer}", customer, now.AddDays(-2)));
+            await PublishAsync(Visit(customer, now.AddDays(-1)));
+        }
+
+        await SaveAsync(client, "Buyers", "orders >= 1");
+        await SaveAsync(client, "Soon", "buys_30_days >= 0");
+        foreach (var customer in new[] { "ann-7", "bob-7", "eve-7" })
+        {
+            await Eventually.BeTrueAsync(async () => await CountMentionsAsync(client, customer) == 5);
+        }
+
+        await PublishAsync(ConsentChange("ann-7", Purpose, false, now));
+        await PublishAsync(ConsentChange("bob-7", "profiling", false, now));
+        await PublishAsync(Erased("eve-7", now));
+
+        // Ann is no longer contacted. Bob and Eve are in no list or report.
+        await Eventually.BeTrueAsync(async () => await CountMentionsAsync(client, "ann-7") == 1);
+        await Eventually.BeTrueAsync(async () => await CountMentionsAsync(client, "bob-7") == 0);
+        await Eventually.BeTrueAsync(async () => await CountMentionsAsync(client, "eve-7") == 0);
+        await SettleAsync();
+        var segments = await client.GetFromJsonAsync<JsonElement>("/v1/reports/segments");
+        Assert.Equal(1, segments[0].GetProperty("customers").GetInt32());
+        foreach (var table in new[] { "profiles", "predictions", "audience_members", "customers", "orders" })
+        {
+            Assert.Equal(0, await CountAsync($"{table} where customer_id = 'eve-7'"));
+        }
+    }
+
+    // Searches the members and exports of two audiences, and the list of predictions.
+    private static async Task<int> CountMentionsAsync(HttpClient client, string customer)
+    {
+        var audiences = await client.GetFromJsonAsync<JsonElement>("/v1/audiences");
+        var mentions = 0;
+        foreach (var audience in audiences.GetProperty("items").EnumerateArray())
+        {
+            var path = $"/v1/audiences/{audience.GetProperty("audienceId").GetString()}";
+            foreach (var list in new[] { "members", "export" })
+            {
+                var members = await client.GetStringAsync($"{path}/{list}");
+                mentions += members.Contains(customer, StringComparison.Ordinal) ? 1 : 0;
+            }
+        }
+
+        var predictions = await client.GetStringAsync("/v1/predictions");
+        return mentions + (predictions.Contains(customer, StringComparison.Ordinal) ? 1 : 0);
+    }
+
+    private static CustomerIdentified ConsentChange(string customer, string purpose, bool granted, DateTimeOffset at) =>
+        Identified(customer, "FR", at) with
+        {
+            Consents = [new Consent { Purpose = purpose, Granted = granted, At = at }],
+        };
+
+    private static async Task SaveAsync(HttpClient client, string name, string condition)
+    {
+        using var response = await client.PostAsJsonAsync("/v1/audiences", new { name, purpose = Purpose, condition });
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
+    }
+}

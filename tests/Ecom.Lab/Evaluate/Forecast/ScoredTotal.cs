@@ -1,0 +1,48 @@
+using Ecom.Algorithms.Forecasting;
+
+namespace Ecom.Lab.Evaluate.Forecast;
+
+/// <summary>Four weeks of a product, as part of a total.</summary>
+/// <param name="Category">Category whose total it belongs to; null if unknown.</param>
+/// <param name="Forecast">Forecast of the product.</param>
+/// <param name="Errors">Errors of earlier forecasts, the latest first.</param>
+/// <param name="Sold">Units sold.</param>
+internal sealed record ScoredTotal(string? Category, TotalForecast Forecast, double[] Errors, double Sold)
+{
+    // The width of an 80 % interval in standard deviations.
+    private const double Width = 2.5631;
+
+    /// <summary>
+    /// Shares of the totals within their 80 % and 95 % intervals, added up as the forecasting service does.
+    /// </summary>
+    /// <param name="origins">The products forecast at each origin.</param>
+    public static (double In80, double In95) Coverage(IEnumerable<IEnumerable<ScoredTotal>> origins)
+    {
+        var (all, in80, in95) = (0.0, 0, 0);
+        foreach (var origin in origins)
+        {
+            var totals = origin.ToLookup(product => product.Category ?? "");
+            var correlation = new ErrorCorrelation();
+            foreach (var product in totals.SelectMany(total => total))
+            {
+                correlation.Add(product.Category ?? "", product.Errors);
+            }
+
+            foreach (var total in totals)
+            {
+                double[] deviations = [.. total.Select(one => (one.Forecast.High80 - one.Forecast.Low80) / Width)];
+                var forecast = ErrorCorrelation.ComputeTotal(
+                    total.Sum(one => one.Forecast.Expected),
+                    deviations.Sum(),
+                    deviations.Sum(deviation => deviation * deviation),
+                    correlation.Fit());
+                var sold = total.Sum(one => one.Sold);
+                all++;
+                in80 += sold >= forecast.Low80 && sold <= forecast.High80 ? 1 : 0;
+                in95 += sold >= forecast.Low95 && sold <= forecast.High95 ? 1 : 0;
+            }
+        }
+
+        return (in80 / all, in95 / all);
+    }
+}

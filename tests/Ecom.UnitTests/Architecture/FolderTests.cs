@@ -1,0 +1,41 @@
+namespace Ecom.UnitTests.Architecture;
+
+/// <summary>Services are organised by subject, and a payment flows one way through fraud's folders.</summary>
+public sealed class FolderTests
+{
+    // Each folder may use only those before it.
+    private static readonly string[] _fraudLayers =
+    [
+        "Api", "Payments", "Rings", "Features", "Decisions", "Imports", "Behaviour", "Labels", "Scoring", "Lists",
+        "Rules", "Alerts", "Cases", "Screening", "Replay", "Recovery", "Privacy",
+    ];
+
+    [Fact]
+    public void No_service_has_a_folder_named_after_a_technical_role() => Guard.Holds(
+        from file in Repository.FilesBelow(Path.Combine(Repository.Root, "services"), "*.cs")
+        where file.Split('/').Any(folder => folder is "Storage" or "Endpoints" or "Consumers" or "Jobs")
+        select $"services/{file}: move it to the folder of its subject.");
+
+    [Fact]
+    public void Fraud_folders_use_only_lower_layers() => Guard.Holds(FindUpwardUses(TypeUses.All));
+
+    [Theory]
+    [InlineData("Ecom.Fraud.Cases.CaseStore", "Ecom.Fraud.Alerts.AlertRow", false)]
+    [InlineData("Ecom.Fraud.Alerts.AlertRow", "Ecom.Fraud.Cases.CaseStore", true)]
+    [InlineData("Ecom.Fraud.Unlisted.NewStore", "Ecom.Fraud.Alerts.AlertRow", true)]
+    [InlineData("Ecom.Fraud.Composition", "Ecom.Fraud.Cases.CaseStore", false)]
+    public void A_use_of_a_higher_layer_is_caught(string type, string use, bool caught) =>
+        Assert.Equal(caught, FindUpwardUses([new("Ecom.Fraud", type, [use])]).Any());
+
+    private static IEnumerable<string> FindUpwardUses(IEnumerable<TypeUses> types) =>
+        from type in types
+        let layer = GetFraudLayer(type.Type)
+        from use in type.Uses
+        where GetFraudLayer(use) > layer
+        select $"{type.Type} uses {use}, which is in a higher layer. The order is {string.Join(", ", _fraudLayers)}.";
+
+    private static int? GetFraudLayer(string type) =>
+        type.Split('+', '<', '`')[0].Split('.') is ["Ecom", "Fraud", var folder, _, ..]
+            ? Array.IndexOf(_fraudLayers, folder)
+            : null;
+}

@@ -1,0 +1,111 @@
+using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Scoring;
+using Ecom.Testing;
+
+namespace Ecom.UnitTests.Fraud;
+
+public sealed class RiskCombinerTests
+{
+    private const long Amount = 20_000;
+    private static readonly CostPolicy _policy = new CostOptions().ToPolicy(0, "GBP");
+
+    private static readonly ServedModel _model = new(3, PlantedFraudModel.Create(
+        10_000, above: 0.99, below: 0.001, new DateTimeOffset(2026, 3, 1, 0, 0, 0, TimeSpan.Zero)), "GBP");
+
+    [Theory]
+    [InlineData(FraudDecision.Allow, false, FraudDecision.Block, "model:amount", "rule")]
+    [InlineData(FraudDecision.Block, false, FraudDecision.Block, "rule", "model:amount")]
+    [InlineData(FraudDecision.Allow, true, FraudDecision.Allow, "rule", null)]
+    public void The_stricter_decision_wins_and_is_listed_first_and_an_allow_rule_overrides_the_model(
+        FraudDecision byRules, bool isCleared, FraudDecision expected, string first, string? second)
+    {
+        var result = RiskCombiner.Combine(ByRules(byRules, 0.4, isCleared), Predict(Amount));
+
+        Assert.Equal(expected, result.Decision);
+        Assert.Equal(new[] { first, second }.OfType<string>(), result.Reasons.Select(reason => reason.Code));
+        Assert.Equal(isCleared ? 0.4 : 0.99, result.Score, 9);
+        Assert.Equal(expected, RiskCombiner.Decide(ByRules(byRules, 0.4, isCleared), Predict(Amount).Prediction));
+    }
+
+    [Fact]
+    public void A_model_that_allows_adds_and_removes_no_reason()
+    {
+        var result = RiskCombiner.Combine(ByRules(FraudDecision.Review, 0.6), Predict(5_000));
+
+        Assert.Equal((FraudDecision.Review, 0.6), (result.Decision, result.Score));
+        Assert.Equal("rule", Assert.Single(result.Reasons).Code);
+    }
+
+    [Fact]
+    public void Without_a_model_rules_decide()
+    {
+        var byRules = ByRules(FraudDecision.Review, 0.6);
+
+        Assert.Same(byRules, RiskCombiner.Combine(byRules, null));
+        Assert.Equal(FraudDecision.Review, RiskCombiner.Decide(byRules, null));
+    }
+
+    [Fact]
+    public void A_reason_says_what_is_usual_and_adds_up_to_the_log_odds()
+    {
+        var asked = Predict(Amount);
+        var reason = Assert.Single(asked.Reasons());
+
+        Assert.Equal("200 GBP; usual here: 49.99 GBP.", reason.Text);
+        Assert.Equal((20_000, 4_999), (reason.Value, reason.Threshold));
+        var logOdds = Math.Log(asked.Prediction.Score / (1 - asked.Prediction.Score));
+        Assert.Equal(logOdds - Math.Log(0.001 / 0.999), reason.Contribution!.Value, 9);
+    }
+
+    [Fact]
+    public void A_feature_absent_from_the_vector_is_missing()
+    {
+        var asked = _model.Assess(new Dictionary<string, double?>(), _policy, Amount);
+
+        Assert.Equal(_model.Model.Score([float.NaN, float.NaN, float.NaN]), asked.Prediction.Score);
+        Assert.Equal([float.NaN, 2, float.NaN], _model.ToRow(new Dictionary<string, double?>
+        {
+            ["customer_payments_1d"] = 2,
+            ["amount"] = null,
+            ["of_a_later_release"] = 7,
+        }));
+    }
+
+    [Fact]
+    public void An_absent_entity_is_reported_once_and_not_treated_as_new()
+    {
+        var model = new ServedModel(1, PlantedFraudModel.Create(
+            10_000, above: 0.99, below: 0.001, DateTimeOffset.UnixEpoch,
+            names: ["device_since_first_payment_365d", "device_payments_1h", "device_cards_1d"]), "GBP");
+
+        var unnamed = model.GetReasons([float.NaN, float.NaN, float.NaN], [3, 2, 1]);
+        var isNew = model.GetReasons([float.NaN, 0, 0], [3, 0, 0]);
+
+        Assert.Equal("The payment names no device.", Assert.Single(unnamed).Text);
+        Assert.Equal("First payment on this device.", Assert.Single(isNew).Text);
+    }
+
+    [Theory]
+    [InlineData("amount_unusual model:amount model:amount_over_customer_mean", "amount_unusual model:amount")]
+    [InlineData("model:amount_over_customer_habit device_ring amount_unusual", "device_ring amount_unusual")]
+    [InlineData(
+        "model:amount_over_customer_max model:amount model:amount_over_customer_habit",
+        "model:amount_over_customer_max model:amount")]
+    public void Only_one_reason_compares_the_amount_with_the_customer_history(string codes, string shown)
+    {
+        FraudReason[] reasons =
+            [.. codes.Split(' ').Select(code => new FraudReason { Code = code, Text = "", Value = 1, Threshold = 1 })];
+
+        Assert.Equal(shown.Split(' '), ShownReasons.Select(reasons).Select(reason => reason.Code));
+    }
+
+    private static Assessment Predict(long amount) =>
+        _model.Assess(new Dictionary<string, double?> { ["amount"] = amount }, _policy, amount);
+
+    private static RiskResult ByRules(FraudDecision decision, double score, bool isCleared = false) =>
+        new(decision, score, [new FraudReason { Code = "rule", Text = "A rule.", Value = 1, Threshold = 1 }])
+        {
+            IsCleared = isCleared,
+        };
+}

@@ -1,0 +1,28 @@
+using Ecom.Hosting.Jobs;
+
+namespace Ecom.UnitTests.Hosting;
+
+public sealed class SharedTicksTests
+{
+    [Fact]
+    public void Short_timers_tick_together_whenever_they_started()
+    {
+        var (half, whole) = (new SharedTicks(TimeSpan.FromSeconds(0.5)), new SharedTicks(TimeSpan.FromSeconds(1)));
+
+        var tick = whole.NextAfter(70_123);
+
+        Assert.InRange(tick, 70_124, 71_123);
+        Assert.Equal(tick, whole.NextAfter(tick - 777));
+        Assert.Equal(tick, half.NextAfter(tick - 1));
+        Assert.Equal(tick + 1_000, whole.NextAfter(tick));
+    }
+
+    [Fact]
+    public async Task A_long_timer_waits_its_full_interval_unless_it_is_cancelled()
+    {
+        var ticks = new SharedTicks(TimeSpan.FromHours(1));
+
+        Assert.Equal(3_670_123, ticks.NextAfter(70_123));
+        Assert.False(await ticks.WaitAsync(new CancellationToken(canceled: true)));
+    }
+}
