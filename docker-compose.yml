@@ -4,7 +4,7 @@
 #   docker-compose down [--volumes]  stops it [and deletes its data]
 # Needs docker-compose 1.29 or `docker compose`. Every port is bound to the loopback address.
 
-# It rotates, which the default does not.
+# The local driver rotates logs; the default driver does not.
 x-logging: &logging
   driver: local
 
@@ -64,7 +64,7 @@ services:
       - ./deploy/compose/create-roles.sh:/docker-entrypoint-initdb.d/create-roles.sh:ro
       - ./deploy/settings/postgresql.conf:/ecom/postgresql.conf:ro
     healthcheck:
-      # Over TCP: the server that runs the first script listens on a socket only.
+      # Check over TCP, because the temporary server that runs the init script listens only on a Unix socket.
       test: ["CMD", "pg_isready", "-h", "127.0.0.1", "-U", "postgres", "-d", "ecom"]
       interval: 3s
       timeout: 5s
@@ -92,7 +92,7 @@ services:
     image: rabbitmq:3.13-management
     restart: unless-stopped
     logging: *logging
-    # It keeps its data below its host's name.
+    # RabbitMQ stores its data under the host name, so the name must be stable.
     hostname: rabbitmq
     environment:
       RABBITMQ_DEFAULT_USER: ecom

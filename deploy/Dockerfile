@@ -6,16 +6,16 @@ COPY Directory.Build.props Directory.Packages.props BannedSymbols.txt .editorcon
 COPY deploy/services.slnf deploy/
 COPY shared shared
 COPY services services
-# All services at once, before SERVICE is known: the eight images share this layer.
+# Build all services before SERVICE is declared, so that the eight images share this layer.
 RUN DOTNET_TieredPGO=0 dotnet build deploy/services.slnf -c Release -v q --nologo -p:RunAnalyzers=false
 
 ARG SERVICE
-# Assemblies are named after projects; the start script spares the final image the name.
+# Assemblies are named after their projects. The start script gives every image the same entry point.
 RUN dotnet publish "services/$SERVICE" -c Release --no-build --nologo -o /out \
     && project=$(basename services/"$SERVICE"/*.csproj .csproj) \
     && printf '#!/bin/sh\nexec dotnet "/app/%s.dll" "$@"\n' "$project" > /out/start \
     && chmod 755 /out/start \
-    # The deep models' library, for the one service that trains them.
+    # Only the training service needs the native library for deep models.
     && if [ "$SERVICE" = training ]; then cp -rL artifacts/torch /out/torch; fi \
     && mkdir /data
 

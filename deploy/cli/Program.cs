@@ -7,7 +7,7 @@ if (InstalledPackage.Programs is not null)
     Console.SetOut(new InstalledOutput(Console.Out));
 }
 
-var root = new RootCommand("Ecom: analytics and decisions for online shops. One command for everything that runs.")
+var root = new RootCommand("Ecom: analytics and decisions for online shops.")
 {
     UpCommand.Create(),
     DownCommand.Create(),

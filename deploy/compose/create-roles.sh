@@ -1,5 +1,5 @@
 #!/bin/bash
-# Run by the PostgreSQL image when its data folder is empty: one role and one schema a service.
+# The PostgreSQL image runs this when its data folder is empty. It creates one role and one schema per service.
 set -euo pipefail
 
 run() { psql -v ON_ERROR_STOP=1 --no-psqlrc --username "$POSTGRES_USER" --dbname "$POSTGRES_DB" "$@"; }

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Starts Redis in a container with the given command, in its data folder. If it fails, whatever is unfinished at the
-# end of its file is cut off, and it starts once more. See docs/decisions/0018-recovery-as-large-as-the-loss.md.
+# Starts Redis with the given command in the container's data folder. If it fails, truncates the incomplete end of the
+# append-only file and retries once. See docs/decisions/0018-recovery-as-large-as-the-loss.md.
 run() {
     "$@" --requirepass "$REDISCLI_AUTH" &
     wait $!
@@ -10,7 +10,7 @@ trap 'kill $!; wait $!; exit' TERM INT
 run "$@"
 status=$?
 
-# Above 128 it was killed, which seldom damages the file.
+# A status above 128 means that Redis was killed, which rarely corrupts the file.
 [ $status -eq 1 ] || exit $status
 (
     cd appendonlydir || exit 1

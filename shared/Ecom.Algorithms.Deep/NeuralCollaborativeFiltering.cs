@@ -96,7 +96,8 @@ public static class NeuralCollaborativeFiltering
     /// <param name="items">Number of items.</param>
     /// <param name="entries">Entries of all histories.</param>
     /// <param name="options">Settings.</param>
-    public static TrainingCost EstimateCost(int users, int items, long entries, NeuralCollaborativeFilteringOptions options)
+    public static TrainingCost EstimateCost(
+        int users, int items, long entries, NeuralCollaborativeFilteringOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
         double factors = options.Factors;

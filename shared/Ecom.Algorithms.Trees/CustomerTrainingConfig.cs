@@ -140,7 +140,9 @@ internal sealed record CustomerExamples(int Width, List<float> Rows, List<double
     /// <summary>An example for each origin and each customer who had ordered before it.</summary>
     public static CustomerExamples Create(IReadOnlyList<CustomerActivity> customers, long[] origins, int days)
     {
-        var width = customers.Any(own => own.Visits.Length > 0) ? CustomerRow.Names.Count : CustomerRow.OrderFeatureCount;
+        var width = customers.Any(own => own.Visits.Length > 0)
+            ? CustomerRow.Names.Count
+            : CustomerRow.OrderFeatureCount;
         var examples = new CustomerExamples(width, [], []);
         var row = new float[width];
         foreach (var origin in origins)

@@ -115,7 +115,8 @@ public sealed record FraudTrainingConfig
             ValidateLabels("before them", table.LabelsAt(earlier, asOfMs));
         }
 
-        report?.Invoke($"fitting on {earlier.End.Value} payments, to calibrate on {until - calibrationRows.Start.Value}");
+        report?.Invoke(
+            $"fitting on {earlier.End.Value} payments, to calibrate on {until - calibrationRows.Start.Value}");
         var calibration = Calibrate(
             FitMargins(table, earlier, earlierKnownMs, cancellation), table, calibrationRows, asOfMs);
         report?.Invoke($"fitting on {until} payments");
@@ -167,7 +168,8 @@ public sealed record FraudTrainingConfig
         return first;
     }
 
-    private static PlattCalibration Calibrate(IMarginModel earlier, FraudTable table, Range calibrationRows, long asOfMs)
+    private static PlattCalibration Calibrate(
+        IMarginModel earlier, FraudTable table, Range calibrationRows, long asOfMs)
     {
         var rows = table.Rows(calibrationRows).Span;
         var margins = new double[rows.Length / table.Width];

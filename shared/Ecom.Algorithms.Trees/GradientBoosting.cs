@@ -39,8 +39,9 @@ public static class GradientBoosting
         return FitAveraged(options, one =>
         {
             var table = all.WithFewerNegatives(one.MostNegatives, one.Seed);
-            var chosen = CreateOptions<LightGbmBinaryTrainer.Options, BinaryPredictionTransformer<BinaryModel>, BinaryModel>(
-                one, table, TrainingTable.IsPositive);
+            var chosen =
+                CreateOptions<LightGbmBinaryTrainer.Options, BinaryPredictionTransformer<BinaryModel>, BinaryModel>(
+                    one, table, TrainingTable.IsPositive);
             chosen.Sigmoid = 1;
             chosen.EvaluationMetric = LightGbmBinaryTrainer.Options.EvaluateMetricType.None;
             return table.Fit(
@@ -90,7 +91,8 @@ public static class GradientBoosting
         });
     }
 
-    private static TreeEnsemble FitAveraged(GradientBoostingOptions options, Func<GradientBoostingOptions, TreeEnsemble> fit)
+    private static TreeEnsemble FitAveraged(
+        GradientBoostingOptions options, Func<GradientBoostingOptions, TreeEnsemble> fit)
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(options.Models);

@@ -76,8 +76,10 @@ public static class EcomClientExtensions
             provider.GetRequiredService<IHttpClientFactory>().CreateClient(BackgroundClient),
             GetOptions(provider),
             provider.GetService<TimeProvider>()));
-        AddTypedClient(services, PlannerClient, settings => settings.ForecastingAddress, http => new PlanningClient(http));
-        AddTypedClient(services, ProfileClient, settings => settings.ProfilingAddress, http => new CustomerClient(http));
+        AddTypedClient(
+            services, PlannerClient, settings => settings.ForecastingAddress, http => new PlanningClient(http));
+        AddTypedClient(
+            services, ProfileClient, settings => settings.ProfilingAddress, http => new CustomerClient(http));
         services.AddSingleton(provider => new IngestionClient(
             provider.GetRequiredService<IHttpClientFactory>().CreateClient(EventClient),
             clock: provider.GetService<TimeProvider>()));

@@ -65,8 +65,10 @@ internal sealed class FallbackCache(EcomClientOptions settings, TimeProvider clo
         var response = request is { HasFilter: true, Strict: true }
             ? null
             : CreateResponse(request, Popular(), AnswerOrigin.Popular)
-                ?? CreateResponse(request, settings.FallbackProducts.Select(id => (id, (string?)null)), AnswerOrigin.Configured);
-        return response ?? (settings.ReturnEmptyWhenUnavailable ? CreateResponse(request, "none", [], AnswerOrigin.Nobody) : null);
+                ?? CreateResponse(
+                    request, settings.FallbackProducts.Select(id => (id, (string?)null)), AnswerOrigin.Configured);
+        return response
+            ?? (settings.ReturnEmptyWhenUnavailable ? CreateResponse(request, "none", [], AnswerOrigin.Nobody) : null);
     }
 
     private IEnumerable<(string Id, string? Name)> Popular() => _recent

@@ -54,9 +54,9 @@ public sealed class RecommendationClient
     /// <returns>Not empty while the shop has products on sale, unless a strict filter leaves none, or
     /// <see cref="Recommendations.Origin"/> is <see cref="AnswerOrigin.Nobody"/>.</returns>
     /// <exception cref="EcomRequestException">
-    /// The question is wrong (400), the key is (401, 403), the product is unknown (404); or the platform is down,
-    /// nothing is remembered (status of the last answer, 0 without one) and <see
-    /// cref="EcomClientOptions.ReturnEmptyWhenUnavailable"/> is not set.
+    /// The request is invalid (400), the key is rejected (401, 403) or the product is unknown (404). Also thrown if
+    /// the platform is unavailable, no fallback exists and <see cref="EcomClientOptions.ReturnEmptyWhenUnavailable"/>
+    /// is not set; the status is then that of the last response, or 0 if there was none.
     /// </exception>
     public async Task<Recommendations> GetAsync(
         RecommendationQuestion question, CancellationToken cancellation = default)

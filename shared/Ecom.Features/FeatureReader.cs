@@ -9,7 +9,8 @@ internal static class FeatureReader
     /// The number or text, and the time of the newest contributing event. The time is null if no event contributed.
     /// </returns>
     public static (double? Number, string? Text, long? EventMs) Read(
-        PartialAggregate partial, FeatureDefinition definition, TimeSpan window, long atMs) => definition.Aggregation switch
+        PartialAggregate partial, FeatureDefinition definition, TimeSpan window, long atMs) =>
+        definition.Aggregation switch
         {
             Aggregation.Count => Total(partial.Counts, definition, window, atMs),
             Aggregation.Sum => Total(partial.Sums, definition, window, atMs),

@@ -87,7 +87,8 @@ public sealed class FeatureReplay(FeatureSet set)
         var (entity, at) = requested.Request;
         var state = WithVisitors(_states.Find(entity) ?? new EntityState(set, entity.Kind));
         var features = set.GetFeatures(entity.Kind).Where(feature => names is null || names.Contains(feature.Name));
-        return new ReplayRow(requested.Index, requested.Request, [.. features.Select(feature => state.Read(feature, at))]);
+        return new ReplayRow(
+            requested.Index, requested.Request, [.. features.Select(feature => state.Read(feature, at))]);
     }
 
     private EntityState WithVisitors(EntityState customer)

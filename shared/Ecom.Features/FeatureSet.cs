@@ -50,10 +50,12 @@ public sealed partial class FeatureSet
         _features = [.. _definitions.Select(GetFeatures)];
         _levels = [.. _definitions.Select(group => group.Select(GetLevels).ToArray())];
         _retentions = [.. _definitions.Select(group => group.Select(Retention.From).ToArray())];
-        _reachesMs = [.. _retentions.Select(group => group.Select(retention => retention.ReachMs).DefaultIfEmpty().Max())];
+        _reachesMs =
+            [.. _retentions.Select(group => group.Select(retention => retention.ReachMs).DefaultIfEmpty().Max())];
         _retentionTexts = [.. _definitions.Zip(_retentions, Retention.Encode)];
         _names = [.. _definitions.Select(group => group.Select(d => Encoding.UTF8.GetBytes(d.Name)).ToArray())];
-        foreach (var name in _kinds.Where(kind => kind == GetDefiningKind(kind)).SelectMany(kind => _features[(int)kind])
+        foreach (var name in _kinds.Where(kind => kind == GetDefiningKind(kind))
+            .SelectMany(kind => _features[(int)kind])
             .GroupBy(feature => feature.Name).Where(group => group.Count() > 1).Select(group => group.Key))
         {
             throw new ArgumentException($"Two features are named '{name}'.", nameof(definitions));
@@ -191,7 +193,8 @@ public sealed partial class FeatureSet
         kind is EntityKind.Customer or EntityKind.Visitor
         && shopEvent is { Kind: ShopEventKind.CustomerIdentified, Anonymous: not null, Customer: not null };
 
-    private static EntityKind GetDefiningKind(EntityKind kind) => kind == EntityKind.Visitor ? EntityKind.Customer : kind;
+    private static EntityKind GetDefiningKind(EntityKind kind) =>
+        kind == EntityKind.Visitor ? EntityKind.Customer : kind;
 
     private static Feature[] GetFeatures(FeatureDefinition[] definitions) =>
     [

@@ -1,8 +1,8 @@
 namespace Ecom.Messaging;
 
 /// <summary>
-/// A consumer that gathers its messages into groups: many of them are taken from the queue at once, as
-/// <see cref="MessagingOptions.ConcurrentBatchedMessages"/> says.
+/// Marks a consumer that handles its messages in batches. It receives up to
+/// <see cref="MessagingOptions.ConcurrentBatchedMessages"/> messages concurrently.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class)]
 public sealed class BatchedAttribute : Attribute

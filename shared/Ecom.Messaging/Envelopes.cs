@@ -19,7 +19,8 @@ internal static class Envelopes
     public static string GetExchange(Type type) => $"{type.Namespace}:{type.Name}";
 
     /// <summary>Wraps one message.</summary>
-    public static ReadOnlyMemory<byte> Wrap(Guid messageId, string exchange, ReadOnlySpan<byte> json, DateTimeOffset now)
+    public static ReadOnlyMemory<byte> Wrap(
+        Guid messageId, string exchange, ReadOnlySpan<byte> json, DateTimeOffset now)
     {
         var envelope = Open(messageId, exchange, json.Length, now);
         envelope.Write(json);

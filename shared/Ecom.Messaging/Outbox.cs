@@ -66,7 +66,8 @@ public sealed class Outbox(NpgsqlDataSource database)
     public void WakeRelay() => _signal.Writer.TryWrite(true);
 
     /// <summary>Waits until rows may have been added since the last wait ended.</summary>
-    internal async Task WaitForRowsAsync(CancellationToken cancellation) => await _signal.Reader.ReadAsync(cancellation);
+    internal async Task WaitForRowsAsync(CancellationToken cancellation) =>
+        await _signal.Reader.ReadAsync(cancellation);
 
     /// <summary>Returns the number of pending rows and the age of the oldest.</summary>
     public async Task<OutboxBacklog> ReadBacklogAsync(CancellationToken cancellation)

@@ -35,7 +35,8 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
     {
         var deliveries = Deliveries(rows, bundled);
         var exchanges = rows.Select(row => row.Exchange)
-            .Concat(deliveries.Where(delivery => delivery.Length > 1).Select(delivery => BundleRoute.GetExchange(delivery[0].Exchange)));
+            .Concat(deliveries.Where(delivery => delivery.Length > 1)
+                .Select(delivery => BundleRoute.GetExchange(delivery[0].Exchange)));
         foreach (var exchange in exchanges.Where(exchange => !_declared.Contains(exchange)))
         {
             // Declared the same way as by MassTransit, because a message type without consumers has no exchange yet.

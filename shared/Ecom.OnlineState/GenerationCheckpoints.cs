@@ -27,7 +27,8 @@ public sealed partial class GenerationCheckpoints(
     RedisEpoch epochs,
     Generations generations,
     ServiceIdentity identity,
-    ILogger<GenerationCheckpoints> logger) : PollingCache("the position of online state", TimeSpan.FromSeconds(1), logger)
+    ILogger<GenerationCheckpoints> logger)
+    : PollingCache("the position of online state", TimeSpan.FromSeconds(1), logger)
 {
     private Candidate? _pending;
 

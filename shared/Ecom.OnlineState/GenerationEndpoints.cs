@@ -21,12 +21,12 @@ public static class GenerationEndpoints
     {
         app.MapGet("/v1/generations", GetGenerations)
             .WithName(nameof(GetGenerations))
-            .WithSummary("Generations of online state, newest first.")
+            .WithSummary("Lists the generations of online state, newest first.")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/generations", BeginGeneration)
             .WithName(nameof(BeginGeneration))
             .WithParameter("verify", "The number of entities to compare with the previous generation.")
-            .WithSummary($"Rebuilds online state from {source}; verify is how many entities to compare.")
+            .WithSummary($"Rebuilds online state from {source}.")
             .RequireScope(Scopes.Ops);
     }
 

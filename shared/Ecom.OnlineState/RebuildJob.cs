@@ -21,7 +21,8 @@ namespace Ecom.OnlineState;
 /// <param name="leases">The service's leases.</param>
 /// <param name="logger">The logger.</param>
 public abstract partial class RebuildJob(
-    Generations generations, GenerationWatch watch, RedisEpoch epochs, RebuildThrottle throttle, Leases leases, ILogger logger)
+    Generations generations, GenerationWatch watch, RedisEpoch epochs, RebuildThrottle throttle,
+    Leases leases, ILogger logger)
     : LeasedJob("rebuild", TimeSpan.FromSeconds(1), leases, logger)
 {
     /// <summary>

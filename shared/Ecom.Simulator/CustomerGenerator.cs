@@ -63,7 +63,8 @@ internal sealed class CustomerGenerator(int seed, Catalogue catalogue, DateTimeO
         new($"d-{random.Hex(10)}", $"a-{random.Hex(12)}", NewIp(random), random.Pick(_userAgents), ipCountry);
 
     // 198.18.0.0/15 is reserved for benchmarks, so these addresses belong to no one.
-    public static string NewIp(RandomStream random) => $"198.{random.Int(18, 20)}.{random.Int(0, 256)}.{random.Int(1, 255)}";
+    public static string NewIp(RandomStream random) =>
+        $"198.{random.Int(18, 20)}.{random.Int(0, 256)}.{random.Int(1, 255)}";
 
     public static Card NewCard(RandomStream random, string country) =>
         new($"card-{random.Hex(14)}", random.Pick(_schemes), country);

@@ -20,7 +20,8 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
         var payer = new Payer(card, session.Customer.Email, card.Country, "GB");
         if (random.Chance(0.4))
         {
-            checkout.BuyFraudulently(session, payer with { Card = CustomerGenerator.NewCard(random, random.Pick(_abroad)) },
+            checkout.BuyFraudulently(session,
+                payer with { Card = CustomerGenerator.NewCard(random, random.Pick(_abroad)) },
                 FraudKind.StolenCard, ring: null, succeeded: false);
             session.Wait(20, 90);
         }
@@ -97,7 +98,8 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
         var (clock, until) = (at, at);
         for (var members = random.Int(8, 16); members > 0; members--)
         {
-            var session = NewAccount(random, CustomerGenerator.NewDevice(random, country) with { Ip = ip }, clock, "GB");
+            var session = NewAccount(
+                random, CustomerGenerator.NewDevice(random, country) with { Ip = ip }, clock, "GB");
             accounts.Add(session.Customer.Id!);
             FillCart(session, random.Int(1, 3));
             var payer = new Payer(random.Pick(cards), session.Customer.Email, "GB", "GB");
@@ -154,7 +156,8 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
             Visit = new Visit(device, $"s-{log.Tag}-x{random.Hex(8)}", customer.Country),
         };
 
-    private static Customer CreateFraudster(RandomStream random, Device device, string? id = null, string country = "GB") =>
+    private static Customer CreateFraudster(
+        RandomStream random, Device device, string? id = null, string country = "GB") =>
         new()
         {
             Id = id,

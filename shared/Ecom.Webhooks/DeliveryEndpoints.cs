@@ -16,19 +16,20 @@ internal static class DeliveryEndpoints
     {
         webhooks.MapGet("/{webhookId:guid}/deliveries", GetDeliveries)
             .WithName(nameof(GetDeliveries))
-            .WithParameter("state", "pending, delivered or dead.")
+            .WithParameter("state", "Filters by state: pending, delivered or dead (dead letters).")
             .ProducesErrors(404)
-            .WithSummary("Deliveries; state=dead lists dead letters.");
+            .WithSummary("Lists a webhook's deliveries, oldest first.");
         webhooks.MapPost("/{webhookId:guid}/deliveries/{deliveryId:guid}/replay", ReplayDelivery)
             .WithName(nameof(ReplayDelivery))
             .ProducesErrors(404)
-            .WithSummary("Sends a finished delivery again, with the same id.");
+            .WithSummary("Sends a finished delivery again with its original id.");
         webhooks.MapPost("/{webhookId:guid}/replay", ReplayDeliveries)
             .WithName(nameof(ReplayDeliveries))
             .ProducesErrors(404)
-            .WithSummary("Sends the dead letters of a range of events or of a time again, with the same ids.")
+            .WithSummary("Sends a webhook's dead letters again with their original ids.")
             .WithDescription(
-                "from and to are positions, since and until times; delivered=true sends delivered ones too.");
+                "Select events by position with from and to, or by time with since and until. "
+                + "Set delivered to true to include successful deliveries.");
     }
 
     private static async Task<Results<Ok<Page<Delivery>>, ValidationProblem, ProblemHttpResult>> GetDeliveries(
@@ -91,12 +92,12 @@ internal static class DeliveryEndpoints
         };
         if (range.From < 0 || range.To < range.From)
         {
-            return WebhookEndpoints.Invalid("from", "Positions of events, from ≤ to.");
+            return WebhookEndpoints.Invalid("from", "Must be an event position between 0 and to.");
         }
 
         if (range.Until < range.Since)
         {
-            return WebhookEndpoints.Invalid("since", "Times of events, since ≤ until.");
+            return WebhookEndpoints.Invalid("since", "Must not be later than until.");
         }
 
         return await webhooks.FindAsync(webhookId, cancellation) is null

@@ -9,7 +9,7 @@ namespace Ecom.Webhooks;
 internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed, TimeProvider clock)
 {
     private const int RetentionDays = 30;
-    private const int PrunedAtOnce = 5_000;
+    private const int PruneBatchSize = 5_000;
 
     /// <summary>Returns whether any webhook exists.</summary>
     public Task<bool> HasWebhooksAsync(CancellationToken cancellation) =>
@@ -155,17 +155,17 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
         const string Deliveries = """
             delete from webhook_deliveries where state = 'delivered' and ctid = any(array(
                 select ctid from webhook_deliveries where state = 'delivered' and finished_at < @before
-                limit @PrunedAtOnce))
+                limit @PruneBatchSize))
             """;
         var events = $"""
             delete from {feed.Events} where ctid = any(array(
                 select ctid from {feed.Events} e
                 where at < @before and not exists (select from webhook_deliveries d where d.position = e.position)
-                limit @PrunedAtOnce))
+                limit @PruneBatchSize))
             """;
 
-        var arguments = new { before = clock.GetUtcNow().AddDays(-RetentionDays).UtcDateTime, PrunedAtOnce };
-        return await database.ExecuteAsync(Deliveries, arguments, cancellation) == PrunedAtOnce
-            || (!feed.KeepsEvents && await database.ExecuteAsync(events, arguments, cancellation) == PrunedAtOnce);
+        var arguments = new { before = clock.GetUtcNow().AddDays(-RetentionDays).UtcDateTime, PruneBatchSize };
+        return await database.ExecuteAsync(Deliveries, arguments, cancellation) == PruneBatchSize
+            || (!feed.KeepsEvents && await database.ExecuteAsync(events, arguments, cancellation) == PruneBatchSize);
     }
 }

@@ -17,26 +17,31 @@ internal static class WebhookEndpoints
     public static void Map(IEndpointRouteBuilder app, string scope)
     {
         var webhooks = app.MapGroup("/v1/webhooks").RequireScope(scope);
-        webhooks.MapGet("", GetWebhooks).WithName(nameof(GetWebhooks)).WithSummary("All webhooks.");
+        webhooks.MapGet("", GetWebhooks).WithName(nameof(GetWebhooks)).WithSummary("Lists the webhooks.");
         webhooks.MapPost("", AddWebhook)
             .WithName(nameof(AddWebhook))
             .ProducesErrors(409)
-            .WithSummary("Subscribes to events from now on; the answer shows the secret, only this once.");
+            .WithSummary("Creates a webhook for future events.")
+            .WithDescription("The response contains the signing secret, which cannot be retrieved again.");
         webhooks.MapGet("/{webhookId:guid}", GetWebhook).WithName(nameof(GetWebhook))
             .ProducesErrors(404)
-            .WithSummary("One webhook.");
+            .WithSummary("Returns a webhook.");
         webhooks.MapDelete("/{webhookId:guid}", RemoveWebhook)
             .WithName(nameof(RemoveWebhook))
             .ProducesErrors(404)
-            .WithSummary("Ends a subscription and drops its pending deliveries.");
+            .WithSummary("Deletes a webhook and its pending deliveries.");
         webhooks.MapPost("/{webhookId:guid}/rotate", RotateSecret)
             .WithName(nameof(RotateSecret))
             .ProducesErrors(404)
-            .WithSummary("Makes a new secret; the old one also signs for a while.");
+            .WithSummary("Rotates a webhook's signing secret.")
+            .WithDescription(
+                "Deliveries are signed with both the old and the new secret for overlapHours (default 24).");
         webhooks.MapPost("/{webhookId:guid}/test", TestWebhook)
             .WithName(nameof(TestWebhook))
             .ProducesErrors(404)
-            .WithSummary("Sends an event of kind \"test\" at once and returns the receiver's answer.");
+            .WithSummary("Sends a test event to a webhook.")
+            .WithDescription(
+                "The event has the kind \"test\" and is sent immediately. The response reports the receiver's status.");
         webhooks.MapDeliveries();
     }
 

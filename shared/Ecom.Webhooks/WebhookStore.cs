@@ -41,8 +41,8 @@ internal sealed class WebhookStore(
         }
 
         var sql = $"""
-            select asked from unnest(@subjects) as asked
-            where not exists (select from {subject.Table} where {subject.Column}::text = asked) limit 1
+            select requested from unnest(@subjects) as requested
+            where not exists (select from {subject.Table} where {subject.Column}::text = requested) limit 1
             """;
 
         return await database.ExecuteScalarAsync<string?>(sql, new { subjects }, cancellation);
@@ -58,7 +58,7 @@ internal sealed class WebhookStore(
             insert into webhooks (webhook_id, url, kinds, secret, seen, created_by, created_at{column})
             select @webhookId, @url, @kinds, @Encrypted,
                 (select coalesce(max(position), 0) from {feed.Events}), @by, @now{value}
-            where (select count(*) from webhooks) < @most
+            where (select count(*) from webhooks) < @max
             """;
 
         var now = clock.GetUtcNow();
@@ -74,7 +74,7 @@ internal sealed class WebhookStore(
                 subjects,
                 Encrypted = secrets.Encrypt(secret),
                 by,
-                most = max,
+                max,
                 now = now.UtcDateTime,
             },
             cancellation);

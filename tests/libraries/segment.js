@@ -1,4 +1,4 @@
-// Segment's library for Node.js: sends each event of the specification, and prints what it reports of each.
+// Sends each event of the specification with Segment's library for Node.js and prints the result of each call.
 import { readFileSync } from "node:fs";
 import { Analytics } from "@segment/analytics-node";
 

@@ -110,7 +110,7 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
         }
     }
 
-    // Log readers may have advanced past the backup. As in ingestion's LogContinuation, new entries are numbered from
+    // Log readers may have advanced past the backup. As in ingestion's LogOffsetWriter, new entries are numbered from
     // the microseconds since 1970, which is beyond every cursor.
     private static Task AdvanceLogPositionAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {

@@ -34,7 +34,7 @@ internal static class StaleState
             var (server, variable) =
                 failure is BrokerUnreachableException ? ("RabbitMQ", "ECOM_RABBITMQ") : ("Redis", "ECOM_REDIS");
             throw new SetupException(
-                $"{server} does not answer, or refuses the password: check {variable}. No data was changed.", failure);
+                $"{server} is unreachable or rejects the password: check {variable}. No data was changed.", failure);
         }
     }
 
@@ -46,7 +46,8 @@ internal static class StaleState
     }
 
     private static Task<IConnection> ConnectAsync(Uri address, CancellationToken cancellation) =>
-        new ConnectionFactory { Uri = address, Ssl = BrokerTls.CreateOptions(address) }.CreateConnectionAsync(cancellation);
+        new ConnectionFactory { Uri = address, Ssl = BrokerTls.CreateOptions(address) }
+            .CreateConnectionAsync(cancellation);
 
     private static async Task DeleteKeysAsync(string configuration, CancellationToken cancellation)
     {

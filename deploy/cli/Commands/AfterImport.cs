@@ -17,7 +17,8 @@ internal static class AfterImport
     {
         if (await target.TryGetAsync("v1/summary", TimeSpan.FromSeconds(10), cancellation) is { } summary)
         {
-            foreach (var line in FeatureReadiness.Describe(summary, trains ? await TrainAsync(summary, cancellation) : null))
+            var training = trains ? await TrainAsync(summary, cancellation) : null;
+            foreach (var line in FeatureReadiness.Describe(summary, training))
             {
                 Terminal.Write(line);
             }

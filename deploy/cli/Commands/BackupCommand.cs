@@ -10,7 +10,7 @@ internal static class BackupCommand
 {
     public static Command Create()
     {
-        var folder = new Argument<string>("folder") { Description = "A new folder, best on another disk." };
+        var folder = new Argument<string>("folder") { Description = "A new folder, ideally on another disk." };
         var secrets = new Option<string?>("--secrets")
         {
             Description = "File for privacy key and API keys. Default: FOLDER.secrets.json, next to the folder.",

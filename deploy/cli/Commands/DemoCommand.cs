@@ -18,13 +18,13 @@ internal static class DemoCommand
                 "A shop export to import, with its dates moved to the present. Default: a simulated shop.",
         };
         var keepDates = new Option<bool>("--keep-dates") { Description = "Leaves the dates of the file as they are." };
-        var json = new Option<string?>("--json") { Description = "File for the answers as JSON." };
+        var json = new Option<string?>("--json") { Description = "File for the results as JSON." };
         var seed = new Option<int>("--seed")
         {
             Description = "Random seed of the simulated shop.",
             DefaultValueFactory = _ => 1,
         };
-        var docker = new Option<bool>("--docker") { Description = "Servers as containers of a Docker engine." };
+        var docker = new Option<bool>("--docker") { Description = "Runs the servers as Docker containers." };
         var command = new Command(
             "demo", "Starts everything, loads a shop, trains, and shows each service's results.")
         {

@@ -11,8 +11,8 @@ namespace Ecom.Cli.Commands;
 internal static class ErrorsCommand
 {
     private static readonly JsonSerializerOptions _indented = new() { WriteIndented = true };
-    private static readonly Option<string?> _service = new("--service") { Description = "Only of this service." };
-    private static readonly Option<string?> _queue = new("--queue") { Description = "Only of this consumer's queue." };
+    private static readonly Option<string?> _service = new("--service") { Description = "Filters by service." };
+    private static readonly Option<string?> _queue = new("--queue") { Description = "Filters by consumer queue." };
     private static readonly Option<string?> _type = new("--type")
     {
         Description = "Filters by full or short message type name, such as OrderPlaced.",
@@ -46,7 +46,7 @@ internal static class ErrorsCommand
                 result.AddError("--limit must be from 1 to 500.");
             }
         });
-        var command = new Command("list", "Failed messages, newest first. Returns 1 if a service does not answer.")
+        var command = new Command("list", "Lists failed messages, newest first. Returns 1 if a service is down.")
         {
             _service, _queue, _type, state, limit, _json,
         };
@@ -81,7 +81,7 @@ internal static class ErrorsCommand
     private static Command Replay()
     {
         var ids = Ids();
-        var all = new Option<bool>("--all") { Description = "Everything that is parked." };
+        var all = new Option<bool>("--all") { Description = "Selects all parked messages." };
         var command = new Command("replay", "Returns messages to their queues. Repeating this is harmless.")
         {
             ids, all, _service, _queue, _type, _json,

@@ -25,7 +25,7 @@ internal static class ImportCommand
         Description = "Previews the import and sends nothing. Returns 1 if a line would be rejected.",
     };
 
-    private static readonly Option<bool> _yes = new("--yes") { Description = "Sends without asking." };
+    private static readonly Option<bool> _yes = new("--yes") { Description = "Skips the confirmation." };
     private static readonly Option<string?> _map = new("--map")
     {
         Description = "A column mapping file; see docs/connect/importing.md.",
@@ -73,7 +73,7 @@ internal static class ImportCommand
 
     private static readonly Option<bool> _moveToPresent = new("--move-to-present")
     {
-        Description = "For a demonstration: moves all dates by whole weeks, so that the last is recent.",
+        Description = "Shifts all dates by whole weeks so that the history ends recently, for demonstrations.",
     };
 
     private static readonly Option<bool> _noTraining = new("--no-training")
@@ -104,7 +104,7 @@ internal static class ImportCommand
         _ids.AcceptOnlyFromAmong("numbers", "as-written");
         _repeatedRows.AcceptOnlyFromAmong("keep", "drop");
         var command = new Command("import",
-            "Loads a shop's exports: says what it understood, asks, and sends. Run it again to resume it.")
+            "Imports a shop's exports after a preview and confirmation. Run it again to resume.")
         {
             _files, _dryRun, _yes, _map, _saveMap, _dates, _decimal, _ids, _encoding, _timeZone, _currency,
             _repeatedRows, _moveToPresent, _noTraining, _rejected, _json, _url, _key, OnlineRetail(),
@@ -247,7 +247,8 @@ internal static class ImportCommand
         }
 
         var isConfirmed = response?.Trim().StartsWith("y", StringComparison.OrdinalIgnoreCase) == true;
-        AnsiConsole.WriteLine(isConfirmed ? "" : response is null ? "Nothing was sent: add --yes." : "Nothing was sent.");
+        AnsiConsole.WriteLine(
+            isConfirmed ? "" : response is null ? "Nothing was sent: add --yes." : "Nothing was sent.");
         return isConfirmed;
     }
 

@@ -10,7 +10,8 @@ internal static class LabCommands
 {
     public static Command Bench() => Placeholder("bench", "Measures the running system.");
 
-    public static Command Evaluate() => Placeholder("evaluate", "Measures the quality of models on files in known formats.");
+    public static Command Evaluate() =>
+        Placeholder("evaluate", "Measures the quality of models on files in known formats.");
 
     private static Command Placeholder(string name, string description)
     {

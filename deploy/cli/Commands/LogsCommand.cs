@@ -13,7 +13,7 @@ internal static class LogsCommand
     {
         var name = new Argument<string?>("service")
         {
-            Description = "Service or server; without it, all.",
+            Description = "A service or server. Default: all.",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var follow = new Option<bool>("--follow", "-f") { Description = "Keeps printing new lines until interrupted." };

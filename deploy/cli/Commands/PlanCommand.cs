@@ -33,7 +33,8 @@ internal static class PlanCommand
                 id;discount;firstDay;lastDay;category
                 spring;20 %;2027-03-01;2027-03-07;Home / Lights
                 """),
-            Subcommand("events", "kind (holiday, closed or other), firstDay, an id or name; optionally lastDay, category",
+            Subcommand("events",
+                "kind (holiday, closed or other), firstDay, an id or name; optionally lastDay, category",
                 """
                 name,kind,firstDay,lastDay
                 Spring fair,other,2027-04-02,2027-04-04
@@ -44,14 +45,16 @@ internal static class PlanCommand
                 productId;firstDay;price
                 85123A;2027-03-01;12,99
                 """),
-            Subcommand("supply", "productId; optionally supplier, leadTimeDays, leadTimeDeviation, coverDays, serviceLevel, "
+            Subcommand("supply",
+                "productId; optionally supplier, leadTimeDays, leadTimeDeviation, coverDays, serviceLevel, "
                 + "minimumQuantity, packSize, unitCost and orderCost",
                 """
                 productId;supplier;leadTimeDays;packSize;unitCost
                 85123A;Lamps Ltd;12;6;4,80
                 """),
-            Subcommand("suppliers", "supplier; optionally name, leadTimeDays, leadTimeDeviation, minimumQuantity, packSize "
-                + "and orderCost, what each order of one product costs apart from its goods",
+            Subcommand("suppliers",
+                "supplier; optionally name, leadTimeDays, leadTimeDeviation, minimumQuantity, packSize "
+                + "and orderCost, the fixed cost of ordering one product",
                 """
                 supplier;leadTimeDays;orderCost
                 Lamps Ltd;12;7,50
@@ -136,7 +139,8 @@ internal static class PlanCommand
             AnsiConsole.Write(table);
         }
 
+        var (accepted, total) = (response["taken"], response["lines"]);
         AnsiConsole.MarkupLineInterpolated(
-            $"[green]{response["taken"]}[/] of {response["lines"]} lines of {what} taken, read as {response["encoding"]}.");
+            $"[green]{accepted}[/] of {total} lines of {what} taken, read as {response["encoding"]}.");
     }
 }

@@ -34,7 +34,7 @@ internal static class PlanSheet
         catch (HttpRequestException failure)
         {
             throw new SetupException(
-                $"{address} does not answer ({failure.Message}). See ./ecom status and ./ecom logs.", failure);
+                $"{address} does not respond ({failure.Message}). See ./ecom status and ./ecom logs.", failure);
         }
     }
 }

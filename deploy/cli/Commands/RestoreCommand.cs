@@ -8,7 +8,7 @@ namespace Ecom.Cli.Commands;
 /// <summary><c>./ecom restore</c></summary>
 internal static class RestoreCommand
 {
-    private static readonly Argument<string> _folder = new("folder") { Description = "What ./ecom backup wrote." };
+    private static readonly Argument<string> _folder = new("folder") { Description = "The backup folder." };
 
     private static readonly Option<bool> _check = new("--check")
     {
@@ -37,7 +37,7 @@ internal static class RestoreCommand
 
     private static readonly Option<bool> _changeServers = new("--change-servers")
     {
-        Description = "Restores into other servers than the system ran on.",
+        Description = "Allows restoring to different servers than before.",
     };
 
     public static Command Create()

@@ -60,7 +60,7 @@ internal static class ShopCommand
         catch (HttpRequestException failure)
         {
             throw new SetupException(
-                $"The system does not answer ({failure.Message}). Start it with ./ecom up.", failure);
+                $"The system does not respond ({failure.Message}). Start it with ./ecom up.", failure);
         }
     }
 

@@ -13,15 +13,15 @@ internal static class SimulateCommand
 
     private static readonly Option<int?> _customers = new("--customers")
     {
-        Description = "Customers of the history, default 800.",
+        Description = "The number of customers. Default: 800.",
     };
 
     private static readonly Option<int?> _days = new("--days")
     {
-        Description = "Days of the history, default 180; with --on-top the last days, default 2.",
+        Description = "Days of history. Default: 180, or the last 2 with --on-top.",
     };
 
-    private static readonly Option<int?> _seed = new("--seed") { Description = "Same seed, same shop; default 1." };
+    private static readonly Option<int?> _seed = new("--seed") { Description = "The random seed. Default: 1." };
     private static readonly Option<double?> _rate = new("--rate")
     {
         Description = "Maximum events per second. Default: unlimited, or 20 with --live.",
@@ -34,7 +34,7 @@ internal static class SimulateCommand
 
     private static readonly Option<bool> _onTop = new("--on-top")
     {
-        Description = "Adds stock, visits, payments, feedback and a ring to the shop that was loaded last.",
+        Description = "Adds stock, visits, payments, feedback and a fraud ring to the shop that was loaded last.",
     };
 
     private static readonly Option<string?> _url = new("--url")

@@ -12,8 +12,8 @@ internal static class UpCommand
     {
         var sampleRatio = new Option<double?>("--sample-ratio")
         {
-            Description = "Share of new traces that are kept, 0 to 1. Default: all of a quiet service, five a second "
-                + "of a busy one.",
+            Description = "Share of new traces to sample, 0 to 1. Default: all traces, up to five per second "
+                + "for each service.",
         };
         var docker = new Option<bool>("--docker")
         {

@@ -44,7 +44,7 @@ internal static class VerifyCommand
         {
             if (result.GetValue(all) && result.GetResult(sample) is { Implicit: false })
             {
-                result.AddError("--all asks for everything: leave out --sample.");
+                result.AddError("--all cannot be combined with --sample.");
             }
         });
         command.SetAction((parsed, cancellation) => RunAsync(

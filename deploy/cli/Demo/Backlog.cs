@@ -49,7 +49,8 @@ internal sealed class Backlog(SystemClient client)
     public async Task<long> CountAsync(CancellationToken cancellation) => Count(await ReadHealthAsync(cancellation));
 
     // The backlog of an unavailable service is unknown, so it must not count as empty.
-    private static long Count(JsonNode?[] health) => health.Sum(response => response is null ? 1 : CountWaiting(response));
+    private static long Count(JsonNode?[] health) =>
+        health.Sum(response => response is null ? 1 : CountWaiting(response));
 
     // Fraud defers an imported history until its rebuild is done, so the count may not change for minutes.
     private static string? Explain(string service, JsonNode? health) => health is null

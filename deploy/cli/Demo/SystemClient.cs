@@ -129,7 +129,9 @@ internal sealed class SystemClient : IDisposable
         try
         {
             using var response = await _http.SendAsync(request, limit.Token);
-            return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<JsonNode>(limit.Token) : null;
+            return response.IsSuccessStatusCode
+                ? await response.Content.ReadFromJsonAsync<JsonNode>(limit.Token)
+                : null;
         }
         catch (Exception exception) when (IsNoResponse(exception, cancellation))
         {
@@ -172,7 +174,8 @@ internal sealed class SystemClient : IDisposable
         {
             var text = await response.Content.ReadAsStringAsync(cancellation);
             var start = text[..Math.Min(500, text.Length)];
-            throw new SetupException($"{response.RequestMessage?.RequestUri} returned {(int)response.StatusCode}: {start}");
+            throw new SetupException(
+                $"{response.RequestMessage?.RequestUri} returned {(int)response.StatusCode}: {start}");
         }
 
         return await response.Content.ReadFromJsonAsync<T>(cancellation);

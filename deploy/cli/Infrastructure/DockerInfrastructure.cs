@@ -119,7 +119,7 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
             if (waited > _timeout || !await IsRunningAsync(name, cancellation))
             {
                 var log = await ExternalCommand.TryRunAsync("docker", ["logs", "--tail", "15", name], cancellation);
-                throw new SetupException($"{name} does not answer. Its last lines:\n{log.Output}");
+                throw new SetupException($"{name} does not respond. Its last lines:\n{log.Output}");
             }
 
             await Task.Delay(_poll, cancellation);

@@ -51,7 +51,9 @@ internal sealed class InstanceDirectory
     public string GetLogPath(string process) => Path.Combine(Logs, process + ".log");
 
     public string LogTail(string process, int lines = 15) =>
-        File.Exists(GetLogPath(process)) ? ExternalCommand.Tail(File.ReadAllText(GetLogPath(process)), lines) : "(no log)";
+        File.Exists(GetLogPath(process))
+            ? ExternalCommand.Tail(File.ReadAllText(GetLogPath(process)), lines)
+            : "(no log)";
 
     /// <summary>
     /// Deletes everything except the locks. The instance must be stopped, and this object must not be used afterwards.

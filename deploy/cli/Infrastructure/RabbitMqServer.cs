@@ -47,7 +47,8 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     /// <summary>Assigns the ports of a stopped broker, and stops any leftover port mapper.</summary>
     public async Task AssignPortsAsync(CancellationToken cancellation)
     {
-        await instance.Processes.StopAsync(PortMapper, InstanceProcesses.Terminate, TimeSpan.FromSeconds(5), cancellation);
+        await instance.Processes.StopAsync(
+            PortMapper, InstanceProcesses.Terminate, TimeSpan.FromSeconds(5), cancellation);
         foreach (var name in new[] { Name, PortMapper, ManagementPort, DistributionPort })
         {
             _ = await instance.Ports.AssignAsync(name, cancellation);
@@ -67,7 +68,8 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     public async Task StopAsync(CancellationToken cancellation)
     {
         await instance.Processes.StopAsync(Name, InstanceProcesses.Terminate, _stopTimeout, cancellation);
-        await instance.Processes.StopAsync(PortMapper, InstanceProcesses.Terminate, TimeSpan.FromSeconds(5), cancellation);
+        await instance.Processes.StopAsync(
+            PortMapper, InstanceProcesses.Terminate, TimeSpan.FromSeconds(5), cancellation);
     }
 
     /// <summary>Runs <c>rabbitmqctl</c> against the running broker.</summary>

@@ -53,8 +53,9 @@ internal sealed class ServerChoice(InstanceDirectory instance, GivenAddresses gi
         {
             throw new SetupException(
                 $"The shop's data is on other servers than those asked for:\n{string.Join('\n', moved)}\n"
-                + "To continue with this shop, give the same variables and options as before. To leave its data there and "
-                + "switch to the others: ./ecom up --change-servers. Nothing was changed.");
+                + "To continue with this shop, give the same variables and options as before. "
+                + "To leave its data there and switch to the others: ./ecom up --change-servers. "
+                + "Nothing was changed.");
         }
     }
 

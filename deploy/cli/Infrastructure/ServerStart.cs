@@ -26,7 +26,7 @@ internal static class ServerStart
         {
             if (polls * _poll > _timeout)
             {
-                throw new SetupException($"{name} does not answer. Its last lines:\n{instance.LogTail(name)}");
+                throw new SetupException($"{name} does not respond. Its last lines:\n{instance.LogTail(name)}");
             }
 
             await Task.Delay(_poll, cancellation);

@@ -90,7 +90,8 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
         }
 
         throw new SetupException(
-            $"{service.Name} is not ready after {_startTimeout.TotalMinutes:0} minutes. {ReadyPath} returns:\n{result}\n"
+            $"{service.Name} is not ready after {_startTimeout.TotalMinutes:0} minutes. "
+            + $"{ReadyPath} returns:\n{result}\n"
             + $"Its last lines:\n{instance.LogTail(service.Name)}\n"
             + $"Full log: ./ecom logs {service.Name}. After fixing the cause: ./ecom up");
     }
@@ -106,7 +107,8 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
     public Task StopAsync(string name, CancellationToken cancellation) =>
         instance.Processes.StopAsync(name, InstanceProcesses.Terminate, _stopTimeout, cancellation);
 
-    private async Task<(bool Ready, string Answer)> ProbeAsync(ServiceDefinition service, CancellationToken cancellation)
+    private async Task<(bool Ready, string Body)> ProbeAsync(
+        ServiceDefinition service, CancellationToken cancellation)
     {
         try
         {

@@ -38,14 +38,17 @@ internal sealed class FeatureCheck(SystemClient client, ShopTruth truth, Compari
 
     public async Task CompareAsync(Selection selection, FraudPayments fraud, CancellationToken cancellation)
     {
-        await CompareStoreAsync(Subject.Customer, selection.Customers, _customerCounters, truth.GetEvents, cancellation);
+        await CompareStoreAsync(
+            Subject.Customer, selection.Customers, _customerCounters, truth.GetEvents, cancellation);
         await CompareStoreAsync(Subject.Card, selection.Cards, _cardCounters, card => truth.Cards[card], cancellation);
         await CompareStoreAsync(
             Subject.Device, selection.Devices, _deviceCounters, device => truth.Devices[device], cancellation);
         await CompareUnitsAsync(selection.Products, cancellation);
-        await CompareFraudAsync(Subject.Customer, selection.Customers, _fraudCustomers, fraud.GetCustomerEvents, cancellation);
+        await CompareFraudAsync(
+            Subject.Customer, selection.Customers, _fraudCustomers, fraud.GetCustomerEvents, cancellation);
         await CompareFraudAsync(Subject.Card, selection.Cards, _fraudCards, fraud.GetCardEvents, cancellation);
-        await CompareFraudAsync(Subject.Device, selection.Devices, _deviceCounters, fraud.GetDeviceEvents, cancellation);
+        await CompareFraudAsync(
+            Subject.Device, selection.Devices, _deviceCounters, fraud.GetDeviceEvents, cancellation);
     }
 
     private async Task CompareStoreAsync(
@@ -113,7 +116,8 @@ internal sealed class FeatureCheck(SystemClient client, ShopTruth truth, Compari
                 {
                     var expected = counter.Compute(shopEvents, inMonths: true, clock.GetUtcNow());
                     comparison.Add(
-                        "fraud", subject, id, counter.Feature, expected, Number(response!["features"]![counter.Feature]));
+                        "fraud", subject, id, counter.Feature, expected,
+                        Number(response!["features"]![counter.Feature]));
                 }
             });
 

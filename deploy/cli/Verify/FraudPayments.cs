@@ -45,7 +45,8 @@ internal sealed class FraudPayments
             if (!truth.HasPayment(row.GetString(0)))
             {
                 var at = row.GetFieldValue<DateTimeOffset>(1).ToUnixTimeMilliseconds();
-                all.Add(new(new LogEvent(LogEventKind.Payment, at, row.GetInt64(2)), Text(3), Text(4), Text(5), Text(6)));
+                all.Add(new(
+                    new LogEvent(LogEventKind.Payment, at, row.GetInt64(2)), Text(3), Text(4), Text(5), Text(6)));
             }
         }
 
@@ -56,7 +57,10 @@ internal sealed class FraudPayments
 
     /// <summary>Returns the events of a customer, including these payments.</summary>
     public IEnumerable<LogEvent> GetCustomerEvents(string id) =>
-        [.. _truth.GetEvents(id), .. _customers[id], .. _truth.GetBrowsers(id).SelectMany(browser => _browsers[browser])];
+    [
+        .. _truth.GetEvents(id), .. _customers[id],
+        .. _truth.GetBrowsers(id).SelectMany(browser => _browsers[browser]),
+    ];
 
     /// <summary>Returns the events of a card, including these payments.</summary>
     public IEnumerable<LogEvent> GetCardEvents(string id) => _truth.Cards[id].Concat(_cards[id]);

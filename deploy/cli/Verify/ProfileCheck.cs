@@ -21,7 +21,8 @@ internal sealed class ProfileCheck(SystemClient client, ShopTruth truth, Compari
             Compare("spent", shopEvents[LogEventKind.Order].Sum(order => order.Amount));
             Compare("refunded", shopEvents[LogEventKind.Refund].Sum(refund => refund.Amount));
 
-            var visits = shopEvents[LogEventKind.View].Concat(shopEvents[LogEventKind.Cart]).Concat(shopEvents[LogEventKind.Visit]).ToArray();
+            var visits = shopEvents[LogEventKind.View].Concat(shopEvents[LogEventKind.Cart])
+                .Concat(shopEvents[LogEventKind.Visit]).ToArray();
             comparison.Add(
                 "profiling",
                 Subject.Customer,

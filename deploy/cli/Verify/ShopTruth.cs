@@ -44,7 +44,8 @@ internal sealed class ShopTruth
     /// <summary>The events in a customer's profile, including their part of shared browsers.</summary>
     public IEnumerable<LogEvent> GetProfileEvents(string customer) => GetEvents(customer).Concat(
         _links.GetValueOrDefault(customer, []).Except(GetBrowsers(customer))
-            .SelectMany(id => _browsers.GetValueOrDefault(id, []).Where(logEvent => FindOwner(id, logEvent) == customer)));
+            .SelectMany(id => _browsers.GetValueOrDefault(id, [])
+                .Where(logEvent => FindOwner(id, logEvent) == customer)));
 
     /// <summary>The events in a customer's features, which leave out anonymous events of shared browsers.</summary>
     public IEnumerable<LogEvent> GetEvents(string customer) =>
@@ -75,7 +76,8 @@ internal sealed class ShopTruth
         }
 
         var at = Ms(order.PlacedAt);
-        Add(order.CustomerId, order.AnonymousId, new LogEvent(LogEventKind.Order, at, order.Total.BaseAmount, order.OrderId));
+        Add(order.CustomerId, order.AnonymousId,
+            new LogEvent(LogEventKind.Order, at, order.Total.BaseAmount, order.OrderId));
         foreach (var line in order.Lines)
         {
             Get(_products, line.ProductId).Sales.Add(

@@ -14,7 +14,7 @@ namespace Ecom.Samples;
 internal sealed class AlertConsumer(Uri broker, Func<AlertMessage, CancellationToken, Task<Handling>> handle)
 {
     public const string Queue = "fraud-alerts";
-    private const ushort UnderWay = 20;
+    private const ushort PrefetchCount = 20;
 
     // Replace this with your own table of alert ids and versions, written in the same transaction as your handling of
     // the alert.
@@ -29,7 +29,7 @@ internal sealed class AlertConsumer(Uri broker, Func<AlertMessage, CancellationT
         factory.Ssl.AcceptablePolicyErrors = SslPolicyErrors.None;
         await using var connection = await factory.CreateConnectionAsync(cancellation);
         await using var channel = await connection.CreateChannelAsync(cancellationToken: cancellation);
-        await channel.BasicQosAsync(0, UnderWay, global: false, cancellation);
+        await channel.BasicQosAsync(0, PrefetchCount, global: false, cancellation);
         var consumer = new AsyncEventingBasicConsumer(channel);
         consumer.ReceivedAsync += (_, delivery) => ReceiveAsync(channel, delivery, cancellation);
         await channel.BasicConsumeAsync(Queue, autoAck: false, consumer, cancellation);

@@ -24,21 +24,24 @@ internal static class OtlpEndpoints
             .WithName(nameof(ReceiveTraces))
             .WithBody<Stream>(MediaType)
             .Produces<Stream>(contentType: MediaType)
-            .WithSummary("Takes spans (OTLP/HTTP, protobuf). The answer counts spans that could not be kept.");
+            .WithSummary("Receives spans over OTLP/HTTP in protobuf.")
+            .WithDescription("The response reports the number of spans that could not be stored.");
         app.MapPost("/v1/logs", ReceiveLogs)
             .WithOwnBodyLimit()
             .RequireScope(Scopes.Ingest, Scopes.Ops)
             .WithName(nameof(ReceiveLogs))
             .WithBody<Stream>(MediaType)
             .Produces<Stream>(contentType: MediaType)
-            .WithSummary("Takes log records (OTLP/HTTP, protobuf). Kept: severity warning and above, inside a trace.");
+            .WithSummary("Receives log records over OTLP/HTTP in protobuf.")
+            .WithDescription("Only records that belong to a trace and have severity warning or higher are stored.");
         app.MapPost("/v1/metrics", ReceiveMetrics)
             .WithOwnBodyLimit()
             .RequireScope(Scopes.Ingest, Scopes.Ops)
             .WithName(nameof(ReceiveMetrics))
             .WithBody<Stream>(MediaType)
             .Produces<Stream>(contentType: MediaType)
-            .WithSummary("Accepts metrics and drops them: Prometheus reads them from each service's /metrics.");
+            .WithSummary("Accepts metrics and discards them.")
+            .WithDescription("Prometheus reads metrics from the /metrics endpoint of each service instead.");
     }
 
     /// <summary>Returns whether a request is a telemetry export. Tracing these would create an endless loop.</summary>
@@ -83,7 +86,7 @@ internal static class OtlpEndpoints
         return export is null ? rejection! : Respond(0, "");
     }
 
-    private static async Task<(T? Message, ProblemHttpResult? Refusal)> ReadAsync<T>(
+    private static async Task<(T? Message, ProblemHttpResult? Problem)> ReadAsync<T>(
         HttpRequest request, MessageParser<T> parser, int maxBytes, CancellationToken cancellation)
         where T : class, IMessage<T>
     {

@@ -17,7 +17,7 @@ internal static class MatchingTracesQuery
               and (@From::timestamptz is null or started_at >= @From)
               and (@To::timestamptz is null or started_at < @To)
             order by started_at desc
-            limit @MostFitting
+            limit @maxSpans
         ),
         found as (
             select trace_id, started_at, false as by_link from fitting
@@ -73,7 +73,7 @@ internal static class MatchingTracesQuery
                 From = query.From?.UtcDateTime,
                 To = query.To?.UtcDateTime,
                 query.Limit,
-                MostFitting = maxSpans,
+                maxSpans,
             },
             cancellation);
     }

@@ -97,7 +97,8 @@ internal sealed class SpanStore(NpgsqlDataSource database)
             database,
             "spans",
             suffix => DateOnly.TryParseExact(
-                suffix, DayFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && day < oldestRetained,
+                suffix, DayFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+                && day < oldestRetained,
             cancellation);
         return dropped.Count;
     }

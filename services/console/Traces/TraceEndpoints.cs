@@ -12,13 +12,15 @@ internal static class TraceEndpoints
         app.MapGet("/v1/traces/{traceId}", GetTrace)
             .RequireScope(Scopes.Ops)
             .WithName(nameof(GetTrace))
-            .WithSummary("One trace: its spans, the spans of other traces linked with them, its warnings and errors.");
+            .WithSummary("Returns a trace.")
+            .WithDescription(
+                "The response has its spans, the linked spans of other traces, and its warnings and errors.");
         app.MapGet("/v1/traces", FindTraces)
             .RequireScope(Scopes.Ops)
             .WithName(nameof(FindTraces))
             .WithParameter("from", "The start of the period to search.")
             .WithParameter("to", "The end of the period to search.")
-            .WithSummary("Traces with a matching span, newest first.");
+            .WithSummary("Lists the traces that have a matching span, newest first.");
     }
 
     private static async Task<Results<Ok<TraceResponse>, NotFound, ValidationProblem>> GetTrace(

@@ -86,7 +86,8 @@ internal sealed class TraceReader(NpgsqlDataSource database)
         // Try a small sample first, except for order and customer searches, whose matches are rare and lead to other
         // traces through links.
         if (query is { OrderId: null, CustomerId: null }
-            && await MatchingTracesQuery.FindAsync(database, query, TypicalSpans * query.Limit, cancellation) is var found
+            && await MatchingTracesQuery.FindAsync(database, query, TypicalSpans * query.Limit, cancellation)
+                is var found
             && found.Count == query.Limit)
         {
             return found;

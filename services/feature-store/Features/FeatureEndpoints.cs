@@ -20,14 +20,15 @@ internal static class FeatureEndpoints
     {
         app.MapGet("/v1/features/{entity}/{id}", GetFeatures)
             .WithName(nameof(GetFeatures))
-            .WithParameter("entity", "customer, visitor, product, session, device, ip or card.")
+            .WithParameter("entity", "The kind of entity: customer, visitor, product, session, device, ip or card.")
             .WithParameter("names", "The feature names, separated by commas. The default is all.")
-            .WithSummary("Current features of one entity; all, or those in names=a,b.")
+            .WithSummary("Returns the current features of an entity.")
             .RequireScope(Scopes.Read, Scopes.Fraud, Scopes.Ops);
         app.MapPost("/v1/features/read", ReadFeatures)
             .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(ReadFeatures))
-            .WithSummary("Current features of up to 500 entities, in their order.")
+            .WithSummary("Returns the current features of up to 500 entities.")
+            .WithDescription("The results are in the same order as the entities in the request.")
             .RequireScope(Scopes.Read, Scopes.Fraud, Scopes.Ops);
     }
 

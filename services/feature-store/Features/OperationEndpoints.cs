@@ -19,47 +19,52 @@ internal static class OperationEndpoints
     {
         app.MapGet("/v1/definitions", GetDefinitions)
             .WithName(nameof(GetDefinitions))
-            .WithSummary("Every definition and its features.")
+            .WithSummary("Lists the feature definitions and their features.")
             .RequireScope(Scopes.Read, Scopes.Fraud, Scopes.Ops);
         app.MapGet("/v1/freshness", GetFreshness)
             .WithName(nameof(GetFreshness))
-            .WithSummary("The newest event of each kind, and how long ago it happened and was recorded.")
+            .WithSummary("Returns the freshness of the data.")
+            .WithDescription("For each kind of event, the response reports how long ago the newest event happened and "
+                + "was recorded.")
             .RequireScope(Scopes.Read, Scopes.Ops);
         app.MapGet("/v1/statistics/{entity}", GetStatistics)
             .WithName(nameof(GetStatistics))
             .WithParameter("entity", "The kind of entity, such as customer or product.")
             .WithParameter("sample", "The number of entities to sample, from 1 to 1,000.")
-            .WithSummary("Distribution of each feature over recent entities.")
+            .WithSummary("Returns the distribution of each feature in a sample of recent entities.")
             .RequireScope(Scopes.Read, Scopes.Ops);
         app.MapGenerations("history");
         app.MapGet("/v1/log-fills", GetLogFills)
             .WithName(nameof(GetLogFills))
-            .WithSummary("Fills of history from ingestion's log, newest first.")
+            .WithSummary("Lists the backfills of history from the ingestion log, newest first.")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/log-fills", BeginLogFill)
             .WithName(nameof(BeginLogFill))
-            .WithSummary("Reads ingestion's log from the start, adds what is missing, then rebuilds.")
+            .WithSummary("Starts a backfill of history from the ingestion log.")
+            .WithDescription("The backfill reads the log from the start, adds the missing events and then rebuilds the "
+                + "online state.")
             .RequireScope(Scopes.Ops);
     }
 
-    private static Ok<DefinitionsResponse> GetDefinitions(OnlineFeatures online) => TypedResults.Ok(new DefinitionsResponse(
-        online.Set.Version,
-        [.. online.Set.Definitions.Select(definition => new DefinitionResponse
-        {
-            Name = definition.Name,
-            Entity = EntityQuery.GetName(definition.Entity),
-            Events = definition.Events,
-            Filter = definition.Filter,
-            Aggregation = definition.Aggregation,
-            Of = definition.Of,
-            Divisor = definition.Divisor,
-            Default = definition.Default,
-            Type = definition.Type,
-            Description = definition.Description,
-            Owner = definition.Owner,
-            Features = [.. definition.Windows.Select(window => new WindowResponse(
-                definition.FeatureName(window), window.TotalSeconds, definition.GetLevel(window)))],
-        })]));
+    private static Ok<DefinitionsResponse> GetDefinitions(OnlineFeatures online) =>
+        TypedResults.Ok(new DefinitionsResponse(
+            online.Set.Version,
+            [.. online.Set.Definitions.Select(definition => new DefinitionResponse
+            {
+                Name = definition.Name,
+                Entity = EntityQuery.GetName(definition.Entity),
+                Events = definition.Events,
+                Filter = definition.Filter,
+                Aggregation = definition.Aggregation,
+                Of = definition.Of,
+                Divisor = definition.Divisor,
+                Default = definition.Default,
+                Type = definition.Type,
+                Description = definition.Description,
+                Owner = definition.Owner,
+                Features = [.. definition.Windows.Select(window => new WindowResponse(
+                    definition.FeatureName(window), window.TotalSeconds, definition.GetLevel(window)))],
+            })]));
 
     private static async Task<Ok<FreshnessResponse>> GetFreshness(
         EventHistoryReader history, OnlineFeatures online, TimeProvider clock, CancellationToken cancellation)

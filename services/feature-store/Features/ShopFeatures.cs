@@ -15,7 +15,8 @@ internal static class ShopFeatures
 
     public static FeatureSet Set { get; } = new(
     [
-        .. CustomerFeatures(), .. ProductFeatures(), .. SessionFeatures(), .. DeviceFeatures(), .. AddressFeatures(), .. CardFeatures(),
+        .. CustomerFeatures(), .. ProductFeatures(), .. SessionFeatures(),
+        .. DeviceFeatures(), .. AddressFeatures(), .. CardFeatures(),
     ]);
 
     /// <summary>Returns the standard features plus counts of the shop's custom events.</summary>

@@ -18,7 +18,7 @@ internal static class ConsistencyEndpoints
             .WithName(nameof(GetConsistency))
             .WithParameter("entity", "The kind of entity, such as customer or product.")
             .WithParameter("sample", "The number of entities to compare, from 1 to 200.")
-            .WithSummary("Compares current values of recent entities with history.")
+            .WithSummary("Compares the online features of recent entities with values computed from history.")
             .RequireScope(Scopes.Ops);
 
     private static async Task<Results<Ok<ConsistencyResponse>, ValidationProblem>> GetConsistency(

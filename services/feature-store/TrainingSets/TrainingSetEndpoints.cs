@@ -20,7 +20,8 @@ internal static class TrainingSetEndpoints
         app.MapPost("/v1/training-sets", CreateTrainingSet)
             .WithBodyLimit(BodyLimits.Bulk)
             .WithName(nameof(CreateTrainingSet))
-            .WithSummary("Features at past instants, oldest first, one JSON object per line.")
+            .WithSummary("Builds a training set from the feature values at past instants.")
+            .WithDescription("Each line of the response is a JSON object. The rows are sorted oldest first.")
             .Produces<TrainingRow>(contentType: "application/x-ndjson")
             .RequireScope(Scopes.Ops);
 
@@ -116,7 +117,8 @@ internal static class TrainingSetEndpoints
         }
     }
 
-    private static string[]? UnfinishedAt(DateTimeOffset at, IReadOnlyList<TrainingLabelRequest> labels, DateTimeOffset now)
+    private static string[]? UnfinishedAt(
+        DateTimeOffset at, IReadOnlyList<TrainingLabelRequest> labels, DateTimeOffset now)
     {
         var unfinished = labels
             .Where(label => at + label.Window > (label.KnownBefore < now ? label.KnownBefore : now))

@@ -67,7 +67,8 @@ internal sealed record DemandSeries(double[] Units, double[] Orders, double[] Sh
     // stock-out.
     private static void Mark(bool[] outOfStock, bool[] hadSale, StockOut stockOut, DateOnly start)
     {
-        var end = Math.Min(outOfStock.Length, stockOut.Back is { } back ? back.DayNumber - start.DayNumber : int.MaxValue);
+        var end = Math.Min(
+            outOfStock.Length, stockOut.Back is { } back ? back.DayNumber - start.DayNumber : int.MaxValue);
         var inStock = stockOut.InStock is { } known ? known.DayNumber - start.DayNumber : -1;
         for (var day = end - 1; day > inStock && day >= 0 && !hadSale[day]; day--)
         {

@@ -104,7 +104,8 @@ internal sealed partial class ForecastJob(
             .ToArray();
         await forecasts.SaveAsync(learnt.RunId, results, [.. recorded.Select(one => one.Forecast)], cancellation);
         await corrections.RecordForecastsAsync(
-            [.. recorded.SelectMany(one => DemandForecaster.EvaluateCorrections(one.Product, one.Forecast))], cancellation);
+            [.. recorded.SelectMany(one => DemandForecaster.EvaluateCorrections(one.Product, one.Forecast))],
+            cancellation);
         Count(results);
 
         ProductForecast Forecast(ProductHistory product) =>

@@ -35,7 +35,8 @@ internal sealed class MethodComparison(
         {
             return (
                 ForecastWith(null).Method,
-                [.. DemandMethods.Names.Select(ForecastWith).Where(forecast => forecast.Method == forecast.FixedMethod)]);
+                [.. DemandMethods.Names.Select(ForecastWith)
+                    .Where(forecast => forecast.Method == forecast.FixedMethod)]);
         }
         finally
         {

@@ -20,22 +20,25 @@ internal static class MethodEndpoints
         app.MapGet("/v1/products/{productId}/methods", GetMethods)
             .WithName(nameof(GetMethods))
             .ProducesErrors(404)
-            .WithSummary("Back-test, forecast with intervals and stock levels of a product by every method, the least "
-                + "error (rmse) first. Changes nothing.")
-            .WithDescription("automatic is what back-tests choose. A small lead in a back-test is mostly chance. In "
-                + "their back-tests, slow methods are fitted once or once a week. It takes about a second; a replica "
-                + "that did not make the last run first learns the shop, as a run does.")
+            .WithSummary("Compares all forecasting methods on a product.")
+            .WithDescription("Returns the back-test, forecast, intervals and stock levels of each method, lowest error "
+                + "(`rmse`) first, and changes nothing. `automatic` is the method that back-tests choose. A small lead "
+                + "in a back-test is usually due to chance. During back-tests, slow methods are fitted only once or "
+                + "once a week. The request takes about a second, or longer on a replica that did not execute the last "
+                + "run and must first train the shop's model.")
             .RequireScope(Scopes.Read);
         app.MapPut("/v1/products/{productId}/method", PutMethod)
             .WithName(nameof(PutMethod))
-            .WithSummary("Fixes the method of a product. Its forecast and proposal follow as after a sale.")
-            .WithDescription($"method is one of {_names}. The first three are learnt from the whole shop, and at most "
-                + "one applies to a product at a time; while the fixed one does not, back-tests choose and the "
-                + "forecast has a warning. arima, mstl and combined add tenths of a second per product to each run.")
+            .WithSummary("Sets a fixed forecasting method for a product.")
+            .WithDescription("The product's forecast and reorder proposal are updated in the same way as after a sale. "
+                + $"`method` is one of {_names}. The first three are trained on the entire shop, and at most one of "
+                + "them is available for a product at a time. While the fixed method is unavailable, back-tests choose "
+                + "the method and the forecast includes a warning. arima, mstl and combined add a few tenths of a "
+                + "second per product to each run.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/products/{productId}/method", DeleteMethod)
             .WithName(nameof(DeleteMethod))
-            .WithSummary("Lets back-tests choose the method of a product again.")
+            .WithSummary("Removes a product's fixed method, so that back-tests choose the method again.")
             .RequireScope(Scopes.Ops);
     }
 

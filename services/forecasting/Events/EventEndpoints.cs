@@ -20,17 +20,18 @@ internal static class EventEndpoints
     {
         app.MapGet("/v1/events", GetEvents)
             .WithName(nameof(GetEvents))
-            .WithSummary("Events by their first day; from leaves out those that ended before.")
+            .WithSummary("Lists the events, ordered by their first day.")
+            .WithDescription("Use `from` to exclude events that ended before that day.")
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/events/{eventId}", GetEvent)
             .WithName(nameof(GetEvent))
-            .WithSummary("One event.")
+            .WithSummary("Returns an event.")
             .RequireScope(Scopes.Read);
         app.MapPut("/v1/events/{eventId}", PutEvent)
             .WithName(nameof(PutEvent))
-            .WithSummary("Adds or replaces an event, past or planned: holiday, closed or other. "
-                + "What it does to sales is learnt from past days of its name and kind. Forecasts follow with the next "
-                + "run, which this request starts.")
+            .WithSummary("Adds or replaces a past or planned event.")
+            .WithDescription("The kind is holiday, closed or other. The effect on sales is learnt from past events "
+                + "with the same name and kind. The request starts a forecast run, which applies the change.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/events/{eventId}", DeleteEvent)
             .WithName(nameof(DeleteEvent))

@@ -40,13 +40,13 @@ internal sealed class AccuracyDropStore(NpgsqlDataSource database, Outbox outbox
             ), before as (
                 select percentile_cont(0.5) within group (order by error) as error
                 from weeks
-                where back > 0 and sold >= @FewestSold
-                having count(*) >= @FewestWeeks
+                where back > 0 and sold >= @MinSold
+                having count(*) >= @MinWeeks
             )
             insert into accuracy_falls (found_on, accuracy, expected)
             select @lastDay, 1 - weeks.error, 1 - before.error
             from weeks, before
-            where back = 0 and sold >= @FewestSold and weeks.error > @Tolerance * before.error
+            where back = 0 and sold >= @MinSold and weeks.error > @Tolerance * before.error
               and not exists (select from accuracy_falls where found_on > @lastDay::date - @QuietDays)
             on conflict do nothing
             returning *
@@ -55,7 +55,7 @@ internal sealed class AccuracyDropStore(NpgsqlDataSource database, Outbox outbox
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         var drop = await connection.QuerySingleOrDefaultAsync<AccuracyDrop>(
-            Sql, new { lastDay, FewestSold = MinSold, FewestWeeks = MinWeeks, Tolerance, QuietDays }, cancellation);
+            Sql, new { lastDay, MinSold, MinWeeks, Tolerance, QuietDays }, cancellation);
         if (drop is not null)
         {
             var message = new ModelQualityDegraded

@@ -17,14 +17,16 @@ internal static class AccuracyEndpoints
     {
         app.MapGet("/v1/accuracy", GetAccuracy)
             .WithName(nameof(GetAccuracy))
-            .WithSummary("Four-week forecasts of the last days (default 90), compared with actual sales. by: "
-                + "shop, category, method, product, day or horizon. With the error of a plain mean of eight weeks.")
-            .WithDescription("day is the day a forecast was made on. horizon compares single weeks, without "
-                + "intervals: group 1 is the first week ahead. With a horizon below 28 days only these are kept.")
+            .WithSummary("Compares recent four-week forecasts with actual sales.")
+            .WithDescription("`days` is the number of past days to cover (default 90). `by` groups the results by "
+                + "shop, category, method, product, day or horizon. The error of a simple eight-week mean is included "
+                + "as a baseline. With `by=day`, each group is the day on which the forecasts were made. With "
+                + "`by=horizon`, single weeks are compared without intervals, and group 1 is the first week ahead. If "
+                + "the forecast horizon is shorter than 28 days, only these weekly results are stored.")
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/accuracy/falls", GetAccuracyFalls)
             .WithName(nameof(GetAccuracyFalls))
-            .WithSummary("Weeks whose forecasts were much worse than usual, newest first.")
+            .WithSummary("Lists the weeks in which forecasts were much less accurate than usual, newest first.")
             .RequireScope(Scopes.Read);
     }
 

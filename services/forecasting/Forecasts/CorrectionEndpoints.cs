@@ -18,14 +18,15 @@ internal static class CorrectionEndpoints
     {
         app.MapGet("/v1/corrections", GetCorrections)
             .WithName(nameof(GetCorrections))
-            .WithSummary("Corrections, newest first: who made them, why, and whether they helped.")
-            .WithDescription("hasHelped compares corrected and uncorrected with judgedSold, on the days that were "
-                + "forecast: judgedFrom to judgedUntil.")
+            .WithSummary("Lists the manual forecast corrections, newest first.")
+            .WithDescription("Each correction includes its author, its reason and whether it helped. `hasHelped` "
+                + "compares the `corrected` and `uncorrected` forecasts with the actual sales (`judgedSold`) from "
+                + "`judgedFrom` to `judgedUntil`.")
             .RequireScope(Scopes.Read);
         app.MapPost("/v1/products/{productId}/corrections", PostCorrection)
             .WithName(nameof(PostCorrection))
-            .WithSummary("Corrects the forecast of some days by a factor, with the reason. Forecasts follow with the "
-                + "next run, which this request starts.")
+            .WithSummary("Multiplies a product's forecast by a factor for a range of days.")
+            .WithDescription("A reason is required. The request starts a forecast run, which applies the correction.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/corrections/{correctionId:guid}", DeleteCorrection)
             .WithName(nameof(DeleteCorrection))

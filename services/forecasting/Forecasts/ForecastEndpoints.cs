@@ -20,36 +20,40 @@ internal static class ForecastEndpoints
         app.MapGet("/v1/products/{productId}/forecast", GetForecast)
             .WithName(nameof(GetForecast))
             .ProducesErrors(404)
-            .WithSummary("Expected demand of a product, day by day, with 80 % and 95 % intervals and the back-test.")
-            .WithDescription("daysOfUnknownEffect have a promotion or a planned price that the forecast cannot count "
-                + "with; warning says why. ordersSetAside names the ten largest one-off orders that it leaves out. "
-                + "Live orders and cancellations update it without learning again: within seconds, but later during "
-                + "a run or when hundreds of products sell at once. unitsToday is set once today has sold clearly "
-                + "more than was expected of the whole day, which raises the forecast, and on the product's first "
-                + "day. Accuracy is measured on forecasts without these updates.")
+            .WithSummary("Returns a product's daily demand forecast.")
+            .WithDescription("The response includes 80 % and 95 % intervals and the back-test. `daysOfUnknownEffect` "
+                + "counts the days with a promotion or planned price whose effect cannot be estimated, and `warning` "
+                + "explains why. `ordersSetAside` lists the ten largest one-off orders that the forecast excludes. "
+                + "Live orders and cancellations update the forecast without retraining. This takes seconds, or longer "
+                + "during a run or when hundreds of products sell at the same time. `unitsToday` is set on the "
+                + "product's first day, and when today's sales clearly exceed the forecast for the entire day, which "
+                + "raises the forecast. Accuracy is measured on forecasts without these updates.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/products/{productId}/plot", GetPlot)
             .WithName(nameof(GetPlot))
             .Produces<string>(contentType: "image/svg+xml")
             .ProducesErrors(404)
-            .WithSummary("Sales of twelve weeks, forecast, intervals and planned promotions as a picture (SVG).")
+            .WithSummary("Returns a chart of a product's forecast as an SVG image.")
+            .WithDescription("The chart shows twelve weeks of sales, the forecast, its intervals and planned "
+                + "promotions.")
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/forecasts", GetForecasts)
             .WithName(nameof(GetForecasts))
-            .WithSummary("Forecasts of a category, or of products whose id or name contains search. sort: units "
-                + "(default), revenue, name or productId; numbers greatest first. format=csv gives a file for "
-                + "spreadsheets.")
-            .WithDescription("Without limit, JSON returns 20 forecasts and a file has all: one line per product, with "
-                + "the total of 28 days. A category without any product is rejected.")
+            .WithSummary("Lists the forecasts of products.")
+            .WithDescription("Filter by `category`, or use `search` to match part of a product's ID or name. A "
+                + "category that has no products is rejected. `sort` is units (default), revenue, name or productId; "
+                + "numbers are sorted in descending order. `format=csv` returns a CSV file with one line per product "
+                + "and its 28-day total. Without `limit`, a JSON response has 20 forecasts and a file has all of "
+                + "them.")
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/forecast-runs", GetForecastRuns)
             .WithName(nameof(GetForecastRuns))
-            .WithSummary("Forecast runs, newest first, with progress.")
+            .WithSummary("Lists the forecast runs and their progress, newest first.")
             .RequireScope(Scopes.Ops, Scopes.Read);
         app.MapPost("/v1/forecast-runs", PostForecastRun)
             .WithName(nameof(PostForecastRun))
-            .WithSummary("Forecasts all products now, unless a run is already waiting or running.")
+            .WithSummary("Starts a forecast run for all products, unless one is already queued or running.")
             .RequireScope(Scopes.Ops);
     }
 
@@ -106,7 +110,9 @@ internal static class ForecastEndpoints
         var count = ListQuery.MaxRows(format, limit, DefaultPageSize);
         var found = paging.Page(
             await forecasts.ReadAllAsync(category, search, sort, paging.Offset, count, cancellation), count);
-        return format == CsvFile.Json ? TypedResults.Ok(found.Select(ForecastResponse.From)) : ForecastSheet.Create(found);
+        return format == CsvFile.Json
+            ? TypedResults.Ok(found.Select(ForecastResponse.From))
+            : ForecastSheet.Create(found);
     }
 
     private static async Task<Ok<IReadOnlyList<ForecastRun>>> GetForecastRuns(

@@ -7,7 +7,7 @@ namespace Ecom.Forecasting.Forecasts;
 /// <summary>Stores four-week forecasts and the actual sales in the table <c>forecast_records</c>.</summary>
 internal sealed class ForecastRecordStore(NpgsqlDataSource database, Shop shop)
 {
-    public const int KeptDays = 400;
+    public const int RetentionDays = 400;
 
     /// <summary>The supported groupings of accuracy.</summary>
     public static IReadOnlyList<string> Groups { get; } = ["shop", "category", "method", "product", "day"];
@@ -64,10 +64,10 @@ internal sealed class ForecastRecordStore(NpgsqlDataSource database, Shop shop)
                       and coalesce((back_at at time zone @zone)::date > origin, true))
             where sold is null and origin <= @lastDay::date - 28;
 
-            delete from forecast_records where origin < @lastDay::date - @KeptDays;
+            delete from forecast_records where origin < @lastDay::date - @RetentionDays;
             """;
 
-        await database.ExecuteAsync(Sql, new { lastDay, KeptDays, zone = shop.TimeZone.Id }, cancellation);
+        await database.ExecuteAsync(Sql, new { lastDay, RetentionDays, zone = shop.TimeZone.Id }, cancellation);
     }
 
     /// <summary>

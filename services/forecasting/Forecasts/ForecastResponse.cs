@@ -47,7 +47,8 @@ internal sealed record ForecastResponse
     /// <summary>
     /// A warning if the effect of a price is unknown or the fixed method could not be used, otherwise null.
     /// </summary>
-    public string? Warning => $"{UnknownEffectWarning} {FixedMethodWarning}".Trim() is { Length: > 0 } words ? words : null;
+    public string? Warning =>
+        $"{UnknownEffectWarning} {FixedMethodWarning}".Trim() is { Length: > 0 } text ? text : null;
 
     /// <summary>The units in unusually large orders that the forecast excludes, or null if there are none.</summary>
     public int? UnitsSetAside { get; init; }

@@ -65,11 +65,11 @@ internal sealed class ForecastWeekStore(NpgsqlDataSource database, Shop shop)
                 due_on = case when {Over} < cardinality(expected) then origin + 7 * {Over} + 7 end
             where due_on <= @lastDay::date;
 
-            delete from forecast_weeks where origin < @lastDay::date - @KeptDays;
+            delete from forecast_weeks where origin < @lastDay::date - @RetentionDays;
             """;
 
         await database.ExecuteAsync(
-            Sql, new { lastDay, ForecastRecordStore.KeptDays, zone = shop.TimeZone.Id }, cancellation);
+            Sql, new { lastDay, ForecastRecordStore.RetentionDays, zone = shop.TimeZone.Id }, cancellation);
     }
 
     /// <summary>Returns the forecast accuracy by week ahead, nearest first.</summary>

@@ -15,11 +15,11 @@ internal static class TotalEndpoints
     public static void MapTotals(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/demand", GetDemand)
             .WithName(nameof(GetDemand))
-            .WithSummary("Units, with intervals, and revenue of the next 28 days, by shop, category or day, as the "
-                + "forecasts of the products add up; category: only of what is in it and below it. format=csv gives a "
-                + "file for spreadsheets.")
-            .WithDescription("Without limit, a response has 50 rows and a file has all. A category without any product "
-                + "is rejected.")
+            .WithSummary("Returns the total expected demand and revenue for the next 28 days.")
+            .WithDescription("The totals are sums of the product forecasts, and the units include intervals. `by` "
+                + "groups them by shop, category or day. `category` restricts them to a category and its "
+                + "subcategories; a category that has no products is rejected. `format=csv` returns a CSV file. "
+                + "Without `limit`, a JSON response has 50 rows and a file has all of them.")
             .RequireScope(Scopes.Read);
 
     private static async Task<Results<Ok<IReadOnlyList<DemandTotal>>, FileContentHttpResult, ValidationProblem>>

@@ -18,30 +18,61 @@ internal static class PlanFileEndpoints
 {
     public static void MapPlanFiles(this IEndpointRouteBuilder app)
     {
-        Map("promotions", PutPromotions, nameof(PutPromotions), "Promotions as CSV: discount, firstDay, lastDay, an id "
-            + "or name, and a category or products. A line replaces the promotion of its id.")
+        Map(
+                "promotions",
+                PutPromotions,
+                nameof(PutPromotions),
+                "Imports promotions from a CSV file.",
+                "The columns are discount, firstDay, lastDay, id or name, and category or products. "
+                    + "Each line replaces the promotion with the same ID.")
             .WithCsvBody("id,discount,firstDay,lastDay,products\nblack-friday,20%,2030-11-29,2030-12-02,mug");
-        Map("corrections", PutCorrections, nameof(PutCorrections), "Corrections as CSV: productId, factor, firstDay, "
-            + "lastDay, reason. A line replaces the correction of the same product and days.")
+        Map(
+                "corrections",
+                PutCorrections,
+                nameof(PutCorrections),
+                "Imports forecast corrections from a CSV file.",
+                "The columns are productId, factor, firstDay, lastDay and reason. "
+                    + "Each line replaces the correction for the same product and days.")
             .WithCsvBody("productId,factor,firstDay,lastDay,reason\nmug,1.5,2030-11-25,2030-11-30,On television");
-        Map("events", PutEvents, nameof(PutEvents), "Events as CSV: kind, firstDay, an id or name, and optionally "
-            + "lastDay and category. A line replaces the event of its id.")
+        Map(
+                "events",
+                PutEvents,
+                nameof(PutEvents),
+                "Imports events from a CSV file.",
+                "The columns are kind, firstDay, id or name, and optionally lastDay and category. "
+                    + "Each line replaces the event with the same ID.")
             .WithCsvBody("id,kind,firstDay,lastDay\nchristmas,closed,2030-12-24,2030-12-26");
-        Map("prices", PutPrices, nameof(PutPrices), "Planned list prices as CSV: productId, firstDay, price, as people "
-            + "write it (12.99). A line replaces the price of the same product and day.")
+        Map(
+                "prices",
+                PutPrices,
+                nameof(PutPrices),
+                "Imports planned list prices from a CSV file.",
+                "The columns are productId, firstDay and price (a decimal amount such as 12.99). "
+                    + "Each line replaces the planned price for the same product and day.")
             .WithCsvBody("productId,firstDay,price\nmug,2030-01-01,13.99");
-        Map("supply", PutSupplies, nameof(PutSupplies), "How products are bought, as CSV: productId, and optionally "
-            + $"{string.Join(", ", SupplyFile.Optional)}. Terms without a column stay as they are.")
+        Map(
+                "supply",
+                PutSupplies,
+                nameof(PutSupplies),
+                "Imports the supply terms of products from a CSV file.",
+                $"The columns are productId and optionally {string.Join(", ", SupplyFile.Optional)}. "
+                    + "Terms without a column are left unchanged.")
             .WithCsvBody("productId,leadTimeDays,packSize\nmug,7,12");
-        Map("suppliers", PutSuppliers, nameof(PutSuppliers), "Suppliers as CSV: supplier, and optionally "
-            + $"{string.Join(", ", SupplierFile.Optional)}. Terms without a column stay as they are.")
+        Map(
+                "suppliers",
+                PutSuppliers,
+                nameof(PutSuppliers),
+                "Imports suppliers from a CSV file.",
+                $"The columns are supplier and optionally {string.Join(", ", SupplierFile.Optional)}. "
+                    + "Terms without a column are left unchanged.")
             .WithCsvBody("supplier,name,leadTimeDays\nstoke,Stoke Pottery,7");
 
-        RouteHandlerBuilder Map(string what, Delegate handler, string name, string summary) => app
-            .MapPut($"/v1/{what}", handler)
+        RouteHandlerBuilder Map(string path, Delegate handler, string name, string summary, string description) => app
+            .MapPut($"/v1/{path}", handler)
             .WithBodyLimit(BodyLimits.Bulk)
             .WithName(name)
-            .WithSummary(summary + " Valid lines are saved, invalid ones listed.")
+            .WithSummary(summary)
+            .WithDescription(description + " Valid lines are saved, and invalid lines are listed in the response.")
             .Accepts<string>("text/csv", "text/tab-separated-values")
             .RequireScope(Scopes.Ops);
     }
@@ -89,7 +120,8 @@ internal static class PlanFileEndpoints
             request, ["kind", "firstDay"], ["id", "name", "lastDay", "category"], cancellation);
         foreach (var (line, (id, sent)) in file.Read(ParseEvent))
         {
-            if (!await events.SaveAsync(sent.ToEvent(id, user.Identity?.Name ?? "unknown", clock.GetUtcNow()), cancellation))
+            var salesEvent = sent.ToEvent(id, user.Identity?.Name ?? "unknown", clock.GetUtcNow());
+            if (!await events.SaveAsync(salesEvent, cancellation))
             {
                 file.Reject(line, "category", EventRequest.NoProduct);
             }

@@ -27,9 +27,10 @@ internal static class MarketEndpoints
             .WithName(nameof(PostMarketPrices))
             .WithCsvBody("productId,competitor,day,price\nmug,Other Shop,2026-03-01,11.99")
             .AlsoProduces<FileResponse>()
-            .WithSummary($"Stores competitors' prices, up to {MaxPrices}; the last of a day counts. "
-                + "Also as CSV: productId, competitor, day, price as people write it (12.99), and optionally currency "
-                + "and source.")
+            .WithSummary("Records competitors' prices.")
+            .WithDescription($"A JSON request contains up to {MaxPrices} prices. The last price of each day is used. A "
+                + "CSV file has the columns productId, competitor, day and price (a decimal amount such as 12.99), and "
+                + "optionally currency and source.")
             .Accepts<MarketPriceRequest[]>("application/json")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/market-prices", PostMarketPriceFile)
@@ -41,8 +42,9 @@ internal static class MarketEndpoints
             .WithName(nameof(GetPriceForecast))
             .WithParameter("weeks", "The number of weeks to forecast, from 1 to 13.")
             .ProducesErrors(422)
-            .WithSummary("Expected prices of a product in the coming weeks, in the shop and elsewhere, from its "
-                + "past, the season and competitors, with intervals. 422 if prices changed too rarely.")
+            .WithSummary("Forecasts a product's weekly prices in the shop and at competitors.")
+            .WithDescription("The forecast is based on past prices, seasonality and competitors' prices, and includes "
+                + "intervals. The response is 422 if prices changed too rarely.")
             .RequireScope(Scopes.Read);
     }
 
@@ -108,7 +110,8 @@ internal static class MarketEndpoints
         return Validate(seen) is var (field, problem) ? throw new InvalidFieldException(field, problem) : seen;
     }
 
-    private static async Task<Results<Ok<PriceForecastResponse>, ValidationProblem, ProblemHttpResult>> GetPriceForecast(
+    private static async Task<Results<Ok<PriceForecastResponse>, ValidationProblem, ProblemHttpResult>>
+        GetPriceForecast(
         string productId,
         PriceStore prices,
         PromotionStore promotions,
@@ -129,7 +132,8 @@ internal static class MarketEndpoints
             ?? new ProductPrices { ProductId = productId };
         var seen = await market.ReadAsync(productId, shop.BaseCurrency, from, cancellation);
         var offers = PriceOutlook.GetMarketPrices(seen, last, PastWeeks);
-        var paid = PriceOutlook.GetPaidPrices(await prices.ReadPaidAsync(productId, from, cancellation), last, PastWeeks);
+        var paid = PriceOutlook.GetPaidPrices(
+            await prices.ReadPaidAsync(productId, from, cancellation), last, PastWeeks);
         var calendar = new SalesCalendar(
             await promotions.ReadAsync(last, productId, 0, int.MaxValue, cancellation),
             new Dictionary<(string, DateOnly), double>());

@@ -25,12 +25,13 @@ internal static class PriceEndpoints
             .WithName(nameof(GetPrices))
             .WithParameter("days", "The number of past days of sales to return, from 1 to 3,650.")
             .ProducesErrors(404)
-            .WithSummary("List prices, what was paid each day, and how demand follows the price.")
+            .WithSummary("Returns a product's list prices, daily paid prices and price elasticity.")
             .RequireScope(Scopes.Read);
         app.MapPut("/v1/products/{productId}/prices/{firstDay}", PutPrice)
             .WithName(nameof(PutPrice))
-            .WithSummary("Plans a list price from a day on. Forecast, plot and what-if count with it from the next run "
-                + "on, which this request starts; once the day is over the catalogue counts.")
+            .WithSummary("Plans a list price that applies from a given day.")
+            .WithDescription("The request starts a forecast run, after which the forecast, plot and what-if analysis "
+                + "use the price. After that day has passed, the catalogue price applies.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/products/{productId}/prices/{firstDay}", DeletePrice)
             .WithName(nameof(DeletePrice))
@@ -39,19 +40,22 @@ internal static class PriceEndpoints
         app.MapPost("/v1/products/{productId}/what-if", PostWhatIf)
             .WithName(nameof(PostWhatIf))
             .ProducesErrors(404, 422)
-            .WithSummary("What another price, a promotion, stock or lead time would do, compared with today's plan. "
-                + "Changes nothing.")
-            .WithDescription("units is demand. unitsLost is the part of it in the lead time that stock and orders "
-                + "in transit do not cover; revenue and margin leave it out. Beyond 28 days, intervals are as wide, as "
-                + "a share, as those of the first 28. The cost is the catalogue's, else the supply's unitCost.")
+            .WithSummary("Simulates a different price, promotion, stock level or lead time.")
+            .WithDescription("The result is compared with the current plan, and nothing is changed. `units` is the "
+                + "demand. `unitsLost` is the demand during the lead time that stock and open orders do not cover; it "
+                + "is excluded from revenue and margin. Beyond 28 days, intervals have the same relative width as in "
+                + "the first 28. The cost comes from the catalogue or, if it is missing there, from `unitCost` in the "
+                + "supply terms.")
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/products/{productId}/best-price", GetBestPrice)
             .WithName(nameof(GetBestPrice))
             .WithParameter("step", "The distance between the prices that are tried, in minor units.")
             .ProducesErrors(422)
-            .WithSummary("The list price with the greatest expected margin, at most maxChange (default 0.2) away from "
-                + "today's, with at least minMargin of the price left and at most maxUnits sold.")
-            .WithDescription("Of equally good prices, the one nearest to today's. Stock sets no limit: maxUnits does.")
+            .WithSummary("Finds the list price with the highest expected margin.")
+            .WithDescription("The price differs from today's by at most the fraction `maxChange` (default 0.2), leaves "
+                + "a margin of at least the fraction `minMargin` of the price, and sells at most `maxUnits` units. If "
+                + "several prices are equally good, the one closest to today's is returned. Stock is not taken into "
+                + "account, so use `maxUnits` to limit sales.")
             .RequireScope(Scopes.Read);
     }
 
@@ -142,7 +146,8 @@ internal static class PriceEndpoints
     {
         if (await forecasts.FindAsync(productId, cancellation) is not { } forecast)
         {
-            return NotFoundProblem("No forecast", "Unknown, not sold recently or not forecast yet: see GET /v1/forecast-runs.");
+            return NotFoundProblem(
+                "No forecast", "Unknown, not sold recently or not forecast yet: see GET /v1/forecast-runs.");
         }
 
         var known = (await prices.ReadAsync([productId], cancellation)).GetValueOrDefault(productId)

@@ -40,12 +40,12 @@ internal sealed class PriceStore(
             from sold
             where list_revenue > 0
             group by category, day
-            having count(*) >= @FewestLines
+            having count(*) >= @MinLines
                and percentile_disc(0.5) within group (order by revenue / list_revenue) < 0.97
             """;
 
         var seen = await database.QueryAsync<(string Category, DateOnly Day, double Ratio)>(
-            Sql, new { from, to, FewestLines = MinLines }, cancellation);
+            Sql, new { from, to, MinLines }, cancellation);
         return new SalesCalendar(
             await promotions.ReadAsync(from, null, 0, int.MaxValue, cancellation),
             seen.ToDictionary(sale => (sale.Category, sale.Day), sale => sale.Ratio));

@@ -18,13 +18,15 @@ internal static class PromotionEndpoints
     {
         app.MapGet("/v1/promotions", GetPromotions)
             .WithName(nameof(GetPromotions))
-            .WithSummary("Promotions by their first day; from leaves out those that ended before.")
+            .WithSummary("Lists the promotions, ordered by their first day.")
+            .WithDescription("Use `from` to exclude promotions that ended before that day.")
             .RequireScope(Scopes.Read);
         app.MapPut("/v1/promotions/{promotionId}", PutPromotion)
             .WithBodyLimit(8 * BodyLimits.MiB)
             .WithName(nameof(PutPromotion))
-            .WithSummary("Adds or replaces a promotion, past or planned. It covers products, "
-                + "a category, or without both the whole shop. Forecasts follow with the next run, which this starts.")
+            .WithSummary("Adds or replaces a past or planned promotion.")
+            .WithDescription("A promotion applies to the given products or category, or to the entire shop if neither "
+                + "is given. The request starts a forecast run, which applies the change.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/promotions/{promotionId}", DeletePromotion)
             .WithName(nameof(DeletePromotion))

@@ -17,28 +17,32 @@ internal static class PurchaseOrderEndpoints
     {
         app.MapGet("/v1/purchase-orders", GetPurchaseOrders)
             .WithName(nameof(GetPurchaseOrders))
-            .WithSummary("Orders, newest first. state: placed, partly_received, received or cancelled; late=true for "
-                + "overdue ones. format=csv gives a file, with supplier= one for that supplier.")
+            .WithSummary("Lists the purchase orders, newest first.")
+            .WithDescription("`state` is placed, partly_received, received or cancelled. `late=true` returns only "
+                + "overdue orders. `format=csv` returns a CSV file; combine it with `supplier` to get a file for one "
+                + "supplier.")
             .RequireScope(Scopes.Read);
         app.MapPost("/v1/purchase-orders", PlacePurchaseOrder)
             .WithName(nameof(PlacePurchaseOrder))
-            .WithSummary("Records an order without a proposal. It counts as stock until it arrives, or its day is "
-                + "over.")
+            .WithSummary("Records a purchase order that was placed without a proposal.")
+            .WithDescription("The order counts towards the stock position until it arrives or its expected day has "
+                + "passed.")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/purchase-orders/{orderId:guid}/change", ChangePurchaseOrder)
             .WithName(nameof(ChangePurchaseOrder))
             .ProducesErrors(409)
-            .WithSummary("Changes the quantity or the day of an order.")
+            .WithSummary("Changes the quantity or expected day of a purchase order.")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/purchase-orders/{orderId:guid}/received", ReceivePurchaseOrder)
             .WithName(nameof(ReceivePurchaseOrder))
             .ProducesErrors(409)
-            .WithSummary("Reports how many units have arrived in all. Send the new stock first.")
+            .WithSummary("Records the total number of units received for a purchase order.")
+            .WithDescription("Send the new stock level before this request.")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/purchase-orders/{orderId:guid}/cancel", CancelPurchaseOrder)
             .WithName(nameof(CancelPurchaseOrder))
             .ProducesErrors(409)
-            .WithSummary("Cancels what has not arrived of an order.")
+            .WithSummary("Cancels the undelivered part of a purchase order.")
             .RequireScope(Scopes.Ops);
     }
 

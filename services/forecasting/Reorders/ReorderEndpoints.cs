@@ -18,25 +18,29 @@ internal static class ReorderEndpoints
     {
         app.MapGet("/v1/reorder-proposals", GetReorderProposals)
             .WithName(nameof(GetReorderProposals))
-            .WithSummary("Proposals, newest first. state: open, accepted, dismissed or no_longer_due; none means all. "
-                + "format=csv gives a file for spreadsheets.")
+            .WithSummary("Lists the reorder proposals, newest first.")
+            .WithDescription("`state` is open, accepted, dismissed or no_longer_due; omit it to list all proposals. "
+                + "`format=csv` returns a CSV file.")
             .RequireScope(Scopes.Read);
         app.MapPost("/v1/reorder-proposals/{proposalId:guid}/accept", AcceptReorderProposal)
             .WithName(nameof(AcceptReorderProposal))
             .ProducesErrors(409)
-            .WithSummary("Accepts a proposal, with another quantity or day if the body says so. The order counts "
-                + "as stock until it arrives, or that day is over.")
-            .WithDescription("Accept it again to change quantity or expectedAt.")
+            .WithSummary("Accepts a reorder proposal.")
+            .WithDescription("The optional body overrides `quantity` or `expectedAt`. To change them later, accept the "
+                + "proposal again. The order counts towards the stock position until it arrives or its expected day "
+                + "has passed.")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/reorder-proposals/{proposalId:guid}/received", ReceiveReorderProposal)
             .WithName(nameof(ReceiveReorderProposal))
             .ProducesErrors(409)
-            .WithSummary("Reports how many units have arrived in all. Send the new stock first.")
+            .WithSummary("Records the total number of units received for an accepted proposal.")
+            .WithDescription("Send the new stock level before this request.")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/reorder-proposals/{proposalId:guid}/dismiss", DismissReorderProposal)
             .WithName(nameof(DismissReorderProposal))
             .ProducesErrors(409)
-            .WithSummary("Dismisses a proposal: no new one for this product for a day.")
+            .WithSummary("Dismisses a reorder proposal.")
+            .WithDescription("No new proposal is made for the product for one day.")
             .RequireScope(Scopes.Ops);
     }
 
@@ -82,7 +86,8 @@ internal static class ReorderEndpoints
         {
             null => TypedResults.NotFound(),
             { OrderState: "cancelled" } => OrderRules.Cancelled(),
-            { State: "accepted", ReceivedQuantity: var arrived } when arrived > order?.Quantity => OrderRules.TooFew(arrived),
+            { State: "accepted", ReceivedQuantity: var arrived } when arrived > order?.Quantity =>
+                OrderRules.TooFew(arrived),
             { State: "accepted" } proposal => TypedResults.Ok(proposal),
             { } proposal => Reject(proposal),
         };

@@ -16,7 +16,8 @@ internal static class ReorderReason
         var expected = Round(proposal.ReorderPoint - proposal.SafetyStock);
         var safety = Round(proposal.SafetyStock);
         var position = Position(proposal.Stock, proposal.UnderWay);
-        return $"{char.ToUpperInvariant(position[0])}{position[1..]}; {Count(expected)} expected to sell {Until(proposal)}"
+        return $"{char.ToUpperInvariant(position[0])}{position[1..]}; "
+            + $"{Count(expected)} expected to sell {Until(proposal)}"
             + (safety > 0 ? $", and {Count(safety)} kept as safety stock." : ".")
             + (proposal.LastDay is null ? Lasts(proposal) : Missed(proposal))
             + proposal.Late switch

@@ -12,9 +12,9 @@ internal static class StockHealthEndpoints
     public static void MapStockHealth(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/stock-health", GetStockHealth)
             .WithName(nameof(GetStockHealth))
-            .WithSummary("Stock compared with expected sales, worst first. state: out_of_stock, low, overstock, unsold "
-                + "or healthy; none means all. format=csv gives a file for spreadsheets.")
-            .WithDescription("overstock is stock for more than 90 days.")
+            .WithSummary("Compares each product's stock with its expected sales, worst first.")
+            .WithDescription("`state` is out_of_stock, low, overstock, unsold or healthy; omit it to list all "
+                + "products. Overstock means stock for more than 90 days. `format=csv` returns a CSV file.")
             .RequireScope(Scopes.Read);
 
     private static async Task<Results<Ok<IReadOnlyList<StockHealth>>, FileContentHttpResult, ValidationProblem>>

@@ -25,18 +25,18 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
             left join ordered using (product_id)
             left join stock_outs on stock_outs.product_id = products.product_id and back_at is null
             where stock is not null and {StockStore.OnSale} and (@supplier is null or supplier = @supplier)
-        ), judged as (
+        ), classified as (
             select *, stock / nullif(expected_per_day, 0) as days_of_cover,
                    case when stock <= 0 then expected_per_day * extract(epoch from @now - out_at) / 86400.0 end
                        as units_lost,
                    case when expected_per_day = 0 then case when stock > 0 then 'unsold' else 'healthy' end
                         when stock <= 0 then 'out_of_stock'
                         when stock + under_way <= reorder_point and comes_in_time then 'low'
-                        when stock > greatest(order_up_to, expected_per_day * @MostDaysOfCover) then 'overstock'
+                        when stock > greatest(order_up_to, expected_per_day * @MaxDaysOfCover) then 'overstock'
                         else 'healthy' end as state
             from known
         )
-        select * from judged
+        select * from classified
         where @state is null or state = @state
         order by array_position(@states, state), coalesce(units_lost, stock) desc, product_id
         offset @skip limit @count
@@ -64,7 +64,7 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
                 skip,
                 count,
                 now = clock.GetUtcNow(),
-                MostDaysOfCover = MaxDaysOfCover,
+                MaxDaysOfCover,
             },
             cancellation);
     }

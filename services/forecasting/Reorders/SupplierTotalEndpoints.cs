@@ -13,12 +13,12 @@ internal static class SupplierTotalEndpoints
     public static void MapSupplierTotals(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/reorder-proposals/by-supplier", GetReorderProposalsBySupplier)
             .WithName(nameof(GetReorderProposalsBySupplier))
-            .WithSummary("What the open proposals cost, by supplier, the greatest value first. format=csv gives a "
-                + "file for spreadsheets.")
-            .WithDescription("value is that of the goods, at the product's unitCost, else the catalogue's cost; it "
-                + "leaves out proposalsWithoutCost. orderCosts come on top: the product's orderCost, else the "
-                + "supplier's, once per proposal. Products without a supplier share one row. Without limit, a response "
-                + "has 50 rows and a file has all.")
+            .WithSummary("Returns the cost of the open reorder proposals by supplier, highest value first.")
+            .WithDescription("`value` is the cost of the goods, based on the product's `unitCost` or otherwise the "
+                + "catalogue cost. It excludes the proposals counted in `proposalsWithoutCost`. `orderCosts` is "
+                + "additional and counts the product's `orderCost`, or otherwise the supplier's, once per proposal. "
+                + "Products without a supplier share one row. `format=csv` returns a CSV file. Without `limit`, a JSON "
+                + "response has 50 rows and a file has all of them.")
             .RequireScope(Scopes.Read);
 
     private static async Task<Results<Ok<IReadOnlyList<SupplierTotal>>, FileContentHttpResult, ValidationProblem>>

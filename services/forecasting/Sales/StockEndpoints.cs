@@ -16,7 +16,9 @@ internal static class StockEndpoints
             .WithName(nameof(GetStock))
             .WithParameter("days", "The number of days to return, from 1 to 400.")
             .ProducesErrors(404)
-            .WithSummary("Stock now and at the end of each of the last days, today included, with what was sold.")
+            .WithSummary("Returns a product's current stock and its recent stock history.")
+            .WithDescription("The history contains the closing stock and the units sold for each day, including "
+                + "today.")
             .RequireScope(Scopes.Read);
 
     private static async Task<Results<Ok<StockResponse>, ValidationProblem, ProblemHttpResult>> GetStock(

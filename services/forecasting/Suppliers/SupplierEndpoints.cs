@@ -20,21 +20,23 @@ internal static class SupplierEndpoints
     {
         app.MapGet("/v1/suppliers", GetSuppliers)
             .WithName(nameof(GetSuppliers))
-            .WithSummary("Suppliers by id: terms, open orders, and real delivery times.")
+            .WithSummary("Lists the suppliers with their terms, open orders and actual lead times.")
+            .WithDescription("The suppliers are ordered by ID.")
             .RequireScope(Scopes.Read);
         app.MapPut("/v1/suppliers/{supplierId}", PutSupplier)
             .WithName(nameof(PutSupplier))
-            .WithSummary("Sets all of a supplier's terms; what is left out follows the settings. They apply to its "
-                + "products, unless these have terms of their own.")
-            .WithDescription("Lead time and review must be within the horizon of forecasts; the default cover is "
-                + "shortened to what is left of it. orderCost is what each order of one product costs, apart from its "
-                + "goods: it sets the days that an order covers, unless the product has coverDays or another policy "
-                + "than order_up_to.")
+            .WithSummary("Adds a supplier or replaces all of its terms.")
+            .WithDescription("Omitted terms default to the service's settings. The terms apply to the supplier's "
+                + "products unless a product overrides them. The lead time plus the review period must fit within the "
+                + "forecast horizon, and the default cover is shortened to the remaining days. `orderCost` is the "
+                + "fixed cost of ordering one product, excluding the goods. It determines how many days an order "
+                + "covers, unless the product has `coverDays` or a policy other than order_up_to.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/suppliers/{supplierId}", DeleteSupplier)
             .WithName(nameof(DeleteSupplier))
             .ProducesErrors(409)
-            .WithSummary("Deletes a supplier without open orders; its products then have none.")
+            .WithSummary("Deletes a supplier that has no open orders.")
+            .WithDescription("Its products are left without a supplier.")
             .RequireScope(Scopes.Ops);
     }
 

@@ -15,13 +15,15 @@ internal static class SupplyEndpoints
     {
         app.MapGet("/v1/products/{productId}/supply", GetSupply)
             .WithName(nameof(GetSupply))
-            .WithSummary("How a product is bought; what is not set follows its supplier's terms or the service's "
-                + "options.")
+            .WithSummary("Returns a product's effective supply terms.")
+            .WithDescription("Terms that are not set for the product default to the supplier's terms or the service's "
+                + "settings.")
             .RequireScope(Scopes.Read);
         app.MapPut("/v1/products/{productId}/supply", PutSupply)
             .WithName(nameof(PutSupply))
-            .WithSummary("Sets all of it; what is left out follows the supplier's terms or the settings. Stock "
-                + "levels follow with the next run of forecasts, which this request starts.")
+            .WithSummary("Replaces all of a product's supply terms.")
+            .WithDescription("Omitted terms default to the supplier's terms or the service's settings. The request "
+                + "starts a forecast run, which updates the target stock levels.")
             .RequireScope(Scopes.Ops);
     }
 

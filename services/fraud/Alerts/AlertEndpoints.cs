@@ -24,22 +24,22 @@ internal static class AlertEndpoints
         var alerts = app.MapGroup("/v1/alerts").RequireScope(Scopes.Fraud);
         alerts.MapGet("", GetAlerts)
             .WithName(nameof(GetAlerts))
-            .WithParameter("state", "open, confirmed, dismissed or closed.")
-            .WithParameter("severity", "Low, Medium, High or Critical.")
-            .WithParameter("decision", "Allow, Review or Block.")
+            .WithParameter("state", "The state to filter by: open, confirmed, dismissed or closed.")
+            .WithParameter("severity", "The severity to filter by: Low, Medium, High or Critical.")
+            .WithParameter("decision", "The decision to filter by: Allow, Review or Block.")
             .WithParameter("reason", "The code of a rule that matched.")
-            .WithSummary("Alerts, oldest first.");
+            .WithSummary("Lists alerts, oldest first.");
         alerts.MapGet("/{alertId:guid}", GetAlert).WithName(nameof(GetAlert))
             .ProducesErrors(404)
-            .WithSummary("One alert.");
+            .WithSummary("Returns an alert.");
         alerts.MapGet("/{alertId:guid}/payments", GetAlertPayments)
             .WithName(nameof(GetAlertPayments))
             .ProducesErrors(404)
-            .WithSummary("Payments of an alert by id.");
+            .WithSummary("Lists the payments of an alert, ordered by id.");
         alerts.MapGet("/{alertId:guid}/events", GetAlertEvents)
             .WithName(nameof(GetAlertEvents))
             .ProducesErrors(404)
-            .WithSummary("What happened to an alert, by whom, oldest first.");
+            .WithSummary("Lists the history of an alert, oldest first.");
         alerts.MapPost("/{alertId:guid}/ack", AcknowledgeAlert)
             .WithName(nameof(AcknowledgeAlert))
             .ProducesErrors(404, 409, 412)
@@ -47,15 +47,18 @@ internal static class AlertEndpoints
         alerts.MapPost("/{alertId:guid}/assign", AssignAlert)
             .WithName(nameof(AssignAlert))
             .ProducesErrors(404, 409, 412)
-            .WithSummary("Assigns the alert to somebody, or to nobody.");
+            .WithSummary("Assigns or unassigns an alert.");
         alerts.MapPost("/{alertId:guid}/resolve", ResolveAlert)
             .WithName(nameof(ResolveAlert))
             .ProducesErrors(404, 409, 412)
-            .WithSummary("Closes an alert with an outcome; a verdict becomes a label of each of its payments.");
+            .WithSummary("Closes an alert with an outcome.")
+            .WithDescription("The outcomes confirmed_fraud and false_positive also label each payment of the alert.");
         alerts.MapPost("/{alertId:guid}/close", CloseAlert)
             .WithName(nameof(CloseAlert))
             .ProducesErrors(404, 409, 412)
-            .WithSummary("Closes an alert with a verdict: resolve with confirmed_fraud or false_positive.");
+            .WithSummary("Closes an alert as fraud or as a false positive.")
+            .WithDescription(
+                "This is the same as resolving the alert with the outcome confirmed_fraud or false_positive.");
     }
 
     private static async Task<Results<Ok<Page<Alert>>, ValidationProblem>> GetAlerts(

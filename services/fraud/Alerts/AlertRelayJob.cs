@@ -11,7 +11,8 @@ namespace Ecom.Fraud.Alerts;
 /// broker to confirm each one. After a crash between the confirmation and marking the event as published, the event is
 /// published again with the same message id.
 /// </summary>
-internal sealed partial class AlertRelayJob(EventLogStore events, Broker broker, Leases leases, ILogger<AlertRelayJob> logger)
+internal sealed partial class AlertRelayJob(
+    EventLogStore events, Broker broker, Leases leases, ILogger<AlertRelayJob> logger)
     : LeasedJob("alert-relay", TimeSpan.FromSeconds(1), leases, logger)
 {
     public const string Exchange = "fraud.alerts";

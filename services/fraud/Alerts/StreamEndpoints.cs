@@ -19,11 +19,12 @@ internal static class StreamEndpoints
         app.MapGet("/v1/alerts/stream", StreamAlerts)
             .WithName(nameof(StreamAlerts))
             .Produces<string>(contentType: "text/event-stream")
-            .WithSummary("Events as they happen (text/event-stream); resumes after Last-Event-ID, or after=.")
+            .WithSummary("Streams alert and case events as server-sent events.")
             .WithDescription(
-                "kinds chooses among alert.raised, alert.updated, alert.escalated, case.opened, case.updated, "
-                + "case.closed and case.reopened. Reconnect with Last-Event-ID, to any replica, to miss nothing. A "
-                + "stream ends after an hour; a replica serves 50 (Fraud:Alerts:MaxStreams).")
+                "The kinds parameter selects among alert.raised, alert.updated, alert.escalated, case.opened, "
+                + "case.updated, case.closed and case.reopened. To resume without missing events, reconnect to any "
+                + "replica and pass the last event's id in the Last-Event-ID header or the after parameter. A stream "
+                + "ends after an hour. A replica serves up to 50 streams by default (Fraud:Alerts:MaxStreams).")
             .RequireScope(Scopes.Fraud);
 
     private static async Task<IResult> StreamAlerts(

@@ -17,7 +17,8 @@ internal static class FilteredListQuery
         const string ForceCustomPlan = "select set_config('plan_cache_mode', 'force_custom_plan', true)";
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var read = await connection.QueryMultipleAsync($"{ForceCustomPlan}; {sql}", arguments, cancellation);
+        await using var read = await connection.QueryMultipleAsync(
+            $"{ForceCustomPlan}; {sql}", arguments, cancellation);
         await read.ReadAsync();
         return [.. await read.ReadAsync<T>()];
     }

@@ -13,6 +13,7 @@ internal sealed class CustomerIdentifiedConsumer(FeatureWriter writer, ImportQue
     : IConsumer<CustomerIdentified>
 {
     public Task Consume(ConsumeContext<CustomerIdentified> context) => context.Message.Backfill
-        ? imports.AddAsync(InboxEntry.From(context, context.Message.EventId), context.Message, context.CancellationToken)
+        ? imports.AddAsync(
+            InboxEntry.From(context, context.Message.EventId), context.Message, context.CancellationToken)
         : writer.RecordAsync(context.Message.EventId, ShopEvents.From(context.Message), context.CancellationToken);
 }

@@ -12,6 +12,7 @@ namespace Ecom.Fraud.Behaviour;
 internal sealed class OrderRefundedConsumer(FeatureWriter writer, ImportQueueStore imports) : IConsumer<OrderRefunded>
 {
     public Task Consume(ConsumeContext<OrderRefunded> context) => context.Message.Backfill
-        ? imports.AddAsync(InboxEntry.From(context, context.Message.EventId), context.Message, context.CancellationToken)
+        ? imports.AddAsync(
+            InboxEntry.From(context, context.Message.EventId), context.Message, context.CancellationToken)
         : writer.RecordAsync(context.Message.EventId, ShopEvents.From(context.Message), context.CancellationToken);
 }

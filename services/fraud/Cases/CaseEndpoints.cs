@@ -24,39 +24,43 @@ internal static class CaseEndpoints
         var cases = app.MapGroup("/v1/cases").RequireScope(Scopes.Fraud);
         cases.MapGet("", GetCases)
             .WithName(nameof(GetCases))
-            .WithSummary("Cases in the order of opening.");
+            .WithSummary("Lists cases in the order in which they were opened.");
         cases.MapPost("", OpenCase)
             .WithName(nameof(OpenCase))
-            .WithSummary("Opens a case by hand; alerts of its customer or device join it.")
-            .WithDescription("Repeating it with the same caseId is safe.");
+            .WithSummary("Opens a case manually.")
+            .WithDescription(
+                "Alerts for the case's customer or device are added to it. It is safe to repeat the request with "
+                + "the same caseId.");
         cases.MapGet("/{caseId:guid}", GetCase).WithName(nameof(GetCase))
             .ProducesErrors(404)
-            .WithSummary("One case.");
+            .WithSummary("Returns a case.");
         cases.MapGet("/{caseId:guid}/notes", GetCaseNotes)
             .WithName(nameof(GetCaseNotes))
             .ProducesErrors(404)
-            .WithSummary("Notes of a case, oldest first.");
+            .WithSummary("Lists the notes of a case, oldest first.");
         cases.MapGet("/{caseId:guid}/events", GetCaseEvents)
             .WithName(nameof(GetCaseEvents))
             .ProducesErrors(404)
-            .WithSummary("Who did what with a case, oldest first.");
+            .WithSummary("Lists the history of a case, oldest first.");
         Map(cases, "notes", CaseAction.Note, "NoteCase", "Adds a note to a case.")
             .WithExample("""{"note": "The customer confirmed the order by phone."}""");
         Map(cases, "investigate", CaseAction.Investigate, "InvestigateCase", "Marks a case as being investigated.");
-        Map(cases, "close", CaseAction.Close, "CloseCase",
-            "Closes a case and its open alerts with an outcome; a verdict becomes a label of each payment.")
+        Map(cases, "close", CaseAction.Close, "CloseCase", "Closes a case and its open alerts with an outcome.")
+            .WithDescription("The outcomes confirmed_fraud and false_positive also label each payment.")
             .WithExample("""{"outcome": "confirmed_fraud", "version": 2}""");
-        Map(cases, "reopen", CaseAction.Reopen, "ReopenCase",
-            "Reopens a case, with the alerts that were closed with it, for a reason.")
+        Map(cases, "reopen", CaseAction.Reopen, "ReopenCase", "Reopens a case.")
+            .WithDescription("The alerts that were closed with the case are reopened too. A reason is required.")
             .WithExample("""{"reason": "A chargeback has arrived."}""");
-        Map(cases, "assign", CaseAction.Assign, "AssignCase", "Assigns a case to somebody, or to nobody.")
+        Map(cases, "assign", CaseAction.Assign, "AssignCase", "Assigns or unassigns a case.")
             .WithExample("""{"assignee": "analyst-1"}""");
-        Map(cases, "lock", CaseAction.Lock, "LockCase",
-            "Locks a case for some minutes (default 30, at most 480): others who change it meanwhile get 423.")
+        Map(cases, "lock", CaseAction.Lock, "LockCase", "Locks a case.")
+            .WithDescription(
+                "The lock lasts 30 minutes by default and at most 480. Until it ends, changes by other clients are "
+                + "rejected with status 423.")
             .WithExample("""{"minutes": 30}""");
         Map(cases, "unlock", CaseAction.Unlock, "UnlockCase", "Unlocks a case.");
         Map(cases, "snooze", CaseAction.Snooze, "SnoozeCase",
-            "Snoozes a case until a time, or until it becomes more severe.")
+            "Snoozes a case until a given time, or until it becomes more severe.")
             .WithExample("""{"until": "2030-03-08T09:00:00Z"}""");
         cases.MapPost("/{caseId:guid}/merge", MergeCases)
             .WithName(nameof(MergeCases))
@@ -64,8 +68,10 @@ internal static class CaseEndpoints
             .WithSummary("Merges other cases into this one, with their alerts and notes.");
         cases.MapPost("/bulk", ChangeCases)
             .WithName(nameof(ChangeCases))
-            .WithSummary("The same for up to 100 cases, each with its own result.")
-            .WithDescription("action is an operation such as close, with is its body, cases are ids with versions.");
+            .WithSummary("Applies one action to up to 100 cases.")
+            .WithDescription(
+                "In the request, action names an operation such as close, with holds the body of that operation, "
+                + "and cases lists the ids and versions. The response has a separate result for each case.");
     }
 
     private static RouteHandlerBuilder Map(

@@ -49,7 +49,10 @@ internal sealed record CaseRequest
                 command = command with { Outcome = Outcome, Text = Note };
                 break;
             case CaseAction.Note:
-                Check("note", Note is { Length: > 0 and <= MaxTextLength }, $"Required: 1 to {MaxTextLength} characters.");
+                Check(
+                    "note",
+                    Note is { Length: > 0 and <= MaxTextLength },
+                    $"Required: 1 to {MaxTextLength} characters.");
                 command = command with { Text = Note };
                 break;
             case CaseAction.Reopen:

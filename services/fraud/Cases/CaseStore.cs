@@ -132,7 +132,8 @@ internal sealed class CaseStore(
         if (isNew)
         {
             await AddNoteAsync(connection, opening.CaseId, by, opening.Note, now, cancellation);
-            var caseEvent = CreateEvent(row, new CaseCommand { Action = CaseAction.Open, Text = opening.Note }, by, now);
+            var caseEvent = CreateEvent(
+                row, new CaseCommand { Action = CaseAction.Open, Text = opening.Note }, by, now);
             await EventLogStore.AddAsync(connection, [CaseWriter.ToEvent(caseEvent)], cancellation);
         }
 
@@ -191,7 +192,11 @@ internal sealed class CaseStore(
 
     /// <summary>Moves the alerts and notes of other active cases to one case, and marks the others as merged.</summary>
     public async Task<Change<Case>> MergeAsync(
-        Guid into, IReadOnlyCollection<Guid> others, ExpectedVersion expected, string by, CancellationToken cancellation)
+        Guid into,
+        IReadOnlyCollection<Guid> others,
+        ExpectedVersion expected,
+        string by,
+        CancellationToken cancellation)
     {
         var now = Now();
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -262,7 +267,8 @@ internal sealed class CaseStore(
         At = now,
     };
 
-    private static CaseEvent CreateMergeEvent(CaseRow row, Guid into, Guid other, string by, DateTimeOffset now) => new()
+    private static CaseEvent CreateMergeEvent(
+        CaseRow row, Guid into, Guid other, string by, DateTimeOffset now) => new()
     {
         CaseId = row.CaseId,
         Version = row.Version + 1,

@@ -108,7 +108,9 @@ internal static class CaseWriter
         }
 
         var target = await connection.QuerySingleAsync<Row>(
-            UpdateTarget, new { into, ended = ended.Select(row => row.CaseId).ToArray(), now = now.UtcDateTime }, cancellation);
+            UpdateTarget,
+            new { into, ended = ended.Select(row => row.CaseId).ToArray(), now = now.UtcDateTime },
+            cancellation);
         return [.. ended.Append(target).Select(row => ToEvent(new CaseEvent
         {
             CaseId = row.CaseId,
@@ -130,7 +132,8 @@ internal static class CaseWriter
         now = suspicion.Decision.DecidedAt.UtcDateTime,
     };
 
-    private static (Guid CaseId, NewEvent Event) ToEvent(Row row, string change, Guid alertId, FlaggedPayment suspicion) =>
+    private static (Guid CaseId, NewEvent Event) ToEvent(
+        Row row, string change, Guid alertId, FlaggedPayment suspicion) =>
         (row.CaseId, ToEvent(new CaseEvent
         {
             CaseId = row.CaseId,

@@ -13,7 +13,7 @@ internal static class DecisionEndpoints
         app.MapGet("/v1/decisions/{paymentId}", GetDecision)
             .WithName(nameof(GetDecision))
             .ProducesErrors(404)
-            .WithSummary("The decision on a payment, with its features.")
+            .WithSummary("Returns the decision on a payment, with its features.")
             .RequireScope(Scopes.Fraud);
     }
 

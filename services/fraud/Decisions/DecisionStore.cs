@@ -28,7 +28,7 @@ internal sealed class DecisionStore(NpgsqlDataSource database, ErasedIds erased,
         return row?.ToDecision(await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation));
     }
 
-    /// <summary>Loads what is known about a payment and releases its locks at once.</summary>
+    /// <summary>Loads what is known about a payment and releases its locks immediately.</summary>
     public async Task LoadAsync(PendingPayment pending, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);

@@ -27,5 +27,6 @@ internal static class ShownReasons
         return [.. reasons.Where(reason => !IsAmountFeature(reason) || reason == shown)];
     }
 
-    private static bool IsAmountFeature(FraudReason reason) => reason.Code.StartsWith(AmountFeaturePrefix, StringComparison.Ordinal);
+    private static bool IsAmountFeature(FraudReason reason) =>
+        reason.Code.StartsWith(AmountFeaturePrefix, StringComparison.Ordinal);
 }

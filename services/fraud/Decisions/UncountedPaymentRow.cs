@@ -74,13 +74,15 @@ internal sealed record UncountedPaymentRow(string PaymentId, ShopEvent Event, bo
             new NpgsqlParameter<string[]> { TypedValue = [.. payments.Select(payment => payment.PaymentId)] });
     }
 
-    private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>>[] GetAttempts(IEnumerable<UncountedPaymentRow> payments) =>
+    private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>>[] GetAttempts(
+        IEnumerable<UncountedPaymentRow> payments) =>
     [
         .. payments.Where(payment => payment.HasAttempt)
             .Select(payment => Message(PaymentIds.Attempt(payment.PaymentId), payment.Event)),
     ];
 
-    private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>>[] GetOutcomes(IEnumerable<UncountedPaymentRow> payments) =>
+    private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>>[] GetOutcomes(
+        IEnumerable<UncountedPaymentRow> payments) =>
     [
         .. payments.Where(payment => payment is { HasOutcome: true, Event.Succeeded: false })
             .Select(payment => Message(PaymentIds.Outcome(payment.PaymentId), payment.Event)),

@@ -14,7 +14,8 @@ internal sealed class EventCounts(FeatureSet set)
     [
         .. set.GetFeatures(EntityKind.Customer)
             .Where(feature => CountedEvents.GetEventName(feature.Definition) is not null)
-            .Select(feature => (feature, GetName(feature.Window.Days, CountedEvents.GetEventName(feature.Definition)!))),
+            .Select(feature =>
+                (feature, GetName(feature.Window.Days, CountedEvents.GetEventName(feature.Definition)!))),
     ];
 
     private VectorNames? _names;

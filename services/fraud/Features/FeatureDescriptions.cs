@@ -199,7 +199,8 @@ internal static partial class FeatureDescriptions
             : (name, "");
         return plain == "amount" ? (money, "The amount of the payment.")
             : _rings.TryGetValue(plain, out var ring)
-                ? ("number", $"{ReasonFormat.Capitalize(ring.Many)} linked by devices, cards or internet connections{with}.")
+                ? ("number",
+                    $"{ReasonFormat.Capitalize(ring.Many)} linked by devices, cards or internet connections{with}.")
             : EntitySentence(plain, money, with);
     }
 
@@ -231,7 +232,8 @@ internal static partial class FeatureDescriptions
                 : "Smaller than this customer's usual orders.",
             "ring_age" => double.IsNaN(value) ? "Nothing ties this customer to others."
                 : $"First tied to other customers {ReasonFormat.Duration(value)} ago.",
-            "customer_travel_km_1d" => $"{ReasonFormat.Number(value)} km from where this customer paid within the last day.",
+            "customer_travel_km_1d" =>
+                $"{ReasonFormat.Number(value)} km from where this customer paid within the last day.",
             "customer_travel_kmh_1d" => $"The customer would have had to travel at {ReasonFormat.Number(value)} km/h.",
             "gift_card_share" => double.IsNaN(value) ? "What was paid for is not known."
                 : $"{ReasonFormat.Number(100 * value)} % of the amount is for gift cards.",
@@ -257,7 +259,8 @@ internal static partial class FeatureDescriptions
     {
         if (Parts().Match(name) is not { Success: true } parts)
         {
-            return $"{ReasonFormat.Capitalize(name.Replace('_', ' '))}: {ReasonFormat.Number(value)}{Usually(value, usual)}.";
+            return $"{ReasonFormat.Capitalize(name.Replace('_', ' '))}: "
+                + $"{ReasonFormat.Number(value)}{Usually(value, usual)}.";
         }
 
         var (what, where) = (parts.Groups["what"].Value, _entityPhrases[parts.Groups["entity"].Value]);
@@ -276,7 +279,8 @@ internal static partial class FeatureDescriptions
                 "amount" => $"{ReasonFormat.Money(value, currency)} {where} {when}{UsualMoney(usual, currency)}.",
                 "mean_amount" =>
                     $"{ReasonFormat.Money(value, currency)} on average {where} {when}{UsualMoney(usual, currency)}.",
-                "max_amount" => $"{ReasonFormat.Money(value, currency)} at most {where} {when}{UsualMoney(usual, currency)}.",
+                "max_amount" =>
+                    $"{ReasonFormat.Money(value, currency)} at most {where} {when}{UsualMoney(usual, currency)}.",
                 "refund_share" => double.IsNaN(value) ? $"Nothing was paid {where} {when}."
                     : $"{ReasonFormat.Number(100 * value)} % of the money paid {where} {when} was refunded.",
                 _ => $"{ReasonFormat.Number(100 * value)} % of the known payments {where} {when} were fraud.",

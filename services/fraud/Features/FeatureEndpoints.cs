@@ -15,10 +15,10 @@ internal static class FeatureEndpoints
     public static void MapFeatures(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/features/{entity}/{id}", GetFeatures)
             .WithName(nameof(GetFeatures))
-            .WithSummary("What is currently known of a customer, card, device, address or other entity.")
+            .WithSummary("Returns the current features of an entity.")
             .WithDescription(
-                "entity is customer, card, device, ip, address, ipNetwork, emailDomain or terminal. Cards and "
-                + "addresses are named by their hash.")
+                "The entity is customer, card, device, ip, address, ipNetwork, emailDomain or terminal. Cards and "
+                + "addresses are identified by their hash.")
             .RequireScope(Scopes.Fraud);
 
     internal static string Unknown(string entity, IEnumerable<string> known) =>

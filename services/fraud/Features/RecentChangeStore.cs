@@ -54,7 +54,7 @@ internal sealed class RecentChangeStore(NpgsqlDataSource database, FeatureWriter
     /// <returns>The number of messages, or null if some have already been pruned.</returns>
     public async Task<long?> ReplayAsync(RedisFeatureStore store, long from, CancellationToken cancellation)
     {
-        const string IsKnown = "select @from >= last_value - @Kept from positions";
+        const string IsKnown = "select @from >= last_value - @RetainedPositions from positions";
         const string Sql = "select outcomes, messages from recent_changes where position >= $1";
 
         // Erasures are locked out: an earlier one has already deleted its rows, and a later one removes what is added
@@ -62,7 +62,7 @@ internal sealed class RecentChangeStore(NpgsqlDataSource database, FeatureWriter
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await LockStore.ShareErasureAsync(connection, cancellation);
-        if (!await connection.ExecuteScalarAsync<bool>(IsKnown, new { from, Kept = RetainedPositions }, cancellation))
+        if (!await connection.ExecuteScalarAsync<bool>(IsKnown, new { from, RetainedPositions }, cancellation))
         {
             return null;
         }
@@ -94,7 +94,7 @@ internal sealed class RecentChangeStore(NpgsqlDataSource database, FeatureWriter
 
     /// <summary>Deletes changes that are old enough for Redis to have persisted them.</summary>
     public Task PruneAsync(CancellationToken cancellation) => database.ExecuteAsync(
-        "delete from recent_changes where position < (select last_value - @Kept from positions)",
-        new { Kept = RetainedPositions },
+        "delete from recent_changes where position < (select last_value - @RetainedPositions from positions)",
+        new { RetainedPositions },
         cancellation);
 }

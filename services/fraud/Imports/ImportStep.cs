@@ -43,7 +43,8 @@ internal sealed record ImportStep(ImportedMessage Message, long AtMs)
             _ => throw new ArgumentException($"Unsupported message type {message.Type}.", nameof(content)),
         };
 
-        bool IsCounted(ShopEvent shopEvent) => FeatureWriter.HasOwner(shopEvent) && set.GetAffectedEntities(shopEvent).Any();
+        bool IsCounted(ShopEvent shopEvent) =>
+            FeatureWriter.HasOwner(shopEvent) && set.GetAffectedEntities(shopEvent).Any();
 
         // Events are deduplicated by message id, so they form one step. It has the last event's time, so that no
         // payment sees future events.

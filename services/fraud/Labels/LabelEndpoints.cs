@@ -13,12 +13,14 @@ internal static class LabelEndpoints
     {
         app.MapPost("/v1/labels", PostLabel)
             .WithName(nameof(PostLabel))
-            .WithSummary("Adds a label to a payment, which may arrive later; the same id counts once.")
+            .WithSummary("Adds a label to a payment.")
+            .WithDescription(
+                "The label may arrive before the payment. A label with the same id is recorded only once.")
             .WithBodyLimit(MaxBodyBytes)
             .RequireScope(Scopes.Fraud);
         app.MapGet("/v1/labels", GetLabels)
             .WithName(nameof(GetLabels))
-            .WithSummary("Labels in the order of arrival.")
+            .WithSummary("Lists labels in the order in which they arrived.")
             .RequireScope(Scopes.Fraud);
     }
 

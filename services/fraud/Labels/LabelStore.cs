@@ -54,7 +54,8 @@ internal sealed class LabelStore(NpgsqlDataSource database, TimeProvider clock)
     /// <summary>
     /// Returns whether a dispute indicates fraud. Every dispute does unless it is about goods or billing.
     /// </summary>
-    public static bool IsFraud(PaymentDisputed dispute) => dispute.Reason is null || !_nonFraudReasons.Contains(dispute.Reason);
+    public static bool IsFraud(PaymentDisputed dispute) =>
+        dispute.Reason is null || !_nonFraudReasons.Contains(dispute.Reason);
 
     public async Task RecordAsync(PaymentDisputed dispute, CancellationToken cancellation)
     {

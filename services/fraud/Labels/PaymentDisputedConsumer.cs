@@ -9,6 +9,7 @@ namespace Ecom.Fraud.Labels;
 internal sealed class PaymentDisputedConsumer(LabelStore labels, ImportQueueStore imports) : IConsumer<PaymentDisputed>
 {
     public Task Consume(ConsumeContext<PaymentDisputed> context) => context.Message.Backfill
-        ? imports.AddAsync(InboxEntry.From(context, context.Message.EventId), context.Message, context.CancellationToken)
+        ? imports.AddAsync(
+            InboxEntry.From(context, context.Message.EventId), context.Message, context.CancellationToken)
         : labels.RecordAsync(context.Message, context.CancellationToken);
 }

@@ -21,19 +21,19 @@ internal static class ListEndpoints
         var group = app.MapGroup("/v1/lists").RequireScope(Scopes.Fraud);
         group.MapGet("", (ListStore lists, CancellationToken cancellation) => lists.ListAsync(cancellation))
             .WithName("GetLists")
-            .WithSummary("All lists.");
+            .WithSummary("Returns all lists.");
         group.MapPost("", PostList)
             .WithName(nameof(PostList))
             .ProducesErrors(409)
-            .WithSummary("Makes a list.");
+            .WithSummary("Creates a list.");
         group.MapGet("/{name}/entries", GetListEntries)
             .WithName(nameof(GetListEntries))
             .ProducesErrors(404)
-            .WithSummary("Entries, oldest first.");
+            .WithSummary("Returns the entries of a list, oldest first.");
         group.MapPost("/{name}/entries", PostListEntry)
             .WithName(nameof(PostListEntry))
             .ProducesErrors(404, 409)
-            .WithSummary("Puts a value on a list, or updates its reason and expiry.");
+            .WithSummary("Adds a value to a list, or updates its reason and expiry.");
         group.MapDelete("/{name}/entries/{position:long}", DeleteListEntry)
             .WithName(nameof(DeleteListEntry))
             .ProducesErrors(404)
@@ -42,7 +42,7 @@ internal static class ListEndpoints
             string name, ChangeLogStore changes, CancellationToken cancellation) =>
             changes.ListAsync("list", name, 200, cancellation))
             .WithName("GetListChanges")
-            .WithSummary("Who changed a list and when, newest first.");
+            .WithSummary("Returns the audit log of a list, newest first.");
     }
 
     private static async Task<Results<Created<EntityList>, ValidationProblem, ProblemHttpResult>> PostList(

@@ -77,7 +77,8 @@ internal static class ListedText
     private static string? ParseDomain(string value)
     {
         var domain = value.StartsWith('@') ? value[1..] : value;
-        return domain.Length > 0 && !domain.Any(character => char.IsWhiteSpace(character) || character is '@' or '*' or '/' or ',')
+        return domain.Length > 0
+            && !domain.Any(character => char.IsWhiteSpace(character) || character is '@' or '*' or '/' or ',')
             ? domain
             : null;
     }

@@ -16,7 +16,8 @@ namespace Ecom.Fraud.Privacy;
 /// Erases a customer's decisions, alerts, labels and online state. The counts of cards, devices and addresses that
 /// others may share remain, without the customer. It is idempotent.
 /// </summary>
-internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures online, ErasedIds erased, TimeProvider clock)
+internal sealed class ErasureStore(
+    NpgsqlDataSource database, OnlineFeatures online, ErasedIds erased, TimeProvider clock)
 {
     private const string GuestPayments =
         "select payment_id from decisions where customer_id is null and anonymous_id = @AnonymousId";
@@ -32,11 +33,11 @@ internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures onl
                 #- '{entities,customerId}' #- '{entities,cardHash}' #- '{entities,ipHash}')::text
         from (
             select alert_id, min(payment_id) as payment_id from alert_payments
-            where alert_id = any(@touched)
+            where alert_id = any(@affected)
             group by alert_id) as others
         where alerts.alert_id = others.alert_id and alerts.payment_id = any(@payments);
         update alerts set body = (body::jsonb - 'dedupKey')::text
-        where alert_id = any(@touched)
+        where alert_id = any(@affected)
             and exists (select from unnest(@keys) as key where starts_with(body::jsonb ->> 'dedupKey', key));
         update alert_events
         set body = case kind
@@ -44,10 +45,10 @@ internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures onl
             else (alert_events.body::jsonb - 'paymentId')::text end
         from alerts
         where alerts.alert_id = alert_events.alert_id
-            and alerts.alert_id = any(@touched)
+            and alerts.alert_id = any(@affected)
             and alert_events.body::jsonb ->> 'paymentId' = any(@payments);
         update alert_events set body = (body::jsonb - 'dedupKey')::text
-        where alert_id = any(@touched)
+        where alert_id = any(@affected)
             and exists (select from unnest(@keys) as key where starts_with(body::jsonb ->> 'dedupKey', key));
         """;
 
@@ -150,7 +151,8 @@ internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures onl
         await connection.ExecuteAsync("select pg_advisory_xact_lock(hashtext('fraud rules'))", null, cancellation);
         foreach (var list in await connection.QueryAsync<string>(Sql, new { customers }, cancellation))
         {
-            await ChangeLogStore.RecordAsync(connection, ("list", list, null), ("removed", "erasure", now), cancellation);
+            await ChangeLogStore.RecordAsync(
+                connection, ("list", list, null), ("removed", "erasure", now), cancellation);
         }
     }
 
@@ -202,12 +204,12 @@ internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures onl
             delete from uncounted where payment_id = any(@payments);
             delete from recent_changes;
             delete from alerts
-            where alert_id = any(@touched) and (merged_into is null or payment_id = any(@payments)) and not exists (
+            where alert_id = any(@affected) and (merged_into is null or payment_id = any(@payments)) and not exists (
                 select from alert_payments where alert_payments.alert_id = alerts.alert_id);
             """;
 
         var affected = (await connection.QueryAsync<Guid>(AffectedAlerts, new { payments }, cancellation)).ToArray();
-        await connection.ExecuteAsync(Delete, new { payments, touched = affected }, cancellation);
-        await connection.ExecuteAsync(Strip, new { payments, touched = affected, keys }, cancellation);
+        await connection.ExecuteAsync(Delete, new { payments, affected }, cancellation);
+        await connection.ExecuteAsync(Strip, new { payments, affected, keys }, cancellation);
     }
 }

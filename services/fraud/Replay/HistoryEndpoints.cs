@@ -12,13 +12,13 @@ internal static class HistoryEndpoints
         app.MapGet("/v1/history/payments", GetPayments)
             .WithName(nameof(GetPayments))
             .AlsoProduces<PaymentHistoryHeader>("application/x-ndjson")
-            .WithSummary(
-                "Payments with their vectors and labels, from <= time < to, oldest first, a JSON object per line; the "
-                + "first line names the features.")
+            .WithSummary("Exports past payments with their feature vectors and labels.")
             .WithDescription(
-                "The first line has names, unlabelled (names that no label affects) and labelMaturityDays. Of a "
-                + "payment, a null in values is missing, score is that of the rules, and card is a number that holds "
-                + "only within this answer.")
+                "The response has one JSON object per line. The first line is a header with names (the features), "
+                + "unlabelled (the features that no label affects) and labelMaturityDays. Each further line is a "
+                + "payment with from <= time < to, oldest first. In a payment, a null in values means that the "
+                + "feature is missing, score is the score of the rules, and card is a number that identifies the "
+                + "card only within this response.")
             .Produces<PastPaymentLine>(contentType: "application/x-ndjson")
             .RequireScope(Scopes.Ops);
 

@@ -96,11 +96,11 @@ internal sealed class PaymentHistoryReader(
             where (attempted_at, payment_id) > (@at, @after) and not degraded
                 and (@Until::timestamptz is null or attempted_at < @Until)
             order by attempted_at, payment_id
-            limit @PaymentsAtOnce
+            limit @PageSize
             """;
 
         return await connection.QueryAsync<Row>(
-            Sql, new { at, after, Until = to?.UtcDateTime, PaymentsAtOnce = PageSize }, cancellation);
+            Sql, new { at, after, Until = to?.UtcDateTime, PageSize }, cancellation);
     }
 
     private sealed record Row

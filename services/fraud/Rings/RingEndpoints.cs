@@ -18,11 +18,13 @@ internal static class RingEndpoints
         var rings = app.MapGroup("/v1/rings").RequireScope(Scopes.Fraud);
         rings.MapGet("", GetRings)
             .WithName(nameof(GetRings))
-            .WithSummary("Lists rings with at least minCustomers customers (default 2), ordered by last growth.");
+            .WithSummary("Lists rings in the order in which they last grew.")
+            .WithDescription("Only rings with at least minCustomers customers are included. The default is 2.");
         rings.MapGet("/{ringId:guid}", GetRing)
             .WithName(nameof(GetRing))
             .ProducesErrors(404)
-            .WithSummary("A ring, or the one it was merged into: customers, their connections, growth, alerts.");
+            .WithSummary("Returns a ring with its customers, links, growth and alerts.")
+            .WithDescription("If the ring was merged into another ring, that ring is returned.");
     }
 
     private static async Task<Results<Ok<Page<Ring>>, ValidationProblem>> GetRings(

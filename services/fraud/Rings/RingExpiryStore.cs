@@ -24,13 +24,13 @@ internal sealed class RingExpiryStore(NpgsqlDataSource database, IOptions<FraudO
     /// <returns>The number of customers who lost edges.</returns>
     public async Task<int> RunAsync(int max, int batchSize, CancellationToken cancellation)
     {
-        const string Find = $"select distinct customer_id from ring_ties where {IsOld} limit @most";
+        const string Find = $"select distinct customer_id from ring_ties where {IsOld} limit @max";
 
         var now = clock.GetUtcNow().UtcDateTime;
         var (before, addressesBefore) = (now - _options.Window, now - _options.GetWindow(EntityKind.Ip));
         await using var connection = await database.OpenConnectionAsync(cancellation);
         var customers = (await connection.QueryAsync<string>(
-            Find, new { before, addressesBefore, most = max }, cancellation)).ToArray();
+            Find, new { before, addressesBefore, max }, cancellation)).ToArray();
         foreach (var batch in customers.Chunk(batchSize))
         {
             await using var transaction = await connection.BeginTransactionAsync(cancellation);

@@ -69,7 +69,10 @@ internal sealed class RingQuery
             new NpgsqlParameter<string[]> { TypedValue = [.. links.Select(link => link.Link.Id)] },
             new NpgsqlParameter<DateTime[]> { TypedValue = [.. links.Select(link => WindowEnd(link, -1))] },
             new NpgsqlParameter<DateTime[]> { TypedValue = [.. links.Select(link => WindowEnd(link, 1))] },
-            new NpgsqlParameter<int[]> { TypedValue = [.. links.Select(link => options.GetMaxCustomers(link.Link.Kind))] },
+            new NpgsqlParameter<int[]>
+            {
+                TypedValue = [.. links.Select(link => options.GetMaxCustomers(link.Link.Kind))],
+            },
             new NpgsqlParameter<string[]> { TypedValue = [.. payments.Select(payment => payment.Customer)] },
             new NpgsqlParameter<DateTime>
             {

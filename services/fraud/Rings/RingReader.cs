@@ -23,12 +23,12 @@ internal sealed class RingReader(NpgsqlDataSource database)
     {
         const string Sql = $"""
             select {Columns} from rings
-            where position > @after and customers >= @least and merged_into is null
+            where position > @after and customers >= @min and merged_into is null
             order by position
             limit @limit
             """;
 
-        return await database.ReadFilteredAsync<Ring>(Sql, new { least = min, after, limit }, cancellation);
+        return await database.ReadFilteredAsync<Ring>(Sql, new { min, after, limit }, cancellation);
     }
 
     /// <summary>
@@ -58,14 +58,14 @@ internal sealed class RingReader(NpgsqlDataSource database)
             where customer_id in (select customer_id from ring_customers where ring_id = @RingId)
             group by kind, entity
             order by count(*) desc, kind, entity
-            limit @MostLinks;
+            limit @MaxLinks;
             select alert_id, state, severity, occurrences, raised_at, last_at from alerts where ring_id = @RingId
             order by position desc
-            limit @MostAlerts;
+            limit @MaxAlerts;
             """;
 
         await using var read = await connection.QueryMultipleAsync(
-            Sql, new { ring.RingId, MostLinks = MaxLinks, MostAlerts = MaxAlerts }, cancellation);
+            Sql, new { ring.RingId, MaxLinks, MaxAlerts }, cancellation);
         var customers = (await read.ReadAsync<RingCustomer>()).AsList();
         var links = (await read.ReadAsync<LinkRow>())
             .ToLookup(row => Enum.Parse<EntityKind>(row.Kind), row => row.ToLink());

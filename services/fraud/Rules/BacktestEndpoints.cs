@@ -15,11 +15,12 @@ internal static class BacktestEndpoints
         app.MapPost("/v1/rules/{code}/versions/{version:int}/backtest", BacktestRule)
             .WithName(nameof(BacktestRule))
             .ProducesErrors(404, 409)
-            .WithSummary("Tests a version on past payments, with the labels known then and now.")
+            .WithSummary("Back-tests a rule version on past payments.")
             .WithDescription(
-                "Counts the payments held, frauds caught and false positives between from and to, by the labels "
-                + "known at knownAt (default to) and now. notStored names features that older decisions lack. It "
-                + "reads up to 2,000,000 payments, and a replica runs one back-test at a time.")
+                "Counts the matching payments, detected frauds and false positives between from and to. The counts "
+                + "are given twice: for the labels known at knownAt, which defaults to the end of the period, and "
+                + "for those known now. The notStored field lists features that are missing from older decisions. A "
+                + "back-test reads up to 2,000,000 payments, and a replica runs one at a time.")
             .RequireScope(Scopes.Fraud);
 
     private static async Task<Results<Ok<BacktestResponse>, ValidationProblem, ProblemHttpResult>> BacktestRule(

@@ -31,7 +31,7 @@ internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vecto
         from decisions
         where attempted_at >= @From and attempted_at < @To
         order by attempted_at, payment_id
-        limit @MostPayments
+        limit @MaxPayments
         """;
 
     // A run reads gigabytes, so only one runs at a time to avoid delaying assessments.
@@ -62,7 +62,7 @@ internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vecto
             await using var connection = await database.OpenConnectionAsync(cancellation);
             var rows = connection.QueryUnbufferedAsync<Row>(
                 Decided,
-                new { From = from.UtcDateTime, To = to.UtcDateTime, KnownAt = knownAt.UtcDateTime, MostPayments = MaxPayments },
+                new { From = from.UtcDateTime, To = to.UtcDateTime, KnownAt = knownAt.UtcDateTime, MaxPayments },
                 commandTimeout: 0);
             await foreach (var row in rows.WithCancellation(cancellation))
             {

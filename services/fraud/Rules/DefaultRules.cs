@@ -55,7 +55,13 @@ internal static class DefaultRules
 
     /// <param name="euro">The value of one euro in minor units of the shop's currency.</param>
     public static Dictionary<string, RuleOptions> Create(long euro = 100) => new(
-        [.. KnownFraudRules(), .. VelocityRules(euro), .. SharingRules(), .. LocationRules(euro), .. PaymentRules(euro)],
+        [
+            .. KnownFraudRules(),
+            .. VelocityRules(euro),
+            .. SharingRules(),
+            .. LocationRules(euro),
+            .. PaymentRules(euro),
+        ],
         StringComparer.Ordinal);
 
     /// <summary>

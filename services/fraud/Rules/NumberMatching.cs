@@ -16,9 +16,12 @@ internal static class NumberMatching
             if (Bound.From(part) is { } bound && !Range.ForFeature(bound.Feature).Allows(bound))
             {
                 yield return Diagnostic.At(
-                    bound.Span, Code, $"This never holds: {bound.Feature} is {Range.ForFeature(bound.Feature).Description}.");
+                    bound.Span,
+                    Code,
+                    $"This never holds: {bound.Feature} is {Range.ForFeature(bound.Feature).Description}.");
             }
-            else if (part is Junction { Operator: LogicalOperator.And } all && FindContradiction(all) is { } contradiction)
+            else if (part is Junction { Operator: LogicalOperator.And } all
+                && FindContradiction(all) is { } contradiction)
             {
                 yield return contradiction;
             }
@@ -35,7 +38,7 @@ internal static class NumberMatching
             if (Range.ForFeature(bound.Feature).Allows(bound) && !range.Allows(bound))
             {
                 return Diagnostic.At(
-                    bound.Span, Code, $"This never holds together with what the rule asks of {bound.Feature} before.");
+                    bound.Span, Code, $"This never holds together with the earlier conditions on {bound.Feature}.");
             }
 
             ranges[bound.Feature] = range.Intersect(bound);

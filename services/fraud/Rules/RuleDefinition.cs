@@ -72,7 +72,7 @@ internal sealed record NamedRule
     /// <summary>Creates the rule that applies a list's own action.</summary>
     public static NamedRule FromList(EntityList list) => new()
     {
-        // The first word of the code tells alerts which entity the reason is about.
+        // The first word of the code identifies the entity that the reason refers to.
         Code = $"{list.Entity}_list:{list.Name}",
         Version = 0,
         Rule = new RuleDefinition

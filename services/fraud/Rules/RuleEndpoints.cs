@@ -24,49 +24,56 @@ internal static class RuleEndpoints
         var group = app.MapGroup("/v1/rules").RequireScope(Scopes.Fraud);
         group.MapGet("", GetRules)
             .WithName(nameof(GetRules))
-            .WithSummary("The rules in force, and the features that rules can use.");
+            .WithSummary("Lists the active rules and the features that rules can use.");
         group.MapPost("", PostRule)
             .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(PostRule))
-            .WithSummary("Drafts the next version of a rule, or a new rule.")
-            .WithDescription("The condition is when, as text, or expression, in the JSON form.");
+            .WithSummary("Drafts a new rule or the next version of a rule.")
+            .WithDescription(
+                "Provide the condition either as text in the when field or as JSON in the expression field.");
         group.MapPost("/validate", ValidateRule)
             .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(ValidateRule))
-            .WithSummary("Checks a condition: errors with their places, or both forms and the cost.");
+            .WithSummary("Validates a condition.")
+            .WithDescription(
+                "The response has either the errors with their positions, or the condition in text and JSON form "
+                + "with its evaluation cost.");
         group.MapPost("/explain", ExplainRule)
             .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(ExplainRule))
             .ProducesErrors(404)
-            .WithSummary("Which conditions hold for a decided payment, or for given values.")
-            .WithDescription("Name a paymentId, or give features and texts.");
+            .WithSummary("Evaluates conditions against a decided payment or given values.")
+            .WithDescription("Provide either a paymentId, or features and texts.");
         group.MapGet("/{code}/versions", GetRuleVersions)
             .WithName(nameof(GetRuleVersions))
             .ProducesErrors(404)
-            .WithSummary("Versions of a rule, newest first.");
+            .WithSummary("Lists the versions of a rule, newest first.");
         group.MapGet("/{code}/versions/{version:int}", GetRuleVersion)
             .WithName(nameof(GetRuleVersion))
             .ProducesErrors(404)
-            .WithSummary("One version, and what it did in shadow.");
+            .WithSummary("Returns a rule version with its results in shadow mode.");
         group.MapGet("/{code}/changes", GetRuleChanges)
             .WithName(nameof(GetRuleChanges))
-            .WithSummary("Who changed a rule and when, newest first.");
+            .WithSummary("Returns the audit log of a rule, newest first.");
         group.MapPost("/{code}/versions/{version:int}/shadow", ShadowRule)
             .WithName(nameof(ShadowRule))
             .ProducesErrors(404, 409)
-            .WithSummary("Runs a version in shadow: it only counts what it would have done.");
+            .WithSummary("Runs a rule version in shadow mode.")
+            .WithDescription("Its matches are counted but do not affect decisions.");
         group.MapPost("/{code}/versions/{version:int}/activate", ActivateRule)
             .WithName(nameof(ActivateRule))
             .ProducesErrors(404, 409)
-            .WithSummary("Activates a version on every replica within two seconds. Not by its author.");
+            .WithSummary("Activates a rule version.")
+            .WithDescription(
+                "The version takes effect on every replica within two seconds. Its author cannot activate it.");
         group.MapPost("/{code}/versions/{version:int}/retire", RetireRule)
             .WithName(nameof(RetireRule))
             .ProducesErrors(404, 409)
-            .WithSummary("Retires a version.");
+            .WithSummary("Retires a rule version.");
         group.MapPost("/{code}/rollback", RollBackRule)
             .WithName(nameof(RollBackRule))
             .ProducesErrors(404, 409)
-            .WithSummary("Restores the version that was active before.");
+            .WithSummary("Restores the previously active version of a rule.");
     }
 
     private static Ok<RulesResponse> GetRules(CurrentRules rules, Shop shop)
@@ -227,7 +234,8 @@ internal static class RuleEndpoints
 
     private static async Task<Results<Ok<StoredRule>, ProblemHttpResult>> ShadowRule(
         string code, int version, RuleStore store, ClaimsPrincipal user, CancellationToken cancellation) =>
-        ToResponse(await store.TransitionAsync(code, version, ApiErrors.GetCallerName(user), RuleLifecycle.Shadow, cancellation));
+        ToResponse(await store.TransitionAsync(
+            code, version, ApiErrors.GetCallerName(user), RuleLifecycle.Shadow, cancellation));
 
     private static async Task<Results<Ok<StoredRule>, ProblemHttpResult>> ActivateRule(
         string code,
@@ -257,10 +265,15 @@ internal static class RuleEndpoints
     {
         var by = ApiErrors.GetCallerName(user);
         return ToResponse(await store.TransitionAsync(
-            code, null, by, (versions, active, now) => RuleLifecycle.RollBack(versions, active, by, now), cancellation));
+            code,
+            null,
+            by,
+            (versions, active, now) => RuleLifecycle.RollBack(versions, active, by, now),
+            cancellation));
     }
 
-    private static Results<Ok<StoredRule>, ProblemHttpResult> ToResponse(ChangeResult<StoredRule> result) => result switch
+    private static Results<Ok<StoredRule>, ProblemHttpResult> ToResponse(
+        ChangeResult<StoredRule> result) => result switch
     {
         { Changed: { } rule } => TypedResults.Ok(rule),
         { Refusal: { } rejection } => ApiErrors.Conflict(rejection),

@@ -74,7 +74,8 @@ internal static class RuleLifecycle
             rule => rule.Version < active.Version && rule.ActivatedAt is not null);
         return earlier is null
             ? RuleTransition.Rejected("No earlier version was ever active: retire it instead.")
-            : new RuleTransition("rolled back", [.. Retired(versions, by, now), Active(earlier, earlier.Approver, now)]);
+            : new RuleTransition(
+                "rolled back", [.. Retired(versions, by, now), Active(earlier, earlier.Approver, now)]);
     }
 
     /// <summary>Returns the versions that change when the service starts with the rule in its configuration.</summary>

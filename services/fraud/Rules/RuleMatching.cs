@@ -44,7 +44,8 @@ internal static partial class RuleMatching
         {
             Comparison { Left: FeatureReference feature, Right: TextLiteral text } => CheckText(feature, text),
             Comparison { Left: TextLiteral text, Right: FeatureReference feature } => CheckText(feature, text),
-            Membership { Value: FeatureReference feature, List: { } list } => CheckList(feature, list, part.Span, lists),
+            Membership { Value: FeatureReference feature, List: { } list } =>
+                CheckList(feature, list, part.Span, lists),
             Membership { Value: FeatureReference feature, Items: { } items } =>
                 items.OfType<TextLiteral>().SelectMany(text => CheckText(feature, text)),
             Membership { List: { } list } when !lists.ContainsKey(list) => [NoList(list, part.Span)],
@@ -69,7 +70,8 @@ internal static partial class RuleMatching
         var normalized = ListedText.Normalize(feature.Name, text.Value);
         return normalized == text.Value ? []
             : [Diagnostic.At(text.Span, Code, normalized is null
-                ? $"No payment has this {DisplayName(feature)}: {ListedText.GetRequirement(feature.Name).Replace("Required: ", "")}"
+                ? $"No payment has this {DisplayName(feature)}: "
+                    + ListedText.GetRequirement(feature.Name).Replace("Required: ", "")
                 : $"Payments have \"{normalized}\" instead.")];
     }
 
@@ -87,7 +89,9 @@ internal static partial class RuleMatching
             _ when feature.Name.EndsWith("_country", StringComparison.Ordinal) => text.Value.ToUpperInvariant(),
             _ => text.Value,
         };
-        return normalized == text.Value ? [] : [Diagnostic.At(text.Span, Code, $"Payments have \"{normalized}\" instead.")];
+        return normalized == text.Value
+            ? []
+            : [Diagnostic.At(text.Span, Code, $"Payments have \"{normalized}\" instead.")];
     }
 
     private static IEnumerable<Diagnostic> CheckList(
@@ -100,14 +104,17 @@ internal static partial class RuleMatching
         Diagnostic.At(span, Code, $"There is no list {list}: create it first.");
 
     private static Diagnostic Hashed(FeatureReference feature, TextLiteral text) => Diagnostic.At(
-        text.Span, Code, $"Payments have a keyed hash as their {DisplayName(feature)}. Put the value on a list, which hashes "
+        text.Span,
+        Code,
+        $"Payments have a keyed hash as their {DisplayName(feature)}. Put the value on a list, which hashes "
             + $"it, and write {feature.Name} in list(\"…\")."
             + (feature.Name == "card" ? " The first digits of a card are card_bin." : ""));
 
     // Billing and shipping countries are interchangeable, and so are addresses.
-    private static string GetValueKind(string entity) => entity[(entity.LastIndexOf('_') + 1)..] is "country" or "address"
-        ? entity[(entity.LastIndexOf('_') + 1)..]
-        : entity;
+    private static string GetValueKind(string entity) =>
+        entity[(entity.LastIndexOf('_') + 1)..] is "country" or "address"
+            ? entity[(entity.LastIndexOf('_') + 1)..]
+            : entity;
 
     private static string DisplayName(FeatureReference feature) => feature.Name.Replace('_', ' ');
 

@@ -15,7 +15,7 @@ internal sealed class ShadowStore(NpgsqlDataSource database, TimeProvider clock)
     /// <returns>Null if the version never ran in shadow mode.</returns>
     public async Task<ShadowCounts?> CountAsync(StoredRule rule, CancellationToken cancellation)
     {
-        const string Judged = """
+        const string Evaluated = """
             select count(*) from decisions
             where decided_at >= @since and (@until::timestamptz is null or decided_at < @until)
             """;
@@ -43,7 +43,7 @@ internal sealed class ShadowStore(NpgsqlDataSource database, TimeProvider clock)
         var newest = (until ?? clock.GetUtcNow().UtcDateTime).AddDays(-Days);
         var since = at.UtcDateTime > newest ? at.UtcDateTime : newest;
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        var evaluated = await connection.ExecuteScalarAsync<long>(Judged, new { since, until }, cancellation);
+        var evaluated = await connection.ExecuteScalarAsync<long>(Evaluated, new { since, until }, cancellation);
         var matched = await connection.QuerySingleAsync<MatchRow>(
             Held, new { names = new[] { rule.ToNamed().Name }, since }, cancellation);
         return new ShadowCounts

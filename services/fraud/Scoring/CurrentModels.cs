@@ -24,7 +24,8 @@ internal sealed partial class CurrentModels(
     private string? _currency;
 
     /// <summary>The current snapshot.</summary>
-    public ModelsSnapshot Now => _snapshot ?? throw new InvalidOperationException("The models have not been loaded yet.");
+    public ModelsSnapshot Now =>
+        _snapshot ?? throw new InvalidOperationException("The models have not been loaded yet.");
 
     /// <summary>
     /// Applies the configured costs and loads the models before the first payment is assessed. A model that cannot be

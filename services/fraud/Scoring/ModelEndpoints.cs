@@ -20,15 +20,19 @@ internal static class ModelEndpoints
         var group = app.MapGroup("/v1/models").RequireScope(Scopes.Fraud);
         group.MapGet("", GetModels)
             .WithName(nameof(GetModels))
-            .WithSummary("Champion and challenger, costs, drift, quality by labels, and changes.");
+            .WithSummary("Returns the status of the fraud models.")
+            .WithDescription(
+                "The response has the champion and the challenger, the costs, the drift, the quality measured "
+                + "against labels, and the history of changes.");
         group.MapPost("/suspend", SuspendModel)
             .WithName(nameof(SuspendModel))
             .ProducesErrors(409)
-            .WithSummary("Suspends the model: rules decide alone, on every replica within two seconds.");
+            .WithSummary("Suspends the model.")
+            .WithDescription("Within two seconds, every replica decides by the rules alone.");
         group.MapPost("/resume", ResumeModel)
             .WithName(nameof(ResumeModel))
             .ProducesErrors(409)
-            .WithSummary("Puts a suspended model back into service.");
+            .WithSummary("Resumes a suspended model.");
     }
 
     private static async Task<Ok<ModelsResponse>> GetModels(

@@ -9,7 +9,8 @@ internal static class ScoreQuality
     private const int Bins = 10;
 
     /// <summary>Measures the versions that scored both fraudulent and genuine payments in a window.</summary>
-    public static ModelOutcomesMeasured[] Compute(IEnumerable<LabelledScoreRow> rows, DateTimeOffset from, DateTimeOffset to) =>
+    public static ModelOutcomesMeasured[] Compute(
+        IEnumerable<LabelledScoreRow> rows, DateTimeOffset from, DateTimeOffset to) =>
         rows.SelectMany(GetScores)
             .GroupBy(scored => scored.Version)
             .Select(version => Measure(version.Key, [.. version], from, to))

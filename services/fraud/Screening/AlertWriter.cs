@@ -220,7 +220,8 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
                 amount,
                 LastAt = open.LastAt.UtcDateTime,
                 at = payment.AttemptedAt.UtcDateTime,
-                codes = ShownReasons.Select(decision.Reasons).Select(one => one.Code).Concat(open.ReasonCodes).ToArray(),
+                codes = ShownReasons.Select(decision.Reasons)
+                    .Select(one => one.Code).Concat(open.ReasonCodes).ToArray(),
                 suspicion.DedupBase,
                 ringId = suspicion.Campaign?.RingId,
                 ringCustomers = suspicion.Campaign?.Customers.Count,

@@ -15,7 +15,8 @@ internal sealed record AssessedProduct
     private const long MaxPrice = 4_000_000_000;
 
     /// <summary>The validation message for invalid goods.</summary>
-    public static string Requirement => $"At most {MaxCount}, each with productId, a quantity above 0 and a unitPrice that is "
+    public static string Requirement =>
+        $"At most {MaxCount}, each with productId, a quantity above 0 and a unitPrice that is "
         + "not negative: whole numbers, the price in minor units.";
 
     /// <summary>Required. The product id, 1–100 characters.</summary>

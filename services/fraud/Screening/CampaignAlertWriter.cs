@@ -26,7 +26,7 @@ internal static class CampaignAlertWriter
         where state = 'open' and last_at > @from and window_start < @to
             and (ring_id = any(@Rings) or customer_id = any(@customers))
         order by position
-        limit @MostAlerts
+        limit @MaxAlerts
         """;
 
     /// <summary>Merges the open alerts of a campaign.</summary>
@@ -91,7 +91,7 @@ internal static class CampaignAlertWriter
                 to = (suspicion.Payment.AttemptedAt + window).UtcDateTime,
                 suspicion.Rings,
                 customers = suspicion.Campaign!.Customers.ToArray(),
-                MostAlerts = MaxAlerts,
+                MaxAlerts,
             },
             cancellation);
         if (found.Count == 0)
@@ -146,4 +146,5 @@ internal static class CampaignAlertWriter
 /// <param name="Open">The campaign alert, including the totals of the merged alerts.</param>
 /// <param name="Merged">The updates of the merged alerts.</param>
 /// <param name="Cases">The resulting case events.</param>
-internal sealed record MergedAlerts(AlertRow Open, IReadOnlyList<AlertNotification> Merged, IReadOnlyList<NewEvent> Cases);
+internal sealed record MergedAlerts(
+    AlertRow Open, IReadOnlyList<AlertNotification> Merged, IReadOnlyList<NewEvent> Cases);

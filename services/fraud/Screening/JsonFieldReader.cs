@@ -54,7 +54,8 @@ internal sealed class JsonFieldReader
     private static string Normalize(string name) => name.Replace("_", "", StringComparison.Ordinal);
 
     private bool IsCanonical(string name) =>
-        _names.TryGetValue(name, out var canonical) && string.Equals(name, canonical, StringComparison.OrdinalIgnoreCase);
+        _names.TryGetValue(name, out var canonical)
+        && string.Equals(name, canonical, StringComparison.OrdinalIgnoreCase);
 
     // Some shops send ids as numbers. Ingestion also converts them to strings.
     private static JsonElement Value(Type type, JsonElement value) =>

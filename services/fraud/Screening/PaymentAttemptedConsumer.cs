@@ -12,6 +12,7 @@ internal sealed class PaymentAttemptedConsumer(FraudEngine engine, ImportQueueSt
     : IConsumer<PaymentAttempted>
 {
     public Task Consume(ConsumeContext<PaymentAttempted> context) => context.Message.Backfill
-        ? imports.AddAsync(InboxEntry.From(context, context.Message.EventId), context.Message, context.CancellationToken)
+        ? imports.AddAsync(
+            InboxEntry.From(context, context.Message.EventId), context.Message, context.CancellationToken)
         : engine.DecideAsync(context.Message, Arrival.Bus, context.CancellationToken);
 }

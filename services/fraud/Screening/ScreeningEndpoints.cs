@@ -21,14 +21,17 @@ internal static class ScreeningEndpoints
         app.MapPost("/v1/assess", Assess)
             .WithName(nameof(Assess))
             .WithParameter("strict", "Whether to reject unknown fields instead of listing them in `ignored`.")
-            .WithSummary("Decides on a payment, once: repeated requests get the same decision.")
+            .WithSummary("Assesses the fraud risk of a payment.")
+            .WithDescription("Each payment is decided once. Repeated requests return the same decision.")
             .WithBodyLimit(MaxBodyBytes)
             .Accepts<AssessRequest>("application/json")
             .RequireScope(Scopes.Assess, Scopes.Fraud);
         app.MapGet("/v1/decisions/verification", GetVerification)
             .WithName(nameof(GetVerification))
-            .WithSummary("Repeats stored decisions and compares the bits; by payment id.")
-            .WithDescription("Payments are judged by the rules of their time; same is null if those rules are gone.")
+            .WithSummary("Verifies that stored decisions can be reproduced exactly.")
+            .WithDescription(
+                "Payments are processed in id order and evaluated with the rules that were active at the time. The "
+                + "same field is null if those rules are no longer available.")
             .RequireScope(Scopes.Fraud, Scopes.Ops);
     }
 

@@ -15,9 +15,10 @@ internal static class PrivacyEndpoints
         var group = app.MapGroup("/v1/customers/{customerId}").RequireScope(Scopes.Admin).WithTags("Privacy");
         group.MapGet("/export", ExportCustomer).WithName(nameof(ExportCustomer))
             .ProducesErrors(404)
-            .WithSummary("Everything that ingestion holds about a customer.");
+            .WithSummary("Exports all data that ingestion stores about a customer.");
         group.MapPost("/erase", EraseCustomer).WithName(nameof(EraseCustomer))
-            .WithSummary("Erases a customer in every service; later events of this customer are rejected.");
+            .WithSummary("Erases a customer in every service.")
+            .WithDescription("Later events of this customer are rejected.");
     }
 
     private static async Task<Results<Ok<CustomerResponse>, ProblemHttpResult>> ExportCustomer(

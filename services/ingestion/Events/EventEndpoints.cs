@@ -47,8 +47,10 @@ internal static class EventEndpoints
         events.MapPost("/v1/batch", SendBatch).AcceptsEvents<SentBatch>(_forAll).WithName(nameof(SendBatch))
             .Produces<BatchResponse>()
             .ProducesErrors(422)
-            .WithDescription("Segment and RudderStack libraries get status 200, and other senders get 202.")
-            .WithSummary("Up to 500 events of any type; each gets its own verdict.");
+            .WithSummary("Receives a batch of up to 500 events of any type.")
+            .WithDescription(
+                "Each event gets its own result. Segment and RudderStack libraries get status 200, and other "
+                + "senders get 202.");
         foreach (var path in _libraryBatches)
         {
             events.MapPost(path, SendBatch).AcceptsEvents<SentBatch>(_forLibraries).ExcludeFromDescription();
@@ -63,18 +65,21 @@ internal static class EventEndpoints
                 .WithExample(example)
                 .Produces<TrackResponse>()
                 .ProducesProblem(StatusCodes.Status422UnprocessableEntity)
-                .WithSummary($"One {type} event.");
-            events.MapPost($"/v1/{type[0]}", CreateHandler(type)).AcceptsEvents<SentEvent>(_forLibraries).ExcludeFromDescription();
+                .WithSummary($"Receives one {type} event.");
+            events.MapPost($"/v1/{type[0]}", CreateHandler(type))
+                .AcceptsEvents<SentEvent>(_forLibraries).ExcludeFromDescription();
         }
 
         events.MapFormats();
         var products = group.MapGroup("/v1/products").RequireScope(Scopes.Ingest);
         products.MapPut("/{productId}", PutProduct).WithName(nameof(PutProduct))
             .Accepts<ProductRequest>("application/json").ProducesProblem(StatusCodes.Status422UnprocessableEntity)
-            .WithSummary("Adds or changes a product. Unchanged content is a duplicate.");
+            .WithSummary("Adds or updates a product.")
+            .WithDescription("A product whose content is unchanged is reported as a duplicate.");
         products.MapPut("/bulk", PutProducts).WithName(nameof(PutProducts))
             .Accepts<ProductBatchRequest>("application/json")
-            .WithSummary("Up to 500 products; each gets its own verdict.");
+            .WithSummary("Adds or updates up to 500 products.")
+            .WithDescription("Each product gets its own result.");
     }
 
     // A page that sends text/plain needs no preflight, and a beacon cannot send anything else.
@@ -88,9 +93,11 @@ internal static class EventEndpoints
 
     private static Task<Results<Accepted<BatchResponse>, ProblemHttpResult>> PutProducts(
         HttpContext context, Intake intake, CancellationToken cancellation) =>
-        intake.ReceiveBatchAsync(context, body => BatchSlicer.Slice(body, "products"), intake.ReadProduct, cancellation);
+        intake.ReceiveBatchAsync(
+            context, body => BatchSlicer.Slice(body, "products"), intake.ReadProduct, cancellation);
 
-    private static Func<HttpContext, Intake, CancellationToken, Task<Results<Accepted<TrackResponse>, ProblemHttpResult>>>
+    private static Func<
+        HttpContext, Intake, CancellationToken, Task<Results<Accepted<TrackResponse>, ProblemHttpResult>>>
         CreateHandler(string type) => (context, intake, cancellation) =>
             intake.ReceiveOneAsync(context, (json, receipt) => intake.ReadEvent(json, receipt, type), cancellation);
 

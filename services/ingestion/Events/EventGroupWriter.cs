@@ -248,7 +248,8 @@ internal sealed class EventGroupWriter(
         }
     }
 
-    private static EventOutcome[] ResolveOutcomes(IReadOnlyList<ReadEvent> events, int[] leaders, EventOutcome?[] outcomes) =>
+    private static EventOutcome[] ResolveOutcomes(
+        IReadOnlyList<ReadEvent> events, int[] leaders, EventOutcome?[] outcomes) =>
         [.. leaders.Select((leader, i) =>
         {
             var outcome = outcomes[leader] ?? new EventOutcome(OutcomeStatus.Accepted, events[leader].EventId);

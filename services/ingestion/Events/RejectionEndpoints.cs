@@ -18,15 +18,18 @@ internal static class RejectionEndpoints
     {
         var group = app.MapGroup("/v1/rejected").RequireScope(Scopes.Ops).WithTags("Rejected");
         group.MapGet("/", ListRejected).WithName(nameof(ListRejected))
-            .WithSummary("Rejected events and lines, newest first, with personal values sealed.");
+            .WithSummary("Lists rejected events and lines, newest first.")
+            .WithDescription("Personal values are sealed.");
         group.MapGet("/summary", SummariseRejected).WithName(nameof(SummariseRejected))
-            .WithSummary("Rejected events and lines by reason.");
+            .WithSummary("Counts rejected events and lines by reason.");
         group.MapPost("/{id:guid}/replay", ReplayRejected).WithName(nameof(ReplayRejected))
             .ProducesErrors(404, 408, 409, 422)
             .WithOwnBodyLimit()
             .Accepts<JsonElement>(isOptional: true, "application/json")
             .WithExample("""{"event": "Product Viewed", "userId": "ann", "properties": {"product_id": "mug"}}""")
-            .WithSummary("Reads a rejected event again, as it was or as corrected in the body.");
+            .WithSummary("Replays a rejected event.")
+            .WithDescription(
+                "The event is processed as it was received, unless the body contains a corrected version.");
     }
 
     private static async Task<Results<Ok<RejectedPage>, ProblemHttpResult>> ListRejected(

@@ -18,9 +18,9 @@ internal static class SettingsEndpoints
         var group = app.MapGroup("").WithTags("Settings of libraries")
             .RequireScope(Scopes.Ingest, Scopes.Collect).AllowPages().IgnoreUnknownParameters();
         group.MapGet("/v1/projects/{writeKey}/settings", GetSegmentSettings).WithName(nameof(GetSegmentSettings))
-            .WithSummary("Tells Segment's libraries to send their events here.");
+            .WithSummary("Returns the settings that direct Segment's libraries to this service.");
         group.MapMethods("/sourceConfig", _getAndHead, GetRudderStackSettings).WithName(nameof(GetRudderStackSettings))
-            .WithSummary("Tells RudderStack's libraries to send their events.");
+            .WithSummary("Returns the source configuration that RudderStack's libraries require.");
 
         // The usage metrics of Segment's library are accepted and discarded.
         app.MapPost("/v1/m", () => TypedResults.Ok(new { Success = true }))

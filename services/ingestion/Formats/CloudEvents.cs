@@ -72,7 +72,8 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
     }
 
     // Detects a complete Segment event, as opposed to bare properties, one of which may also be named "type".
-    private static bool IsSegmentEvent(JsonElement data) => data.FindText("event") is not null || data.FindText("type") switch
+    private static bool IsSegmentEvent(JsonElement data) =>
+        data.FindText("event") is not null || data.FindText("type") switch
     {
         null => false,
         "identify" => true,

@@ -23,19 +23,21 @@ internal static class FormatEndpoints
             .AlsoProduces<BatchResponse>()
             .Produces<TrackResponse>(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status422UnprocessableEntity)
-            .WithSummary("CloudEvents 1.0: one with its attributes in the body or in headers, or a batch.");
+            .WithSummary("Receives events in the CloudEvents 1.0 format.")
+            .WithDescription("Send a single event, with its attributes in the body or in headers, or a batch.");
         events.MapPost("/mp/collect", SendGoogleEvents).WithName(nameof(SendGoogleEvents)).WithMetadata(_forGoogle)
             .Accepts<GoogleEventsRequest>("application/json", "text/plain")
             .Produces<BatchResponse>()
             .ProducesErrors(422)
-            .WithSummary("Events of Google Analytics 4, in its Measurement Protocol; api_secret is the key.")
+            .WithSummary("Receives events in the Measurement Protocol of Google Analytics 4.")
             .WithDescription(
-                "ip_override and user_agent, of the request or in an event's params, are context.ip and "
-                + "context.userAgent. user_location.country_id is context.country. device.category (mobile, tablet "
-                + "or desktop) takes precedence over the user agent. user_data becomes an identify event with "
-                + "country, region and city of the first address, and with email_address and phone_number if they "
-                + "are sent unhashed. Google's SHA-256 hashes cannot be matched with Ecom's keyed ones, so they are "
-                + "not kept. Each result lists in ignored what was left out of these fields.");
+                "Pass the key as api_secret. The fields ip_override and user_agent, in the request or in an "
+                + "event's params, map to context.ip and context.userAgent, and user_location.country_id maps to "
+                + "context.country. The field device.category (mobile, tablet or desktop) takes precedence over the "
+                + "user agent. The user_data object becomes an identify event with the country, region and city of "
+                + "the first address, and with email_address and phone_number if they are sent unhashed. Google's "
+                + "SHA-256 hashes cannot be matched with Ecom's keyed hashes, so they are not stored. The ignored "
+                + "field of each result lists which of these values were discarded.");
     }
 
     private static async Task<IResult> SendCloudEvents(

@@ -17,13 +17,16 @@ internal static class OperationsEndpoints
     {
         app.MapGet("/v1/summary", GetSummary).WithName(nameof(GetSummary)).WithTags("Operations")
             .RequireScope(Scopes.Ops, Scopes.Read)
-            .WithSummary("Everything ever received: accepted by kind, duplicates, rejected by reason, lines.");
+            .WithSummary("Returns the total counts of received events.")
+            .WithDescription(
+                "Accepted and duplicate events are counted by kind, and rejected events by reason. Order and "
+                + "refund lines are counted separately.");
         app.MapGet("/v1/events/recent", GetRecentEvents).WithName(nameof(GetRecentEvents)).WithTags("Operations")
             .RequireScope(Scopes.Ops)
-            .WithSummary("The newest accepted events, with people's ids masked; event selects one name.")
+            .WithSummary("Lists the most recently accepted events.")
             .WithDescription(
-                "event is a name as the shop sends it. All custom events are searched, and of the "
-                + "others the newest 10,000 events.");
+                "Personal ids are masked. The event parameter filters by the event name that the shop sends. The "
+                + "filter searches all custom events and the newest 10,000 other events.");
     }
 
     private static async Task<Summary> GetSummary(

@@ -24,13 +24,15 @@ internal static class ShopEndpoints
     {
         app.MapGet("/v1/shop", GetShop).WithName(nameof(GetShop)).WithTags("Shop")
             .RequireScope(Scopes.Ingest, Scopes.Read, Scopes.Ops)
-            .WithSummary("Name, country, time zone, base currency, languages and rates of the shop.");
+            .WithSummary("Returns the shop's settings.")
+            .WithDescription("These are its name, country, time zone, base currency, languages and exchange rates.");
         app.MapPut("/v1/shop", PutShop).WithName(nameof(PutShop))
             .ProducesErrors(409)
             .WithTags("Shop")
             .WithBodyLimit(8 * BodyLimits.MiB)
             .RequireScope(Scopes.Admin)
-            .WithSummary("Sets all of these. The base currency cannot change once there are amounts in it.");
+            .WithSummary("Replaces the shop's settings.")
+            .WithDescription("The base currency cannot be changed after amounts have been stored in it.");
     }
 
     private static ShopDescription GetShop(Shop shop) => ShopDescription.From(shop.Description);

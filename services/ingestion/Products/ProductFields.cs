@@ -14,7 +14,8 @@ internal static class ProductFields
     private const string ListSeparator = ", ";
 
     // The fields that identify the product or describe the update without changing the product.
-    private static readonly string[] _metadataFields = ["product_id", "sku", "currency", "changed_at", "backfill", "merge"];
+    private static readonly string[] _metadataFields =
+        ["product_id", "sku", "currency", "changed_at", "backfill", "merge"];
 
     /// <summary>Returns the id from the URL, or else the one in the product.</summary>
     public static string Id(Fields fields, string? productId)

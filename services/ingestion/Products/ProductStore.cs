@@ -28,7 +28,7 @@ internal static class ProductStore
     private const string Upsert = $"""
         with incoming as (
             select * from unnest(@Ids, @EventIds, @Names, @Brands, @Categories, @Prices, @Currencies, @Stocks,
-                    @StocksToldAt, @Actives, @ChangedAt, @Froms, @Untils, @Attributes, @Costs, @CostCurrencies)
+                    @StocksReportedAt, @Actives, @ChangedAt, @Froms, @Untils, @Attributes, @Costs, @CostCurrencies)
                 as i (product_id, event_id, name, brand, category, price_minor, price_currency, stock,
                     stock_told_at, active, changed_at, available_from, available_until, attributes, cost_minor,
                     cost_currency)
@@ -119,7 +119,7 @@ internal static class ProductStore
                 Prices = products.Select(p => p.Price?.Amount).ToArray(),
                 Currencies = products.Select(p => p.Price?.Currency).ToArray(),
                 Stocks = products.Select(p => p.Stock).ToArray(),
-                StocksToldAt = products.Select(p => p.StockReportedAt).ToArray(),
+                StocksReportedAt = products.Select(p => p.StockReportedAt).ToArray(),
                 Actives = products.Select(p => p.Active).ToArray(),
                 ChangedAt = products.Select(p => p.ChangedAt).ToArray(),
                 Froms = products.Select(p => p.AvailableFrom).ToArray(),

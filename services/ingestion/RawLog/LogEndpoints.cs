@@ -29,14 +29,16 @@ internal static class LogEndpoints
         app.MapGet("/v1/log", GetLog).WithName(nameof(GetLog))
             .Produces<LogPageResponse>()
             .RequireScope(Scopes.Read).WithTags("Log")
-            .WithSummary("Bus messages as they were sent: same ids, same content, same grouping; page by cursor.")
+            .WithSummary("Reads published messages from the raw log.")
             .WithDescription(
-                "limit counts events (101 to 10,000). A page holds whole messages. next is the cursor for the next "
-                + "page; caughtUp is false while committed events lie behind it: a page can be empty and not caught up "
-                + "while an older transaction is open, so wait a moment before asking again. Events of the shop's own "
-                + "come only with customEvents=true. kinds=OrderPlaced,ProductViewed leaves out other kinds, and "
-                + "anonymousInteractions=false interactions without a customer; a message then holds only the rest of "
-                + "its events. limit, and events in the answer, include what is left out.")
+                "Messages have their original ids, content and grouping, and are never split across pages. The "
+                + "limit parameter counts events (101 to 10,000). To read the next page, pass the value of next as "
+                + "cursor. The caughtUp field is false while more committed events follow. While an older "
+                + "transaction is open, a page can be empty without being caught up, so wait briefly before the next "
+                + "request. Custom events are included only with customEvents=true. A filter such as "
+                + "kinds=OrderPlaced,ProductViewed excludes other kinds, and anonymousInteractions=false excludes "
+                + "interactions without a customer. A message then contains only its remaining events. Excluded "
+                + "events still count towards limit and towards the events field of the response.")
             .ProducesProblem(StatusCodes.Status400BadRequest);
 
     private static async Task GetLog(

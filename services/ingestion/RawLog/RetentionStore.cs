@@ -9,7 +9,7 @@ namespace Ecom.Ingestion.RawLog;
 internal sealed class RetentionStore(NpgsqlDataSource database)
 {
     private const int PagesPerBatch = 256;
-    private const int RowsAtOnce = 1_000;
+    private const int RowsPerBatch = 1_000;
     private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(20);
 
     /// <summary>The tables that hold message ids.</summary>
@@ -67,7 +67,7 @@ internal sealed class RetentionStore(NpgsqlDataSource database)
             delete from rejections
             where position = any(array(
                 select position
-                from (select position, received_at from rejections order by position limit @RowsAtOnce) as head
+                from (select position, received_at from rejections order by position limit @RowsPerBatch) as head
                 where received_at < @before))
             """;
 
@@ -75,7 +75,7 @@ internal sealed class RetentionStore(NpgsqlDataSource database)
         int batch;
         do
         {
-            batch = await database.ExecuteAsync(Sql, new { before, RowsAtOnce }, cancellation);
+            batch = await database.ExecuteAsync(Sql, new { before, RowsPerBatch }, cancellation);
             pruned += batch;
             await Task.Delay(_pause, cancellation);
         }

@@ -38,7 +38,9 @@ internal static class RefundedOrderReader
 
             var order = orders.GetValueOrDefault(id);
             var owned = order is null ? read : AssignToOwner(read, order);
-            var complete = owned.FromOrder is { } rest ? RefundCompletion.Complete(owned, rest, order, returned) : owned;
+            var complete = owned.FromOrder is { } rest
+                ? RefundCompletion.Complete(owned, rest, order, returned)
+                : owned;
             returned.Add(complete);
             return complete;
         })];

@@ -14,7 +14,8 @@ internal sealed class ReturnedGoodsReader
     private readonly HashSet<string> _fullRefundKeys;
     private readonly Dictionary<string, Dictionary<string, OrderRefunded>> _refunds;
 
-    private ReturnedGoodsReader(HashSet<string> fullRefunds, Dictionary<string, Dictionary<string, OrderRefunded>> refunds) =>
+    private ReturnedGoodsReader(
+        HashSet<string> fullRefunds, Dictionary<string, Dictionary<string, OrderRefunded>> refunds) =>
         (_fullRefundKeys, _refunds) = (fullRefunds, refunds);
 
     /// <summary>Reads from the log the earlier refunds of the orders that these events refund in full.</summary>

@@ -59,7 +59,10 @@ internal sealed class EventVocabulary
             ["Order Refunded"] =
                 new(nameof(OrderRefunded), envelope => refunds.Refunded(envelope)) { HasLines = true },
             ["Order Partially Refunded"] = IfPresent("order_id", "Order Partially Refunded",
-                new(nameof(OrderRefunded), envelope => refunds.Refunded(envelope, isPartial: true)) { HasLines = true }),
+                new(nameof(OrderRefunded), envelope => refunds.Refunded(envelope, isPartial: true))
+                {
+                    HasLines = true,
+                }),
             ["Order Cancelled"] = new(nameof(OrderCancelled), OrderMapping.Cancelled),
             ["Order Canceled"] =
                 IfPresent("order_id", "Order Canceled", new(nameof(OrderCancelled), OrderMapping.Cancelled)),
@@ -132,7 +135,8 @@ internal sealed class EventVocabulary
     // For common names outside the specification: without the required field, the event is treated as a custom event.
     private VocabularyEntry IfPresent(string required, string name, VocabularyEntry entry) => entry with
     {
-        Map = envelope => envelope.Properties.IsMissing(required) ? _custom.Tracked(envelope, name) : entry.Map(envelope),
+        Map = envelope =>
+            envelope.Properties.IsMissing(required) ? _custom.Tracked(envelope, name) : entry.Map(envelope),
     };
 
     private VocabularyEntry Custom(string name) =>

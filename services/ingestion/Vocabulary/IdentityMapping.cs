@@ -12,7 +12,8 @@ internal sealed class IdentityMapping(PersonalData personal, TraitReader reader)
         // An identify event without a customer id is allowed, and a public key only describes its browser. But if a
         // server sent an invalid customer id, the event is rejected.
         var errors = envelope.Traits.Errors;
-        if (envelope.CustomerId is null && !envelope.Receipt.IsPublic && errors.FindIgnored("$.userId") is { } invalidId)
+        if (envelope.CustomerId is null && !envelope.Receipt.IsPublic
+            && errors.FindIgnored("$.userId") is { } invalidId)
         {
             errors.Reject(invalidId);
             return new Mapped(nameof(CustomerIdentified), null);

@@ -80,7 +80,8 @@ internal sealed class MoneyReader(MoneyConverter converter)
         fields.IsMissing(name) ? null : Required(fields.Lenient, name, currency, positive: false);
 
     /// <summary>Combines an amount in minor units with its value in the base currency.</summary>
-    public Money FromMinor(long minor, EventCurrency currency) => converter.ToMoney(minor, currency.Code, currency.Rate);
+    public Money FromMinor(long minor, EventCurrency currency) =>
+        converter.ToMoney(minor, currency.Code, currency.Rate);
 
     private Money? Amount(Fields fields, string name, decimal major, EventCurrency currency)
     {

@@ -32,7 +32,9 @@ internal sealed class PlainProperties(PersonalData personal)
         foreach (var name in dropped.Take(MaxCount))
         {
             fields.Lenient.Fail(
-                Reasons.PropertyNotKept, name, $"at most {MaxCount} texts, numbers, true or false, with names of at most "
+                Reasons.PropertyNotKept,
+                name,
+                $"at most {MaxCount} texts, numbers, true or false, with names of at most "
                     + $"{CleanText.MaxIdLength} characters, and nothing personal such as a name or an address");
         }
 

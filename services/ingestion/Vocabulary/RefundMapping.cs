@@ -32,7 +32,9 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
 
         var orderId = properties.Id("order_id");
         var unpriced = orderId is null ? null : new HashSet<string>(StringComparer.Ordinal);
-        var amount = OrderTotal.IsProvided(properties) ? null : Array.Find(_amounts, name => IsAmount(properties, name));
+        var amount = OrderTotal.IsProvided(properties)
+            ? null
+            : Array.Find(_amounts, name => IsAmount(properties, name));
         var hasAmount = amount is not null || OrderTotal.IsProvided(properties);
         var hasLines = ReturnsGoods(properties, hasAmount);
         var lines = hasLines ? orderLines.Read(properties, currency, unpriced) : ReadLines.None(0);
@@ -67,7 +69,8 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
     }
 
     // Returns null if the refund needs nothing from its order.
-    private static FromOrder? GetMissingDetails(bool isFull, bool hasAmount, bool hasCurrency, HashSet<string> unpriced) =>
+    private static FromOrder? GetMissingDetails(
+        bool isFull, bool hasAmount, bool hasCurrency, HashSet<string> unpriced) =>
         isFull || unpriced.Count > 0 || !hasCurrency ? new FromOrder(isFull, hasAmount, hasCurrency, unpriced) : null;
 
     private Money ReadTotal(

@@ -53,21 +53,22 @@ internal sealed class AudienceClockStore(
                 delete from audience_members where ctid = any(array(
                     select m.ctid from audiences a cross join lateral (
                         select ctid from audience_members where audience_id = a.audience_id
-                        order by customer_id limit @EmptiedAtOnce) m
-                    where a.retired_at is not null limit @EmptiedAtOnce))
+                        order by customer_id limit @BatchSize) m
+                    where a.retired_at is not null limit @BatchSize))
                 returning 1
             ), entries as (
                 delete from audience_entries where ctid = any(array(
                     select e.ctid from audiences a cross join lateral (
                         select ctid from audience_entries where audience_id = a.audience_id
-                        order by customer_id limit @EmptiedAtOnce) e
-                    where a.retired_at is not null limit @EmptiedAtOnce))
+                        order by customer_id limit @BatchSize) e
+                    where a.retired_at is not null limit @BatchSize))
                 returning 1
             )
             select exists (select from members) or exists (select from entries)
             """;
 
-        _mayEmpty = _mayEmpty && await database.ExecuteScalarAsync<bool>(Sql, new { EmptiedAtOnce = BatchSize }, cancellation);
+        _mayEmpty = _mayEmpty
+            && await database.ExecuteScalarAsync<bool>(Sql, new { BatchSize }, cancellation);
         return _mayEmpty;
     }
 

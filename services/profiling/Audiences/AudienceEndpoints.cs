@@ -24,28 +24,37 @@ internal static class AudienceEndpoints
     {
         var group = app.MapGroup("/v1/audiences").WithTags("Audiences");
         group.MapGet("/fields", GetAudienceFields).WithName(nameof(GetAudienceFields))
-            .WithSummary("The fields that conditions can use.").RequireScope(Scopes.Read);
+            .WithSummary("Lists the fields that conditions can use.")
+            .RequireScope(Scopes.Read);
         group.MapPost("/preview", PreviewAudience).WithName(nameof(PreviewAudience))
-            .WithSummary("How many customers a condition matches, with a sample.").RequireScope(Scopes.Read);
+            .WithSummary("Counts the customers who match a condition and returns a sample.")
+            .RequireScope(Scopes.Read);
         group.MapPost("", PostAudience).WithName(nameof(PostAudience))
             .ProducesErrors(409)
-            .WithSummary("Saves an audience and keeps it current.").RequireScope(Scopes.Ops);
+            .WithSummary("Creates an audience whose members are updated automatically.")
+            .RequireScope(Scopes.Ops);
         group.MapGet("", GetAudiences).WithName(nameof(GetAudiences))
-            .WithSummary("Audiences with their sizes; retired ones with retired=true.").RequireScope(Scopes.Read);
+            .WithSummary("Lists audiences with their sizes.")
+            .WithDescription("Pass retired=true to include retired audiences.")
+            .RequireScope(Scopes.Read);
         group.MapGet("/{id:guid}", GetAudience).WithName(nameof(GetAudience))
             .ProducesErrors(404)
-            .WithSummary("One audience.").RequireScope(Scopes.Read);
+            .WithSummary("Returns an audience.")
+            .RequireScope(Scopes.Read);
         group.MapGet("/{id:guid}/members", GetAudienceMembers).WithName(nameof(GetAudienceMembers))
             .ProducesErrors(404)
-            .WithSummary("Members, by id.").RequireScope(Scopes.Read);
+            .WithSummary("Lists the members of an audience, ordered by id.")
+            .RequireScope(Scopes.Read);
         group.MapGet("/{id:guid}/export", ExportAudience).WithName(nameof(ExportAudience))
             .Produces<AudienceMember>(contentType: "application/x-ndjson")
             .ProducesErrors(404)
-            .WithSummary("All members, as csv or ndjson; with nextProduct=true each with a product to offer.")
+            .WithSummary("Exports all members of an audience as CSV or NDJSON.")
+            .WithDescription("With nextProduct=true, each member comes with a recommended product.")
             .RequireScope(Scopes.Read);
         group.MapPost("/{id:guid}/retire", RetireAudience).WithName(nameof(RetireAudience))
             .ProducesErrors(404)
-            .WithSummary("Ends an audience.").RequireScope(Scopes.Ops);
+            .WithSummary("Retires an audience.")
+            .RequireScope(Scopes.Ops);
     }
 
     private static async Task<Ok<IReadOnlyList<FieldResponse>>> GetAudienceFields(
@@ -196,7 +205,7 @@ internal static class AudienceEndpoints
         if (nextProduct && await products.TryPreviewAsync(customerId: "", 1, cancellation) is null)
         {
             return TypedResults.Problem(
-                title: "Recommendation does not answer",
+                title: "Recommendation is unavailable",
                 detail: "Try again later, or leave out nextProduct.",
                 statusCode: StatusCodes.Status503ServiceUnavailable);
         }

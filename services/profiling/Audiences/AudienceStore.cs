@@ -32,7 +32,7 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
             with added as (
                 insert into audiences (audience_id, name, purpose, condition, control_share, created_by, created_at)
                 select @AudienceId, @Name, @Purpose, @Condition, @ControlShare, @CreatedBy, @CreatedAt
-                where (select count(*) from audiences where retired_at is null) < @most
+                where (select count(*) from audiences where retired_at is null) < @max
                 on conflict (name) where retired_at is null do nothing
                 returning 1
             )
@@ -50,7 +50,7 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
                 audience.ControlShare,
                 audience.CreatedBy,
                 audience.CreatedAt,
-                most = max,
+                max,
             },
             cancellation);
     }

@@ -18,7 +18,10 @@ internal static class ControlEndpoints
     public static void MapControlGroups(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/audiences/{id:guid}/comparison", GetComparison).WithName(nameof(GetComparison))
             .ProducesErrors(404)
-            .WithSummary("Orders and spend of members and control group since they entered, with a 95 % interval.")
+            .WithSummary("Compares the members of an audience with its control group.")
+            .WithDescription(
+                "Orders and spend are counted from the time each customer entered. The differences have a 95 % "
+                + "confidence interval.")
             .WithTags("Audiences").RequireScope(Scopes.Read);
 
     private static async Task<Results<Ok<GroupComparison>, ProblemHttpResult>> GetComparison(
@@ -46,9 +49,11 @@ internal static class ControlEndpoints
             Members = GroupResponse.From(members),
             Control = GroupResponse.From(control),
             Orders = note is null
-                ? Difference.Compute(members!, control!, one => one.Orders, one => one.VarianceOfOrders, digits: 4) : null,
+                ? Difference.Compute(members!, control!, one => one.Orders, one => one.VarianceOfOrders, digits: 4)
+                : null,
             Spent = note is null
-                ? Difference.Compute(members!, control!, one => one.Spent, one => one.VarianceOfSpent, digits: 0) : null,
+                ? Difference.Compute(members!, control!, one => one.Spent, one => one.VarianceOfSpent, digits: 0)
+                : null,
             Note = note,
         };
     }

@@ -70,8 +70,11 @@ internal sealed class CustomerHistoryWriter
         AddBrowsers(batch, browsers);
         AddBrowserVisits(batch, [.. GetVisits(messages, erased).Where(visit => visit.CustomerId is null)]);
         InterestStore.Add(batch, GetVisits(messages, erased));
-        CustomEventStore.Add(batch, GetCustomEvents(messages, erased).Concat(GetVisits(messages, erased).Select(item =>
-            (Owner.From(item.CustomerId, item.AnonymousId)!.Value, StandardEvents.GetName(item.Kind), item.OccurredAt))));
+        CustomEventStore.Add(batch, GetCustomEvents(messages, erased).Concat(
+            GetVisits(messages, erased).Select(item => (
+                Owner.From(item.CustomerId, item.AnonymousId)!.Value,
+                StandardEvents.GetName(item.Kind),
+                item.OccurredAt))));
         AddLinks(batch, [.. messages.OfType<CustomerIdentified>()], erased);
         AddCustomers(batch, [.. retained.Where(change => !change.Owner.IsBrowser)]);
         CustomerTraitStore.Add(
@@ -88,7 +91,8 @@ internal sealed class CustomerHistoryWriter
     private static IEnumerable<Interaction> GetVisits(IEnumerable<object> all, ErasedSet erased) => all
         .OfType<InteractionsRecorded>()
         .SelectMany(visit => visit.Interactions)
-        .Where(item => !item.Source.IsBot && FindOwner(item.CustomerId, item.AnonymousId, item.OccurredAt, erased) is not null);
+        .Where(item => !item.Source.IsBot
+            && FindOwner(item.CustomerId, item.AnonymousId, item.OccurredAt, erased) is not null);
 
     private static IEnumerable<(Owner, string, DateTimeOffset)> GetCustomEvents(
         IEnumerable<object> all, ErasedSet erased) => all

@@ -28,7 +28,7 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
             union all
             select customer_id, 'b:' || anonymous_id, b from customer_browsers b where customer_id = any(@Ids)
         ), said as (
-            select customer_id, product_id, weight * @fade as weight
+            select customer_id, product_id, weight * @decay as weight
             from owners cross join lateral (
                 select product_id, weight from touched_products
                 where owner = owners.owner and owns(link, at) offset 0) as touched
@@ -158,7 +158,7 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
             {
                 Ids = customerIds.ToArray(),
                 now = now.UtcDateTime,
-                fade = 1 / DecayScale(now),
+                decay = 1 / DecayScale(now),
                 halfLife = HalfLife,
                 returned = RefundWeight,
                 zone = shop.TimeZone.Id,
@@ -214,14 +214,14 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
     public async Task PruneAsync(CancellationToken cancellation)
     {
         const string Sql = """
-            delete from touched_products where abs(weight) * @fade < @least;
+            delete from touched_products where abs(weight) * @decay < @MinWeight;
             delete from active_hours where hour < @before;
             """;
 
         var now = clock.GetUtcNow();
         await database.ExecuteAsync(
             Sql,
-            new { fade = 1 / DecayScale(now), least = MinWeight, before = now.AddDays(-DaysActive).UtcDateTime },
+            new { decay = 1 / DecayScale(now), MinWeight, before = now.AddDays(-DaysActive).UtcDateTime },
             cancellation,
             timeoutSeconds: 0);
     }

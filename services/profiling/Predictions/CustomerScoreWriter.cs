@@ -53,7 +53,8 @@ internal sealed class CustomerScoreWriter(
         var removed = customerIds.Where(id => !found.ContainsKey(id)).ToArray();
         if (removed.Length > 0)
         {
-            await cache.DeletePredictionsAsync(await ScoredCustomerStore.DeleteAsync(connection, removed, cancellation));
+            await cache.DeletePredictionsAsync(
+                await ScoredCustomerStore.DeleteAsync(connection, removed, cancellation));
         }
 
         return found;

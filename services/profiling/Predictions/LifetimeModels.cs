@@ -48,7 +48,8 @@ internal sealed record LifetimeModels(BetaGeometricModel Buying, SpendModel Spen
 
     /// <summary>Restores models from <see cref="Parameters"/>.</summary>
     public static LifetimeModels FromParameters(IReadOnlyDictionary<string, double> parameters) =>
-        new(BetaGeometricModel.FromParameters(parameters, leavesAfterFirst: true), SpendModel.FromParameters(parameters));
+        new(BetaGeometricModel.FromParameters(parameters, leavesAfterFirst: true),
+            SpendModel.FromParameters(parameters));
 
     /// <summary>Returns all parameters, named as in the literature.</summary>
     public Dictionary<string, double> Parameters() => new(Buying.Parameters.Concat(Spending.Parameters));

@@ -14,6 +14,6 @@ internal static class MissingModel
 
     private static ProblemHttpResult Create(string? error, string title, string advice) => TypedResults.Problem(
         title: error is null ? title : "Model not loaded",
-        detail: error is null ? advice : $"{error} Profiling keeps trying, and its log says why.",
+        detail: error is null ? advice : $"{error} Profiling keeps trying, and its log has the details.",
         statusCode: StatusCodes.Status404NotFound);
 }

@@ -17,20 +17,26 @@ internal static class PredictionEndpoints
     {
         app.MapGet("/v1/customers/{customerId}/predictions", GetPredictions)
             .WithName(nameof(GetPredictions))
-            .WithSummary("Whether a customer orders within 30 and 90 days, when, and for how much, with what weighs "
-                + "most.")
+            .WithSummary("Returns the purchase predictions for a customer.")
+            .WithDescription(
+                "The response has the probability of an order within 30 and 90 days, the expected date and amount, "
+                + "and the most influential factors.")
             .ProducesProblem(StatusCodes.Status404NotFound)
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/customers/{customerId}/lifetime", GetLifetime)
             .WithName(nameof(GetLifetime))
-            .WithSummary("Orders and value that a lifetime model expects of a customer in a year, and whether they are "
-                + "still one.")
+            .WithSummary("Returns the lifetime predictions for a customer.")
+            .WithDescription(
+                "The response has the orders and value expected within a year, and the probability that the "
+                + "customer is still active.")
             .ProducesProblem(StatusCodes.Status404NotFound)
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/predictions", GetAllPredictions)
             .WithName(nameof(GetAllPredictions))
-            .WithSummary("Customers by what they will do, made for all of them at least once an hour. sort: "
-                + $"{string.Join(", ", ScoredCustomerStore.Orders)}; format: json or csv.")
+            .WithSummary("Lists customers ranked by their predictions.")
+            .WithDescription(
+                "The predictions of all customers are updated at least once an hour. The sort order is atRisk, "
+                + "buysWithin30Days or expectedSpend, and the format is json or csv.")
             .RequireScope(Scopes.Read);
     }
 
@@ -44,8 +50,8 @@ internal static class PredictionEndpoints
             string format = CsvFile.Json,
             int limit = 50)
     {
-        if (!ScoredCustomerStore.Orders.Contains(sort) || format is not (CsvFile.Json or CsvFile.Csv) || paging.Offset < 0
-            || limit is < 1 or > MaxLimit)
+        if (!ScoredCustomerStore.Orders.Contains(sort) || format is not (CsvFile.Json or CsvFile.Csv)
+            || paging.Offset < 0 || limit is < 1 or > MaxLimit)
         {
             return TypedResults.ValidationProblem(new Dictionary<string, string[]>
             {

@@ -67,11 +67,11 @@ internal sealed class PredictionStore(NpgsqlDataSource database)
             from (
                 select customer_id, floor(date_part('epoch', placed_at) / 86400)::int as day, spent from customer_orders
                 where abs(hashtext(customer_id)::bigint)
-                    % greatest(1, (select count(*) from customers) / @most) = 0
+                    % greatest(1, (select count(*) from customers) / @max) = 0
             ) own group by customer_id
             """;
 
-        return await database.QueryAsync<BuyingDays>(Sql, new { most = max }, cancellation);
+        return await database.QueryAsync<BuyingDays>(Sql, new { max }, cancellation);
     }
 
     /// <summary>Returns the customer ids after the given one, in order.</summary>

@@ -12,7 +12,8 @@ namespace Ecom.Profiling.Predictions;
 /// </summary>
 internal sealed class ScoredCustomerStore(NpgsqlDataSource database)
 {
-    static ScoredCustomerStore() => SqlMapper.AddTypeHandler(new JsonColumnReader<IReadOnlyDictionary<string, double>>());
+    static ScoredCustomerStore() =>
+        SqlMapper.AddTypeHandler(new JsonColumnReader<IReadOnlyDictionary<string, double>>());
 
     private const string Select = """
         select customer_id, model_version, buys_30_days as buys_within_30_days, buys_90_days as buys_within_90_days,

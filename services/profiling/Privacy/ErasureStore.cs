@@ -8,7 +8,8 @@ using Npgsql;
 namespace Ecom.Profiling.Privacy;
 
 /// <summary>Erases a customer's data. Their orders remain as anonymous baskets.</summary>
-internal sealed class ErasureStore(NpgsqlDataSource database, ErasedIds erased, ReappearedIds returned, ProfileCache cache)
+internal sealed class ErasureStore(
+    NpgsqlDataSource database, ErasedIds erased, ReappearedIds returned, ProfileCache cache)
 {
     private const string ErasePeriod = """
         delete from refunds r where anonymous_id = @AnonymousId and ownership_time(r) <@ tstzrange(@From, @Until);

@@ -12,7 +12,7 @@ internal static class ExportEndpoints
         app.MapGet("/v1/customers/{customerId}/export", ExportCustomer)
             .WithName(nameof(ExportCustomer))
             .ProducesErrors(404)
-            .WithSummary("Everything that profiling holds about a customer.")
+            .WithSummary("Exports all data that profiling stores about a customer.")
             .WithTags("Privacy")
             .RequireScope(Scopes.Admin);
 

@@ -18,19 +18,22 @@ internal static class ProfileEndpoints
         app.MapGet("/v1/customers/{customerId}/profile", GetProfile)
             .WithName(nameof(GetProfile))
             .ProducesErrors(404)
-            .WithSummary("Orders, money, recency, visits, segment, interests and predictions of a customer; with "
-                + "nextProducts=3 also what to offer next.")
+            .WithSummary("Returns the profile of a customer.")
+            .WithDescription(
+                "The profile has orders, spend, recency, visits, segment, interests and predictions. With "
+                + "nextProducts=3, for example, it also has up to three recommended products.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/segments", GetSegments)
             .WithName(nameof(GetSegments))
             .ProducesErrors(404)
-            .WithSummary("Segments with sizes and centres in natural units.")
+            .WithSummary("Lists the segments with their sizes and their centres in natural units.")
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/segments/{segment}/customers", GetCustomersOfSegment)
             .WithName(nameof(GetCustomersOfSegment))
             .ProducesErrors(404)
-            .WithSummary("Customers of a segment by id; cursor is the last id of the page before.")
+            .WithSummary("Lists the customers of a segment, ordered by id.")
+            .WithDescription("To read the next page, pass the last id of the previous page as cursor.")
             .RequireScope(Scopes.Read);
     }
 

@@ -10,7 +10,11 @@ namespace Ecom.Profiling.Profiles;
 
 /// <summary>Rebuilds the profiles of changed customers, with their segments, predictions and audiences.</summary>
 internal sealed class ProfileStore(
-    NpgsqlDataSource database, Outbox outbox, InterestStore interests, CustomerScoreWriter scores, AudienceMemberStore audiences)
+    NpgsqlDataSource database,
+    Outbox outbox,
+    InterestStore interests,
+    CustomerScoreWriter scores,
+    AudienceMemberStore audiences)
 {
     /// <summary>
     /// Computes a profile for a request and marks it for a refresh. Only a refresh writes to the cache, so that a newer

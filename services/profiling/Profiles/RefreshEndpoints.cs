@@ -10,11 +10,12 @@ internal static class RefreshEndpoints
     {
         app.MapGet("/v1/profile-refresh", GetRefresh)
             .WithName(nameof(GetRefresh))
-            .WithSummary("How many profiles wait for an update.")
+            .WithSummary("Returns the number of profiles that are waiting for an update.")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/profile-refresh", BeginRefresh)
             .WithName(nameof(BeginRefresh))
-            .WithSummary("Rebuilds every profile from the tables, as after a loss of Redis.")
+            .WithSummary("Rebuilds all profiles from the database.")
+            .WithDescription("Profiles are also rebuilt automatically after Redis has lost data.")
             .RequireScope(Scopes.Ops);
     }
 

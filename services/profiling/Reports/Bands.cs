@@ -14,7 +14,8 @@ internal sealed class Bands(params long[] lowest)
     /// <summary>The label of each range, such as "3 to 4".</summary>
     public string[] Names { get; } = [.. lowest.Index().Select(band => string.Create(
         CultureInfo.InvariantCulture,
-        $"{band.Item}{(band.Index == lowest.Length - 1 ? " or more" : FormatEnd(band.Item, lowest[band.Index + 1]))}"))];
+        $"{band.Item}"
+            + $"{(band.Index == lowest.Length - 1 ? " or more" : FormatEnd(band.Item, lowest[band.Index + 1]))}"))];
 
     private static string FormatEnd(long from, long next) =>
         next == from + 1 ? "" : string.Create(CultureInfo.InvariantCulture, $" to {next - 1}");

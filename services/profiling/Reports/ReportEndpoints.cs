@@ -20,32 +20,41 @@ internal static class ReportEndpoints
             .WithName(nameof(RetentionReports.GetCohorts))
             .AlsoProduces<string>("image/svg+xml")
             .WithParameter("periods", "The number of months or weeks to report.")
-            .WithSummary("Customers by the month or week (period) of their first order, and how many of them ordered "
-                + "in each one after it. format: json, csv or svg.");
+            .WithSummary("Reports customer retention by cohort.")
+            .WithDescription(
+                "Customers are grouped by the month or week of their first order, as selected by period. The "
+                + "report shows how many of them ordered in each later period. The format is json, csv or svg.");
         reports.MapGet("/recency-frequency", RetentionReports.GetRecencyFrequency)
             .WithName(nameof(RetentionReports.GetRecencyFrequency))
             .AlsoProduces<string>("image/svg+xml")
-            .WithSummary("How recently and how often customers ordered, and what they spent. format: json, csv "
-                + "or svg.");
+            .WithSummary("Reports customers and their spend by order recency and frequency.")
+            .WithDescription("The format is json, csv or svg.");
         reports.MapGet("/segments", GetSegmentValues)
             .WithName(nameof(GetSegmentValues))
-            .WithSummary("What each segment is worth, the most first. format: json or csv.");
+            .WithSummary("Reports the value of each segment, highest first.")
+            .WithDescription("The format is json or csv.");
         reports.MapGet("/movements", MovementReport.GetAsync)
             .WithName("GetMovements")
             .AlsoProduces<string>("image/svg+xml")
             .WithParameter("periods", "The number of consecutive periods to report.")
             .ProducesErrors(404)
-            .WithSummary("How customers moved between segments within some days (default 30), period by period. "
-                + "format: json, csv or svg.");
+            .WithSummary("Reports how customers moved between segments.")
+            .WithDescription(
+                "Movements are reported for consecutive periods, which are 30 days long by default. The format is "
+                + "json, csv or svg.");
         reports.MapGet("/groups", GroupReport.GetAsync)
             .WithName("GetGroups")
-            .WithSummary("Customers, orders and money by age, gender, country, region, city, segment, orders or spent, "
-                + "or by up to three of them (by=age,gender). format: json or csv.");
+            .WithSummary("Reports customers, orders and spend by group.")
+            .WithDescription(
+                "Group by age, gender, country, region, city, segment, orders or spent, or by up to three of them, "
+                + "as in by=age,gender. The format is json or csv.");
         reports.MapGet("/second-order", GetSecondOrder)
             .WithName(nameof(GetSecondOrder))
-            .WithSummary("Products of first orders by the share of their buyers who ordered again within some days "
-                + "(default 90). format: json or csv.")
-            .WithDescription("isCertain says that the difference from other products is more than chance.");
+            .WithSummary("Reports which products in a first order lead to a second order.")
+            .WithDescription(
+                "Products are ranked by the share of their buyers who ordered again within the given number of "
+                + "days (90 by default). The isCertain field is true if the difference from other products is "
+                + "statistically significant. The format is json or csv.");
     }
 
     private static async Task<Results<Ok<IReadOnlyList<SegmentValue>>, ValidationProblem, FileContentHttpResult>>

@@ -151,12 +151,12 @@ internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProv
                 join orders using (order_id)
                 cross join lateral (select distinct unnest(products) as product_id) bought
                 group by product_id
-                having count(*) >= @fewest
+                having count(*) >= @min
             ) by_product
             left join products using (product_id)
             """;
 
-        return ReadAsync<FirstProduct>(Sql, new { days, fewest = min, now = clock.GetUtcNow() }, cancellation);
+        return ReadAsync<FirstProduct>(Sql, new { days, min, now = clock.GetUtcNow() }, cancellation);
     }
 
     private string Zone => shop.TimeZone.Id;

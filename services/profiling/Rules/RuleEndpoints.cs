@@ -15,24 +15,26 @@ internal static class RuleEndpoints
     {
         app.MapGet("/v1/rules", GetRules)
             .WithName(nameof(GetRules))
-            .WithSummary("Products or categories (between) that go together in all baskets or in those of a segment's "
-                + "customers, by confidence, lift or support.")
+            .WithSummary("Lists association rules between products or categories.")
+            .WithDescription(
+                "The between parameter selects products or categories. The rules cover all baskets or those of one "
+                + "segment's customers, and are sorted by confidence, lift or support.")
             .ProducesProblem(StatusCodes.Status404NotFound)
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/baskets/complete", CompleteBasket)
             .WithName(nameof(CompleteBasket))
             .WithParameter("products", "The ids of the products in the basket, separated by commas.")
             .WithParameter("count", "The maximum number of products to suggest.")
-            .WithSummary("Products that complete a basket (products=a,b), each with the rule that says so and "
-                + "its source.")
+            .WithSummary("Suggests products that complete a basket.")
+            .WithDescription("Each product comes with the rule that suggests it and the source of that rule.")
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/rule-runs", GetRuleRuns)
             .WithName(nameof(GetRuleRuns))
-            .WithSummary("Runs that mine rules, newest first.")
+            .WithSummary("Lists the rule mining runs, newest first.")
             .RequireScope(Scopes.Ops, Scopes.Read);
         app.MapPost("/v1/rule-runs", PostRuleRun)
             .WithName(nameof(PostRuleRun))
-            .WithSummary("Mines rules now.")
+            .WithSummary("Starts a rule mining run.")
             .RequireScope(Scopes.Ops);
     }
 
@@ -49,7 +51,8 @@ internal static class RuleEndpoints
             return Invalid(error);
         }
 
-        if (query.Segment is { } segment && await segments.RejectUnknownAsync(segment, store, cancellation) is { } notFound)
+        if (query.Segment is { } segment
+            && await segments.RejectUnknownAsync(segment, store, cancellation) is { } notFound)
         {
             return notFound;
         }

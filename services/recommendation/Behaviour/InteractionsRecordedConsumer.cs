@@ -11,7 +11,11 @@ namespace Ecom.Recommendation.Behaviour;
 /// <summary>Records visitors' views and carts, and the popularity of products.</summary>
 [Batched]
 internal sealed class InteractionsRecordedConsumer(
-    VisitorStore visitors, BrowserLinkStore links, OutcomeStore outcomes, ListUpdater updater, ImportedVisitorStore imported)
+    VisitorStore visitors,
+    BrowserLinkStore links,
+    OutcomeStore outcomes,
+    ListUpdater updater,
+    ImportedVisitorStore imported)
     : IConsumer<InteractionsRecorded>
 {
     // An event lists at most this many products, so a longer cart is incomplete.
@@ -80,7 +84,9 @@ internal sealed class InteractionsRecordedConsumer(
         : [new(GetVisitor(item), item.ProductId!, GetKind(item), item.OccurredAt) { Rating = (float?)item.Rating }];
 
     private static bool IsPositiveSignal(Interaction item) =>
-        !ShowsCart(item) && item.Kind != InteractionKind.ProductRemoved && !(item.Rating < ProductInteraction.MinPositiveRating);
+        !ShowsCart(item)
+        && item.Kind != InteractionKind.ProductRemoved
+        && !(item.Rating < ProductInteraction.MinPositiveRating);
 
     private static ProductAction GetKind(Interaction item) => item.Kind switch
     {

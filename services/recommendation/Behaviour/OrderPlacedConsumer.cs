@@ -12,7 +12,11 @@ namespace Ecom.Recommendation.Behaviour;
 /// </summary>
 [Batched(InBundles = true)]
 internal sealed class OrderPlacedConsumer(
-    VisitorStore visitors, BrowserLinkStore links, OutcomeStore outcomes, ListUpdater updater, ImportedVisitorStore imported)
+    VisitorStore visitors,
+    BrowserLinkStore links,
+    OutcomeStore outcomes,
+    ListUpdater updater,
+    ImportedVisitorStore imported)
     : IConsumer<OrderPlaced>
 {
     public async Task Consume(ConsumeContext<OrderPlaced> context)

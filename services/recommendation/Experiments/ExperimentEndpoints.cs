@@ -21,28 +21,31 @@ internal static partial class ExperimentEndpoints
         var group = app.MapGroup("/v1/experiments").RequireScope(Scopes.Ops);
         group.MapGet("", (ExperimentStore store, CancellationToken cancellation) => store.ReadAllAsync(cancellation))
             .WithName("GetExperiments")
-            .WithSummary("All experiments, newest first.");
+            .WithSummary("Lists the experiments, newest first.");
         group.MapPut("/{name}", PutExperiment)
             .WithName(nameof(PutExperiment))
             .ProducesErrors(409)
-            .WithSummary("Drafts an experiment, or changes a draft.");
+            .WithSummary("Creates or updates a draft experiment.");
         group.MapPost("/{name}/start", StartExperiment)
             .WithName(nameof(StartExperiment))
             .ProducesErrors(404, 409)
-            .WithSummary("Starts a draft: every replica assigns its visitors within two seconds.");
+            .WithSummary("Starts a draft experiment.")
+            .WithDescription("Every replica starts assigning visitors within two seconds.");
         group.MapPost("/{name}/stop", StopExperiment)
             .WithName(nameof(StopExperiment))
             .WithParameter("winner", "The name of the arm that won. Omit it if the result is undecided.")
             .ProducesErrors(404, 409)
-            .WithSummary("Stops an experiment, with the arm that won or with none.");
+            .WithSummary("Stops an experiment and optionally records the winning arm.");
         group.MapGet("/{name}/results", GetResults)
             .WithName("GetExperimentResults")
             .ProducesErrors(404)
-            .WithSummary("Conversion of each arm, differences with always-valid intervals, and checks.");
+            .WithSummary("Returns the results of an experiment.")
+            .WithDescription("The results include the conversion of each arm, the differences with always-valid "
+                + "confidence intervals, and validity checks.");
         group.MapGet("/{name}/versions", (ChangeStore changes, string name, CancellationToken cancellation) =>
             changes.ListAsync("experiment", name, MaxVersions, cancellation))
             .WithName("GetExperimentVersions")
-            .WithSummary("Changes of an experiment, newest first.");
+            .WithSummary("Lists the changes to an experiment, newest first.");
     }
 
     private static async Task<Results<Ok<Experiment>, ValidationProblem, ProblemHttpResult>> PutExperiment(

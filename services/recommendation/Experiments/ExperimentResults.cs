@@ -57,8 +57,9 @@ internal sealed record ExperimentResults
             Experiment = experiment.Name,
             State = experiment.State,
             Metric = plan.Metric,
-            StoppingRule = $"Stop when the interval of an arm's difference to {arms[0].Arm} excludes zero. It holds "
-                + $"at every look, so looking early or often keeps the error rate of {plan.Alpha:0.###} in all.",
+            StoppingRule = $"Stop when the interval of an arm's difference to {arms[0].Arm} excludes zero. The "
+                + "interval is always valid, so checking early or often keeps the overall error rate at "
+                + $"{plan.Alpha:0.###}.",
             SampleRatioPValue = ratio,
             SampleRatioMismatch = isMismatch,
             Arms = arms,
@@ -70,7 +71,8 @@ internal sealed record ExperimentResults
     /// <summary>
     /// Returns the guard-rails on which an arm is significantly worse than the control by more than the tolerance.
     /// </summary>
-    private static IEnumerable<GuardRailViolation> FindViolations(Experiment experiment, IReadOnlyList<ArmCounts> counts)
+    private static IEnumerable<GuardRailViolation> FindViolations(
+        Experiment experiment, IReadOnlyList<ArmCounts> counts)
     {
         var plan = experiment.Plan;
         var alpha = plan.Alpha / Math.Max(1, plan.GuardRails.Count * (plan.Arms.Count - 1));

@@ -33,7 +33,8 @@ internal sealed class ExposureStore(NpgsqlDataSource database, ErasedIds erased)
             return;
         }
 
-        var erasedIds = await erased.FindAsync(connection, within.SelectMany(response => response.Visitors), cancellation);
+        var erasedIds = await erased.FindAsync(
+            connection, within.SelectMany(response => response.Visitors), cancellation);
         var groups = within
             .Where(response => !response.Visitors.Any(erasedIds.Contains))
             .GroupBy(response => (response.Id.Experiment, response.Id.Unit))

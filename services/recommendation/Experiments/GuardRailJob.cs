@@ -22,7 +22,8 @@ internal sealed partial class GuardRailJob(
         foreach (var experiment in await experiments.ReadRunningAsync(cancellation))
         {
             var stopped = experiment.StoppedArms.ToHashSet();
-            foreach (var rail in (await FindViolationsAsync(experiment, cancellation)).Where(one => stopped.Add(one.Arm)))
+            var violations = await FindViolationsAsync(experiment, cancellation);
+            foreach (var rail in violations.Where(one => stopped.Add(one.Arm)))
             {
                 if (await experiments.StopArmAsync(experiment.Name, rail.Arm, Actor, cancellation))
                 {

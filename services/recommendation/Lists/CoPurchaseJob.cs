@@ -35,7 +35,8 @@ internal sealed class CoPurchaseJob(
     {
         var read = await baskets.ReadBasketsAsync(
             options.Value.TogetherDays, MaxBasketSize, MaxBaskets, cancellation);
-        await baskets.WriteCoPurchasesAsync(newest, Count(read, options.Value.SimilarLength, cancellation), cancellation);
+        await baskets.WriteCoPurchasesAsync(
+            newest, Count(read, options.Value.SimilarLength, cancellation), cancellation);
         await baskets.PruneAsync(cancellation);
         await orders.PruneAsync(cancellation);
     }

@@ -13,7 +13,7 @@ internal static class GenerationEndpoints
     {
         app.MapGet("/v1/generations", GetGenerations)
             .WithName(nameof(GetGenerations))
-            .WithSummary("Sets of lists, newest first, with state and progress.")
+            .WithSummary("Lists the generations of recommendation lists with their state and progress, newest first.")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/generations", PostGeneration)
             .WithName(nameof(PostGeneration))

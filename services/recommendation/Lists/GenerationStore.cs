@@ -89,10 +89,11 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
     }
 
     /// <summary>Records that a generation is complete in a new Redis epoch.</summary>
-    public Task MarkRecoveredAsync(long generation, string epoch, CancellationToken cancellation) => database.ExecuteAsync(
-        "update generations set epoch = @epoch where generation = @generation",
-        new { generation, epoch },
-        cancellation);
+    public Task MarkRecoveredAsync(long generation, string epoch, CancellationToken cancellation) =>
+        database.ExecuteAsync(
+            "update generations set epoch = @epoch where generation = @generation",
+            new { generation, epoch },
+            cancellation);
 
     /// <summary>Saves the progress of a build, so that another replica can resume it.</summary>
     /// <returns>False if the generation is no longer requested and the build must stop.</returns>
@@ -179,7 +180,8 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
     }
 
     // The version's lists are either served already, retained and served again, or must be built.
-    private async Task ServeOrEnqueueAsync(NpgsqlConnection connection, ModelPromoted promoted, CancellationToken cancellation)
+    private async Task ServeOrEnqueueAsync(
+        NpgsqlConnection connection, ModelPromoted promoted, CancellationToken cancellation)
     {
         const string Mark = "update generations set promoted_at = @PromotedAt where generation = @Number";
         const string Insert = """

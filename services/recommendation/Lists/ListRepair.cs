@@ -1,6 +1,5 @@
 using Ecom.OnlineState;
 using Ecom.Recommendation.Visitors;
-using Generation = Ecom.Recommendation.Lists.Generation;
 
 namespace Ecom.Recommendation.Lists;
 

@@ -83,7 +83,8 @@ internal sealed partial class ListUpdater(
                 var built = read.Visitors.Select(history => new VisitorValue(
                     history.Visitor, read.Sequence, builder.Build(history, read.Sequence, served.Model)));
                 await lists.WriteListsAsync(served.Generation.Number, built.Concat(unknown.Select(visitor =>
-                    new VisitorValue(visitor, read.Sequence, CompactList.Encode(read.Sequence, []), _unknownLifetime))));
+                    new VisitorValue(
+                        visitor, read.Sequence, CompactList.Encode(read.Sequence, []), _unknownLifetime))));
             }
 
             await erasure.EraseAgainAsync(read, cancellation);

@@ -134,7 +134,8 @@ internal sealed partial class RefreshJob(
             await lists.WriteListsAsync(requested.Number, built);
 
             // Also restores what Redis lost.
-            await lists.WriteStatesAsync(read.Visitors.Select(history => ListUpdater.EncodeState(history, read.Sequence)));
+            await lists.WriteStatesAsync(
+                read.Visitors.Select(history => ListUpdater.EncodeState(history, read.Sequence)));
             await erasure.EraseAgainAsync(read, cancellation);
             written = written with
             {

@@ -13,9 +13,11 @@ internal static class MetricEndpoints
     public static void MapMetrics(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/metrics/placements", GetPlacementMetrics)
             .WithName(nameof(GetPlacementMetrics))
-            .WithParameter("from", "The first day, in UTC. The default is a week before the last day.")
+            .WithParameter("from", "The first day, in UTC. By default, the range covers seven days.")
             .WithParameter("to", "The last day, in UTC. The default is today.")
-            .WithSummary("Clicks, carts, orders, revenue and coverage by day, placement, model version and arm.")
+            .WithSummary("Returns the daily metrics of placements.")
+            .WithDescription("Clicks, carts, orders, revenue and coverage are grouped by day, placement, model version "
+                + "and experiment arm.")
             .RequireScope(Scopes.Read, Scopes.Ops);
 
     /// <param name="metrics">The metric store.</param>

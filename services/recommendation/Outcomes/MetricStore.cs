@@ -73,7 +73,7 @@ internal sealed class MetricStore(NpgsqlDataSource database, Outbox outbox)
                   (select max(to_at) from measurements made where made.model_version = answer_hours.model_version),
                   '-infinity')
             group by model_version
-            having sum(answers) >= @fewest or (min(hour) <= @DayBefore and sum(answers) > 0)
+            having sum(answers) >= @min or (min(hour) <= @DayBefore and sum(answers) > 0)
             """;
         const string Insert = """
             insert into measurements (model_version, from_at, to_at, answers)
@@ -83,7 +83,7 @@ internal sealed class MetricStore(NpgsqlDataSource database, Outbox outbox)
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         var open = await connection.QueryAsync<OpenWindow>(
-            Open, new { until, fewest = min, DayBefore = until - TimeSpan.FromDays(1) }, cancellation);
+            Open, new { until, min, DayBefore = until - TimeSpan.FromDays(1) }, cancellation);
         foreach (var window in open)
         {
             await connection.ExecuteAsync(

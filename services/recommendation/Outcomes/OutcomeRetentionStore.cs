@@ -11,21 +11,21 @@ internal sealed class OutcomeRetentionStore(
     /// <summary>How long after its attribution window a redelivered event is still recognised as a duplicate.</summary>
     public static readonly TimeSpan Redelivery = TimeSpan.FromDays(7);
 
-    private const int AtOnce = 5_000;
+    private const int BatchSize = 5_000;
 
     public async Task PruneAsync(CancellationToken cancellation)
     {
         const string Events = """
             delete from outcome_events where ctid = any(array(
-                select ctid from outcome_events where counted and recorded_at < @before limit @AtOnce))
+                select ctid from outcome_events where counted and recorded_at < @before limit @BatchSize))
             """;
         const string Interactions = """
             delete from answer_touches where ctid = any(array(
-                select ctid from answer_touches where first_at < @before limit @AtOnce))
+                select ctid from answer_touches where first_at < @before limit @BatchSize))
             """;
         const string Shown = """
             delete from shown_products where ctid = any(array(
-                select ctid from shown_products where day < @before limit @AtOnce))
+                select ctid from shown_products where day < @before limit @BatchSize))
             """;
         const string Metrics = """
             delete from answer_hours where hour < @before;
@@ -44,7 +44,7 @@ internal sealed class OutcomeRetentionStore(
     private async Task DeleteAsync(string sql, DateTimeOffset before, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        while (await connection.ExecuteAsync(sql, new { before, AtOnce }, cancellation) == AtOnce)
+        while (await connection.ExecuteAsync(sql, new { before, BatchSize }, cancellation) == BatchSize)
         {
         }
     }

@@ -19,7 +19,7 @@ internal sealed class OutcomeStore(
     IOptions<RecommendationOptions> options,
     TimeProvider clock)
 {
-    private const int AtOnce = 2_000;
+    private const int BatchSize = 2_000;
 
     // Records the interactions and returns which of them are new.
     private const string RecordSql = """
@@ -33,7 +33,7 @@ internal sealed class OutcomeStore(
             select touch.answer_id, touch.product_id, touch.clicked, touch.carted
             from answer_touches touch
             join incoming using (answer_id, product_id)
-        ), noted as (
+        ), recorded as (
             insert into answer_touches (answer_id, product_id, customer_id, anonymous_id, clicked, carted, first_at)
             select answer_id, product_id, customer_id, anonymous_id, clicked, carted, at from incoming
             on conflict (answer_id, product_id) do update
@@ -119,9 +119,9 @@ internal sealed class OutcomeStore(
         const string Waiting = """
             select event_id, product_id, kind, answer_id, customer_id, anonymous_id, amount, occurred_at
             from outcome_events
-            where not counted and (answer_id is not null or recorded_at < clock_timestamp() - @Patience)
+            where not counted and (answer_id is not null or recorded_at < clock_timestamp() - @Delay)
             order by recorded_at
-            limit @AtOnce
+            limit @BatchSize
             for update
             """;
         const string Done = """
@@ -133,7 +133,7 @@ internal sealed class OutcomeStore(
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         var waiting = await connection.QueryAsync<OutcomeEvent>(
-            Waiting, new { Patience = options.Value.AttributionDelay, AtOnce }, cancellation);
+            Waiting, new { Delay = options.Value.AttributionDelay, BatchSize }, cancellation);
         if (waiting.Count == 0)
         {
             return (0, []);

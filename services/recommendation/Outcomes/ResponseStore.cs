@@ -53,7 +53,10 @@ internal sealed class ResponseStore(
 
     // Returns the products that were shown for the first time today.
     private async Task<(Slice Slice, string Product)[]> WriteAsync(
-        NpgsqlConnection connection, Guid batch, IReadOnlyList<ServedResponse> responses, CancellationToken cancellation)
+        NpgsqlConnection connection,
+        Guid batch,
+        IReadOnlyList<ServedResponse> responses,
+        CancellationToken cancellation)
     {
         if (!await new InboxEntry("served answers", batch).TryRecordAsync(connection, cancellation))
         {
@@ -92,7 +95,9 @@ internal sealed class ResponseStore(
                 slow = answer_hours.slow + excluded.slow
             """;
 
-        var groups = responses.GroupBy(response => (Hour: Hours.Floor(response.Id.ServedAt), response.Id.Slice)).ToArray();
+        var groups = responses
+            .GroupBy(response => (Hour: Hours.Floor(response.Id.ServedAt), response.Id.Slice))
+            .ToArray();
         await connection.ExecuteAsync(
             Sql,
             new

@@ -28,7 +28,8 @@ internal sealed class SampleStore(NpgsqlDataSource database, ErasedIds erased)
             return;
         }
 
-        var erasedIds = await erased.FindAsync(connection, sampled.SelectMany(response => response.Visitors), cancellation);
+        var erasedIds = await erased.FindAsync(
+            connection, sampled.SelectMany(response => response.Visitors), cancellation);
         foreach (var response in sampled.Where(response => !response.Visitors.Any(erasedIds.Contains)))
         {
             await connection.ExecuteAsync(

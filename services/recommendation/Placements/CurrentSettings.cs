@@ -65,7 +65,8 @@ internal sealed class CurrentSettings(
                 .Where(experiment => byName.ContainsKey(experiment.Plan.Placement))
                 .ToFrozenDictionary(
                     experiment => experiment.Plan.Placement,
-                    experiment => new RunningExperiment(experiment, byName[experiment.Plan.Placement], tested, products)),
+                    experiment => new RunningExperiment(
+                        experiment, byName[experiment.Plan.Placement], tested, products)),
         };
     }
 }

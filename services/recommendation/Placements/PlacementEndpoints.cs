@@ -19,22 +19,23 @@ internal static partial class PlacementEndpoints
         app.MapGet("/v1/placements", (PlacementStore store, CancellationToken cancellation) =>
             store.ReadAllAsync(cancellation))
             .WithName("GetPlacements")
-            .WithSummary("The placements, the lists that fill them, and who set them.")
+            .WithSummary("Lists the placements with their sources and who last changed them.")
             .RequireScope(Scopes.Read, Scopes.Ops);
         app.MapGet("/v1/placements/{name}/versions", GetVersions)
             .WithName("GetPlacementVersions")
-            .WithSummary("Changes of a placement, newest first.")
+            .WithSummary("Lists the changes to a placement, newest first.")
             .RequireScope(Scopes.Ops);
         app.MapPut("/v1/placements/{name}", PutPlacement)
             .WithName(nameof(PutPlacement))
-            .WithParameter("expectedVersion", "The version that you last read. If it has changed, you get 409.")
+            .WithParameter("expectedVersion", "The version that you last read. If it is outdated, the response is 409.")
             .ProducesErrors(409)
             .WithSummary("Adds or changes a placement.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/placements/{name}", DeletePlacement)
             .WithName(nameof(DeletePlacement))
             .ProducesErrors(404)
-            .WithSummary("Deletes a placement: requests that name it are refused.")
+            .WithSummary("Deletes a placement.")
+            .WithDescription("Later requests for this placement are rejected.")
             .RequireScope(Scopes.Ops);
     }
 
@@ -78,7 +79,8 @@ internal static partial class PlacementEndpoints
             return TypedResults.ValidationProblem(errors);
         }
 
-        var version = await store.PutAsync(name, settings, expectedVersion, ApiErrors.GetCallerName(user), cancellation);
+        var version = await store.PutAsync(
+            name, settings, expectedVersion, ApiErrors.GetCallerName(user), cancellation);
         return version is { } saved
             ? TypedResults.Ok(new PlacementVersion { Name = name, Version = saved })
             : TypedResults.Problem(

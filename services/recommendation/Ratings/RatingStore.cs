@@ -44,10 +44,10 @@ internal sealed class RatingStore(NpgsqlDataSource database)
             from visitor_products
             where visitor = @visitor and rating is not null
             order by rated_at desc, product_id desc
-            limit @MostRatings
+            limit @MaxRatings
             """;
 
-        var rows = await database.QueryAsync<(string, float)>(Sql, new { visitor, MostRatings = MaxRatings }, cancellation);
+        var rows = await database.QueryAsync<(string, float)>(Sql, new { visitor, MaxRatings }, cancellation);
         rows.Reverse();
         return rows;
     }

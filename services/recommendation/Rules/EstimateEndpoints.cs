@@ -18,7 +18,9 @@ internal static class EstimateEndpoints
         app.MapPost("/v1/placements/{name}/estimate", EstimatePlacement)
             .WithName(nameof(EstimatePlacement))
             .ProducesErrors(404, 422)
-            .WithSummary("Estimates what other settings or rules would have earned; 422 if there is too little data.")
+            .WithSummary("Estimates how a placement would have performed with other settings or rules.")
+            .WithDescription("The estimate is based on logged responses. The response is 422 if there is too little "
+                + "data.")
             .RequireScope(Scopes.Ops);
 
     private static async Task<Results<Ok<OffPolicyEstimation>, ValidationProblem, ProblemHttpResult>> EstimatePlacement(

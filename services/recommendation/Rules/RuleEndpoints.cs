@@ -24,16 +24,16 @@ internal static class RuleEndpoints
         group.MapGet("", (RuleStore store, CancellationToken cancellation) =>
             store.ReadAllAsync(MaxRules, cancellation))
             .WithName("GetRules")
-            .WithSummary("Rules, newest first, with their state.");
+            .WithSummary("Lists the rules and their state, newest first.");
         group.MapPost("", PostRule)
             .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(PostRule))
-            .WithSummary("Drafts a rule.");
+            .WithSummary("Creates a draft rule.");
         group.MapPut("/{number:long}", PutRule)
             .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(PutRule))
             .ProducesErrors(404, 409)
-            .WithSummary("Changes a draft.");
+            .WithSummary("Updates a draft rule.");
         group.MapPost("/{number:long}/simulate", SimulateRule)
             .WithName(nameof(SimulateRule))
             .ProducesErrors(404)
@@ -41,7 +41,8 @@ internal static class RuleEndpoints
         group.MapPost("/{number:long}/activate", ActivateRule)
             .WithName(nameof(ActivateRule))
             .ProducesErrors(404, 409)
-            .WithSummary("Activates a draft: every replica applies it within two seconds.");
+            .WithSummary("Activates a draft rule.")
+            .WithDescription("Every replica applies the rule within two seconds.");
         group.MapPost("/{number:long}/retire", RetireRule)
             .WithName(nameof(RetireRule))
             .ProducesErrors(404, 409)
@@ -50,7 +51,7 @@ internal static class RuleEndpoints
             changes.ListAsync(
                 "rule", number.ToString(System.Globalization.CultureInfo.InvariantCulture), 100, cancellation))
             .WithName("GetRuleVersions")
-            .WithSummary("Changes of a rule, newest first.");
+            .WithSummary("Lists the changes to a rule, newest first.");
     }
 
     private static async Task<Results<Created<Rule>, ValidationProblem>> PostRule(

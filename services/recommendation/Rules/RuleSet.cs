@@ -224,7 +224,7 @@ internal sealed class RuleSet
         }
     }
 
-    private (ulong Holding, ulong Pinning) GetActive(bool isKnown, DateTimeOffset now)
+    private (ulong Active, ulong Pinning) GetActive(bool isKnown, DateTimeOffset now)
     {
         var (active, pinning) = (0ul, 0ul);
         for (var rule = 0; rule < _rules.Length; rule++)
@@ -393,16 +393,3 @@ internal sealed class RuleSet
 /// <param name="ProductId">The product.</param>
 /// <param name="Master">The catalogue entry, or null if there is none.</param>
 internal readonly record struct RuleCandidate(string ProductId, CatalogueProduct? Master);
-
-/// <summary>The effect of a rule on a product.</summary>
-internal sealed record AppliedRule
-{
-    /// <summary>The rule's number.</summary>
-    public required long Rule { get; init; }
-
-    /// <summary>The rule's title.</summary>
-    public required string Title { get; init; }
-
-    /// <summary>The effect: pin, boost, exclude or promote.</summary>
-    public required string Effect { get; init; }
-}

@@ -145,7 +145,8 @@ internal sealed record RuleSimulation
             yield break;
         }
 
-        var (first, second) = (RuleSet.Compile([rule], AnyPlacement(mine)), RuleSet.Compile([other], AnyPlacement(theirs)));
+        var first = RuleSet.Compile([rule], AnyPlacement(mine));
+        var second = RuleSet.Compile([other], AnyPlacement(theirs));
         var both = samples.SelectMany(sample => sample.Candidates).Concat(mine.When.Products).Distinct()
             .Select(id => new RuleCandidate(id, catalogue.Find(id)?.Facts.Master))
             .FirstOrDefault(candidate =>

@@ -19,25 +19,28 @@ internal static class RecommendationEndpoints
     {
         app.MapGet("/v1/recommendations", GetRecommendations)
             .WithName(nameof(GetRecommendations))
-            .WithSummary("Products for a placement and a visitor, best first, with reasons; never empty.")
-            .WithDescription(
-                "Repeat a filter for several values; attributes are name:value, prices are in minor units. In the "
-                + "response, filtered is kept, relaxed, short or empty. Send next as cursor for a further page without "
-                + "repeats. ignored names unknown parameters and values; strict=true rejects unknown parameters. "
-                + "preview=true says that no visitor sees the response, so no metric counts it.")
+            .WithSummary("Returns recommended products for a placement and a visitor.")
+            .WithDescription("The products are sorted best first, and each has a reason. Repeat a filter parameter to "
+                + "pass several values. Attributes have the form name:value, and prices are in minor units. In the "
+                + "response, `filtered` is kept, relaxed, short or empty. To get the next page without duplicates, "
+                + "send the value of `next` as `cursor`. `ignored` lists unknown parameters and values; `strict=true` "
+                + "rejects unknown parameters instead. Use `preview=true` if no visitor will see the response, which "
+                + "excludes it from metrics.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read, Scopes.Collect)
             .AllowPages();
         app.MapGet("/v1/recommendations/explain", ExplainRecommendation)
             .WithName(nameof(ExplainRecommendation))
-            .WithSummary("Why a product is or is not shown, stage by stage; pass the product on the page as cart.")
+            .WithSummary("Explains why a product is or is not recommended.")
+            .WithDescription("The response describes each stage. `productId` is the product to explain, so pass the "
+                + "product on the current page as `cart`.")
             .ProducesProblem(StatusCodes.Status404NotFound)
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Ops, Scopes.Read);
         app.MapGet("/v1/products/{productId}/similar", GetSimilar)
             .WithName(nameof(GetSimilar))
             .WithParameter("count", "The number of products to return.")
-            .WithSummary("Products that go with a product.")
+            .WithSummary("Returns products that are related to a product.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read, Scopes.Collect)
             .AllowPages();

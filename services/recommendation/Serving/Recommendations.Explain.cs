@@ -8,8 +8,9 @@ using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Serving;
 
-/// <content>The same stages once more, watched for one product: nothing is left to chance, counted, noted or
-/// announced.</content>
+/// <content>
+/// Traces one product through the serving stages, without randomness, metrics, stored state or published messages.
+/// </content>
 internal sealed partial class Recommendations
 {
     /// <summary>Explains how each stage treats a product.</summary>
@@ -170,7 +171,8 @@ internal sealed partial class Recommendations
         }
         else
         {
-            AddRanked(found, byAttributes.GetSimilar(seed), ListSource.Similar, product, retrieval.State, because: because);
+            AddRanked(
+                found, byAttributes.GetSimilar(seed), ListSource.Similar, product, retrieval.State, because: because);
         }
     }
 

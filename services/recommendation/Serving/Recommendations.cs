@@ -186,7 +186,11 @@ internal sealed partial class Recommendations(
     }
 
     private void Take(
-        RecommendationRequest request, CandidateRetrieval retrieval, Candidates candidates, int pool, ProductFilter? filter)
+        RecommendationRequest request,
+        CandidateRetrieval retrieval,
+        Candidates candidates,
+        int pool,
+        ProductFilter? filter)
     {
         retrieval.FromLists(popular, Math.Max(MinCandidates, request.Count * CandidatesPerItem), filter);
         if (candidates.Count < pool)

@@ -13,7 +13,8 @@ namespace Ecom.Recommendation.Serving;
 /// The queue is bounded. If the database stays unavailable, the oldest responses are dropped and counted, so requests
 /// never wait for it.
 /// </remarks>
-internal sealed partial class ResponsePublisher(ResponseStore store, ILogger<ResponsePublisher> logger) : BackgroundService
+internal sealed partial class ResponsePublisher(ResponseStore store, ILogger<ResponsePublisher> logger)
+    : BackgroundService
 {
     // Large enough for a full interval, because a transaction's cost depends more on its visitors and slices than on
     // its responses.

@@ -133,7 +133,8 @@ internal static class Selection
     }
 
     private static float GetScore(in Candidate candidate, Diversity diversity, float rotation) =>
-        diversity.Utility(candidate.Relevance, candidate.IsPopular, candidate.Similarity) - (rotation * candidate.Shown);
+        diversity.Utility(candidate.Relevance, candidate.IsPopular, candidate.Similarity)
+        - (rotation * candidate.Shown);
 
     // Insertion sort of the best remaining candidates, which arrive almost in order. Ties keep their order.
     private static void Sort(Span<Candidate> candidates, Diversity diversity, float rotation, Span<int> places)

@@ -6,8 +6,8 @@ namespace Ecom.Recommendation.Visitors;
 /// <summary>Stores baskets and co-purchase counts in the tables <c>baskets</c> and <c>bought_together</c>.</summary>
 internal sealed class BasketStore(NpgsqlDataSource database)
 {
-    private const int DaysKept = 366;
-    private const int RowsAtOnce = 5_000;
+    private const int RetentionDays = 366;
+    private const int BatchSize = 5_000;
 
     /// <summary>Writes baskets within the transaction that records their orders.</summary>
     public static Task AddAsync(
@@ -91,12 +91,12 @@ internal sealed class BasketStore(NpgsqlDataSource database)
             delete from baskets
             where ctid = any(array(
                 select ctid from baskets
-                where day < (select max(day) from baskets) - @DaysKept
+                where day < (select max(day) from baskets) - @RetentionDays
                 order by day
-                limit @RowsAtOnce))
+                limit @BatchSize))
             """;
 
-        await database.ExecuteAsync(Sql, new { DaysKept, RowsAtOnce }, cancellation);
+        await database.ExecuteAsync(Sql, new { RetentionDays, BatchSize }, cancellation);
     }
 
     private sealed record BasketRow

@@ -8,11 +8,11 @@ namespace Ecom.Recommendation.Visitors;
 /// <summary>Tracks orders in the table <c>bought_orders</c>, so that cancelled ones can be reversed.</summary>
 internal sealed class OrderStore(NpgsqlDataSource database)
 {
-    private const int DaysKept = 90;
+    private const int RetentionDays = 90;
 
     // A cancelled order is subtracted from popularity for this long.
-    private const int DaysCancelledKept = PopularityStore.DaysKept;
-    private const int RowsAtOnce = 5_000;
+    private const int CancelledRetentionDays = PopularityStore.RetentionDays;
+    private const int BatchSize = 5_000;
 
     /// <summary>
     /// Records orders in the transaction that records their purchases. An order that was cancelled before it arrived is
@@ -92,16 +92,16 @@ internal sealed class OrderStore(NpgsqlDataSource database)
                 delete from bought_orders
                 where ctid = any(array(
                     select ctid from bought_orders
-                    where recorded_at < now() - make_interval(days => @DaysKept)
-                      and (not cancelled or recorded_at < now() - make_interval(days => @DaysCancelledKept))
+                    where recorded_at < now() - make_interval(days => @RetentionDays)
+                      and (not cancelled or recorded_at < now() - make_interval(days => @CancelledRetentionDays))
                     order by recorded_at
-                    limit @RowsAtOnce))
+                    limit @BatchSize))
                 returning order_id
             )
             delete from sold_units where order_id = any(array(select order_id from forgotten))
             """;
 
-        await database.ExecuteAsync(Sql, new { DaysKept, DaysCancelledKept, RowsAtOnce }, cancellation);
+        await database.ExecuteAsync(Sql, new { RetentionDays, CancelledRetentionDays, BatchSize }, cancellation);
     }
 
     // A product in another order of the same visitor stays purchased. Rows are locked in key order, as in all writers.

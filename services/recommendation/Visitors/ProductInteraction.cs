@@ -10,7 +10,8 @@ internal sealed record ProductInteraction(string Visitor, string ProductId, Prod
     public float? Rating { get; init; }
 
     /// <summary>Whether it indicates the contents of the cart.</summary>
-    public bool AffectsCart => Kind is ProductAction.Added or ProductAction.Removed or ProductAction.Missing or ProductAction.Bought;
+    public bool AffectsCart =>
+        Kind is ProductAction.Added or ProductAction.Removed or ProductAction.Missing or ProductAction.Bought;
 }
 
 /// <summary>The kind of interaction with a product.</summary>

@@ -44,12 +44,15 @@ internal sealed class RecentWriteStore
     {
         const string Sql = """
             with old as (
-                delete from recent_writes where at < now() - @Kept and (visitors is null or at < now() - @KeptVisitors))
+                delete from recent_writes
+                where at < now() - @Retention and (visitors is null or at < now() - @VisitorRetention))
             insert into recent_writes default values returning at
             """;
 
         var at = await _database.ExecuteScalarAsync<DateTime>(
-            Sql, new { Kept = _positionRetention, KeptVisitors = _positionRetention + _inFlight }, cancellation);
+            Sql,
+            new { Retention = _positionRetention, VisitorRetention = _positionRetention + _inFlight },
+            cancellation);
         return at.Ticks;
     }
 
@@ -62,15 +65,15 @@ internal sealed class RecentWriteStore
     public async Task<IReadOnlyList<RecentWrite>?> ReadSinceAsync(long position, CancellationToken cancellation)
     {
         const string Written = """
-            select distinct unnest(visitors) as visitor, imported from recent_writes where at >= @At - @UnderWay
+            select distinct unnest(visitors) as visitor, imported from recent_writes where at >= @At - @InFlight
             """;
         const string IsUsable = """
             select exists (select from recent_writes where at = @At and visitors is null)
-                and not exists (select from erased_ids where erased_at >= @At - @UnderWay)
+                and not exists (select from erased_ids where erased_at >= @At - @InFlight)
             """;
 
         // The order matters: if the position still exists after the read, none of its rows had been deleted.
-        var since = new { At = new DateTime(position, DateTimeKind.Utc), UnderWay = _inFlight };
+        var since = new { At = new DateTime(position, DateTimeKind.Utc), InFlight = _inFlight };
         var written = await _database.QueryAsync<RecentWrite>(Written, since, cancellation);
         return await _database.ExecuteScalarAsync<bool>(IsUsable, since, cancellation) ? written : null;
     }

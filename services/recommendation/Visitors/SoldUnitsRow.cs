@@ -22,7 +22,7 @@ internal sealed record SoldUnitsRow(string ProductId, string OrderId, int Units,
         const string Sql = """
             select from products where product_id = any(@Products) and left_over is not null
             order by product_id for update;
-            with noted as (
+            with inserted as (
                 insert into sold_units (order_id, product_id, units, placed_at)
                 select order_id, product_id, units, placed_at
                 from unnest(@Orders, @Products, @Units, @Times) as sold (order_id, product_id, units, placed_at)
@@ -32,7 +32,7 @@ internal sealed record SoldUnitsRow(string ProductId, string OrderId, int Units,
                 on conflict do nothing
                 returning product_id, units
             ), taken as (
-                select product_id, sum(units)::int as units from noted group by product_id
+                select product_id, sum(units)::int as units from inserted group by product_id
             )
             update products
             set left_over = left_over - units,

@@ -149,7 +149,8 @@ internal sealed class VisitorStore
             .Concat(messages.SelectMany(message => message.Carts).Select(cart => cart.Visitor));
         var erasedIds = await _erased.FindAsync(connection, visitors, cancellation);
         var retained = interactions.Where(entry => !erasedIds.Covers(entry.Visitor, entry.At)).ToArray();
-        var carts = messages.SelectMany(message => message.Carts).Where(cart => !erasedIds.Covers(cart.Visitor, cart.At));
+        var carts = messages.SelectMany(message => message.Carts)
+            .Where(cart => !erasedIds.Covers(cart.Visitor, cart.At));
         var missing = await ReadMissingAsync(connection, retained, carts, cancellation);
 
         await UpsertInteractionsAsync(connection, retained.Concat(missing), cancellation);
@@ -292,7 +293,9 @@ internal sealed class VisitorStore
             {
                 Visitors = rows.Select(row => row.Visitor).ToArray(),
                 Products = rows.Select(row => row.ProductId).ToArray(),
-                Bought = rows.Select(row => row.Interactions.Any(entry => entry.Kind == ProductAction.Bought)).ToArray(),
+                Bought = rows
+                    .Select(row => row.Interactions.Any(entry => entry.Kind == ProductAction.Bought))
+                    .ToArray(),
                 Wished = rows.Select(row => row.LastWishlistEvent?.Kind == ProductAction.Wished).ToArray(),
                 WishTimes = rows.Select(row => row.LastWishlistEvent?.At).ToArray(),
                 Times = rows.Select(row => row.LastInteractionAt).ToArray(),
@@ -335,7 +338,8 @@ internal sealed class VisitorStore
             cancellation);
     }
 
-    private sealed record InteractionRow(string Visitor, string ProductId, IReadOnlyList<ProductInteraction> Interactions)
+    private sealed record InteractionRow(
+        string Visitor, string ProductId, IReadOnlyList<ProductInteraction> Interactions)
     {
         // The newest cart event. A removal wins a tie with an addition.
         public ProductInteraction? LastCartEvent => Interactions

@@ -18,19 +18,23 @@ internal static class ChampionEndpoints
         model.MapGet("/champion", GetAsync).RequireScope(Scopes.Read, Scopes.Ops)
             .WithName("GetChampion")
             .ProducesErrors(404)
-            .WithSummary("The champion's version, trainer, artefact and checksum, which services poll.");
+            .WithSummary("Returns a model's champion.")
+            .WithDescription("The response contains the version, trainer, artefact path and checksum. Other services "
+                + "poll this endpoint.");
         model.MapGet("/challenger", GetChallengerAsync).RequireScope(Scopes.Read, Scopes.Ops)
             .WithName("GetChallenger")
             .ProducesErrors(404)
-            .WithSummary("The newest version that is not champion, for services that run it in shadow mode.");
+            .WithSummary("Returns a model's challenger.")
+            .WithDescription("The challenger is the newest version, unless that version was promoted. Services run it "
+                + "in shadow mode.");
         model.MapPost("/promote", PromoteAsync).RequireScope(Scopes.Ops)
             .WithName("PromoteVersion")
             .ProducesErrors(404, 409)
-            .WithSummary("Makes a version champion, regardless of its gate result.");
+            .WithSummary("Promotes a version to champion, regardless of its gate result.");
         model.MapPost("/rollback", RollBackAsync).RequireScope(Scopes.Ops)
             .WithName("RollBack")
             .ProducesErrors(404, 409)
-            .WithSummary("Makes an earlier champion the champion again; by default the one before.");
+            .WithSummary("Rolls back to an earlier champion, by default the previous one.");
     }
 
     private static async Task<Results<Ok<ChampionResponse>, ProblemHttpResult>> GetAsync(

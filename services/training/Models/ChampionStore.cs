@@ -10,7 +10,8 @@ namespace Ecom.Training.Models;
 /// <summary>
 /// Manages champions: promotes, rolls back, records the audit trail and notifies the services that use the model.
 /// </summary>
-internal sealed class ChampionStore(NpgsqlDataSource database, Outbox outbox, ArtefactStore artefacts, TimeProvider clock)
+internal sealed class ChampionStore(
+    NpgsqlDataSource database, Outbox outbox, ArtefactStore artefacts, TimeProvider clock)
 {
     /// <summary>Name of the gate in the audit trail.</summary>
     public const string Gatekeeper = "gate";

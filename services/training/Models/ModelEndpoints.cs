@@ -15,20 +15,21 @@ internal static class ModelEndpoints
     {
         var models = app.MapGroup("/v1/models").WithTags("Models").RequireScope(Scopes.Read, Scopes.Ops);
         models.MapGet("/", ListAsync).WithName("ListModels")
-            .WithSummary("Models with their champion and challenger.");
+            .WithSummary("Lists the models with their champion and challenger.");
         models.MapGet("/{name}", GetAsync).WithName("GetModel")
             .ProducesErrors(404)
-            .WithSummary("A model: champion, challenger, who promoted what and why, live quality.");
+            .WithSummary("Returns a model with its champion, challenger, promotion history and live quality.");
         models.MapGet("/{name}/versions", ListVersionsAsync).WithName("ListVersions")
             .ProducesErrors(404)
-            .WithSummary("Versions of a model, newest first, with metrics and gate result.");
+            .WithSummary("Lists a model's versions with their metrics and gate results, newest first.");
         models.MapGet("/{name}/versions/{version:int}", GetVersionAsync).WithName("GetVersion")
             .ProducesErrors(404)
-            .WithSummary("A version.");
+            .WithSummary("Returns a version of a model.");
         models.MapGet("/{name}/versions/{version:int}/artefact", DownloadAsync).WithName("DownloadArtefact")
             .Produces<Stream>(contentType: "application/octet-stream")
             .ProducesErrors(404, 500)
-            .WithSummary("The artefact; its ETag is its SHA-256.");
+            .WithSummary("Downloads the artefact of a model version.")
+            .WithDescription("The ETag is the SHA-256 checksum of the file.");
     }
 
     public static ProblemHttpResult UnknownModel(string name) => TypedResults.Problem(

@@ -22,19 +22,21 @@ internal static class RunEndpoints
         var runs = app.MapGroup("/v1/runs").WithTags("Runs");
         runs.MapPost("/", StartAsync).RequireScope(Scopes.Ops)
             .WithName("StartRun")
-            .WithSummary("Queues a run. A known runId starts nothing.");
+            .WithSummary("Queues a training run.")
+            .WithDescription("If `runId` already exists, that run is returned and no new run is queued.");
         runs.MapGet("/", ListAsync).RequireScope(Scopes.Read, Scopes.Ops)
             .WithName("ListRuns")
-            .WithParameter("state", "queued, running, succeeded, failed or cancelled.")
-            .WithSummary("Runs, newest first.");
+            .WithParameter("state", "The state to filter by: queued, running, succeeded, failed or cancelled.")
+            .WithSummary("Lists the training runs, newest first.");
         runs.MapGet("/{id:guid}", GetAsync).RequireScope(Scopes.Read, Scopes.Ops)
             .WithName("GetRun")
             .ProducesErrors(404)
-            .WithSummary("A run: state, progress, log, data set, error.");
+            .WithSummary("Returns a training run with its state, progress, log, data set and error.");
         runs.MapPost("/{id:guid}/cancel", CancelAsync).RequireScope(Scopes.Ops)
             .WithName("CancelRun")
             .ProducesErrors(404, 409)
-            .WithSummary("Cancels a queued run at once; a running one is killed within seconds.");
+            .WithSummary("Cancels a training run.")
+            .WithDescription("A queued run is cancelled immediately. A running one is stopped within seconds.");
     }
 
     private static async Task<Results<Accepted<RunResponse>, Ok<RunResponse>, ValidationProblem>> StartAsync(

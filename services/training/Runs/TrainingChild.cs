@@ -76,7 +76,7 @@ internal static class TrainingChild
         return result;
     }
 
-    // Standard input closes whenever the parent dies. Another replica then takes over the run, and nobody would receive
+    // Standard input closes whenever the parent dies. Another replica then takes over the run, and no one would receive
     // this process's result.
     private static async Task EndWithParentAsync(StreamReader input)
     {

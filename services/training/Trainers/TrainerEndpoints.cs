@@ -11,7 +11,7 @@ internal static class TrainerEndpoints
             .RequireScope(Scopes.Read, Scopes.Ops)
             .WithTags("Trainers")
             .WithName("ListTrainers")
-            .WithSummary("The trainers, the model each makes, and its options with their defaults.");
+            .WithSummary("Lists the trainers with their models and default options.");
 
     private static IEnumerable<TrainerResponse> List() => TrainerCatalogue.All.Select(trainer => new TrainerResponse
     {

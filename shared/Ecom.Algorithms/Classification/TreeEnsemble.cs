@@ -56,7 +56,8 @@ public sealed class TreeEnsemble : IMarginModel
         return new TreeEnsemble(
             models[0].Features,
             models.Average(model => model._start),
-            [.. models.SelectMany(model => model._roots.Select((_, tree) => model.GetNodes(tree, 1.0 / models.Count)))]);
+            [.. models.SelectMany(model =>
+                model._roots.Select((_, tree) => model.GetNodes(tree, 1.0 / models.Count)))]);
     }
 
     /// <inheritdoc/>

@@ -31,7 +31,8 @@ public sealed class BetaGeometricModel : ILifetimeModel
     /// <summary>Restores a fitted model.</summary>
     /// <param name="parameters">Its <see cref="Parameters"/>.</param>
     /// <param name="leavesAfterFirst">The value that was used for fitting.</param>
-    public static BetaGeometricModel FromParameters(IReadOnlyDictionary<string, double> parameters, bool leavesAfterFirst)
+    public static BetaGeometricModel FromParameters(
+        IReadOnlyDictionary<string, double> parameters, bool leavesAfterFirst)
     {
         ArgumentNullException.ThrowIfNull(parameters);
         return new BetaGeometricModel(

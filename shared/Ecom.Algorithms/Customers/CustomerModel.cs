@@ -170,7 +170,8 @@ public sealed class CustomerModel
                 strongest = Math.Abs(weights[at]) > Math.Abs(weights[strongest]) ? at : strongest;
             }
 
-            reasons[rank] = new CustomerReason(CustomerRow.Names[strongest], Math.Exp(row[strongest]) - 1, weights[strongest]);
+            reasons[rank] = new CustomerReason(
+                CustomerRow.Names[strongest], Math.Exp(row[strongest]) - 1, weights[strongest]);
             weights[strongest] = 0;
         }
 

@@ -69,7 +69,8 @@ public sealed class SpendModel
         return _p * (_gamma + (purchases * mean)) / ((_p * purchases) + _q - 1);
     }
 
-    private static double ComputeLogLikelihood((int Purchases, double Mean)[] customers, double p, double q, double gamma)
+    private static double ComputeLogLikelihood(
+        (int Purchases, double Mean)[] customers, double p, double q, double gamma)
     {
         var sum = customers.Length * ((q * Math.Log(gamma)) - GammaLn(q));
         foreach (var (purchases, mean) in customers)

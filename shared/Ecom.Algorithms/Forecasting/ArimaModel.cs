@@ -45,7 +45,7 @@ internal sealed class ArimaModel
 
         var squares = Fit();
         var (count, all) = (series.Length, order.Count + 1);
-        Criterion = all + 1 >= count || Persistence(_coefficients).Most > MaxModelPartial ? double.PositiveInfinity
+        Criterion = all + 1 >= count || Persistence(_coefficients).Max > MaxModelPartial ? double.PositiveInfinity
             : (count * Math.Log(Math.Max(squares / count, 1e-300))) + (2.0 * all * count / (count - all - 1));
     }
 
@@ -66,7 +66,7 @@ internal sealed class ArimaModel
     // Returns the minimum sum of squared errors and leaves the optimum in _coefficients.
     private double Fit()
     {
-        var errors = Ma(_coefficients);
+        var errors = Residuals(_coefficients);
         var minError = TensorPrimitives.SumOfSquares<double>(errors);
         var damping = 0.01;
         for (var step = 0; step < MaxSteps && _coefficients.Length > 0 && minError > 1e-300; step++)
@@ -75,7 +75,7 @@ internal sealed class ArimaModel
             for (var tries = 0; tries < MaxTries && minError == before; tries++)
             {
                 var next = Step(slopes, errors, damping);
-                var moved = Persistence(next).Most <= MaxStepPartial ? Ma(next) : null;
+                var moved = Persistence(next).Max <= MaxStepPartial ? Residuals(next) : null;
                 if (moved is not null && TensorPrimitives.SumOfSquares<double>(moved) is var sum && sum < minError)
                 {
                     next.CopyTo(_coefficients, 0);
@@ -106,7 +106,7 @@ internal sealed class ArimaModel
             var delta = 1e-5 * (isMean ? TensorPrimitives.Norm<double>(errors) / Math.Sqrt(_series.Length) : 1);
             double[] near = [.. _coefficients];
             near[one] += delta;
-            slopes[one] = Ma(near);
+            slopes[one] = Residuals(near);
             TensorPrimitives.Subtract(slopes[one], errors, slopes[one]);
             TensorPrimitives.Divide(slopes[one], delta, slopes[one]);
         }
@@ -227,7 +227,7 @@ internal sealed class ArimaModel
     }
 
     // Errors scaled so that their sum of squares tracks the likelihood, which penalises nearly non-stationary models.
-    private double[] Ma(double[] at)
+    private double[] Residuals(double[] at)
     {
         var errors = Run(at, 0).Errors;
         var scale = Math.Exp(Persistence(at).Determinant / 2 / _series.Length);
@@ -236,7 +236,7 @@ internal sealed class ArimaModel
     }
 
     // The largest partial autocorrelation of any of the polynomials, and the logarithm of the covariances' determinant.
-    private (double Most, double Determinant) Persistence(double[] at)
+    private (double Max, double Determinant) Persistence(double[] at)
     {
         var (max, determinant, from) = (0.0, 0.0, 0);
         foreach (var (count, isOwn, lag) in ((int, bool, int)[])[

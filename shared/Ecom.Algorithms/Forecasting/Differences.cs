@@ -29,7 +29,9 @@ internal sealed class Differences
             Apply(season);
         }
 
-        for (var single = 0; single < MaxFirstDifferences && Series.Length > MinSeriesLength && HasUnitRoot(Series); single++)
+        for (var single = 0;
+            single < MaxFirstDifferences && Series.Length > MinSeriesLength && HasUnitRoot(Series);
+            single++)
         {
             Apply(1);
         }

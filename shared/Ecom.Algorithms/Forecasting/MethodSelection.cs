@@ -23,7 +23,8 @@ public static class MethodSelection
     /// </param>
     /// <exception cref="ArgumentException">No methods, or a value that is not finite.</exception>
     public static SelectedForecast Choose(
-        IReadOnlyList<IForecaster> methods, ReadOnlySpan<double> series, BacktestOptions options, double minImprovement = 0)
+        IReadOnlyList<IForecaster> methods, ReadOnlySpan<double> series, BacktestOptions options,
+        double minImprovement = 0)
     {
         ArgumentNullException.ThrowIfNull(methods);
         ArgumentNullException.ThrowIfNull(options);

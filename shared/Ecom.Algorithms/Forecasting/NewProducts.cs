@@ -56,7 +56,8 @@ public sealed class NewProducts
         Launch[] seen = [.. _all.Where(one => one.Age <= _maxAge - MinDays)];
         Func<Launch, bool>[] peerFilters =
             [one => IsOfCategory(one) && HasSimilarPrice(one), IsOfCategory, HasSimilarPrice, _ => true];
-        return peerFilters.Select(isPeer => seen.Where(isPeer).ToArray()).FirstOrDefault(found => found.Length >= MinPeers)
+        return peerFilters.Select(isPeer => seen.Where(isPeer).ToArray())
+            .FirstOrDefault(found => found.Length >= MinPeers)
             is { } peers ? new PeerForecaster(peers.Sum(one => one.Units) / peers.Sum(one => one.Days)) : null;
     }
 

@@ -25,7 +25,8 @@ public sealed class RecentMean(int season, params int[] windows) : IForecaster
     public string Name => windows.Length == 1 ? $"mean-{windows[0]}" : "mean";
 
     /// <inheritdoc/>
-    public double[] Forecast(ReadOnlySpan<double> history, int horizon) => ApplySeason(Level(history), history, horizon);
+    public double[] Forecast(ReadOnlySpan<double> history, int horizon) =>
+        ApplySeason(Level(history), history, horizon);
 
     /// <summary>Distributes a level over the coming periods according to the seasonal profile.</summary>
     /// <param name="mean">The deseasonalised expected value per period.</param>

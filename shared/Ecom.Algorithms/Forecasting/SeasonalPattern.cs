@@ -30,7 +30,9 @@ internal sealed record SeasonalPattern(double[] Indexes, bool Multiplicative)
         }
 
         var pattern = Estimate(series, season, positive);
-        return positive && pattern.Indexes.Min() < MinFactor ? Estimate(series, season, multiplicative: false) : pattern;
+        return positive && pattern.Indexes.Min() < MinFactor
+            ? Estimate(series, season, multiplicative: false)
+            : pattern;
     }
 
     /// <summary>The pattern of a series of more than two seasons, significant or not.</summary>

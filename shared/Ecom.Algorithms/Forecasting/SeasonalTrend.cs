@@ -71,7 +71,8 @@ internal sealed record SeasonalTrend(IReadOnlyList<SeasonalPart> Seasons, double
             }
 
             // The low-pass filter extracts the trend that remains in the cycles.
-            var low = Loess.Smooth(MovingAverage(MovingAverage(MovingAverage(cycle, season), season), 3), Odd(season), 1);
+            var low = Loess.Smooth(
+                MovingAverage(MovingAverage(MovingAverage(cycle, season), season), 3), Odd(season), 1);
             for (var t = 0; t < length; t++)
             {
                 part.Values[t] = cycle[t + season] - low[t];

@@ -143,7 +143,8 @@ public sealed class IsolationForest
 
     /// <summary>Turns the node at an index into a leaf, or into a split whose children are appended.</summary>
     private static void GrowTree(
-        List<IsolationNode> nodes, int at, float[] table, int features, int[] rows, int depth, int maxDepth, Random random)
+        List<IsolationNode> nodes, int at, float[] table, int features, int[] rows,
+        int depth, int maxDepth, Random random)
     {
         var feature = depth < maxDepth && rows.Length > 1 ? Choose(table, features, rows, random) : -1;
         if (feature < 0)

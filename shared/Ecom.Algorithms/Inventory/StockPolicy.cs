@@ -74,7 +74,8 @@ public sealed record StockPolicy(double SafetyStock, double ReorderPoint, double
     /// </param>
     /// <param name="options">The policy.</param>
     /// <exception cref="ArgumentException">The forecast is too short.</exception>
-    public static StockPolicy FromSafetyStock(double safetyStock, ReadOnlySpan<double> demand, StockPolicyOptions options)
+    public static StockPolicy FromSafetyStock(
+        double safetyStock, ReadOnlySpan<double> demand, StockPolicyOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfNegative(safetyStock);

@@ -44,7 +44,8 @@ internal sealed class ElasticityEstimator
         shop = shop with { Variance = shop.Variance + (half / Math.Max(1, groups.Length)) };
         var other = shop with { Variance = shop.Variance + half };
         var categories = groups.ToDictionary(
-            category => category.Key, category => EstimateGroupMean([.. category.Select(one => one.Evidence)], other, half));
+            category => category.Key,
+            category => EstimateGroupMean([.. category.Select(one => one.Evidence)], other, half));
         return new PriceResponses(
             _seen.ToDictionary(
                 one => one.Product,

@@ -40,7 +40,8 @@ public sealed class PriceReversion(double[] others) : IForecaster
 
     private double[] Fit(ReadOnlySpan<double> history, int ahead)
     {
-        var (squares, products, weeks) = (new double[_priorWeeks.Length, _priorWeeks.Length], new double[_priorWeeks.Length], 0);
+        var (squares, products, weeks) =
+            (new double[_priorWeeks.Length, _priorWeeks.Length], new double[_priorWeeks.Length], 0);
         for (var week = MinWeeks; week + ahead < history.Length; week++, weeks++)
         {
             var causes = Regressors(history, week, ahead);

@@ -79,7 +79,8 @@ internal sealed class ShopTraffic
             for (var day = 0; day < days; day++)
             {
                 var (from, to) = (Math.Max(0, day - DaysAround), Math.Min(days, day + DaysAround + 1));
-                traffic[day] *= (others[to] - others[from] + PriorUnits) / (((shop[to] - shop[from]) * share) + PriorUnits);
+                traffic[day] *=
+                    (others[to] - others[from] + PriorUnits) / (((shop[to] - shop[from]) * share) + PriorUnits);
             }
         }
 

@@ -94,7 +94,8 @@ public sealed record SegmentModel
         var newcomers = Segments.First(IsNew);
         var point = Scaling.Transform(row);
         return age <= days ? newcomers : Nearest(row, Segments.Where(segment => !IsNew(segment)
-            && (LapsedDays is not { } lapsed || SegmentNames.AppliesTo(segment.Name, row, point, lapsed)))) ?? newcomers;
+            && (LapsedDays is not { } lapsed || SegmentNames.AppliesTo(segment.Name, row, point, lapsed))))
+                ?? newcomers;
     }
 
     private Segment? Nearest(RfmValues row, IEnumerable<Segment> segments)

@@ -27,7 +27,7 @@ public sealed record ProductChanged
     /// <summary>List price; null if unknown.</summary>
     public Money? Price { get; init; }
 
-    /// <summary>What one unit costs the shop; null if unknown.</summary>
+    /// <summary>The shop's cost per unit; null if unknown.</summary>
     public Money? Cost { get; init; }
 
     /// <summary>The units on hand, 0 or more. Null means unknown, not zero.</summary>

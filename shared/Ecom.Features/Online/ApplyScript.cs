@@ -167,10 +167,11 @@ internal sealed class ApplyScript
     [SuppressMessage("Security", "CA5350", Justification = "Redis names scripts by their SHA-1.")]
     public ApplyScript(string retention, TimeSpan lifetime, TimeSpan idRetention, int cap)
     {
+        var (lifetimeMs, idRetentionMs) = ((long)lifetime.TotalMilliseconds, (long)idRetention.TotalMilliseconds);
         Text = string.Create(CultureInfo.InvariantCulture, $"""
             local spec = '{retention}'
-            local lifetime, kept, cap = '{(long)lifetime.TotalMilliseconds}', {(long)idRetention.TotalMilliseconds}, {cap}
-            local idsLifetime = '{Math.Min((long)lifetime.TotalMilliseconds, MaxIdsLifetimeMs)}'
+            local lifetime, kept, cap = '{lifetimeMs}', {idRetentionMs}, {cap}
+            local idsLifetime = '{Math.Min(lifetimeMs, MaxIdsLifetimeMs)}'
             {Lua}
             """);
         Hash = SHA1.HashData(Encoding.UTF8.GetBytes(Text));

@@ -141,7 +141,8 @@ public sealed class OnlineFeatures(
             && one.All(field => other.TryGetValue(field.Key, out var value) && value == field.Value);
     }
 
-    private string KeyPrefix(int generation) => string.Create(CultureInfo.InvariantCulture, $"{prefix}:g{generation}:{{");
+    private string KeyPrefix(int generation) =>
+        string.Create(CultureInfo.InvariantCulture, $"{prefix}:g{generation}:{{");
 
     private async IAsyncEnumerable<EntityKey> EntitiesAsync(IEnumerable<IServer> primaries, int generation)
     {

@@ -150,7 +150,8 @@ public sealed class RedisFeatureStore(
         cancellation.ThrowIfCancellationRequested();
         using var span = Start("HDEL", 1);
         var fields = await database.HashKeysAsync(GetKey(entity));
-        await database.HashDeleteAsync(GetKey(entity), [.. fields.Where(name => !name.StartsWith(StateCodec.LinkHead))]);
+        await database.HashDeleteAsync(
+            GetKey(entity), [.. fields.Where(name => !name.StartsWith(StateCodec.LinkHead))]);
         await database.KeyDeleteAsync(GetAppliedKey(entity));
     }
 

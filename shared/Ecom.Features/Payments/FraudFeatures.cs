@@ -24,8 +24,8 @@ public static class FraudFeatures
 
     private static readonly FeatureDefinition[] _attempts =
     [
-        .. CustomerFeatures(), .. CardFeatures(), .. DeviceFeatures(), .. AddressFeatures(), .. DomainFeatures(), .. TerminalFeatures(),
-        .. LabelFeatures(), .. ShopFeatures(),
+        .. CustomerFeatures(), .. CardFeatures(), .. DeviceFeatures(), .. AddressFeatures(),
+        .. DomainFeatures(), .. TerminalFeatures(), .. LabelFeatures(), .. ShopFeatures(),
     ];
 
     // The processor's result can arrive after the decision, when the payment is sent a second time.
@@ -58,7 +58,9 @@ public static class FraudFeatures
     public static FeatureSet With(IReadOnlyCollection<string> events)
     {
         ArgumentNullException.ThrowIfNull(events);
-        return events.Count == 0 ? Set : new FeatureSet([.. Set.Definitions, .. CountedEvents.CreateDefinitions(events)]);
+        return events.Count == 0
+            ? Set
+            : new FeatureSet([.. Set.Definitions, .. CountedEvents.CreateDefinitions(events)]);
     }
 
     private static IEnumerable<FeatureDefinition> CustomerFeatures() =>

@@ -37,8 +37,8 @@ public static partial class PaymentRisk
 
     private static readonly Column[] _columns =
     [
-        .. PaymentColumns(), .. HabitColumns(), .. HistoryColumns(), .. CardAndTerminalColumns(), .. StoredColumns(), .. RatioColumns(),
-        .. ProcessorColumns(),
+        .. PaymentColumns(), .. HabitColumns(), .. HistoryColumns(), .. CardAndTerminalColumns(),
+        .. StoredColumns(), .. RatioColumns(), .. ProcessorColumns(),
     ];
 
     /// <summary>Reads a column of a payment.</summary>

@@ -36,9 +36,10 @@ public static partial class PaymentRisk
         yield return Card("address_check_failed", (in context) => Is(Known(context.Payment.AddressCheck), "mismatch"));
         yield return Card("code_check_failed", (in context) => Is(Known(context.Payment.CodeCheck), "mismatch"));
         yield return Card("is_authenticated", (in context) => Is(context.Payment.Authentication, "authenticated"));
-        yield return Card("gift_card_share", (in context) => context.Payment.GiftCards is { } cards && context.Amount > 0
-            ? Math.Min(1, cards / context.Amount)
-            : double.NaN);
+        yield return Card("gift_card_share", (in context) =>
+            context.Payment.GiftCards is { } cards && context.Amount > 0
+                ? Math.Min(1, cards / context.Amount)
+                : double.NaN);
         yield return Card("goods_units", (in context) => context.Payment.Quantity ?? double.NaN);
     }
 
@@ -109,7 +110,8 @@ public static partial class PaymentRisk
 
         var countries = Customer("customer_countries_365d");
         yield return ForCustomer("customer_travel_km_1d", (in context) => context.Travel(countries, _travel).Km);
-        yield return ForCustomer("customer_travel_kmh_1d", (in context) => context.Travel(countries, _travel).KmPerHour);
+        yield return ForCustomer(
+            "customer_travel_kmh_1d", (in context) => context.Travel(countries, _travel).KmPerHour);
     }
 
     // The columns that compare the amount with those of its card and terminal.

@@ -43,7 +43,8 @@ internal static class HealthEndpoints
     private static bool IsShown(HealthCheckRegistration check) =>
         check.Tags.Contains("ready") || check.Tags.Contains("watch");
 
-    private static bool AffectsReadiness(IEnumerable<string> tags) => tags.Contains("ready") && !tags.Contains("masstransit");
+    private static bool AffectsReadiness(IEnumerable<string> tags) =>
+        tags.Contains("ready") && !tags.Contains("masstransit");
 
     private static async Task WriteReadinessAsync(HttpContext context)
     {

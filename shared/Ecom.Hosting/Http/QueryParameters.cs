@@ -61,7 +61,8 @@ public static class QueryParameterExtensions
     /// <summary>Creates the 400 response for unknown query parameters.</summary>
     /// <param name="unknown">The distinct names of the unknown parameters.</param>
     /// <param name="known">The names that the endpoint declares.</param>
-    public static ValidationProblem RejectUnknown(IReadOnlyCollection<string> unknown, IReadOnlyCollection<string> known)
+    public static ValidationProblem RejectUnknown(
+        IReadOnlyCollection<string> unknown, IReadOnlyCollection<string> known)
     {
         var hint = known.Count == 0 ? "This path takes none." : $"Known are {string.Join(", ", known)}.";
         return TypedResults.ValidationProblem(

@@ -93,6 +93,8 @@ public static partial class WarmUp
 
         public Task<HealthCheckResult> CheckHealthAsync(
             HealthCheckContext context, CancellationToken cancellationToken = default) => Task.FromResult(
-            Completion is { IsCompleted: true } ? HealthCheckResult.Healthy() : HealthCheckResult.Unhealthy("Warming up."));
+            Completion is { IsCompleted: true }
+                ? HealthCheckResult.Healthy()
+                : HealthCheckResult.Unhealthy("Warming up."));
     }
 }

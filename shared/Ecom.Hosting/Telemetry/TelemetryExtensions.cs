@@ -108,7 +108,8 @@ internal static class TelemetryExtensions
         builder.Logging.AddConsole().AddConsoleFormatter<LogLineFormatter, ConsoleFormatterOptions>();
         if (builder.Configuration["Logging:Console:FormatterName"] is null)
         {
-            builder.Services.Configure<ConsoleLoggerOptions>(console => console.FormatterName = LogLineFormatter.FormatName);
+            builder.Services.Configure<ConsoleLoggerOptions>(
+                console => console.FormatterName = LogLineFormatter.FormatName);
         }
 
         builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);

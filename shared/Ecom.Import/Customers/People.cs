@@ -102,7 +102,8 @@ public sealed class People : IDisposable
         AreHashed = true;
         return IdFromEmail(id);
 
-        string? FindValue(string target) => rows.First(target) is { } name && !CellValues.IsAnonymous(name) ? name : null;
+        string? FindValue(string target) =>
+            rows.First(target) is { } name && !CellValues.IsAnonymous(name) ? name : null;
     }
 
     private void Register(string id)

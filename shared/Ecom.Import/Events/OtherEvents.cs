@@ -104,7 +104,8 @@ public sealed class OtherEvents(EventJson json, People people)
         // Events have no id in the file, so the same action, actor, product and time count as one event.
         var identity = $"{name}\n{at.UtcTicks}\n{actor.Customer}\n{actor.Visitor}\n{row[Targets.Product]}";
         var source = row.Table.Mapping.Source ?? row.Table.Mapping.Name;
-        return json.Write(name, $"{source}-{EventJson.ComputeHash(Encoding.UTF8.GetBytes(identity)):x16}", at, actor, to =>
+        var id = $"{source}-{EventJson.ComputeHash(Encoding.UTF8.GetBytes(identity)):x16}";
+        return json.Write(name, id, at, actor, to =>
         {
             WriteTexts(to, row, rows);
             if (_lists.Contains(name) && rows.First(Targets.Product) is not null)

@@ -28,7 +28,8 @@ public static class PaymentJson
     ];
 
     /// <summary>Creates the payment event of an order.</summary>
-    public static PreparedEvent Attempt(EventJson json, ShopOrder order, IReadOnlyList<Record> rows, RowErrors errors) =>
+    public static PreparedEvent Attempt(
+        EventJson json, ShopOrder order, IReadOnlyList<Record> rows, RowErrors errors) =>
         Write(json, rows, order.PlacedAt, order.Actor, errors, to =>
         {
             to.WriteString("order_id", order.Id);

@@ -107,7 +107,7 @@ public sealed class MappedTable
     public bool Has(string target) => _indexes.ContainsKey(target);
 
     /// <summary>Returns the raw and the translated value of a field.</summary>
-    public (string? Stated, string? Meant) GetValue(string target, string?[] values)
+    public (string? Raw, string? Translated) GetValue(string target, string?[] values)
     {
         if (!_indexes.TryGetValue(target, out var place))
         {
@@ -276,17 +276,18 @@ public sealed class MappedTable
     private Record? Reject(TableReader rows, string error, Action<int, string> reject)
     {
         reject(rows.Line, error);
-        var values = rows.Error is null ? Array.ConvertAll(_fields, Stated) : null;
+        var values = rows.Error is null ? Array.ConvertAll(_fields, ReadField) : null;
         var order = values is null ? null
             : Mapping.Holds == RecordKind.Orders ? ResolveOrder(values)
-            : GetValue(Targets.Event, values).Meant is "order" or "refund" ? GetValue(Targets.Order, values).Meant
+            : GetValue(Targets.Event, values).Translated is "order" or "refund"
+                ? GetValue(Targets.Order, values).Translated
             : null;
         return order is null ? null : new Record(this, rows.Line, RecordKind.Orders, order, values!)
         {
             IsRejected = true,
         };
 
-        string? Stated(MappedField field)
+        string? ReadField(MappedField field)
         {
             var value = field.Unescape(field.Read(rows));
             _ = field.IsId && !value.IsEmpty ? SpreadsheetId.Repair(ref value) : null;
@@ -322,7 +323,7 @@ public sealed class MappedTable
             var name = Value(Targets.Event);
             if (name is null or "none")
             {
-                var word = GetValue(Targets.Event, values).Stated ?? Nameless;
+                var word = GetValue(Targets.Event, values).Raw ?? Nameless;
                 LeftOut[word] = LeftOut.GetValueOrDefault(word) + (line == _lastLeftOut ? 0 : 1);
                 _lastLeftOut = line;
                 return null;
@@ -352,25 +353,25 @@ public sealed class MappedTable
         };
         return new Record(this, line, kind, key ?? "", values);
 
-        string? Value(string target) => GetValue(target, values).Meant;
+        string? Value(string target) => GetValue(target, values).Translated;
     }
 
     // Some programs, and spreadsheets with merged cells, give the order number only in the first row.
     private string? ResolveOrder(string?[] values)
     {
-        var raw = GetValue(Targets.Order, values).Meant;
-        var continues = raw is null && Has(Targets.Time) && GetValue(Targets.Product, values).Stated is not null
-            && !_orderFields.Any(target => GetValue(target, values).Stated is not null);
+        var raw = GetValue(Targets.Order, values).Translated;
+        var continues = raw is null && Has(Targets.Time) && GetValue(Targets.Product, values).Raw is not null
+            && !_orderFields.Any(target => GetValue(target, values).Raw is not null);
         return _lastOrder = continues ? _lastOrder : raw;
     }
 
     // A totals row has neither a time nor a product name.
     private bool IsTotalRow(string?[] values) =>
-        GetValue(Targets.Time, values).Stated is null && GetValue(Targets.Name, values).Stated is null
+        GetValue(Targets.Time, values).Raw is null && GetValue(Targets.Name, values).Raw is null
         && (values.Any(CellValues.IsTotal)
             || (Mapping.Holds == RecordKind.Orders && Has(Targets.Time) && Has(Targets.Product)
-                && GetValue(Targets.Order, values).Stated is null && GetValue(Targets.Product, values).Stated is null
-                && !_orderFields.Any(target => GetValue(target, values).Stated is not null)));
+                && GetValue(Targets.Order, values).Raw is null && GetValue(Targets.Product, values).Raw is null
+                && !_orderFields.Any(target => GetValue(target, values).Raw is not null)));
 
     // Intern the strings, because many lines share few products and customers.
     private string Intern(ReadOnlySpan<char> value)

@@ -55,7 +55,8 @@ public static class MappingCheck
             catch (Exception exception) when (exception is ArgumentException or NotSupportedException)
             {
                 throw new SetupException(
-                    $"{path}, {mapping.Name}: '{expression}' is no regular expression ({exception.Message}).", exception);
+                    $"{path}, {mapping.Name}: '{expression}' is no regular expression ({exception.Message}).",
+                    exception);
             }
         }
     }

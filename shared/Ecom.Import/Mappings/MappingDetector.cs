@@ -64,7 +64,8 @@ public static class MappingDetector
 
     private static List<string> Missing(Mapping mapping, HashSet<string> columns) =>
         mapping.KnownBy.Count > 0
-            ? [.. mapping.KnownBy.Where(column => !column.Names.Any(name => columns.Contains(ColumnName.Normalise(name))))
+            ? [.. mapping.KnownBy
+                .Where(column => !column.Names.Any(name => columns.Contains(ColumnName.Normalise(name))))
                 .Select(column => column.Names[0])]
             : [.. IdentifyingColumns(mapping)
                 .Where(field => !field.Names.SelectMany(name => name.Split(Columns.Join))

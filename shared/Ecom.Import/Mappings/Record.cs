@@ -22,10 +22,10 @@ public sealed class Record(MappedTable table, int line, RecordKind kind, string 
     private string?[] Values => values;
 
     /// <summary>The translated value of a field; null if the field is unmapped or empty.</summary>
-    public string? this[string target] => table.GetValue(target, values).Meant;
+    public string? this[string target] => table.GetValue(target, values).Translated;
 
     /// <summary>Returns the raw value of a field.</summary>
-    public string? Raw(string target) => table.GetValue(target, values).Stated;
+    public string? Raw(string target) => table.GetValue(target, values).Raw;
 
     /// <summary>
     /// Returns a copy without thousands separators in the ids of <see cref="MappedTable.Ungrouped"/>.

@@ -28,7 +28,9 @@ public static class Discounts
     public static decimal ApplyToLine(Record row, decimal amount, RowErrors errors)
     {
         var share = GetPercent(row, errors);
-        var discount = ParsePercent(row, "lineDiscount") is null ? Math.Abs(row.Number("lineDiscount", errors) ?? 0) : 0;
+        var discount = ParsePercent(row, "lineDiscount") is null
+            ? Math.Abs(row.Number("lineDiscount", errors) ?? 0)
+            : 0;
         return Math.Max(0, (amount * (1 - (Math.Min(share, FullPercent) / FullPercent))) - discount);
     }
 
@@ -41,7 +43,8 @@ public static class Discounts
         IReadOnlyList<Record> rows, IReadOnlyList<ShopLine> lines, decimal? paid, RowErrors errors)
     {
         var goods = lines.Sum(line => line.Amount);
-        var discountRows = rows.Where(row => row[Targets.Discount] is not null && ParsePercent(row, Targets.Discount) is null
+        var discountRows = rows.Where(row => row[Targets.Discount] is not null
+            && ParsePercent(row, Targets.Discount) is null
             && !lines.Any(line => line.Row == row && IsPercentage(line))).ToArray();
         if (discountRows.Length == 0)
         {
@@ -63,7 +66,8 @@ public static class Discounts
 
     // Accountants write 25 for 25 %. Detect this by comparing with the reduction in the line total.
     private static bool IsPercentage(ShopLine line) =>
-        line.IncludedDiscount > 0 && line.Row.Number(Targets.Discount, new RowErrors()) is { } share and > 0 and <= FullPercent
+        line.IncludedDiscount > 0
+        && line.Row.Number(Targets.Discount, new RowErrors()) is { } share and > 0 and <= FullPercent
         && Math.Abs(((line.Amount + line.IncludedDiscount) * share / FullPercent) - line.IncludedDiscount) < Cent
         && Math.Abs(share - line.IncludedDiscount) >= Cent;
 

@@ -15,7 +15,8 @@ public sealed class OrderLineReader(IReadOnlyDictionary<string, decimal> prices)
         var lines = rows.Where(row => OrderReader.IsLine(row) && row != sum && !state.IsIgnored(row))
             .Select(row => ReadLine(row, errors)).OfType<ShopLine>().ToArray();
         if (lines.Length > 0 && (lines.All(line => line is { Quantity: > 0, Amount: < 0 })
-            || (lines.All(line => line is { Quantity: > 0, Amount: > 0 }) && rows.Number("total", new RowErrors()) < 0)))
+            || (lines.All(line => line is { Quantity: > 0, Amount: > 0 })
+                && rows.Number("total", new RowErrors()) < 0)))
         {
             // This credit note has negative amounts instead of negative quantities.
             lines = [.. lines.Select(line => line with { Quantity = -line.Quantity, Amount = Math.Abs(line.Amount) })];
@@ -34,7 +35,8 @@ public sealed class OrderLineReader(IReadOnlyDictionary<string, decimal> prices)
             && (first.Number(Targets.Quantity, ignored) is { } pieces
                 ? pieces == lines.Sum(row => row.Number(Targets.Quantity, ignored))
                 : first.Number(Targets.Price, ignored) is { } price
-                    && price == lines.Sum(row => row.Number(Targets.Quantity, ignored) * row.Number(Targets.Price, ignored)))
+                    && price == lines.Sum(
+                        row => row.Number(Targets.Quantity, ignored) * row.Number(Targets.Price, ignored)))
                     ? first : null;
     }
 

@@ -80,7 +80,8 @@ public sealed class OrderReader(People people, IReadOnlyDictionary<string, decim
         [
             .. lines.Where(line => line.Quantity < 0 || refunds.Contains(line.Row) || state.IsReturned(line.Row))
                 .Select(line => line with { Quantity = Math.Abs(line.Quantity) }),
-            .. sold.Where(line => !state.IsReturned(line.Row)).Select(line => ReadReturnedPart(line, errors)).OfType<ShopLine>(),
+            .. sold.Where(line => !state.IsReturned(line.Row))
+                .Select(line => ReadReturnedPart(line, errors)).OfType<ShopLine>(),
         ];
         // Some shops export refunds as negative amounts.
         var refunded = rows.Amount("refunded", errors) is { } amount ? Math.Abs(amount) : (decimal?)null;
@@ -88,7 +89,8 @@ public sealed class OrderReader(People people, IReadOnlyDictionary<string, decim
         if (refunded > 0 && refunded < returnedValue)
         {
             // Goods may be refunded at less than their price.
-            returned = [.. returned.Select(line => line with { Amount = line.Amount * refunded.Value / returnedValue })];
+            returned =
+                [.. returned.Select(line => line with { Amount = line.Amount * refunded.Value / returnedValue })];
         }
 
         return (returned, refunded);
@@ -99,7 +101,7 @@ public sealed class OrderReader(People people, IReadOnlyDictionary<string, decim
         paid > 0 && paid == sold.Sum(line => line.Price) && sold.Sum(line => line.Amount) - paid is > 0 and var gap
         && Discounts.GetOrderDiscount(rows, sold, paid, new RowErrors()) != gap;
 
-    // Of a credit note without lines only the amount is known.
+    // A credit note without lines provides only the amount.
     private static ShopLine[] CreditNote(IReadOnlyList<Record> rows, RowErrors errors) =>
         rows.Number("total", errors) is not { } total || (total >= 0 && rows.First(Targets.Type) != OrderState.Refund)
             ? []

@@ -16,7 +16,11 @@ public static class ReducedPrices
     public static ShopLine[] Resolve(IReadOnlyList<Record> rows, ShopLine[] lines) =>
         lines.Any(line => GetGap(line) > 0) && !HasTotals(rows, lines) && ExplainsGaps(rows, lines)
             ? Array.ConvertAll(
-                lines, line => line with { Amount = GetOriginal(line), IncludedDiscount = 0, ColumnDiscount = 0, IsReduced = true })
+                lines,
+                line => line with
+                {
+                    Amount = GetOriginal(line), IncludedDiscount = 0, ColumnDiscount = 0, IsReduced = true,
+                })
             : lines;
 
     /// <summary>Returns whether a discount was applied without evidence that the prices are undiscounted.</summary>
@@ -42,7 +46,8 @@ public static class ReducedPrices
     private static bool ExplainsGap(ShopLine line)
     {
         var (gap, pieces) = (GetGap(line), Math.Abs(line.Quantity));
-        decimal[] readings = [GetDiscount(line), GetDiscount(line) * pieces, (GetOriginal(line) + gap) * GetPercent(line) / FullPercent];
+        decimal[] readings =
+            [GetDiscount(line), GetDiscount(line) * pieces, (GetOriginal(line) + gap) * GetPercent(line) / FullPercent];
         return gap > 0 && readings.Any(discount => discount > 0 && IsNear(discount, gap, pieces));
     }
 

@@ -27,7 +27,8 @@ public sealed class HistoryReader(ReadingChoice options, Func<OpenQuestion, stri
     /// <exception cref="SetupException">A file is not recognised.</exception>
     public void Read(IReadOnlyList<string> paths, IReadOnlyList<Mapping> userMappings, Action<int> progress)
     {
-        _tables = MappingDetector.Detect([.. paths.Select(path => TableFile.Open(path, options.Encoding))], userMappings);
+        _tables = MappingDetector.Detect(
+            [.. paths.Select(path => TableFile.Open(path, options.Encoding))], userMappings);
         _records = NewSort();
         foreach (var table in _tables)
         {
@@ -120,11 +121,12 @@ public sealed class HistoryReader(ReadingChoice options, Func<OpenQuestion, stri
     private GroupedIds[] FindUngrouped(MappedTable table)
     {
         var grouped = Array.FindAll(_ids[table], ids => ids.AreAllGrouped);
-        return grouped is [{ Example: { } example } first, ..] && (options.IdsAreNumbers ?? Prompt(table, new OpenQuestion(
-            $"{first.Target} ids such as {example} have a thousands separator, as spreadsheets add it, and would not "
-                + $"match {GroupedIds.Digits(example)} elsewhere. Are they numbers? If they were imported as written "
-                + "before, keep them so, or everything counts twice.",
-            "--ids", ["numbers", "as-written"])) == "numbers") ? grouped : [];
+        return grouped is [{ Example: { } example } first, ..]
+            && (options.IdsAreNumbers ?? Prompt(table, new OpenQuestion(
+                $"{first.Target} ids such as {example} have a thousands separator, as spreadsheets add it, "
+                    + $"and would not match {GroupedIds.Digits(example)} elsewhere. Are they numbers? "
+                    + "If they were imported as written before, keep them so, or everything counts twice.",
+                "--ids", ["numbers", "as-written"])) == "numbers") ? grouped : [];
     }
 
     private void ResolveFormat(MappedTable table)

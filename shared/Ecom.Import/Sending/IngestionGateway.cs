@@ -112,7 +112,8 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
         try
         {
             await using var body = await response.Content.ReadAsStreamAsync(cancellation);
-            var results = (await JsonSerializer.DeserializeAsync<BatchResponse>(body, _web, cancellation))?.Results ?? [];
+            var results =
+                (await JsonSerializer.DeserializeAsync<BatchResponse>(body, _web, cancellation))?.Results ?? [];
             return results.Count == sent
                 ? results
                 : throw new SetupException($"{http.BaseAddress} gave {results.Count} results for {sent} events.");

@@ -48,7 +48,9 @@ public sealed class FormatDetector
     /// </remarks>
     /// <exception cref="SetupException">The numbers are ambiguous.</exception>
     public char GetDecimalSeparator(Table table) =>
-        DecimalSeparator is null && table is TextTable { Separator: ';' } ? throw AmbiguityError(table.Name) : AssumePoint(table.Name, null);
+        DecimalSeparator is null && table is TextTable { Separator: ';' }
+            ? throw AmbiguityError(table.Name)
+            : AssumePoint(table.Name, null);
 
     /// <summary>
     /// Returns the decimal separator. Assumes a point if nothing contradicts it, and reports that assumption.

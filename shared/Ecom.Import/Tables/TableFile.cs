@@ -65,7 +65,8 @@ public static class TableFile
         }
 
         var letters = Encoding.Latin1.GetString(start);
-        if (Array.Find(_unsupported, other => letters.StartsWith(other.Start, StringComparison.Ordinal)).Kind is { } kind)
+        if (Array.Find(_unsupported, other => letters.StartsWith(other.Start, StringComparison.Ordinal)).Kind
+            is { } kind)
         {
             throw new SetupException($"{name} is {kind}.");
         }

@@ -54,7 +54,7 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
             : isWestern ? FromName("cp1252")
             : throw new SetupException(
                 $"{source.Name}: the text is neither UTF-8 nor UTF-16, and it does not look like cp1252. "
-                + "Say what it is, such as --encoding windows-1251.");
+                + "Specify the encoding, such as --encoding windows-1251.");
     }
 
     /// <summary>Detects UTF-16 and UTF-8, even if damaged, and reads any other text in the given code page.</summary>
@@ -99,7 +99,7 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
     }
 
     // Counts valid non-ASCII UTF-8 characters and invalid sequences, and checks whether the latter look like cp1252.
-    private static (long Whole, long Broken, bool IsWestern) CountCharacters(ByteSource source)
+    private static (long Valid, long Invalid, bool IsWestern) CountCharacters(ByteSource source)
     {
         using var bytes = source.Open();
         var buffer = new byte[1 << 17];

@@ -118,7 +118,8 @@ public static class TimeText
         // Require a word, or "10:15 PM" alone would be parsed as a time today.
         return HasWord(text)
             && DateTime.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AdjustToUniversal, out var named)
-            && TryApplyZone(named, named.Kind == DateTimeKind.Utc ? "UTC" : default(ReadOnlySpan<char>), zone, out time);
+            && TryApplyZone(
+                named, named.Kind == DateTimeKind.Utc ? "UTC" : default(ReadOnlySpan<char>), zone, out time);
     }
 
     private static bool HasWord(ReadOnlySpan<char> text)

@@ -26,16 +26,19 @@ internal static class ErrorEndpoints
         var group = app.MapGroup("/v1/errors").RequireScope(Scopes.Ops).WithTags("Errors");
         group.MapGet("/", ListErrors).WithName(nameof(ListErrors))
             .WithParameter("type", "The message type, such as OrderPlaced.")
-            .WithParameter("state", "parked, replayed or discarded.")
-            .WithSummary("Failed messages, newest first, and how many there are by queue and fault.");
+            .WithParameter("state", "Filters by state: parked (default), replayed, discarded or all.")
+            .WithSummary("Lists failed messages, newest first.")
+            .WithDescription("The response also counts the messages by queue and exception type.");
         group.MapGet("/{id:guid}", GetError).WithName(nameof(GetError))
             .ProducesErrors(404)
-            .WithSummary("One failed message: headers, body, fault, stack.");
+            .WithSummary("Returns a failed message with its headers, body, exception and stack trace.");
         group.MapPost("/{id:guid}/replay", ReplayError).WithName(nameof(ReplayError))
             .ProducesErrors(404, 409)
-            .WithSummary("Returns one message to its queue. Repeating this is harmless.");
+            .WithSummary("Replays a failed message.")
+            .WithDescription("The message is sent back to its queue. The request is safe to repeat.");
         group.MapPost("/replay", ReplayErrors).WithName(nameof(ReplayErrors))
-            .WithSummary("Returns parked messages to their queues, oldest first.");
+            .WithSummary("Replays parked messages, oldest first.")
+            .WithDescription("Each request sends up to 1,000 messages back to their queues.");
         group.MapDiscards();
     }
 

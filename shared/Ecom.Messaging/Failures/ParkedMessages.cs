@@ -117,7 +117,7 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
                 and (@Queue::text is null or queue = @Queue)
                 and (@Type::text is null or message_type = @Type or message_type like '%.' || @Type)
             order by position
-            limit @most
+            limit @max
             for update skip locked
             """;
 
@@ -132,7 +132,7 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
             var max = Math.Min(BatchSize, limit - replayed);
             await using var transaction = await connection.BeginTransactionAsync(cancellation);
             var rows = await connection.QueryAsync<ParkedMessage>(
-                Claim, new { filter.Queue, filter.Type, newest, most = max }, cancellation);
+                Claim, new { filter.Queue, filter.Type, newest, max }, cancellation);
             foreach (var row in rows)
             {
                 await publish(row);

@@ -114,7 +114,8 @@ internal sealed partial class Parking(
         IChannel channel, string errorQueue, BasicDeliverEventArgs delivery, CancellationToken stopping)
     {
         var message = FailedDelivery.Read(
-            FailureQueues.GetSourceQueue(errorQueue), delivery.BasicProperties, delivery.Body.ToArray(), clock.GetUtcNow());
+            FailureQueues.GetSourceQueue(errorQueue), delivery.BasicProperties, delivery.Body.ToArray(),
+            clock.GetUtcNow());
         while (channel.IsOpen && !stopping.IsCancellationRequested)
         {
             try

@@ -103,8 +103,8 @@ internal sealed class TypeChecker(FeatureSchema schema)
         {
             return Fail(
                 comparison, "type",
-                $"'{ExpressionText.GetSymbol(comparison.Operator)}' compares numbers, these are {TypeName(left.Value)}s: "
-                + "they have == and != only.");
+                $"'{ExpressionText.GetSymbol(comparison.Operator)}' compares numbers, "
+                + $"these are {TypeName(left.Value)}s: they have == and != only.");
         }
 
         return RuleType.Boolean;
@@ -124,7 +124,9 @@ internal sealed class TypeChecker(FeatureSchema schema)
                 ? RuleType.Boolean
                 : Fail(
                     membership, "type",
-                    list.Length == 0 ? "The list has no name." : $"Lists hold texts, this is a {TypeName(type.Value)}.");
+                    list.Length == 0
+                        ? "The list has no name."
+                        : $"Lists hold texts, this is a {TypeName(type.Value)}.");
         }
 
         foreach (var item in membership.Items!)
@@ -224,7 +226,8 @@ internal sealed class TypeChecker(FeatureSchema schema)
         {
             Fail(
                 expression, "type",
-                $"{by} expects a {TypeName(expected)} here, '{ExpressionText.Write(expression)}' is a {TypeName(type.Value)}.");
+                $"{by} expects a {TypeName(expected)} here, "
+                + $"'{ExpressionText.Write(expression)}' is a {TypeName(type.Value)}.");
         }
 
         return type == expected;

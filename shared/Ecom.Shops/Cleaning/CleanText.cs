@@ -71,7 +71,8 @@ public static class CleanText
     }
 
     private static bool IsInvisible(char character) =>
-        char.IsControl(character) || (!char.IsAscii(character) && Invisible.Contains(character, StringComparison.Ordinal));
+        char.IsControl(character)
+        || (!char.IsAscii(character) && Invisible.Contains(character, StringComparison.Ordinal));
 
     private static bool HasInvisible(string text)
     {

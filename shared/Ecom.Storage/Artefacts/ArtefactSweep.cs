@@ -20,5 +20,6 @@ public abstract class ArtefactSweep(
 
     /// <inheritdoc />
     protected sealed override async Task RefreshAsync(CancellationToken cancellation) =>
-        cache.DeleteUnused(await database.QueryAsync<string>(needed, null, cancellation), clock.GetUtcNow() - _retention);
+        cache.DeleteUnused(
+            await database.QueryAsync<string>(needed, null, cancellation), clock.GetUtcNow() - _retention);
 }

@@ -17,5 +17,5 @@ internal static class JobIntervalOverride
         seconds is null ? interval
         : int.TryParse(seconds, NumberStyles.None, CultureInfo.InvariantCulture, out var max) && max > 0
             ? TimeSpan.FromTicks(Math.Min(interval.Ticks, max * TimeSpan.TicksPerSecond))
-            : throw new FormatException($"{Variable} must be a whole number of seconds above 0, or not set.");
+            : throw new FormatException($"{Variable} must be a positive integer number of seconds, or unset.");
 }

@@ -64,7 +64,8 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     /// <inheritdoc />
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var ticks = new SharedTicks(JobIntervalOverride.Shorten(interval, Environment.GetEnvironmentVariable(JobIntervalOverride.Variable)));
+        var ticks = new SharedTicks(
+            JobIntervalOverride.Shorten(interval, Environment.GetEnvironmentVariable(JobIntervalOverride.Variable)));
         do
         {
             try

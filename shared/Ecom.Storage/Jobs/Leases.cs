@@ -68,8 +68,8 @@ public sealed class Leases(NpgsqlDataSource database, ServiceIdentity identity)
 
         var names = Array.ConvertAll(held, lease => lease.Name);
         var requestedAt = Stopwatch.GetTimestamp();
-        using var patience = new CancellationTokenSource(duration / 3);
-        var renewed = await WriteAsync(Sql, new { names, Owner = identity.Instance, duration }, patience.Token);
+        using var timeout = new CancellationTokenSource(duration / 3);
+        var renewed = await WriteAsync(Sql, new { names, Owner = identity.Instance, duration }, timeout.Token);
         foreach (var lease in held)
         {
             if (renewed.Contains(lease.Name))

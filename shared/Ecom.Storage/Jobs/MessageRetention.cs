@@ -22,7 +22,7 @@ public sealed partial class MessageRetention(
     ILogger<MessageRetention> logger)
     : LeasedJob("message-retention", TimeSpan.FromHours(1), leases, logger)
 {
-    private const int RowsAtOnce = 5_000;
+    private const int BatchSize = 5_000;
     private const int LeaseDays = 1;
     private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(50);
     private bool _hasRun;
@@ -39,7 +39,7 @@ public sealed partial class MessageRetention(
                     select from parked_messages parked
                     where parked.queue = inbox.endpoint and parked.message_id = inbox.message_id::text)
                 order by received_at
-                limit @RowsAtOnce))
+                limit @BatchSize))
             """;
         const string Handled = "delete from parked_messages where state <> 'parked' and handled_at < @before";
         const string Expired = "delete from leases where expires_at < @before";
@@ -51,11 +51,11 @@ public sealed partial class MessageRetention(
         int batch;
         do
         {
-            batch = await connection.ExecuteAsync(Inbox, new { before, RowsAtOnce }, cancellation);
+            batch = await connection.ExecuteAsync(Inbox, new { before, BatchSize }, cancellation);
             pruned += batch;
             await Task.Delay(_pause, cancellation);
         }
-        while (batch == RowsAtOnce);
+        while (batch == BatchSize);
 
         await connection.ExecuteAsync(Handled, new { before = now.AddDays(-options.Value.FailedDays) }, cancellation);
         await connection.ExecuteAsync(Expired, new { before = now.AddDays(-LeaseDays) }, cancellation);

@@ -6,7 +6,8 @@ namespace Ecom.Storage.Redis;
 /// <param name="SlotLayout">A hash of the slot assignment of a cluster; null without a cluster.</param>
 public sealed record EpochId(string Runs, string Markers, string? SlotLayout)
 {
-    internal static EpochId Create(IReadOnlyList<(string Run, RedisMarker Marker)> primaries, string? slotLayout) => new(
+    internal static EpochId Create(
+        IReadOnlyList<(string Run, RedisMarker Marker)> primaries, string? slotLayout) => new(
         Join(primaries.Select(primary => primary.Marker.GetEpochRun(primary.Run))),
         Join(primaries.Select(primary => primary.Marker.Id).Distinct()),
         slotLayout);

@@ -9,7 +9,7 @@ namespace Ecom.Storage.Redis;
 /// that lies among the service's keys, which goes with them. So it changes when a server was restarted (with an
 /// append-only file that is flushed every second, its last second may be missing), when a replica took over, and when
 /// the data were deleted; and it never comes back after a loss. In a cluster it also names how the slots are divided,
-/// and there is none while a slot has no primary that answers.
+/// and there is none while a slot has no primary that responds.
 /// <para>
 /// An orderly restart keeps the epoch: see <see cref="RedisMarker"/>.
 /// </para>

@@ -1,26 +1,28 @@
 import { Memory } from "./memory.js";
 import { Outbox, type ShopEvent } from "./outbox.js";
-import { ask, draw, type Item, type Look, type Question, type Recommendations } from "./recommendations.js";
+import {
+  draw, fetchRecommendations, type Item, type Look, type Question, type Recommendations,
+} from "./recommendations.js";
 
 export type { Item, Look, Question, Recommendations, ShopEvent };
 
-/** How a page is connected to the platform. */
+/** The settings that connect a page to the platform. */
 export interface Settings {
-  /** Address of ingestion, for example "https://events.shop.example". */
+  /** The URL of the ingestion service, for example "https://events.shop.example". */
   events: string;
-  /** Address of recommendation; without it pages show none. */
+  /** The URL of the recommendation service. Required to show recommendations. */
   recommendations?: string;
-  /** A key for pages: everybody can read it there, so never one of the server's. */
+  /** A browser key. Anyone can read it in the page, so never use a server key. */
   key: string;
-  /** True: nothing is kept, and no event or id is sent, before consent(true). */
+  /** If true, nothing is stored and no event or id is sent until consent(true) is called. */
   askFirst?: boolean;
-  /** Milliseconds that a page waits for recommendations. Default 1,000. */
+  /** The timeout for recommendations, in milliseconds. Default 1,000. */
   patience?: number;
-  /** Called for each event that is not accepted. Default: a warning in the console. */
+  /** Called for each rejected event. Default: a warning in the console. */
   refused?: (event: ShopEvent, reason: string) => void;
 }
 
-/** What the page knows of a product that is looked at or bought. */
+/** A product that is viewed or bought. */
 export interface Product {
   product_id: string;
   name?: string;
@@ -31,7 +33,7 @@ export interface Product {
   [property: string]: unknown;
 }
 
-/** An order, as the thank-you page knows it. */
+/** An order, as sent from the confirmation page. */
 export interface Order {
   order_id: string;
   products: Product[];
@@ -45,18 +47,18 @@ export interface Order {
   [property: string]: unknown;
 }
 
-const mostClicks = 20;
+const maxClicks = 20;
 const maxSearchLength = 4_000;
 
-/** A shop's page: sends what the visitor does, and shows recommendations. */
+/** Sends a visitor's events from a shop page and shows recommendations. */
 export class Shop {
   private readonly memory = new Memory();
   private readonly outbox: Outbox;
 
   constructor(private readonly settings: Settings) {
     const warn = (event: ShopEvent, reason: string): void =>
-      console.warn(`Ecom took no "${event.event ?? event.type}": ${reason}`);
-    this.outbox = new Outbox(bare(settings.events), settings.key, this.memory, settings.refused ?? warn);
+      console.warn(`Ecom rejected "${event.event ?? event.type}": ${reason}`);
+    this.outbox = new Outbox(trimSlashes(settings.events), settings.key, this.memory, settings.refused ?? warn);
     addEventListener("online", () => void this.outbox.send());
     addEventListener("pagehide", () => void this.outbox.send());
     if (this.allowed) {
@@ -64,7 +66,7 @@ export class Shop {
     }
   }
 
-  /** The browser's own id; it links what is done before and after somebody signs in. */
+  /** The browser's anonymous id, which links events before and after sign-in. */
   get anonymousId(): string {
     const known = this.memory.read("id", "");
     const id = known || newId();
@@ -75,7 +77,7 @@ export class Shop {
     return id;
   }
 
-  /** The visitor gives or withdraws consent. Without it, what was kept is deleted and no event is sent. */
+  /** Grants or withdraws consent. Withdrawing it deletes the stored data and stops sending events. */
   consent(granted: boolean): void {
     if (!granted) {
       this.memory.clear();
@@ -84,30 +86,30 @@ export class Shop {
     this.memory.write("consent", granted);
   }
 
-  /** Somebody has signed in. The platform believes a customer's id only from a key that may name one. */
+  /** Records a sign-in. The platform accepts a customer id only from a key that may identify customers. */
   identify(userId: string, traits: Record<string, unknown> = {}): void {
-    this.tell({ type: "identify", userId, traits });
+    this.enqueue({ type: "identify", userId, traits });
     if (this.allowed) {
       this.memory.write("user", userId);
     }
   }
 
-  /** Somebody has signed out; the next visitor is another one. */
+  /** Records a sign-out. Later events belong to a new anonymous visitor. */
   forget(): void {
     this.memory.write("user", "");
     this.memory.write("id", "");
   }
 
   page(properties: Record<string, unknown> = {}): void {
-    this.tell({ type: "page", properties: { path: location.pathname, ...properties } });
+    this.enqueue({ type: "page", properties: { path: location.pathname, ...properties } });
   }
 
   viewed(product: Product): void {
-    this.track("Product Viewed", { ...this.clickOf(product.product_id), ...product });
+    this.track("Product Viewed", { ...this.getAttribution(product.product_id), ...product });
   }
 
   added(product: Product): void {
-    this.track("Product Added", { ...this.clickOf(product.product_id), ...product });
+    this.track("Product Added", { ...this.getAttribution(product.product_id), ...product });
   }
 
   removed(product: Product): void {
@@ -126,20 +128,21 @@ export class Shop {
 
   /** Any event, including custom ones. */
   track(event: string, properties: Record<string, unknown> = {}): void {
-    this.tell({ type: "track", event, properties });
+    this.enqueue({ type: "track", event, properties });
   }
 
-  /** What to show this visitor; no products while the platform is down. */
+  /** Returns recommendations for this visitor. The list is empty while the platform is unavailable. */
   recommend(question: Question = {}): Promise<Recommendations> {
-    const { recommendations, key, patience = 1_000 } = this.settings;
+    const { recommendations, key, patience: timeout = 1_000 } = this.settings;
     if (!recommendations) {
       throw new Error("Set recommendations to the address of the service.");
     }
 
-    return ask(bare(recommendations), key, this.allowed ? this.anonymousId : "", question, patience);
+    const anonymousId = this.allowed ? this.anonymousId : "";
+    return fetchRecommendations(trimSlashes(recommendations), key, anonymousId, question, timeout);
   }
 
-  /** Fills an element with recommendations; what is shown and clicked counts for them. */
+  /** Renders recommendations into an element and tracks their impressions and clicks. */
   async show(target: Element | string, question: Question = {}, look: Look = {}): Promise<Item[]> {
     const element = typeof target === "string" ? document.querySelector(target) : target;
     if (!element) {
@@ -148,13 +151,13 @@ export class Shop {
 
     const { recommendationId, items } = await this.recommend(question);
     if (items.length > 0) {
-      const part = (item: Item): Record<string, unknown> =>
+      const toProperties = (item: Item): Record<string, unknown> =>
         ({ product_id: item.productId, recommendation_id: recommendationId, position: item.position });
       draw(element, items, look, (item) => {
-        this.track("Recommendation Clicked", part(item));
-        this.keepClick(item.productId, recommendationId);
+        this.track("Recommendation Clicked", toProperties(item));
+        this.saveClick(item.productId, recommendationId);
       });
-      items.forEach((item) => this.track("Recommendation Shown", part(item)));
+      items.forEach((item) => this.track("Recommendation Shown", toProperties(item)));
     }
 
     return items;
@@ -164,7 +167,7 @@ export class Shop {
     return this.memory.read("consent", !this.settings.askFirst);
   }
 
-  private tell(event: Omit<ShopEvent, "messageId" | "anonymousId" | "timestamp">): void {
+  private enqueue(event: Omit<ShopEvent, "messageId" | "anonymousId" | "timestamp">): void {
     if (this.allowed) {
       const userId = this.memory.read("user", "");
       this.outbox.add({
@@ -178,15 +181,15 @@ export class Shop {
     }
   }
 
-  private keepClick(productId: string, recommendationId: string): void {
+  private saveClick(productId: string, recommendationId: string): void {
     if (this.allowed) {
       const others = this.memory.read<[string, string][]>("clicks", []).filter(([product]) => product !== productId);
-      this.memory.write("clicks", [...others, [productId, recommendationId]].slice(-mostClicks));
+      this.memory.write("clicks", [...others, [productId, recommendationId]].slice(-maxClicks));
     }
   }
 
   // The recommendation that brought the visitor to a product.
-  private clickOf(productId: string): Record<string, string> {
+  private getAttribution(productId: string): Record<string, string> {
     const click = this.memory.read<[string, string][]>("clicks", []).find(([product]) => product === productId);
     return click ? { recommendation_id: click[1] } : {};
   }
@@ -204,11 +207,11 @@ function currentPage(): Record<string, string | undefined> {
   };
 }
 
-function bare(address: string): string {
+function trimSlashes(address: string): string {
   return address.replace(/\/+$/, "");
 }
 
-// randomUUID is not there on pages without TLS.
+// randomUUID is unavailable on pages without TLS.
 function newId(): string {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
 }

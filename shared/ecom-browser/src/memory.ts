@@ -1,13 +1,13 @@
-/** What the browser keeps for the shop: survives a reload where the browser allows it. */
+/** Stores values in localStorage, or in memory if the browser does not allow that. */
 export class Memory {
   private readonly page = new Map<string, string>();
 
-  read<T>(name: string, otherwise: T): T {
+  read<T>(name: string, fallback: T): T {
     try {
       const text = this.text(name);
-      return text ? (JSON.parse(text) as T) : otherwise;
+      return text ? (JSON.parse(text) as T) : fallback;
     } catch {
-      return otherwise;
+      return fallback;
     }
   }
 
@@ -17,7 +17,7 @@ export class Memory {
       localStorage.setItem(`ecom.${name}`, text);
       this.page.delete(name);
     } catch {
-      // Blocked or full: it lasts as long as the page.
+      // Storage is blocked or full, so the value lasts only as long as the page.
       this.page.set(name, text);
     }
   }
@@ -29,7 +29,7 @@ export class Memory {
         localStorage.removeItem(key);
       }
     } catch {
-      // Nothing could be kept there either.
+      // Storage is blocked, so there is nothing to delete.
     }
   }
 

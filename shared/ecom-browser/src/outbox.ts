@@ -13,31 +13,31 @@ export interface ShopEvent {
   context?: Record<string, unknown>;
 }
 
-interface Verdict {
+interface EventResult {
   status: string;
   reason?: string | null;
 }
 
-const mostKept = 200;
-const mostSent = 50;
-const longestWait = 60_000;
+const maxQueued = 200;
+const maxBatchSize = 50;
+const maxRetryDelay = 60_000;
 
-/** Sends events in their order, and again until the platform has answered; it knows an event that comes twice. */
+/** Sends events in order and retries until the platform responds. The platform ignores duplicates. */
 export class Outbox {
   private busy = false;
-  private isDue = false;
-  private wait = 1_000;
+  private isScheduled = false;
+  private retryDelay = 1_000;
 
   constructor(
     private readonly address: string,
     private readonly key: string,
     private readonly memory: Memory,
-    private readonly refused: (event: ShopEvent, reason: string) => void,
+    private readonly onRejected: (event: ShopEvent, reason: string) => void,
   ) {}
 
   add(event: ShopEvent): void {
-    this.memory.write("queue", [...this.waiting(), event].slice(-mostKept));
-    // What one click causes goes out together.
+    this.memory.write("queue", [...this.queued(), event].slice(-maxQueued));
+    // A short delay batches the events of one click.
     this.sendIn(50);
   }
 
@@ -49,43 +49,43 @@ export class Outbox {
     this.busy = true;
     try {
       for (let batch = this.next(); batch.length > 0; batch = this.next()) {
-        const answer = await this.post(batch);
-        if (answer.status === 408 || answer.status === 429 || answer.status >= 500) {
-          throw new Error(`${answer.status}`);
+        const response = await this.post(batch);
+        if (response.status === 408 || response.status === 429 || response.status >= 500) {
+          throw new Error(`${response.status}`);
         }
 
-        this.forget(batch);
-        await this.report(batch, answer);
-        this.wait = 1_000;
+        this.remove(batch);
+        await this.report(batch, response);
+        this.retryDelay = 1_000;
       }
     } catch {
-      this.sendIn(this.wait);
-      this.wait = Math.min(this.wait * 2, longestWait);
+      this.sendIn(this.retryDelay);
+      this.retryDelay = Math.min(this.retryDelay * 2, maxRetryDelay);
     } finally {
       this.busy = false;
     }
   }
 
-  // One attempt at a time is planned: what happens while the platform is away waits for it too.
+  // Only one attempt is scheduled at a time, so events added during an outage wait for the same retry.
   private sendIn(milliseconds: number): void {
-    if (!this.isDue) {
-      this.isDue = true;
+    if (!this.isScheduled) {
+      this.isScheduled = true;
       setTimeout(() => {
-        this.isDue = false;
+        this.isScheduled = false;
         void this.send();
       }, milliseconds);
     }
   }
 
-  private waiting(): ShopEvent[] {
+  private queued(): ShopEvent[] {
     return this.memory.read<ShopEvent[]>("queue", []);
   }
 
   private next(): ShopEvent[] {
-    return this.waiting().slice(0, mostSent);
+    return this.queued().slice(0, maxBatchSize);
   }
 
-  // Text needs no question to the server beforehand, and a request with keepalive outlives the page.
+  // text/plain avoids a CORS preflight, and keepalive lets the request outlive the page.
   private post(batch: ShopEvent[]): Promise<Response> {
     const body = JSON.stringify({ writeKey: this.key, sentAt: new Date().toISOString(), batch });
     return fetch(`${this.address}/v1/batch`, {
@@ -97,18 +97,18 @@ export class Outbox {
     });
   }
 
-  // Another tab may have added some meanwhile.
-  private forget(batch: ShopEvent[]): void {
+  // Read the queue again, because another tab may have added events.
+  private remove(batch: ShopEvent[]): void {
     const sent = new Set(batch.map((event) => event.messageId));
-    this.memory.write("queue", this.waiting().filter((event) => !sent.has(event.messageId)));
+    this.memory.write("queue", this.queued().filter((event) => !sent.has(event.messageId)));
   }
 
-  private async report(batch: ShopEvent[], answer: Response): Promise<void> {
-    const body = (await answer.json().catch(() => ({}))) as { results?: Verdict[]; title?: string };
+  private async report(batch: ShopEvent[], response: Response): Promise<void> {
+    const body = (await response.json().catch(() => ({}))) as { results?: EventResult[]; title?: string };
     batch.forEach((event, index) => {
-      const verdict = body.results?.[index];
-      if (verdict ? verdict.status === "rejected" : !answer.ok) {
-        this.refused(event, verdict?.reason ?? body.title ?? `${answer.status}`);
+      const result = body.results?.[index];
+      if (result ? result.status === "rejected" : !response.ok) {
+        this.onRejected(event, result?.reason ?? body.title ?? `${response.status}`);
       }
     });
   }

@@ -1,4 +1,4 @@
-/** What to ask for. Further parameters of GET /v1/recommendations are passed on. */
+/** A recommendation request. Other parameters of GET /v1/recommendations are passed on. */
 export interface Question {
   /** Default "home". */
   placement?: string;
@@ -23,17 +23,17 @@ export interface Recommendations {
   items: Item[];
 }
 
-/** How recommendations look in a page. */
+/** Controls how recommendations are rendered. */
 export interface Look {
-  /** Where a product's page is. Default: "/products/" and its id. */
+  /** Returns the URL of a product's page. Default: "/products/" followed by its id. */
   link?: (item: Item) => string;
-  /** Draws an item in its link. Default: its name, and why it is shown. */
+  /** Renders an item inside its link. Default: its name, with the reason as a tooltip. */
   draw?: (item: Item, link: HTMLAnchorElement) => void;
 }
 
-/** Asks the platform; an answer without products if it is away, so that a page never waits or breaks. */
-export async function ask(
-  address: string, key: string, anonymousId: string, question: Question, patience: number,
+/** Requests recommendations. Returns an empty list on failure or timeout, so that the page keeps working. */
+export async function fetchRecommendations(
+  address: string, key: string, anonymousId: string, question: Question, timeout: number,
 ): Promise<Recommendations> {
   const query = new URLSearchParams({ ...(anonymousId ? { anonymousId } : {}), writeKey: key });
   for (const [name, value] of Object.entries(question)) {
@@ -45,17 +45,17 @@ export async function ask(
   }
 
   try {
-    const answer = await fetch(`${address}/v1/recommendations?${query.toString()}`, {
+    const response = await fetch(`${address}/v1/recommendations?${query.toString()}`, {
       credentials: "omit",
-      signal: AbortSignal.timeout(patience),
+      signal: AbortSignal.timeout(timeout),
     });
-    return answer.ok ? ((await answer.json()) as Recommendations) : nothing();
+    return response.ok ? ((await response.json()) as Recommendations) : emptyResponse();
   } catch {
-    return nothing();
+    return emptyResponse();
   }
 }
 
-/** Puts a list of links into an element. Names are text, whatever they hold. */
+/** Renders a list of links into an element. Names are inserted as text, never as HTML. */
 export function draw(element: Element, items: Item[], look: Look, clicked: (item: Item) => void): void {
   const list = document.createElement("ul");
   list.className = "ecom-recommendations";
@@ -77,6 +77,6 @@ function drawName(item: Item, link: HTMLAnchorElement): void {
   link.title = item.reason.text;
 }
 
-function nothing(): Recommendations {
+function emptyResponse(): Recommendations {
   return { recommendationId: "", items: [] };
 }

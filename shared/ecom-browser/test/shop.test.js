@@ -41,7 +41,7 @@ async function pass(milliseconds) {
   }
 }
 
-test("what one page does goes out together, with the browser's id and the page's key", async () => {
+test("a page's events are sent in one batch, with the browser's id and the page's key", async () => {
   const shop = new Shop(settings);
   shop.page();
   shop.viewed({ product_id: "mug", price: 12.5 });
@@ -54,7 +54,7 @@ test("what one page does goes out together, with the browser's id and the page's
   assert.equal(new Set(sent[0].batch.map((event) => event.anonymousId)).size, 1);
 });
 
-test("what could not be sent is sent by the next page, as it was", async () => {
+test("unsent events are sent unchanged by the next page", async () => {
   answer = () => { throw new TypeError("away"); };
   new Shop(settings).viewed({ product_id: "mug" });
   await pass(50);
@@ -68,7 +68,7 @@ test("what could not be sent is sent by the next page, as it was", async () => {
   assert.deepEqual(JSON.parse(kept.get("ecom.queue")), []);
 });
 
-test("a busy platform gets events again later, and one that refuses them does not", async () => {
+test("events are retried if the platform is busy, but not if it rejects them", async () => {
   const refused = [];
   const shop = new Shop({ ...settings, refused: (event, reason) => refused.push([event.event, reason]) });
   answer = () => new Response("", { status: 503 });
@@ -82,7 +82,7 @@ test("a busy platform gets events again later, and one that refuses them does no
   assert.deepEqual(refused, [["Products Searched", "query_missing"]]);
 });
 
-test("an outage costs no more requests the more happens meanwhile", async () => {
+test("new events cause no extra requests during an outage", async () => {
   const shop = new Shop(settings);
   answer = () => new Response("", { status: 503 });
   for (let i = 0; i < 30; i++) {
@@ -96,7 +96,7 @@ test("an outage costs no more requests the more happens meanwhile", async () => 
   assert.equal(sent.at(-1).batch.length, 30);
 });
 
-test("without consent nothing is kept and nothing is sent", async () => {
+test("without consent nothing is stored and nothing is sent", async () => {
   const shop = new Shop({ ...settings, askFirst: true });
   shop.page();
   shop.identify("ann");
@@ -115,7 +115,7 @@ test("without consent nothing is kept and nothing is sent", async () => {
   assert.deepEqual([...kept.keys()], ["ecom.consent"]);
 });
 
-test("without consent a question for recommendations names nobody", async () => {
+test("without consent a recommendation request carries no id", async () => {
   const asked = [];
   globalThis.fetch = async (address) => {
     asked.push(new URL(address).searchParams.has("anonymousId"));
@@ -139,13 +139,13 @@ test("events whose upload was too slow are sent again", async () => {
   assert.equal(sent.length, 2);
 });
 
-test("a page goes on without recommendations while the platform is away", async () => {
+test("a page works without recommendations while the platform is unavailable", async () => {
   globalThis.fetch = async () => { throw new TypeError("away"); };
 
   assert.deepEqual((await new Shop(settings).recommend({ count: 3 })).items, []);
 });
 
-test("a question carries lists, the browser's id and the key", async () => {
+test("a recommendation request carries lists, the browser's id and the key", async () => {
   let asked;
   globalThis.fetch = async (address) => {
     asked = new URL(address);

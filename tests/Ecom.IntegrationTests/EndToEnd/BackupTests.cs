@@ -160,7 +160,8 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         var events = Enumerable.Range(0, 40)
             .SelectMany(i => EventsOf($"{name}-{i}", $"c-{name[^1]}-{i}", $"p-{i % 7}")).ToArray();
         var response = await client.PostAsync("ingestion", "/v1/batch", new { batch = events }, cancellation);
-        Assert.All(response!["results"]!.AsArray(), one => Assert.Equal("accepted", one!["status"]!.GetValue<string>()));
+        Assert.All(
+            response!["results"]!.AsArray(), one => Assert.Equal("accepted", one!["status"]!.GetValue<string>()));
         return events.Length;
     }
 

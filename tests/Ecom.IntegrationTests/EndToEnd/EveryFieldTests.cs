@@ -27,8 +27,8 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
 
     private static readonly string[] _queues =
     [
-        .. Queues("feature-store", "interactions-recorded", "custom-events-recorded", "order-placed", "payment-attempted",
-            "customer-identified", "customer-erased", "product-changed"),
+        .. Queues("feature-store", "interactions-recorded", "custom-events-recorded", "order-placed",
+            "payment-attempted", "customer-identified", "customer-erased", "product-changed"),
         .. Queues("fraud", "interactions-recorded", "custom-events-recorded", "order-placed", "payment-attempted",
             "customer-identified", "customer-erased"),
         .. Queues("profiling", "interactions-recorded", "custom-events-recorded", "order-placed", "customer-identified",

@@ -74,7 +74,8 @@ internal static class SentFields
             new($"ProductBought{line}.{column}", sum),
             new($"order.lines.{line}.{trained}", sum));
 
-    private static SentField ForPayment(string path, string value, Place history, (string Name, string Value) feature) =>
+    private static SentField ForPayment(
+        string path, string value, Place history, (string Name, string Value) feature) =>
         ForEvent(
             $"{path} of a payment",
             new($"PaymentAttempted.{path}", value),

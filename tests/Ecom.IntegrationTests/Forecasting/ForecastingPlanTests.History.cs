@@ -133,7 +133,8 @@ public sealed partial class ForecastingPlanTests
         // Revises the proposals, repeats if one changed, and afterwards only polls for changes.
         async Task SettleAsync()
         {
-            Assert.Contains(await Plans.MeasureRowsAsync(() => job.PollAsync(default)), node => node.Node == "ModifyTable");
+            Assert.Contains(
+                await Plans.MeasureRowsAsync(() => job.PollAsync(default)), node => node.Node == "ModifyTable");
             await job.PollAsync(default);
             Assert.InRange((await Plans.MeasureRowsAsync(() => job.PollAsync(default))).Count, 1, 2);
         }

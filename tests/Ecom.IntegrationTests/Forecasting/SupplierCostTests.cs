@@ -7,7 +7,7 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>What it costs to order from a supplier.</summary>
+/// <summary>Tests the cost of ordering from a supplier.</summary>
 public sealed class SupplierCostTests(Backends backends) : IClassFixture<Backends>
 {
     private const string Assam = "assam";

@@ -100,7 +100,8 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
         await SeedAsync(Known);
 
         var (today, empty) = await WhatIfAsync(new { stock = 0 });
-        Assert.Equal((16, 68_000, 27_200), (Rounded(today, "unitsLost"), Rounded(today, "revenue"), Rounded(today, "margin")));
+        Assert.Equal(
+            (16, 68_000, 27_200), (Rounded(today, "unitsLost"), Rounded(today, "revenue"), Rounded(today, "margin")));
         Assert.Equal((84, 21, 66), (Rounded(empty, "units"), Rounded(empty, "unitsLost"), Rounded(empty, "order")));
         Assert.Equal([31_500, 47_250, 63_000, 78_750, 94_500], Interval(empty, "revenue"));
 
@@ -219,7 +220,8 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
 
     private async Task<(JsonElement Today, JsonElement Changed)> WhatIfAsync(object change)
     {
-        using var response = await Shop.Service.CreateClient("read").PostAsJsonAsync("/v1/products/tea/what-if", change);
+        using var response = await Shop.Service.CreateClient("read").PostAsJsonAsync(
+            "/v1/products/tea/what-if", change);
         Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
         var plans = await response.Content.ReadFromJsonAsync<JsonElement>();
         return (plans.GetProperty("today"), plans.GetProperty("changed"));
@@ -232,6 +234,10 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
 
     private static int[] Interval(JsonElement plan, string of) =>
     [
-        Rounded(plan, $"{of}Low95"), Rounded(plan, $"{of}Low80"), Rounded(plan, of), Rounded(plan, $"{of}High80"), Rounded(plan, $"{of}High95"),
+        Rounded(plan, $"{of}Low95"),
+        Rounded(plan, $"{of}Low80"),
+        Rounded(plan, of),
+        Rounded(plan, $"{of}High80"),
+        Rounded(plan, $"{of}High95"),
     ];
 }

@@ -43,7 +43,8 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
         Assert.Equal((first, null, first), (third, cheap, fifth));
         var (alert, merged) = (await ReadAsync(first!.Value), await ReadAsync(second!.Value));
         Assert.Equal(
-            (4, 4 * RingFixture.AlertAmount, 5), (alert.Occurrences, alert.AmountAtRisk.BaseAmount, alert.RingCustomers));
+            (4, 4 * RingFixture.AlertAmount, 5),
+            (alert.Occurrences, alert.AmountAtRisk.BaseAmount, alert.RingCustomers));
         Assert.StartsWith($"ring:{alert.RingId}|campaign|", alert.DedupKey, StringComparison.Ordinal);
         Assert.Equal(("closed", null, first), (merged.State, merged.Outcome, merged.MergedInto));
         Assert.Equal(alert.CaseId, merged.CaseId);

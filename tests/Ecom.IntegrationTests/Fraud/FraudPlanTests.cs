@@ -223,7 +223,8 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         await RunAsync("update ring_ties set noted_at = now() - interval '50 years' where customer_id = 'c39'");
         var expiry = new RingExpiryStore(Database, Get<IOptions<FraudOptions>>(), new SetClock(_now.AddYears(-40)));
 
-        var rows = await Plans.MeasureRowsAsync(async () => Assert.Equal(1, await expiry.RunAsync(Page, Page, default)));
+        var rows = await Plans.MeasureRowsAsync(
+            async () => Assert.Equal(1, await expiry.RunAsync(Page, Page, default)));
 
         Assert.Single(rows, node => node.Rows > MaxRows);
     }
@@ -260,7 +261,8 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         await using var connection = await Database.OpenConnectionAsync();
         var payments = await PaymentReader.ReadManyAsync(
             connection, [.. Enumerable.Range(2_000, Page).Select(number => $"p{number}")], default);
-        await AssertCheapAsync<LabelFeatureWriter>(_ => LabelFeatureWriter.GetDeltasAsync(connection, payments, default));
+        await AssertCheapAsync<LabelFeatureWriter>(
+            _ => LabelFeatureWriter.GetDeltasAsync(connection, payments, default));
     }
 
     [Fact]
@@ -297,7 +299,8 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         await AssertCheapAsync<FeatureWriter>(writer => writer.RecordAsync(Guid.NewGuid(), [seen], default));
         var verdict = new CaseCommand { Action = CaseAction.Close, Outcome = Outcome.FalsePositive };
         await AssertCheapAsync<CaseStore>(
-            cases => cases.ApplyAsync(GetId((2 * Many) - 99), verdict, new ExpectedVersion(null, false), "anna", default));
+            cases => cases.ApplyAsync(
+                GetId((2 * Many) - 99), verdict, new ExpectedVersion(null, false), "anna", default));
     }
 
     [Fact]

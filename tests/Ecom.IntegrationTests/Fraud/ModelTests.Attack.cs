@@ -13,7 +13,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <content>The guard tells an attack from broken inputs and bad outcomes.</content>
+/// <content>The guard distinguishes an attack from broken inputs and bad outcomes.</content>
 public sealed partial class ModelTests
 {
     private const string DeviceFeature = "device_payments_1d";

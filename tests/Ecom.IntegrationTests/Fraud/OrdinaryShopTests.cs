@@ -155,7 +155,8 @@ public sealed class OrdinaryShopTests(DefaultFixture fixture) : IClassFixture<De
         var response = await AssessAsync(asked);
         var rejected = await _client.PostAsJsonAsync("/v1/assess?strict=true", asked with { payment_id = "names-2" });
 
-        Assert.Equal(["cardd_country"], response.GetProperty("ignored").EnumerateArray().Select(one => one.GetString()));
+        Assert.Equal(
+            ["cardd_country"], response.GetProperty("ignored").EnumerateArray().Select(one => one.GetString()));
         Assert.Equal(0, response.GetProperty("features").GetProperty("card_payments_1h").GetDouble());
         Assert.Equal("NG", response.GetProperty("texts").GetProperty("ip_country").GetString());
         Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);

@@ -124,7 +124,8 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
             select count(*) from old
             """);
 
-        Assert.True(await fixture.First.Services.GetRequiredService<RingExpiryStore>().RunAsync(1_000, 1, default) >= 2);
+        Assert.True(
+            await fixture.First.Services.GetRequiredService<RingExpiryStore>().RunAsync(1_000, 1, default) >= 2);
 
         Assert.Equal(0, await ScalarAsync(
             "select count(*) from ring_ties where customer_id like 'brief-%' and kind = 'Ip'"));

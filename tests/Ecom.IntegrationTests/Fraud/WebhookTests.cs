@@ -145,7 +145,8 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         var both = await ReceivedAsync("rotated", 1);
         Assert.Equal(
             both.Signature,
-            WebhookSignature.Compute([secret, old], DateTimeOffset.FromUnixTimeSeconds(ParseTimestamp(both)), both.Body));
+            WebhookSignature.Compute(
+                [secret, old], DateTimeOffset.FromUnixTimeSeconds(ParseTimestamp(both)), both.Body));
         _clock.Now += TimeSpan.FromHours(2);
         await AttackAsync("rot2");
         var one = await ReceivedAsync("rotated", 2);

@@ -153,7 +153,8 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
     {
         var broker = fixture.Broker;
         using var proxy = new StallingProxy(broker.Address, "application/vnd.masstransit"u8.ToArray());
-        var (service, database) = await ingestion.StartIsolatedAsync(proxy.Address, ("Messaging:Subscribers:0", _queue));
+        var (service, database) = await ingestion.StartIsolatedAsync(
+            proxy.Address, ("Messaging:Subscribers:0", _queue));
         await using var stopping = service;
         await using var closing = database;
         var received = new ConcurrentDictionary<Guid, int>();

@@ -49,8 +49,9 @@ public sealed class GoogleVisitorTests(IngestionFixture ingestion) : IClassFixtu
     [InlineData(""" "device":"mobile" """, "$.device property_not_kept")]
     [InlineData(""" "user_location":{"country_id":"Atlantis"} """, "$.context.country country_unknown")]
     [InlineData(""" "user_data":"ann" """, "$.traits.user_data trait_not_kept")]
-    public async Task Unreadable_fields_are_reported_and_the_event_is_kept(string field, string ignored) => Assert.Equal(
-        [ignored], await SendAsync($$""" "user_id":"g-odd",{{field}},"events":[{"name":"view_cart"}] """));
+    public async Task Unreadable_fields_are_reported_and_the_event_is_kept(string field, string ignored) =>
+        Assert.Equal(
+            [ignored], await SendAsync($$""" "user_id":"g-odd",{{field}},"events":[{"name":"view_cart"}] """));
 
     [Fact]
     public async Task User_data_is_hashed_like_traits_and_googles_hashes_replace_nothing()

@@ -76,7 +76,8 @@ public sealed class ReportTests(Backends backends) : ProfilingFixture(backends)
 
         Assert.Equal((60, 30), (response.Customers, response.Again));
         Assert.Equal(
-            [new Product("gift", 30, 24, 0.8, 0.2, true), new Product("tea", 30, 6, 0.2, 0.8, true)], response.Products);
+            [new Product("gift", 30, 24, 0.8, 0.2, true), new Product("tea", 30, 6, 0.2, 0.8, true)],
+            response.Products);
         Assert.Empty((await ReadAsync<SecondOrders>("second-order?days=30&fewest=31")).Products);
         Assert.Empty((await ReadAsync<SecondOrders>("second-order?days=30&minCustomers=31&fewest=10")).Products);
     }

@@ -118,9 +118,12 @@ public sealed class EstimateTests(Backends backends) : IClassFixture<Backends>
                 ServedAt = id.ServedAt,
             },
         }).ToArray();
-        await shop.Service.Services.GetRequiredService<ResponseStore>().PublishAsync(Guid.NewGuid(), responses, default);
-        var clicks = responses.Where((_, index) => explores && index % 8 == 7).Select(response => RecommendationHost.Act(
-            InteractionKind.RecommendationClicked, "v", "t", response.Message.RecommendationId, _now)).ToArray();
+        await shop.Service.Services.GetRequiredService<ResponseStore>().PublishAsync(
+            Guid.NewGuid(), responses, default);
+        var clicks = responses.Where((_, index) => explores && index % 8 == 7)
+            .Select(response => RecommendationHost.Act(
+                InteractionKind.RecommendationClicked, "v", "t", response.Message.RecommendationId, _now))
+            .ToArray();
         if (clicks.Length == 0)
         {
             return;

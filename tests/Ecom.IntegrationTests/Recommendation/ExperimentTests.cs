@@ -31,7 +31,8 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
             var response = await shop.QueryAsync($"placement=home&anonymousId=v{visitor}");
             Assert.Equal("short", response.Experiment);
             Assert.Equal(response.Arm == "arm0" ? 1 : 2, response.Items.Count);
-            Assert.Equal(response.Arm, (await shop.QueryAsync($"placement=home&customerId=c&anonymousId=v{visitor}")).Arm);
+            Assert.Equal(
+                response.Arm, (await shop.QueryAsync($"placement=home&customerId=c&anonymousId=v{visitor}")).Arm);
             arms[response.Arm!]++;
             if (response.Arm == "arm1")
             {
@@ -165,7 +166,8 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
         }
 
         await shop.Ops.PostAsync("/v1/experiments/ruled/stop", null);
-        await shop.QueryAsync("placement=home&anonymousId=v0", response => response.Arm is null && response.Items.Count == 2);
+        await shop.QueryAsync(
+            "placement=home&anonymousId=v0", response => response.Arm is null && response.Items.Count == 2);
     }
 
     [Fact]

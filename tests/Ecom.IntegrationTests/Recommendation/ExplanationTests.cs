@@ -98,7 +98,8 @@ public sealed class ExplanationTests(Backends backends) : IClassFixture<Backends
         var shop = await RecommendationHost.StartAsync(backends, new SetClock(_now));
         await shop.SendCatalogueAsync(
             Product("a", "Acme"), Product("b", "Acme"), Product("c", "Bold"), Product("d", "Bold"));
-        await shop.QueryAsync("placement=home&count=4", response => response.Products.SequenceEqual(["a", "b", "c", "d"]));
+        await shop.QueryAsync(
+            "placement=home&count=4", response => response.Products.SequenceEqual(["a", "b", "c", "d"]));
         return shop;
     }
 

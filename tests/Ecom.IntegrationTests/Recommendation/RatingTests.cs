@@ -32,7 +32,8 @@ public sealed class RatingTests(Backends backends) : IClassFixture<Backends>
             ],
         });
 
-        var liked = await Eventually.ReadAsync(() => QueryAsync(host, "b"), response => Number(response, "ownRatings") == 2);
+        var liked = await Eventually.ReadAsync(
+            () => QueryAsync(host, "b"), response => Number(response, "ownRatings") == 2);
         var disliked = await QueryAsync(host, "d");
         Assert.True(Number(liked, "rating") > 1 + Number(disliked, "rating"), $"{liked} {disliked}");
         Assert.InRange(Number(liked, "rating"), 3, 5);

@@ -65,8 +65,8 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
                 // An event affects responses shortly after it is stored.
                 var response = await host.QueryAsync(
                     $"placement={placement}&customerId=c{customer}&count=10",
-                    given => !given.Products.Any(product =>
-                        shopEvents[(customer, product)].Any(action => action == ShopAction.Disliked || placement != "again")));
+                    given => !given.Products.Any(product => shopEvents[(customer, product)]
+                        .Any(action => action == ShopAction.Disliked || placement != "again")));
                 Assert.Equal(10, response.Items.Count);
                 Assert.All(response.Items, item => Check(item, of => shopEvents[(customer, of)].ToArray(), placement));
                 codes.UnionWith(response.Items.Select(item => item.Reason.Code));
@@ -99,7 +99,8 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
     }
 
     // Each customer has a few events, one per product, except that an order follows a view.
-    private static IEnumerable<(int Customer, string Product, ShopAction Deed)> CreateEvents(int customer, Random random)
+    private static IEnumerable<(int Customer, string Product, ShopAction Deed)> CreateEvents(
+        int customer, Random random)
     {
         var products = Enumerable.Range(0, Products).ToArray();
         random.Shuffle(products);
@@ -122,7 +123,8 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
     }
 
     // Every second customer did everything except the orders anonymously, before signing in.
-    private static async Task SendAsync(RecommendationHost host, (int Customer, string Product, ShopAction Deed)[] events)
+    private static async Task SendAsync(
+        RecommendationHost host, (int Customer, string Product, ShopAction Deed)[] events)
     {
         var now = DateTimeOffset.UtcNow.AddMinutes(-10);
         var orders = events.Where(one => one.Deed == ShopAction.Bought)
@@ -137,7 +139,8 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
             .Select(some => host.PublishAsync(new InteractionsRecorded { Interactions = some }))
             .Concat(orders.Select(host.PublishAsync)));
         var expected = events
-            .Select(one => (one.Customer, one.Product, ByCustomer: one.Customer % 2 == 0 || one.Deed == ShopAction.Bought))
+            .Select(one =>
+                (one.Customer, one.Product, ByCustomer: one.Customer % 2 == 0 || one.Deed == ShopAction.Bought))
             .Distinct()
             .Count();
         await Eventually.ReadAsync(() => CountAsync(host, "c:%", "a:%"), rows => rows == expected);

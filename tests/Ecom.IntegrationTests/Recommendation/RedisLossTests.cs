@@ -48,7 +48,8 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         await _host.PublishAsync(Order("ann", null, _now, ("b", 1)));
         await _host.PublishAsync(Order("cy", null, _now, ("d", 1)) with { Backfill = true });
         await _host.ConsumedAsync();
-        await _host.QueryAsync("customerId=ann", response => response.Items is [{ ProductId: "c", Source: "personal" }, ..]);
+        await _host.QueryAsync(
+            "customerId=ann", response => response.Items is [{ ProductId: "c", Source: "personal" }, ..]);
 
         Assert.Equal(1, await LoseAndRecoverAsync());
 

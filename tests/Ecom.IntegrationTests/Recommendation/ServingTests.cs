@@ -40,7 +40,8 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
         await PostAsync(ingest, new { customerId = "ann", productId = "p2", undo = true }, HttpStatusCode.NoContent);
         await host.PublishAsync(Recorded("ann", InteractionKind.ProductRemoved, "p3", now.AddSeconds(1)));
         await host.QueryAsync(
-            "placement=home&customerId=ann", response => response.Products.Order().SequenceEqual(["p2", "p3", "p4", "p5"]));
+            "placement=home&customerId=ann",
+            response => response.Products.Order().SequenceEqual(["p2", "p3", "p4", "p5"]));
         await PostAsync(ingest, new { productId = "p2" }, HttpStatusCode.BadRequest);
     }
 
@@ -88,7 +89,8 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
             Interactions = [cart with { ProductId = null, ProductIds = ["p1", "p2"] }],
         });
 
-        await host.QueryAsync("placement=home&anonymousId=browser", response => response.Products.SequenceEqual(["p3"]));
+        await host.QueryAsync(
+            "placement=home&anonymousId=browser", response => response.Products.SequenceEqual(["p3"]));
     }
 
     [Fact]

@@ -113,7 +113,8 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
         var sameModel = await training.StartRunAsync("item-knn");
         var otherModel = await training.StartRunAsync("ratings");
 
-        await Eventually.BeTrueAsync(() => Task.FromResult(FindChild(first) is not null && training.KeySeen is not null));
+        await Eventually.BeTrueAsync(
+            () => Task.FromResult(FindChild(first) is not null && training.KeySeen is not null));
 
         await training.WaitForAsync(otherModel, state);
         Assert.Equal("queued", (await training.GetAsync($"/v1/runs/{sameModel}")).GetProperty("state").GetString());

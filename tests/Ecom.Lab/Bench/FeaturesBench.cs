@@ -53,7 +53,12 @@ internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
         var one = await MeasureAsync(http, OneRoute, perSecond, duration, One, cancellation);
         report("customer, session, device, IP, card and product of a payment in one read");
         var payment = await MeasureAsync(
-            http, ManyRoute, perSecond, duration, number => Many(_history.GetPaymentEntities(Pick(number))), cancellation);
+            http,
+            ManyRoute,
+            perSecond,
+            duration,
+            number => Many(_history.GetPaymentEntities(Pick(number))),
+            cancellation);
         report($"{Customers} customers in one read");
         var all = Enumerable.Range(0, Customers).Select(_history.Customer).ToArray();
         var many = await MeasureAsync(http, ManyRoute, perSecond / 50, duration, _ => Many(all), cancellation);

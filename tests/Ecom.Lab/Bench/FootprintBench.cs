@@ -122,6 +122,6 @@ internal sealed class FootprintBench(InstanceDirectory instance)
 
     /// <param name="Resident">All pages in memory.</param>
     /// <param name="Proportional">Shared pages divided among those that share them.</param>
-    /// <param name="Private">Pages that nobody shares.</param>
+    /// <param name="Private">Pages that no other process shares.</param>
     internal sealed record Memory(double Resident, double Proportional, double Private);
 }

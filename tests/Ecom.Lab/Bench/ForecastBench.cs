@@ -39,7 +39,8 @@ internal static class ForecastBench
             var run = await ForecastAsync(trial, report, cancellation);
 
             report("sending what-if requests");
-            var load = await RunWhatIfAsync(trial, await LongTailShop.ReadSampleAsync(database, cancellation), cancellation);
+            var load = await RunWhatIfAsync(
+                trial, await LongTailShop.ReadSampleAsync(database, cancellation), cancellation);
             var bare = await BareEndpoint.MeasureAsync(
                 trial.Client.Address(Service), RequestsPerSecond, Lanes, cancellation);
             return ToResult(lines, run, load, bare, gigaflops);
@@ -77,7 +78,8 @@ internal static class ForecastBench
             $"The run has not ended after {_timeout.TotalMinutes} minutes.\n{trial.Instance.LogTail(Service)}");
     }
 
-    private static async Task<LoadRun> RunWhatIfAsync(TrialSystem trial, string[] products, CancellationToken cancellation)
+    private static async Task<LoadRun> RunWhatIfAsync(
+        TrialSystem trial, string[] products, CancellationToken cancellation)
     {
         if (products.Length == 0)
         {

@@ -26,7 +26,8 @@ internal sealed class GrowthProbe(TrialSystem trial)
     private static readonly TimeSpan _jobInterval = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan _jobTurn = _jobInterval * 3;
 
-    private static readonly TrainingConfig[] _models = [new("als"), new("segments"), new("purchases", MustSucceed: false)];
+    private static readonly TrainingConfig[] _models =
+        [new("als"), new("segments"), new("purchases", MustSucceed: false)];
 
     private readonly ShopBench _shop = new(trial.Client, trial.Target, trial.Instance);
     private readonly CostMeter _meter = new(trial.Instance, Lanes);

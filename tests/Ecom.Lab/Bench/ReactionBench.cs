@@ -144,7 +144,8 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
         return null;
 
         async Task<bool> ShowsAsync(string placement) =>
-            (await RecommendAsync(reader, customer, placement, anchor, cancellation)).Any(item => item.ProductId == product);
+            (await RecommendAsync(reader, customer, placement, anchor, cancellation))
+                .Any(item => item.ProductId == product);
     }
 
     private async Task<double?> ViewAsync(

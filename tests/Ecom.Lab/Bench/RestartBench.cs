@@ -81,7 +81,8 @@ internal sealed class RestartBench(
         return bits;
     }
 
-    private static BenchResult ToResult(LoadRun bare, List<Round> all, VerificationResult verified, RebuildComparison bits) => new()
+    private static BenchResult ToResult(
+        LoadRun bare, List<Round> all, VerificationResult verified, RebuildComparison bits) => new()
     {
         Bench = "restart",
         Metrics = new Dictionary<string, double>
@@ -133,7 +134,8 @@ internal sealed class RestartBench(
         return new Round(ready.TotalSeconds, recovered.TotalSeconds, first.TotalSeconds, second.TotalSeconds);
     }
 
-    private async Task<TimeSpan> KillRedisAsync(EcomSystem system, RecoveryProbe recovery, CancellationToken cancellation)
+    private async Task<TimeSpan> KillRedisAsync(
+        EcomSystem system, RecoveryProbe recovery, CancellationToken cancellation)
     {
         // Use new ids, or ingestion would drop the events as duplicates of the previous round.
         var load = SendAsync(RandomNumberGenerator.GetHexString(8, lowercase: true), _load, cancellation);

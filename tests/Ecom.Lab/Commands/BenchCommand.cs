@@ -283,7 +283,7 @@ internal static class BenchCommand
     // A process of its own, started by the benchmark that needs it.
     private static Command BareEndpoint()
     {
-        var command = new Command(BareRedisEndpoint.Verb, "The reference of serve.") { Hidden = true };
+        var command = new Command(BareRedisEndpoint.Verb, "The baseline endpoint for serve.") { Hidden = true };
         command.SetAction(async (_, _) =>
         {
             await BareRedisEndpoint.ServeAsync(Terminal.Write);
@@ -332,7 +332,7 @@ internal static class BenchCommand
         service.AcceptOnlyFromAmong(Rebuild.Comparable);
         var seconds = Integer("--seconds", "How long reads, and writes, are measured.", 10, min: 1, max: 600);
         var json = Json();
-        var command = new Command("rebuild", "Speed of a full rebuild, and what reads and writes keep during one.")
+        var command = new Command("rebuild", "Speed of a full rebuild, and read and write performance during one.")
         {
             service, seconds, json,
         };

@@ -67,7 +67,8 @@ internal static class ClassifyCommand
     private static int Run(ParseResult parsed, CancellationToken cancellation)
     {
         var file = parsed.GetRequiredValue(_data);
-        var (threadCount, foldCount) = (ValidateThreads(parsed.GetValue(_threads)), ParseFolds(parsed.GetValue(_folds)!));
+        var (threadCount, foldCount) =
+            (ValidateThreads(parsed.GetValue(_threads)), ParseFolds(parsed.GetValue(_folds)!));
         var table = LabelledFile.Read(file, new LabelChoice(
             parsed.GetRequiredValue(_label),
             parsed.GetValue(_positive),

@@ -12,7 +12,7 @@ internal static class DecisionsCommand
     {
         var variations = new Option<int>("--variations")
         {
-            Description = "How often each situation is played, with other people, amounts and times: 1 to 10,000.",
+            Description = "Variations of each situation, with different people, amounts and times: 1 to 10,000.",
             DefaultValueFactory = _ => 100,
         };
         var seed = new Option<int>("--seed")
@@ -26,8 +26,8 @@ internal static class DecisionsCommand
                 + "/v1/models/fraud/versions/N/artefact.",
         };
         var json = new Option<FileInfo?>("--json") { Description = "Also write the result to this file." };
-        var command = new Command("decisions", "What the rules of fraud, as they are configured here, decide of "
-            + "genuine customers and on attacks.")
+        var command = new Command("decisions", "Shows the decisions of the configured fraud rules for "
+            + "genuine customers and for attacks.")
         {
             variations, seed, model, json,
         };

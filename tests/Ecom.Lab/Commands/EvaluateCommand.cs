@@ -77,7 +77,7 @@ internal static class EvaluateCommand
     {
         var transactions = new Option<FileInfo>("--transactions")
         {
-            Description = "Payments with their truth, in the form of the Fraud-Detection-Handbook (may be gzipped).",
+            Description = "Labelled payments, in the form of the Fraud-Detection-Handbook (may be gzipped).",
             Required = true,
         };
         var firstWeek = new Option<DateOnly?>("--first-week")

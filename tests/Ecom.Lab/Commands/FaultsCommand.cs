@@ -59,7 +59,7 @@ internal static class FaultsCommand
         {
             if (result.GetValue(_clean) && result.GetValue(_keep))
             {
-                result.AddError("--clean needs the place of the system that --keep leaves: give one of them.");
+                result.AddError("--clean and --keep cannot be combined: both need the same folder.");
             }
         });
         command.SetAction((parsed, cancellation) =>

@@ -27,7 +27,8 @@ internal static class FaultsDisplay
             Terminal.Write(string.Create(
                 CultureInfo.InvariantCulture,
                 $"{comparison.Changed:N0} of {comparison.Payments:N0} decisions differ from a clean run "
-                + $"({comparison.Degraded:N0} of them marked degraded), {comparison.MaxChanged:N0} of the others may be"));
+                + $"({comparison.Degraded:N0} of them marked degraded), "
+                + $"{comparison.MaxChanged:N0} of the others may be"));
         }
 
         foreach (var line in result.Findings.Lines.Concat(result.Comparison?.Lines ?? []))

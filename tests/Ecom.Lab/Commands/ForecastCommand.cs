@@ -23,13 +23,13 @@ internal static class ForecastCommand
         "--origins", 8, "Days to forecast a shop from, two weeks apart, the latest ones.");
 
     private static readonly Option<int> _scale = Number(
-        "--scale", 1, "So many times the demo's products and customers, over a year if above 1: only a larger "
-        + "shop teaches trees.", max: 10);
+        "--scale", 1, "Multiplies the demo's products and customers; above 1, a year is simulated. Only a larger "
+        + "shop has enough data to train trees.", max: 10);
 
     private static readonly Option<FileInfo?> _train = File(
         "--train", "Instead of a shop: series, a header and lines 'unique_id,t,y'.");
 
-    private static readonly Option<FileInfo?> _test = File("--test", "With --train: what came next.");
+    private static readonly Option<FileInfo?> _test = File("--test", "With --train: the periods that follow.");
 
     private static readonly Option<FileInfo?> _info = File(
         "--info", "With --train: lines 'unique_id,…,freq' with the periods of a season.");
@@ -41,7 +41,7 @@ internal static class ForecastCommand
     private static readonly Option<int> _horizon = Number("--horizon", 12, "With --series: periods to hold out.");
 
     private static readonly Option<int> _season = Number(
-        "--season", 1, "Periods of a season, where --info does not tell; 1 is none.");
+        "--season", 1, "Periods per season, unless --info specifies them; 1 for no seasonality.");
 
     private static readonly Option<string?> _methods = new("--methods")
     {

@@ -21,7 +21,7 @@ internal static class InventoryCommand
         };
         var horizon = new Option<int>("--horizon")
         {
-            Description = "Last periods, which are played.",
+            Description = "The number of final periods to replay.",
             DefaultValueFactory = _ => 12,
         };
         horizon.Validators.Add(result =>
@@ -33,7 +33,7 @@ internal static class InventoryCommand
         });
         var columns = new PlannedOptions(null);
         var json = new Option<FileInfo?>("--json") { Description = "Also write the result to this file." };
-        var command = new Command("inventory", "Plays the past, and says what stock would have cost: of slow "
+        var command = new Command("inventory", "Replays past sales and reports the inventory cost: for slow "
             + "sellers, or with --planned where prices and promotions are known.")
         {
             series, horizon, json,

@@ -12,7 +12,7 @@ internal static class PlannedCommand
     {
         var series = new Option<FileInfo>("--series")
         {
-            Description = "What was sold, with what was planned: a header with 'unique_id', then lines.",
+            Description = "Sales with their planned prices and promotions: a header with 'unique_id', then lines.",
             Required = true,
         };
         var columns = new PlannedOptions("price");

@@ -15,7 +15,7 @@ internal sealed class PlannedOptions(string? planned)
 
     private readonly Option<string?> _within = new("--within")
     {
-        Description = "With --planned: column of what series compete in, as a store.",
+        Description = "With --planned: column that groups competing series, such as a store.",
     };
 
     private readonly Option<string> _time = new("--time")
@@ -26,7 +26,7 @@ internal sealed class PlannedOptions(string? planned)
 
     private readonly Option<string> _value = new("--value")
     {
-        Description = "With --planned: column of what was sold.",
+        Description = "With --planned: column of the units sold.",
         DefaultValueFactory = _ => "y",
     };
 

@@ -21,12 +21,12 @@ internal static class PricesCommand
         };
         var series = new Option<FileInfo?>("--series")
         {
-            Description = "Instead of a simulated shop: what was sold at which prices, a header with 'unique_id', then "
-                + "lines. Says what each column of --planned does to sales.",
+            Description = "Instead of a simulated shop: a file of sales and prices, a header with 'unique_id', then "
+                + "lines. Reports the effect of each --planned column on sales.",
         };
         var columns = new PlannedOptions("price");
         var json = new Option<FileInfo?>("--json") { Description = "Also write the result to this file." };
-        var command = new Command("prices", "Compares what is learnt of prices and promotions with the truth of an "
+        var command = new Command("prices", "Compares learnt price and promotion effects with the true ones of an "
             + "invented shop.")
         {
             seed, series, json,

@@ -27,7 +27,7 @@ internal static class PropensityCommand
 
     private static readonly Option<DateOnly?> _cut = new("--cut")
     {
-        Description = "First day that the model does not know; by default so many days before the last one.",
+        Description = "First day that the model does not know; by default --days before the last day.",
     };
 
     private static readonly Option<int> _threads = new("--threads")

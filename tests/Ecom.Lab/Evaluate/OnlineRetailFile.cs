@@ -27,9 +27,11 @@ internal static class OnlineRetailFile
             }
 
             var records = table.Read((line, reason) => throw Error(table, line, reason)).ToList();
-            table.DecimalSeparator = table.Formats.DecimalSeparator ?? throw Error(table, 1, $"{table.Formats.AmbiguousNumber} may be thousands");
+            table.DecimalSeparator = table.Formats.DecimalSeparator
+                ?? throw Error(table, 1, $"{table.Formats.AmbiguousNumber} may be thousands");
             table.Dates = table.Formats.Dates
-                ?? throw Error(table, 1, $"{table.Formats.AmbiguousDate} may begin with day or month; write 2011-12-31");
+                ?? throw Error(
+                    table, 1, $"{table.Formats.AmbiguousDate} may begin with day or month; write 2011-12-31");
             lines.EnsureCapacity(lines.Count + records.Count);
             lines.AddRange(records.Select(ToLine));
         }

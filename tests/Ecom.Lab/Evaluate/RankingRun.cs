@@ -68,8 +68,9 @@ internal sealed class RankingRun(
     {
         foreach (var (model, cost) in RecommenderTuning.EstimateCost(DataShape.Measure(data.Known.Matrix), options))
         {
-            report($"{model}: about {cost.TimeAt(MatrixBenchmark.MeasureGigaflops(1) * 1e9).TotalSeconds:F1} s of a core and "
-                + $"{cost.Bytes >> 20} MiB" + (model == Default ? " for the search and its result" : " a fit"));
+            report($"{model}: about {cost.TimeAt(MatrixBenchmark.MeasureGigaflops(1) * 1e9).TotalSeconds:F1} s "
+                + $"of a core and {cost.Bytes >> 20} MiB"
+                + (model == Default ? " for the search and its result" : " a fit"));
         }
     }
 

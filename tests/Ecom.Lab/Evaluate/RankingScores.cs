@@ -14,7 +14,8 @@ internal static class RankingScores
     /// <summary>
     /// Ranks items for every test user and computes the metrics. The meter measures the ranking time.
     /// </summary>
-    public static Dictionary<string, double> Compute(RankingData data, Func<int[], Interactions, int[][]> rank, Meter meter)
+    public static Dictionary<string, double> Compute(
+        RankingData data, Func<int[], Interactions, int[][]> rank, Meter meter)
     {
         var users = Enumerable.Range(0, data.Test.UserCount)
             .Where(user => data.Test.GetItems(user).Length > 0).ToArray();

@@ -57,7 +57,8 @@ internal sealed record RatingsFile(int[] Users, int[] Items, float[] Values, int
     public static bool IsHeader(string[] fields) => fields[2].Contains("rating", StringComparison.OrdinalIgnoreCase);
 
     // Ratings are never in the thousands, so an ambiguous 1.250 is a decimal.
-    private static char DetectSeparator(IEnumerable<(int Line, string[] Fields)> rows, string path, Action<string>? report)
+    private static char DetectSeparator(
+        IEnumerable<(int Line, string[] Fields)> rows, string path, Action<string>? report)
     {
         var formats = new FormatDetector();
         foreach (var (_, fields) in rows)

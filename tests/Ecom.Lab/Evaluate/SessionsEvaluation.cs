@@ -42,7 +42,7 @@ internal sealed class SessionsEvaluation(int threads, Action<string> report, Can
 
     private delegate IRecommender Fit(Sessions data, IReadOnlyList<string> ids);
 
-    /// <summary>Runs the whole protocol.</summary>
+    /// <summary>Runs the complete evaluation protocol.</summary>
     /// <returns>One row per model, the blend last.</returns>
     public IReadOnlyList<EvaluatedModel> Run(string trainPath, string testPath)
     {

@@ -1,6 +1,6 @@
 namespace Ecom.UnitTests.Architecture;
 
-/// <summary>Which project may reference which; docs/architecture.md shows the same table.</summary>
+/// <summary>The allowed project references; docs/architecture.md shows the same table.</summary>
 internal static class ReferenceTable
 {
     /// <summary>The projects that every service is built from.</summary>

@@ -4,7 +4,7 @@ using Ecom.Cli.Services;
 
 namespace Ecom.UnitTests.Cli;
 
-/// <summary>What a restore does to settings, models and accepted keys.</summary>
+/// <summary>Tests how a restore affects settings, models and accepted keys.</summary>
 public sealed class InstanceFilesTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("ecom-").FullName;

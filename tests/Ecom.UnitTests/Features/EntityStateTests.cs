@@ -146,7 +146,8 @@ public sealed class EntityStateTests
     public void Sums_are_exact_beyond_what_a_double_holds()
     {
         const long Huge = (1L << 53) + 1;
-        var state = Given.CreateState(_set, Given.Order(Given.Noon, Huge, null, 1), Given.Order(Given.Noon, Huge, null, 2));
+        var state = Given.CreateState(
+            _set, Given.Order(Given.Noon, Huge, null, 1), Given.Order(Given.Noon, Huge, null, 2));
 
         Assert.Equal("18014398509481986", state.Fields()["spend:s:d20157"]);
     }

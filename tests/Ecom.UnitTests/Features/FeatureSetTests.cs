@@ -157,7 +157,8 @@ public sealed class FeatureSetTests
         var rest = delta.Without(new HashSet<Guid> { messages[1].Key });
 
         Assert.Equal([messages[0].Key, messages[2].Key], rest.CountedIds);
-        Assert.Equal(Given.EveryAggregation().Fold([messages[0], messages[2]])[0].Partial.Fields(), rest.Partial.Fields());
+        Assert.Equal(
+            Given.EveryAggregation().Fold([messages[0], messages[2]])[0].Partial.Fields(), rest.Partial.Fields());
     }
 
     [Theory]
@@ -187,8 +188,9 @@ public sealed class FeatureSetTests
     public void Leaving_old_tiles_out_changes_no_value_and_no_comparison(Tiling tiling)
     {
         TimeSpan[] windows = [TimeSpan.FromMinutes(10), TimeSpan.FromDays(2), TimeSpan.FromDays(30), new(90, 0, 0, 0)];
-        var set = new FeatureSet(Enumerable.Range(1, windows.Length).SelectMany(count => Given.EveryAggregation().Definitions
-            .Select(one => one with { Name = $"{one.Name}{count}", Tiling = tiling, Windows = windows[..count] })));
+        var set = new FeatureSet(Enumerable.Range(1, windows.Length)
+            .SelectMany(count => Given.EveryAggregation().Definitions
+                .Select(one => one with { Name = $"{one.Name}{count}", Tiling = tiling, Windows = windows[..count] })));
         for (var minutes = 1.0; minutes < 150 * 24 * 60; minutes *= 1.02)
         {
             var order = Given.Order(Given.Noon.AddMinutes(-minutes), 7, "d1");

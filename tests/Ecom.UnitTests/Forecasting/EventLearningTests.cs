@@ -32,7 +32,8 @@ public sealed class EventLearningTests
         SalesEvent[] sent = [Event("Fair", "other", 100)];
 
         // One product that sells once a week gives no evidence about a single day.
-        Assert.InRange(Learn(new EventCalendar(sent), products: 1, day => day == 100 ? 3 : 1).GetFactor(sent[0]), 0.7, 1.4);
+        Assert.InRange(
+            Learn(new EventCalendar(sent), products: 1, day => day == 100 ? 3 : 1).GetFactor(sent[0]), 0.7, 1.4);
         Assert.Equal(1, EventEffects.None.GetFactor(sent[0]));
         Assert.Equal(0, EventEffects.None.GetFactor(Event("Stocktaking", SalesEvent.Closed, 3)));
     }

@@ -60,7 +60,11 @@ public sealed class PriceOutlookTests
     {
         MarketPrice[] seen =
         [
-            Observed("a", 30, 500), Observed("a", 8, 900), Observed("a", 2, 1000), Observed("b", 9, 1200), Observed("c", 3, 1300),
+            Observed("a", 30, 500),
+            Observed("a", 8, 900),
+            Observed("a", 2, 1000),
+            Observed("b", 9, 1200),
+            Observed("c", 3, 1300),
         ];
 
         // There was no observation five weeks ago and one four weeks ago. Competitor b has not changed since last week.

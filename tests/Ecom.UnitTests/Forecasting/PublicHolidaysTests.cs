@@ -39,7 +39,8 @@ public sealed class PublicHolidaysTests
 
     [Fact]
     public void Regional_holidays_are_left_out() =>
-        Assert.DoesNotContain(PublicHolidays.GetEvents("PT", 2026, 2026), one => one.FirstDay == new DateOnly(2026, 7, 1));
+        Assert.DoesNotContain(
+            PublicHolidays.GetEvents("PT", 2026, 2026), one => one.FirstDay == new DateOnly(2026, 7, 1));
 
     [Fact]
     public void Every_supported_country_has_holidays()

@@ -26,7 +26,8 @@ public sealed class ModelDriftTests
     [Fact]
     public void Rising_scores_raise_an_alarm_that_names_the_feature_and_do_not_suspend()
     {
-        var drift = ModelDrift.Compute(_model, Payments(2_000, i => 6_000 + i), _now).WithAlarm(_options, wasRaised: false);
+        var drift = ModelDrift.Compute(_model, Payments(2_000, i => 6_000 + i), _now)
+            .WithAlarm(_options, wasRaised: false);
 
         Assert.Equal("amount", drift.Features[0].Name);
         Assert.Contains("amount", drift.Alarm, StringComparison.Ordinal);

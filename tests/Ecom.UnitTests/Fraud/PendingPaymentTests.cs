@@ -30,7 +30,8 @@ public sealed class PendingPaymentTests
         Assert.Equal(at.AddTicks(40), asked.Payment.AttemptedAt);
     }
 
-    private static PendingPayment Create(string id, string? customer, string? device, DateTimeOffset at = default) => new(
+    private static PendingPayment Create(
+        string id, string? customer, string? device, DateTimeOffset at = default) => new(
         new PaymentAttempted
         {
             EventId = Guid.NewGuid(),

@@ -102,9 +102,8 @@ public sealed class RuleLifecycleTests
 
     private StoredRule Version(int version) => _versions.Single(rule => rule.Version == version);
 
-    private void Draft(string author) => _versions.Add(RuleLifecycle.Draft("x", Definition("amount > 9"), null, author, _now)
-        with
-    { Version = _versions.Count + 1 });
+    private void Draft(string author) => _versions.Add(
+        RuleLifecycle.Draft("x", Definition("amount > 9"), null, author, _now) with { Version = _versions.Count + 1 });
 
     private string? RollBack() =>
         Apply(RuleLifecycle.RollBack(Newest, Newest.Single(rule => rule.State == "active"), "bob", _now));

@@ -39,7 +39,8 @@ public sealed class RateLimitedSamplerTests
     public void Polling_starts_no_trace_and_uses_no_budget()
     {
         Assert.All(Enumerable.Range(0, 100), _ => Assert.False(IsKept(ActivityKind.Client)));
-        Assert.All(Enumerable.Range(0, RateLimitedSampler.MaxPerSecond), _ => Assert.True(IsKept(ActivityKind.Internal)));
+        Assert.All(
+            Enumerable.Range(0, RateLimitedSampler.MaxPerSecond), _ => Assert.True(IsKept(ActivityKind.Internal)));
         Assert.False(IsKept(ActivityKind.Internal));
     }
 

@@ -93,5 +93,8 @@ public sealed class FeatureReadinessTests
         Assert.Single(_everything, line => line.StartsWith($"  {use}:", StringComparison.Ordinal));
 
     private static string[] After(params string[] kinds) =>
-        [.. FeatureReadiness.Describe(JsonSerializer.SerializeToNode(new { acceptedByKind = kinds.ToDictionary(k => k, _ => 1) })!)];
+    [
+        .. FeatureReadiness.Describe(
+            JsonSerializer.SerializeToNode(new { acceptedByKind = kinds.ToDictionary(k => k, _ => 1) })!),
+    ];
 }

@@ -61,7 +61,10 @@ internal sealed class ShopFiles : IDisposable
 
     /// <summary>Events of one name.</summary>
     public static JsonElement[] Events(History history, string name) =>
-        [.. Events(history).Where(item => item.TryGetProperty("event", out var provided) && provided.GetString() == name)];
+    [
+        .. Events(history)
+            .Where(item => item.TryGetProperty("event", out var provided) && provided.GetString() == name),
+    ];
 
     public static JsonElement[] Products(History history) =>
         [

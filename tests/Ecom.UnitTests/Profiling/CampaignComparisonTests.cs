@@ -51,7 +51,8 @@ public sealed class CampaignComparisonTests
             (buyers, sum, squares) = (buyers + 1, sum + amount, squares + (amount * amount));
         }
 
-        var (orders, spent) = (ArmSample.FromSums(customers, buyers, buyers), ArmSample.FromSums(customers, sum, squares));
+        var (orders, spent) =
+            (ArmSample.FromSums(customers, buyers, buyers), ArmSample.FromSums(customers, sum, squares));
         return new GroupResult
         {
             IsControl = false,

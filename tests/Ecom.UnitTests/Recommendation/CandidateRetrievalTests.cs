@@ -48,7 +48,8 @@ public sealed class CandidateRetrievalTests
         Assert.Equal(
             "2:personal 1:personal 6:trending 7:popular 8:popular",
             Retrieve(CreateRequest(["personal", "trending", "popular"]), List(3, new(2, 2, -1), new(1, 1, 2))));
-        Assert.Equal("7:popular 2:popular 8:popular", Retrieve(CreateRequest(["popular"]), List(3, new ModelItem(1, 1, -1))));
+        Assert.Equal(
+            "7:popular 2:popular 8:popular", Retrieve(CreateRequest(["popular"]), List(3, new ModelItem(1, 1, -1))));
         Assert.Equal(
             "2:session 1:session",
             Retrieve(CreateRequest(["session"]) with { CustomerId = null }, List(3, new(2, 2, -1), new(1, 1, 2))));
@@ -197,7 +198,8 @@ public sealed class CandidateRetrievalTests
         _model.Similar[1] = CompactList.Encode(0, [new(4, 0.4f, -1), new(3, 0.375f, -1), new(0, 0.1f, -1)]);
         var candidates = Candidates.Begin(_catalogue.Count);
         var request = CreateRequest(["similar"]) with { Anchors = ["item-0", "item-1", "nothing"] };
-        new CandidateRetrieval(request, _model, VisitorValues.Nobody, candidates, true).FromLists(_popular, Enough, null);
+        new CandidateRetrieval(request, _model, VisitorValues.Nobody, candidates, true)
+            .FromLists(_popular, Enough, null);
 
         var best = candidates.Items.ToArray().OrderByDescending(one => one.Relevance).ToArray();
         Assert.Equal(["item-3", "item-2", "item-4"], best.Select(one => one.Product.Id));

@@ -119,7 +119,8 @@ public sealed class ExperimentTests
             Plan = experiment.Plan with { GuardRails = [new GuardRail { Metric = "slowShare", Tolerance = 0.01 }] },
         };
 
-        var results = ExperimentResults.Compute(experiment, [Counts(0, 5_000, 300, slow: 10), Counts(1, 5_000, 450, 900)]);
+        var results = ExperimentResults.Compute(
+            experiment, [Counts(0, 5_000, 300, slow: 10), Counts(1, 5_000, 450, 900)]);
 
         Assert.Equal("arm1", results.Verdict);
         Assert.True(results.Arms[1].Differences["click"].Low > 0);
@@ -133,7 +134,8 @@ public sealed class ExperimentTests
     [Fact]
     public void Arms_of_the_wrong_size_are_not_compared()
     {
-        var results = ExperimentResults.Compute(Create(share: 1, 1, 1), [Counts(0, 5_000, 300, 0), Counts(1, 4_500, 450, 0)]);
+        var results = ExperimentResults.Compute(
+            Create(share: 1, 1, 1), [Counts(0, 5_000, 300, 0), Counts(1, 4_500, 450, 0)]);
 
         Assert.True(results.SampleRatioMismatch);
         Assert.Equal("mismatch", results.Verdict);

@@ -11,7 +11,9 @@ public sealed class ListBuilderTests
 {
     // Item 1 was bought with item 0, and item 3 with item 2. Item 9 is unknown to the model.
     private static readonly ItemSimilarity _recommender = ItemNeighbours.Fit(
-        SampleShops.From(4, [0, 1], [0, 1], [2, 3], [2, 3]), SampleShops.Ids(4), new ItemNeighboursOptions { Threads = 1 });
+        SampleShops.From(4, [0, 1], [0, 1], [2, 3], [2, 3]),
+        SampleShops.Ids(4),
+        new ItemNeighboursOptions { Threads = 1 });
 
     private static readonly ModelWithIds _model = new(_recommender);
 
@@ -41,7 +43,8 @@ public sealed class ListBuilderTests
     {
         var learnt = new ModelWithIds(_recommender, new Dictionary<string, double> { ["view"] = 0.4, ["cart"] = 0.2 });
         string Made(params (int Item, string Interest)[] interests) => Format(new CompactList(
-            new ListBuilder(Options.Create(new RecommendationOptions())).Build(History("a:browser", interests), 1, learnt)));
+            new ListBuilder(Options.Create(new RecommendationOptions()))
+                .Build(History("a:browser", interests), 1, learnt)));
 
         Assert.Equal("3 1", Made((0, "Carted"), (2, "Seen")));
         Assert.Equal("3", Made((0, "Wished"), (2, "Seen")));

@@ -113,7 +113,9 @@ public sealed class RuleSetTests
         var rules = RuleSet.Compile(
             [
                 Create(1, new RulePlan { Boost = 2, Title = "push", When = new() { Products = ["a"] } }),
-                Create(2, new RulePlan { Exclude = true, Title = "ban", Priority = 1, When = new() { Brands = ["acme"] } }),
+                Create(
+                    2,
+                    new RulePlan { Exclude = true, Title = "ban", Priority = 1, When = new() { Brands = ["acme"] } }),
                 Create(3, new RulePlan { Exclude = true, Title = "other", When = new() { Products = ["b"] } }),
             ],
             "home");

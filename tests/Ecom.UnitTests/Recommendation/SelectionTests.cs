@@ -25,7 +25,10 @@ public sealed class SelectionTests
     {
         Candidate[] candidates =
         [
-            Create(2.9f, "Lamps", "Acme"), Create(2.8f, "Lamps", "Acme"), Create(2.79f, "Garden"), Create(2.1f, "Garden"),
+            Create(2.9f, "Lamps", "Acme"),
+            Create(2.8f, "Lamps", "Acme"),
+            Create(2.79f, "Garden"),
+            Create(2.1f, "Garden"),
         ];
 
         Assert.Equal([0, 1, 2, 3], Rank(new(), candidates));
@@ -50,7 +53,8 @@ public sealed class SelectionTests
     [Fact]
     public void A_fully_diversified_response_leaves_the_other_candidates_out()
     {
-        Candidate[] candidates = [Create(2.9f, "Lamps"), Create(2.8f, "Lamps"), Create(2.79f, "Garden"), Create(2.1f, "Toys")];
+        Candidate[] candidates =
+            [Create(2.9f, "Lamps"), Create(2.8f, "Lamps"), Create(2.79f, "Garden"), Create(2.1f, "Toys")];
         var places = new int[2];
 
         Assert.Equal(2, Selection.Rank(candidates, Placed(new() { Diversity = 0.5 }), shown: 2, places));
@@ -61,7 +65,8 @@ public sealed class SelectionTests
     [Fact]
     public void Candidates_beyond_the_response_are_not_diversified()
     {
-        Candidate[] candidates = [Create(2.9f, "Lamps"), Create(2.8f, "Lamps"), Create(2.79f, "Garden"), Create(2.1f, "Toys")];
+        Candidate[] candidates =
+            [Create(2.9f, "Lamps"), Create(2.8f, "Lamps"), Create(2.79f, "Garden"), Create(2.1f, "Toys")];
         var placement = Placed(new() { Diversity = 0.5 });
         var places = new int[4];
 
@@ -74,7 +79,8 @@ public sealed class SelectionTests
     public void A_list_that_comes_earlier_stays_ahead_whatever_its_deviation()
     {
         // Two lists with the same internal order. Their offset of one does not count as deviation.
-        Candidate[] candidates = [Create(3.5f, "Lamps"), Create(3.4f, "Lamps"), Create(2.5f, "Garden"), Create(2.4f, "Toys")];
+        Candidate[] candidates =
+            [Create(3.5f, "Lamps"), Create(3.4f, "Lamps"), Create(2.5f, "Garden"), Create(2.4f, "Toys")];
 
         Assert.Equal([0, 1, 2, 3], Rank(new() { Diversity = 1 }, candidates));
     }

@@ -21,7 +21,9 @@ public sealed class ClusterSlotsTests
     [InlineData("0-8000 [7->-b],8001-16383", false)]
     [InlineData("0-8000,8001-16383,[7-<-a]", false)]
     public void A_slot_that_is_moved_changes_the_layout_and_a_node_without_slots_does_not(string nodes, bool isSame) =>
-        Assert.Equal(isSame, ClusterSlots.HashLayout(Parse("0-8000,8001-16383")) == ClusterSlots.HashLayout(Parse(nodes)));
+        Assert.Equal(
+            isSame, ClusterSlots.HashLayout(Parse("0-8000,8001-16383")) == ClusterSlots.HashLayout(Parse(nodes)));
 
-    private static IEnumerable<ClusterSlots> Parse(string nodes) => nodes.Split(',').Select(own => new ClusterSlots(own));
+    private static IEnumerable<ClusterSlots> Parse(string nodes) =>
+        nodes.Split(',').Select(own => new ClusterSlots(own));
 }

@@ -22,7 +22,8 @@ public sealed class FraudSpanTests
     [Fact]
     public async Task A_span_with_enough_frauds_is_unchanged()
     {
-        var (result, _) = await InProcessTraining.RunAsync("fraud-trees", OneFraudPerDay(), new { trees = 5, testDays = 25 });
+        var (result, _) = await InProcessTraining.RunAsync(
+            "fraud-trees", OneFraudPerDay(), new { trees = 5, testDays = 25 });
 
         Assert.Equal((25, 25), (result.Metrics["frauds"], result.Metrics["testDays"]));
     }
@@ -79,7 +80,8 @@ public sealed class FraudSpanTests
         var (trees, fallback) = (DemoRun.Fraud, DemoRun.Fraud.Fallback!);
 
         var (first, _) = await InProcessTraining.RunAsync(trees.Trainer, OneFraudPerDay(days: 160), trees.Options);
-        var (second, _) = await InProcessTraining.RunAsync(fallback.Trainer, OneFraudPerDay(days: 160), fallback.Options);
+        var (second, _) = await InProcessTraining.RunAsync(
+            fallback.Trainer, OneFraudPerDay(days: 160), fallback.Options);
 
         Assert.Equal(first.Baselines[fallback.Trainer], second.Metrics);
         var result = Gate.Decide(new GateInput

@@ -52,7 +52,8 @@ public sealed class GateTests
         var refit = _second with { SameConfig = true, ChampionOriginal = 0.24, Tolerance = 0.2 };
         Assert.True(Gate.Decide(refit).Passed);
         AssertFails(
-            refit with { ChampionOriginal = 0.26 }, "does much worse on newer data: ndcg@10 0.2000 where it had 0.2600");
+            refit with { ChampionOriginal = 0.26 },
+            "does much worse on newer data: ndcg@10 0.2000 where it had 0.2600");
     }
 
     [Fact]

@@ -15,7 +15,8 @@ public sealed class PurchasesTrainerTests
     {
         var (orders, visits) = Shop();
         var (alone, plain) = await InProcessTraining.RunAsync("purchases", StubDataSource.With(orders, "visits", []));
-        var (both, artefact) = await InProcessTraining.RunAsync("purchases", StubDataSource.With(orders, "visits", visits));
+        var (both, artefact) = await InProcessTraining.RunAsync(
+            "purchases", StubDataSource.With(orders, "visits", visits));
 
         Assert.Equal(CustomerRow.OrderFeatureCount, PurchaseModels.Read(new MemoryStream(plain)).Soon.Width);
         Assert.Equal(CustomerRow.Names.Count, PurchaseModels.Read(new MemoryStream(artefact)).Soon.Width);

@@ -51,7 +51,8 @@ public sealed class RatingsTrainerTests
         var options = InProcessTraining.Json(new { factors });
         var champion = new ChampionConfig { Version = 4, Trainer = "ratings", Options = options };
 
-        var (result, _) = await InProcessTraining.RunAsync("ratings", Shop(customers: 150), new { factors = 8 }, champion);
+        var (result, _) = await InProcessTraining.RunAsync(
+            "ratings", Shop(customers: 150), new { factors = 8 }, champion);
 
         var gain = result.Gain!.Value;
         Assert.Equal(result.Metrics["r2"] - result.Champion!["r2"], gain.Mean, 1e-9);

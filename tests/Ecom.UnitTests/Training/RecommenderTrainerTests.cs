@@ -65,8 +65,10 @@ public sealed class RecommenderTrainerTests
     [Fact]
     public async Task Another_seed_gives_other_vectors()
     {
-        var (_, first) = await InProcessTraining.RunAsync("als", Planted(), new { factors = 8, iterations = 2, seed = 1 });
-        var (_, second) = await InProcessTraining.RunAsync("als", Planted(), new { factors = 8, iterations = 2, seed = 2 });
+        var (_, first) = await InProcessTraining.RunAsync(
+            "als", Planted(), new { factors = 8, iterations = 2, seed = 1 });
+        var (_, second) = await InProcessTraining.RunAsync(
+            "als", Planted(), new { factors = 8, iterations = 2, seed = 2 });
         Assert.NotEqual(first, second);
     }
 
@@ -209,7 +211,8 @@ public sealed class RecommenderTrainerTests
         Assert.Contains("cannot be read", await ErrorAsync(StubDataSource.With(rubbish)));
 
         static async Task<string> ErrorAsync(DataSource store) =>
-            (await Assert.ThrowsAsync<TrainingException>(() => InProcessTraining.RunAsync("popularity", store))).Message;
+            (await Assert.ThrowsAsync<TrainingException>(() => InProcessTraining.RunAsync("popularity", store)))
+                .Message;
     }
 
     private static DataSource Planted() =>

@@ -29,7 +29,8 @@ public sealed class SegmentsTrainerTests
     public async Task Same_data_and_seed_give_the_same_bytes_in_whatever_order_rows_come()
     {
         var (first, bytes) = await InProcessTraining.RunAsync("segments", Store(Orders()), _quick);
-        var (second, others) = await InProcessTraining.RunAsync("segments", Store(Orders().Reverse()), _quick, threads: 2);
+        var (second, others) = await InProcessTraining.RunAsync(
+            "segments", Store(Orders().Reverse()), _quick, threads: 2);
         Assert.Equal(bytes, others);
         Assert.Equal(first.DataSet, second.DataSet);
         Assert.Equal(first.Metrics, second.Metrics);
@@ -69,7 +70,8 @@ public sealed class SegmentsTrainerTests
     public async Task Too_few_customers_fail_and_say_what_to_do()
     {
         var few = Orders().Where(line => line.Contains("\"c1", StringComparison.Ordinal));
-        var error = await Assert.ThrowsAsync<TrainingException>(() => InProcessTraining.RunAsync("segments", Store(few)));
+        var error = await Assert.ThrowsAsync<TrainingException>(
+            () => InProcessTraining.RunAsync("segments", Store(few)));
         Assert.Contains("customers with orders, at least 50", error.Message, StringComparison.Ordinal);
         await Assert.ThrowsAsync<TrainingException>(() => InProcessTraining.RunAsync("segments", Store([])));
     }

@@ -9,7 +9,7 @@ internal sealed class PopularityStore(NpgsqlDataSource database)
     /// <summary>
     /// One more than the maximum of RecommendationOptions.PopularDays, so no setting can need older days.
     /// </summary>
-    public const int DaysKept = 366;
+    public const int RetentionDays = 366;
 
     // An order weighs more than a cart addition, which weighs more than a view.
     private const string Weight = "20 * orders + 5 * carts + views";
@@ -25,7 +25,7 @@ internal sealed class PopularityStore(NpgsqlDataSource database)
         )
         """;
 
-    private const int RowsAtOnce = 5_000;
+    private const int BatchSize = 5_000;
 
     /// <summary>
     /// Returns the products with the highest weight in the days up to the newest event. Products without events come
@@ -101,12 +101,12 @@ internal sealed class PopularityStore(NpgsqlDataSource database)
             delete from product_days
             where ctid = any(array(
                 select ctid from product_days
-                where day < (select max(day) from product_days) - @DaysKept
+                where day < (select max(day) from product_days) - @RetentionDays
                 order by day
-                limit @RowsAtOnce))
+                limit @BatchSize))
             """;
 
-        return await database.ExecuteAsync(Sql, new { DaysKept, RowsAtOnce }, cancellation);
+        return await database.ExecuteAsync(Sql, new { RetentionDays, BatchSize }, cancellation);
     }
 
     private async Task<IReadOnlyList<ListItem>> ReadAsync(string sql, object parameters, CancellationToken cancellation)

@@ -25,7 +25,7 @@ internal sealed class SegmentStore(NpgsqlDataSource database, ErasedIds erased)
         with before as (
             select visitor, segment from visitor_segments where visitor = any(@Visitors)
         ),
-        noted as (
+        assigned as (
             insert into visitor_segments (visitor, segment, changed_at)
             select given.visitor, segments.number, @at
             from unnest(@Visitors, @Names) as given (visitor, name)
@@ -36,9 +36,9 @@ internal sealed class SegmentStore(NpgsqlDataSource database, ErasedIds erased)
             returning visitor, segment
         )
         select visitor
-        from noted
+        from assigned
         left join before using (visitor)
-        where noted.segment is distinct from before.segment
+        where assigned.segment is distinct from before.segment
         """;
 
     /// <summary>Records the segments of customers. The newest assignment wins.</summary>
@@ -93,10 +93,10 @@ internal sealed class SegmentStore(NpgsqlDataSource database, ErasedIds erased)
                 from visitor_segments s
                 join visitor_products v on v.visitor = s.visitor
                 join products p on p.product_id = v.product_id
-                where p.active and not {VisitorStore.IsDisliked} and s.segment <= @MostSegments
+                where p.active and not {VisitorStore.IsDisliked} and s.segment <= @MaxSegments
                   and v.last_at >= (select max(day) - @days + 1 from product_days)::timestamp at time zone 'utc'
                 group by s.segment, v.product_id
-                having count(*) >= @FewestCustomers
+                having count(*) >= @MinCustomers
             ),
             ranked as (
                 select wanted.*, row_number() over (partition by segment order by score desc, product_id) as place
@@ -110,7 +110,7 @@ internal sealed class SegmentStore(NpgsqlDataSource database, ErasedIds erased)
             """;
 
         var rows = await database.QueryAsync<Row>(
-            Sql, new { days, count, FewestCustomers = MinCustomers, MostSegments = (int)byte.MaxValue }, cancellation);
+            Sql, new { days, count, MinCustomers, MaxSegments = (int)byte.MaxValue }, cancellation);
         return
         [
             .. rows.GroupBy(row => (row.Number, row.Name)).Select(segment => new SegmentItems(

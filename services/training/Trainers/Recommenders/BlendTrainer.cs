@@ -48,7 +48,8 @@ internal sealed class BlendTrainer : RecommenderTrainer
 
         var weights = LearntWeights.Learn(split, own, threads, report, cancellation);
         // On a machine ten times slower than predicted, finishing in time matters more than a reproducible model.
-        var (started, limit) = (TimeProvider.System.GetTimestamp(), TimeLimitFactor * TimeSpan.FromSeconds(own.SearchSeconds));
+        var started = TimeProvider.System.GetTimestamp();
+        var limit = TimeLimitFactor * TimeSpan.FromSeconds(own.SearchSeconds);
         var tuned = RecommenderTuning.Tune(
             split.Known.With(weights).ToTrainingSet(),
             split.Targets,

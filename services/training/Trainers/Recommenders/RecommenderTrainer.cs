@@ -119,7 +119,8 @@ internal abstract class RecommenderTrainer : Trainer
         var shape = DataShape.Measure(known);
         var predictions = Predict(shape, options)
             .Concat(Baselines.Where(name => name != Name)
-                .SelectMany(name => FindTrainer(name).Predict(shape, (RecommenderOptions)FindTrainer(name).ReadOptions(null))))
+                .SelectMany(name =>
+                    FindTrainer(name).Predict(shape, (RecommenderOptions)FindTrainer(name).ReadOptions(null))))
             .ToList();
         if (task.Champion is { } champion && champion.Trainer != Name)
         {

@@ -21,7 +21,8 @@ internal static class BehaviourSpaces
     public static SearchSpace Widen(SearchSpace space, IReadOnlyList<string> kinds, MethodConfig weights)
     {
         var own = kinds.Skip(1).Select(kind => new SearchParameter(
-            MethodConfig.WeightKey(kind), _values, Array.IndexOf(_values, weights.Parameters[MethodConfig.WeightKey(kind)])));
+            MethodConfig.WeightKey(kind), _values,
+            Array.IndexOf(_values, weights.Parameters[MethodConfig.WeightKey(kind)])));
 
         // A dense matrix of all columns would be too large.
         double[] apart = space.Kind == LinearAutoencoder.KindName ? [0] : [0, 1];
@@ -32,7 +33,8 @@ internal static class BehaviourSpaces
     /// Returns variants of a tuned method: purchases only, all kinds summed, all kinds separate, and trained on
     /// purchases but served with all kinds.
     /// </summary>
-    public static IEnumerable<MethodConfig> Variants(MethodConfig tuned, IReadOnlyList<string> kinds, MethodConfig weights)
+    public static IEnumerable<MethodConfig> Variants(
+        MethodConfig tuned, IReadOnlyList<string> kinds, MethodConfig weights)
     {
         var others = kinds.Skip(1).ToArray();
         MethodConfig All(MethodConfig config, Func<string, double> value) => others.Aggregate(
@@ -42,7 +44,8 @@ internal static class BehaviourSpaces
         yield return bought;
         yield return All(together, kind => weights.Parameters[MethodConfig.WeightKey(kind)]);
         yield return others.Aggregate(
-            bought, (one, kind) => one.With(MethodConfig.ReadingKey(kind), weights.Parameters[MethodConfig.WeightKey(kind)]));
+            bought,
+            (one, kind) => one.With(MethodConfig.ReadingKey(kind), weights.Parameters[MethodConfig.WeightKey(kind)]));
         if (tuned.Kind != LinearAutoencoder.KindName)
         {
             yield return All(tuned.With(MethodConfig.Apart, 1), _ => 1);

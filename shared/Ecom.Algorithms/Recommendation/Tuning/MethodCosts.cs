@@ -45,7 +45,8 @@ public static class MethodCosts
                         * ((1.8 * entries * factors) + (0.3 * (users + items) * factors * factors)),
                     matrix + (4 * factors * (users + (2 * items))));
             case SpectralFilter.KindName:
-                return EstimateSpectral(Math.Min(config.Value("rank", 256), Math.Min(users, items)), users, items, entries);
+                return EstimateSpectral(
+                    Math.Min(config.Value("rank", 256), Math.Min(users, items)), users, items, entries);
             default:
                 throw new ArgumentException($"No method is called '{config.Kind}'.", nameof(config));
         }

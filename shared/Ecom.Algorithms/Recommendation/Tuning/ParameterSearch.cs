@@ -71,8 +71,8 @@ internal sealed class ParameterSearch(
         }
 
         places[parameter] = place;
-        if (!stop.ShouldStop && _work + EstimateWork(space.CreateConfig(places)) <= budget && Measure(space, places) is var value
-            && value > best)
+        if (!stop.ShouldStop && _work + EstimateWork(space.CreateConfig(places)) <= budget
+            && Measure(space, places) is var value && value > best)
         {
             return value;
         }
@@ -102,7 +102,8 @@ internal sealed class ParameterSearch(
         : EstimateWork(config, shape, heldOut.Users.Count);
 
     private static double EstimateWork(MethodConfig config, DataShape shape, int users) =>
-        MethodCosts.EstimateFit(config, shape).Operations + MethodCosts.EstimateScoring(config, shape, users).Operations;
+        MethodCosts.EstimateFit(config, shape).Operations
+        + MethodCosts.EstimateScoring(config, shape, users).Operations;
 }
 
 /// <summary>The values that a parameter may take, and where the search begins.</summary>

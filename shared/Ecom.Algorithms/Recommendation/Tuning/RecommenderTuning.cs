@@ -42,7 +42,8 @@ public static class RecommenderTuning
             ? TuneBehaviourWeights(known, heldOut, options, stop, progress, cancellation)
             : null;
         var singles = TuneMethods(known, heldOut, behaviours, options, stop, progress, cancellation);
-        var blendUsers = new HeldOut(known, targets, excluded, options.MostBlendUsers, options.Seed).WithRecency(recency);
+        var blendUsers = new HeldOut(known, targets, excluded, options.MostBlendUsers, options.Seed)
+            .WithRecency(recency);
         var blend = Blending.Fit(known, blendUsers, singles, behaviours, options, progress, cancellation);
         if (stop.WasTriggered)
         {
@@ -90,8 +91,9 @@ public static class RecommenderTuning
         return EstimateMembers(blend.Members, shape);
     }
 
-    private static TrainingCost EstimateMembers(IEnumerable<MethodConfig> members, DataShape shape) => members.Aggregate(
-        new TrainingCost(0, 0), (sum, member) => sum.Add(MethodCosts.EstimateFit(member, shape)));
+    private static TrainingCost EstimateMembers(IEnumerable<MethodConfig> members, DataShape shape) =>
+        members.Aggregate(
+            new TrainingCost(0, 0), (sum, member) => sum.Add(MethodCosts.EstimateFit(member, shape)));
 
     private static float TuneRecency(
         TrainingSet known, HeldOut heldOut, TuningOptions options, CancellationToken cancellation)

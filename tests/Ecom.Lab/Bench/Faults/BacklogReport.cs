@@ -12,7 +12,7 @@ internal static class BacklogReport
         var parts = await Task.WhenAll(ServiceDefinition.All.Select(async service =>
             await trial.Client.TryReadHealthAsync(service.Name, cancellation) is { } health
                 ? DescribeParts(service.Name, health)
-                : [$"{service.Name} does not answer"]));
+                : [$"{service.Name} does not respond"]));
         return string.Join(", ", parts.SelectMany(part => part));
     }
 

@@ -26,7 +26,7 @@ internal sealed class BusCopies(TrialSystem trial, int copies, int seed) : IAsyn
     /// <summary>The number of poison messages sent. Each goes to every queue of placed orders.</summary>
     public int Poison { get; private set; }
 
-    /// <summary>Reads the log from a cursor until it is told to stop, and then on to its end.</summary>
+    /// <summary>Reads the log from a cursor until a stop is requested, and then to its end.</summary>
     public async Task RedeliverAsync(string? cursor, Task stop, CancellationToken cancellation)
     {
         if (copies == 0)

@@ -55,7 +55,7 @@ internal sealed record FaultOutcome
     /// <summary>The seconds from the kill until the recovery check passed; the timeout if it never did.</summary>
     public required double Seconds { get; init; }
 
-    /// <summary>From the kill until every service was ready and nothing was degraded.</summary>
+    /// <summary>The seconds from the kill until every service was ready and nothing was degraded.</summary>
     public required double WholeSeconds { get; init; }
 
     /// <summary>The reason why recovery failed; null if it succeeded.</summary>

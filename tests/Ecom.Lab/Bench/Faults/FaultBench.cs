@@ -39,9 +39,11 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         }
 
         report("once more, with nothing broken");
-        var whole = options with { Faults = [], Deliveries = 1, InboxOff = false };
-        var clean = await new FaultBench(whole, clock) { Start = Start }.RunOnceAsync(
-            line => report($"clean run: {line}"), cancellation);
+        var bench = new FaultBench(options with { Faults = [], Deliveries = 1, InboxOff = false }, clock)
+        {
+            Start = Start,
+        };
+        var clean = await bench.RunOnceAsync(line => report($"clean run: {line}"), cancellation);
         broken.Findings.AddAll(clean.Findings);
         return broken with { Comparison = DecisionComparison.Create(broken.Decisions, clean.Decisions) };
     }
@@ -159,7 +161,7 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         await starting;
         var recovery = new RecoveryProbe(trial.Client, "c-1", clock);
         var whole = await MeasureAsync(watch, recovery.WaitAsync, cancellation) - RecoveryProbe.Stable.TotalSeconds;
-        report($"{fault.Name}: {(whole is null ? "is not recovered" : $"recovered after {whole:N1} s")}");
+        report($"{fault.Name}: {(whole is null ? "did not recover" : $"recovered after {whole:N1} s")}");
         await load;
         return new FaultOutcome
         {
@@ -212,7 +214,7 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
             if (watch.Elapsed > _drainTimeout)
             {
                 var where = await BacklogReport.DescribeAsync(trial, cancellation);
-                findings.Add(Findings.Lost, Math.Max(1, left), () => $"for ever under way: {where}");
+                findings.Add(Findings.Lost, Math.Max(1, left), () => $"still in flight: {where}");
                 return;
             }
 

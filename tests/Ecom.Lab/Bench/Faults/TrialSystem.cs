@@ -146,7 +146,7 @@ internal sealed class TrialSystem : IDisposable
             await Task.Delay(500, cancellation);
         }
 
-        throw new SetupException($"{service} does not answer {path}.\n{Instance.LogTail(service)}");
+        throw new SetupException($"{service} does not respond to {path}.\n{Instance.LogTail(service)}");
     }
 
     /// <summary>Reads the log from a cursor to its end.</summary>

@@ -96,7 +96,8 @@ internal static class ScoringBench
         for (var payment = 0; payment < Payments; payment++)
         {
             var tried = ToEvent(stream.Next('i', payment, now.AddMilliseconds(payment)));
-            EntityState[] before = [.. FraudFeatures.Set.GetAffectedEntities(tried).Select(memory.Find).OfType<EntityState>()];
+            EntityState[] before =
+                [.. FraudFeatures.Set.GetAffectedEntities(tried).Select(memory.Find).OfType<EntityState>()];
             PaymentRisk.Fill(tried, before, vector);
             memory.Add(tried);
             for (var at = 0; at < _width; at++)

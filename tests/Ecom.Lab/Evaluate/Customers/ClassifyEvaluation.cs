@@ -38,7 +38,8 @@ internal sealed class ClassifyEvaluation(
                 + $"'{table.Positive}'; {folds} folds need {MinPerClass * folds} of both kinds.");
         }
 
-        var texts = table.Features.Where(feature => feature.Contains(LabelledFile.ValueSeparator, StringComparison.Ordinal))
+        var texts = table.Features
+            .Where(feature => feature.Contains(LabelledFile.ValueSeparator, StringComparison.Ordinal))
             .Select(feature => feature.Split(LabelledFile.ValueSeparator)[0]).Distinct().ToArray();
         if (texts.Length > 0)
         {

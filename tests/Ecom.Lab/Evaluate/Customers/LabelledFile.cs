@@ -90,7 +90,7 @@ internal static class LabelledFile
         if (values.Length < 2)
         {
             throw new SetupException(
-                $"{file.Name}: every '{choice.Label}' is '{values[0]}'; there is nothing to tell apart.");
+                $"{file.Name}: every '{choice.Label}' is '{values[0]}'; two classes are required.");
         }
 
         if (choice.Positive is { } wanted)

@@ -78,12 +78,14 @@ internal sealed class LifetimeEvaluation(string name, IReadOnlyList<Purchase> pu
         ReportFit("Gamma-Gamma", spend.Parameters, spend.LogLikelihood, spend.Fault);
     }
 
-    private void ReportFit(string model, IReadOnlyDictionary<string, double> parameters, double likelihood, string? problem) =>
+    private void ReportFit(
+        string model, IReadOnlyDictionary<string, double> parameters, double likelihood, string? problem) =>
         report(FormattableString.Invariant($"{model}: log-likelihood {likelihood:F3}; ") + string.Join(
             ", ", parameters.Select(one => FormattableString.Invariant($"{one.Key} {one.Value:0.####}")))
             + (problem is null ? "" : $"; {problem}"));
 
-    private static Dictionary<string, double> ComputeMetrics(ILifetimeModel model, Customer[] customers, double[] expected)
+    private static Dictionary<string, double> ComputeMetrics(
+        ILifetimeModel model, Customer[] customers, double[] expected)
     {
         var returns = Array.ConvertAll(customers, one => one.Later > 0);
         return new Dictionary<string, double>

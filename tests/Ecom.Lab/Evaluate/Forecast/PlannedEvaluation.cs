@@ -48,7 +48,9 @@ internal sealed class PlannedEvaluation(
         }
 
         var expectations = new PlannedExpectations(series, start - 1);
-        var examples = series.SelectMany(one => PlannedExample.CreateAll(one, expectations.Predict(one), start - 1)).ToArray();
+        var examples = series
+            .SelectMany(one => PlannedExample.CreateAll(one, expectations.Predict(one), start - 1))
+            .ToArray();
 
         // Out-of-sample forecasts, starting with the periods just before the test window.
         var made = new List<Forecast>();

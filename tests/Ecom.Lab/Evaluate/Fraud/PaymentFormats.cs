@@ -25,11 +25,14 @@ internal sealed record PaymentFormats(char DecimalSeparator, DateOrder Dates, bo
         }
 
         var hasCommas = file.Table is TextTable { Separator: ',' };
-        var point = hasCommas ? formats.AssumePoint(path, report) : formats.DecimalSeparator ?? throw new SetupException(
-            $"{path}: {formats.AmbiguousNumber} may be thousands or have a fraction. Write amounts as 1250.00.");
+        var point = hasCommas
+            ? formats.AssumePoint(path, report)
+            : formats.DecimalSeparator ?? throw new SetupException(
+                $"{path}: {formats.AmbiguousNumber} may be thousands or have a fraction. Write amounts as 1250.00.");
         if (hasCommas && formats is { Dates: null, HasDayFirst: false })
         {
-            report?.Invoke($"{path}: {formats.AmbiguousDate} may begin with the day; the month is taken to come first.");
+            report?.Invoke(
+                $"{path}: {formats.AmbiguousDate} may begin with the day; the month is taken to come first.");
             return new PaymentFormats(point, DateOrder.MonthFirst, IsInvariant: true);
         }
 

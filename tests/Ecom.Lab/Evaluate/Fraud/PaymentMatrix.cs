@@ -114,7 +114,7 @@ internal sealed class PaymentMatrix
     public static EntityKey[] GetEntities(ShopEvent payment) =>
         [new(EntityKind.Customer, payment.Customer!), new(EntityKind.Terminal, payment.Terminal!)];
 
-    /// <summary>Picks the features of a row out of a payment's whole vector.</summary>
+    /// <summary>Selects the features of a row from a payment's full vector.</summary>
     public static void Select(ReadOnlySpan<double> vector, Span<float> row)
     {
         for (var at = 0; at < row.Length; at++)

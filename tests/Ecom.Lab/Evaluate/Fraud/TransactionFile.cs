@@ -82,7 +82,8 @@ internal sealed record TransactionFile
                 : throw file.Error($"a time is '2018-04-01 00:00:31' and after 1970, this is '{field}'");
 
         long Amount(ReadOnlySpan<char> field) =>
-            NumberText.TryRead(field, formats.DecimalSeparator, out var amount) && amount is >= 0 and <= 1_000_000_000_000
+            NumberText.TryRead(field, formats.DecimalSeparator, out var amount)
+            && amount is >= 0 and <= 1_000_000_000_000
                 ? (long)decimal.Round(amount * 100)
                 : throw file.Error($"an amount is a number from 0 to 1e12, this is '{field}'");
 

@@ -62,7 +62,11 @@ public sealed class NeuralCollaborativeFilteringTests
     {
         using var cancellation = new CancellationTokenSource();
         Assert.Throws<OperationCanceledException>(() => NeuralCollaborativeFiltering.Fit(
-            SampleShops.TwoTastes(1), SampleShops.Ids(20), _small, (_, _) => cancellation.Cancel(), cancellation.Token));
+            SampleShops.TwoTastes(1),
+            SampleShops.Ids(20),
+            _small,
+            (_, _) => cancellation.Cancel(),
+            cancellation.Token));
     }
 
     private static NeuralFactors Fit(NeuralCollaborativeFilteringOptions options) =>

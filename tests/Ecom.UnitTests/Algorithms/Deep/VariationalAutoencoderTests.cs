@@ -84,7 +84,11 @@ public sealed class VariationalAutoencoderTests
     {
         using var cancellation = new CancellationTokenSource();
         Assert.Throws<OperationCanceledException>(() => VariationalAutoencoder.Fit(
-            SampleShops.TwoTastes(1), SampleShops.Ids(20), _small, (_, _) => cancellation.Cancel(), cancellation.Token));
+            SampleShops.TwoTastes(1),
+            SampleShops.Ids(20),
+            _small,
+            (_, _) => cancellation.Cancel(),
+            cancellation.Token));
     }
 
     [Fact]

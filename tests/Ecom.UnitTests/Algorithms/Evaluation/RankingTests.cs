@@ -42,7 +42,11 @@ public sealed class RankingTests
         var test = Interactions.Create(3, 4, [0, 1], [2, 3]);
 
         var report = RankingEvaluation.Evaluate(
-            Popularity.Fit(train, SampleShops.Ids(4)), TrainingSet.Create(train, SampleShops.Ids(4)), test, k: 2, threads: 2);
+            Popularity.Fit(train, SampleShops.Ids(4)),
+            TrainingSet.Create(train, SampleShops.Ids(4)),
+            test,
+            k: 2,
+            threads: 2);
 
         Assert.Equal([0, 1], report.Users);
         Assert.Equal(1 / Math.Log2(3), report.NdcgByUser[0], 12);

@@ -70,7 +70,8 @@ public sealed class SequentialTestTests
                 var revenue = random.NextDouble() < 0.01 ? Math.Exp(4 * random.NextDouble()) : 0;
                 ref var arm = ref arms[Math.Min(1, visitor % (weight + 1))];
                 arm = (arm.Count + 1, arm.Sum + revenue, arm.Squares + (revenue * revenue));
-                if (visitor % 100 == 0 && SequentialTest.DifferenceInterval(Sample(0), Sample(1), Alpha, 5_000).IsDecided)
+                if (visitor % 100 == 0
+                    && SequentialTest.DifferenceInterval(Sample(0), Sample(1), Alpha, 5_000).IsDecided)
                 {
                     return true;
                 }
@@ -141,7 +142,8 @@ public sealed class SequentialTestTests
     [InlineData(0.05, 0)]
     [InlineData(double.NaN, 100)]
     public void Arguments_out_of_range_are_rejected(double alpha, double planned) =>
-        Assert.ThrowsAny<ArgumentException>(() => SequentialTest.MeanInterval(new ArmSample(200, 0, 1), alpha, planned));
+        Assert.ThrowsAny<ArgumentException>(
+            () => SequentialTest.MeanInterval(new ArmSample(200, 0, 1), alpha, planned));
 
     // Checks the result after every tenth visitor. Returns null if it never becomes significant.
     private static SequentialDifference? Peek(

@@ -66,7 +66,7 @@ public sealed class ArimaTests
         var steps = new Differences(series, 4);
         Assert.True(steps.Count > 1);
 
-        // What is left of squares after these steps is constant.
+        // These steps reduce a quadratic series to a constant.
         double[] forecast = [.. Enumerable.Repeat(steps.Series[^1], 9)];
         steps.Restore(forecast);
 

@@ -101,7 +101,8 @@ public sealed class DemandModelTrainerTests
 
             var model = learning.Fit(EvaluatedDays);
             return sales.Sum(
-                one => Math.Abs(one.Expected - model.GetForecaster(seen(one.Sold))!.Forecast(one.Sold.Units, Horizon).Sum()));
+                one => Math.Abs(
+                    one.Expected - model.GetForecaster(seen(one.Sold))!.Forecast(one.Sold.Units, Horizon).Sum()));
         }
 
         var (known, unknown) = (Error(sold => sold), Error(sold => sold with { Orders = sold.Units }));

@@ -30,7 +30,8 @@ public sealed class OfferLearningTests
         {
             var model = Learn(shop.Select(one => seen(one.Sold)));
             return shop.Sum(
-                one => Math.Abs(one.Expected - model.GetForecaster(seen(one.Sold))!.Forecast(one.Sold.Units, Horizon).Sum()));
+                one => Math.Abs(
+                    one.Expected - model.GetForecaster(seen(one.Sold))!.Forecast(one.Sold.Units, Horizon).Sum()));
         }
 
         var share = Error(sold => sold) / Error(sold => sold with { Offers = [] });
@@ -73,8 +74,9 @@ public sealed class OfferLearningTests
     }
 
     [Fact]
-    public void Offers_that_do_not_cover_the_same_days_as_the_sales_are_rejected() => Assert.Throws<ArgumentOutOfRangeException>(
-        () => new DemandModelTrainer().Add(new DemandHistory([1, 1], [1, 1], [1, 1]) { Offers = [default] }));
+    public void Offers_that_do_not_cover_the_same_days_as_the_sales_are_rejected() =>
+        Assert.Throws<ArgumentOutOfRangeException>(
+            () => new DemandModelTrainer().Add(new DemandHistory([1, 1], [1, 1], [1, 1]) { Offers = [default] }));
 
     private static DemandModel Learn(IEnumerable<DemandHistory> products)
     {

@@ -31,7 +31,7 @@ public sealed class CholeskyTests
         var matrix = PositiveDefinite(N);
         var naive = Naive(matrix, N);
 
-        // What lies below the diagonal is not read.
+        // Entries below the diagonal are not read.
         for (var row = 0; row < N; row++)
         {
             matrix.AsSpan(row * N, row).Fill(float.NaN);

@@ -104,7 +104,9 @@ public sealed class AlternatingLeastSquaresTests
         }
 
         var model = AlternatingLeastSquares.Fit(
-            SampleShops.From(6_000, baskets), SampleShops.Ids(6_000), new AlternatingLeastSquaresOptions { Threads = 2 });
+            SampleShops.From(6_000, baskets),
+            SampleShops.Ids(6_000),
+            new AlternatingLeastSquaresOptions { Threads = 2 });
 
         var own = 0;
         for (var user = 0; user < 100; user++)

@@ -197,7 +197,10 @@ public sealed class BlendTests
 
     [Fact]
     public void An_empty_holdout_set_is_rejected() => Assert.Throws<ArgumentException>(() => RecommenderTuning.Tune(
-        TrainingSet.Create(SampleShops.From(2, [0, 1]), SampleShops.Ids(2)), SampleShops.From(2, []), null, new TuningOptions()));
+        TrainingSet.Create(SampleShops.From(2, [0, 1]), SampleShops.Ids(2)),
+        SampleShops.From(2, []),
+        null,
+        new TuningOptions()));
 
     [Fact]
     public void One_user_and_one_item_are_handled()

@@ -76,7 +76,8 @@ public sealed class NeuralFactorsTests
         var back = RecommenderFormat.Read(new MemoryStream(stream.ToArray()));
 
         Assert.Equal("ncf", back.Kind);
-        Assert.Equal(model.Recommend(SampleShops.History(0, 1), 2, []), back.Recommend(SampleShops.History(1, 0), 2, []));
+        Assert.Equal(
+            model.Recommend(SampleShops.History(0, 1), 2, []), back.Recommend(SampleShops.History(1, 0), 2, []));
         Assert.Throws<InvalidDataException>(() => RecommenderFormat.Read(new MemoryStream(stream.ToArray()[..^1])));
     }
 

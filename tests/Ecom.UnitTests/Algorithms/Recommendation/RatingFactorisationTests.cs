@@ -10,7 +10,7 @@ public sealed class RatingFactorisationTests
     public void Biases_alone_end_at_the_hand_computed_optimum()
     {
         // Ratings 1 and 3 of one item: mean 2, deviation 1. By symmetry the item has no bias, and (1 − b)² + λ b² with
-        // λ = 1 is least at b = 1 / (1 + λ) = 0.5.
+        // λ = 1 is minimal at b = 1 / (1 + λ) = 0.5.
         var ratings = Ratings.Create(2, 1, [0, 1], [0, 0], [1, 3]);
 
         var model = RatingFactorisation.Fit(ratings, Exact with { Factors = 0, BiasRegularisation = 1 });
@@ -22,7 +22,8 @@ public sealed class RatingFactorisationTests
     [Fact]
     public void One_factor_ends_at_the_hand_computed_optimum()
     {
-        // Two users of opposite taste: mean 2, deviation 1, no biases. (1 − ab)² + λ (a² + b²) is least at ab = 1 − λ.
+        // Two users of opposite taste: mean 2, deviation 1, no biases.
+        // (1 − ab)² + λ (a² + b²) is minimal at ab = 1 − λ.
         var ratings = Ratings.Create(2, 2, [0, 0, 1, 1], [0, 1, 0, 1], [1, 3, 3, 1]);
 
         var model = RatingFactorisation.Fit(ratings, Exact with { Factors = 1, Regularisation = 0.25f });

@@ -15,7 +15,8 @@ public sealed class RecommenderConformanceTests
     [MemberData(nameof(Kinds))]
     public void Lists_are_sorted_distinct_of_the_requested_length_and_respect_exclusions(string kind)
     {
-        var list = Fit(kind, SampleShops.TwoTastes(1)).Recommend(SampleShops.History(1, 2, 3), 5, exclude: [1, 2, 3, 4]);
+        var list = Fit(kind, SampleShops.TwoTastes(1))
+            .Recommend(SampleShops.History(1, 2, 3), 5, exclude: [1, 2, 3, 4]);
 
         Assert.Equal(5, list.Count);
         Assert.Equal(5, list.Select(item => item.Item).Distinct().Count());
@@ -32,7 +33,8 @@ public sealed class RecommenderConformanceTests
 
         model.Score(SampleShops.History(11, 12), scores);
 
-        Assert.All(model.Recommend(SampleShops.History(11, 12), 8, []), item => Assert.Equal(scores[item.Item], item.Score));
+        Assert.All(
+            model.Recommend(SampleShops.History(11, 12), 8, []), item => Assert.Equal(scores[item.Item], item.Score));
     }
 
     [Theory]
@@ -105,7 +107,8 @@ public sealed class RecommenderConformanceTests
 
         Assert.Equal(kind, back.Kind);
         Assert.Equal(model.ItemIds, back.ItemIds);
-        Assert.Equal(model.Recommend(SampleShops.History(4, 14), 20, []), back.Recommend(SampleShops.History(4, 14), 20, []));
+        Assert.Equal(
+            model.Recommend(SampleShops.History(4, 14), 20, []), back.Recommend(SampleShops.History(4, 14), 20, []));
         Assert.Equal(model.SimilarItems(4, 20), back.SimilarItems(4, 20));
     }
 

@@ -98,7 +98,9 @@ public sealed class SessionModelTests
     public void Bought_together_comes_with_its_counts()
     {
         var model = CoPurchase.Fit(
-            SampleShops.From(4, [0, 1], [0, 1, 2], [0, 1], [0, 2], [2, 3], [3]), SampleShops.Ids(4), new CoPurchaseOptions());
+            SampleShops.From(4, [0, 1], [0, 1, 2], [0, 1], [0, 2], [2, 3], [3]),
+            SampleShops.Ids(4),
+            new CoPurchaseOptions());
 
         var pair = model.Evidence(0, 1)!.Value;
 

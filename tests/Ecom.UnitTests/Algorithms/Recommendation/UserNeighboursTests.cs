@@ -27,7 +27,8 @@ public sealed class UserNeighboursTests
         var data = SampleShops.From(4, [0, 1, 2], [0, 3]);
         var options = new UserNeighboursOptions { Neighbours = 1, Shrinkage = 0 };
 
-        var list = UserNeighbours.Fit(data, SampleShops.Ids(4), options).Recommend(SampleShops.History(0, 1), 5, [0, 1]);
+        var list = UserNeighbours.Fit(data, SampleShops.Ids(4), options)
+            .Recommend(SampleShops.History(0, 1), 5, [0, 1]);
 
         Assert.Equal([2], list.Select(item => item.Item));
     }
