@@ -1,12 +1,11 @@
-using Ecom.Console.Endpoints;
-using Ecom.Console.Jobs;
 using Ecom.Console.Layout;
 using Ecom.Console.Live;
+using Ecom.Console.Otlp;
 using Ecom.Console.Sessions;
-using Ecom.Console.Storage;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Console.Traces;
+using Ecom.Hosting;
+using Ecom.Hosting.Keys;
+using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Components.Authorization;
@@ -16,7 +15,7 @@ using OpenTelemetry.Instrumentation.AspNetCore;
 
 namespace Ecom.Console;
 
-/// <summary>What the console is made of.</summary>
+/// <summary>Registers the console's dependencies and endpoints.</summary>
 internal static class Composition
 {
     private const string KeyOrSession = "KeyOrSession";
@@ -32,7 +31,7 @@ internal static class Composition
         builder.Services.AddSingleton<TraceReader>();
         builder.Services.AddHosted<TelemetryWriter>();
         builder.Services.AddHostedService<Pruning>();
-        builder.Services.PostConfigure<AspNetCoreTraceInstrumentationOptions>(TraceTheApiOnly);
+        builder.Services.PostConfigure<AspNetCoreTraceInstrumentationOptions>(TraceApiOnly);
 
         builder.Services.AddHttpClient<LiveSources>(http => http.Timeout = TimeSpan.FromSeconds(2));
         builder.Services.AddHttpClient<ServiceSource>(http => http.Timeout = TimeSpan.FromSeconds(5));
@@ -41,7 +40,8 @@ internal static class Composition
         builder.AddSessions();
         builder.Services.AddRazorComponents().AddInteractiveServerComponents();
 
-        // From a build's output the assets still lie in the project and the packages; published, they are in wwwroot.
+        // When run from build output, the assets are still in the project and packages. After publishing they are in
+        // wwwroot.
         builder.WebHost.UseStaticWebAssets();
         return builder;
     }
@@ -63,7 +63,7 @@ internal static class Composition
     private static void AddSessions(this WebApplicationBuilder builder)
     {
         builder.Services.AddAuthentication()
-            .AddPolicyScheme(KeyOrSession, null, scheme => scheme.ForwardDefaultSelector = SchemeOf)
+            .AddPolicyScheme(KeyOrSession, null, scheme => scheme.ForwardDefaultSelector = SelectScheme)
             .AddCookie(Session.Scheme, cookie =>
             {
                 cookie.Cookie.Name = "ecom-console";
@@ -97,17 +97,17 @@ internal static class Composition
         var protection = builder.Services.AddDataProtection().SetApplicationName("ecom-console");
         if (builder.Configuration["Storage:Path"] is { Length: > 0 } path)
         {
-            // Sessions outlive a restart, and replicas that share the directory share them.
+            // Sessions survive a restart, and are shared by replicas that share the directory.
             protection.PersistKeysToFileSystem(new DirectoryInfo(Path.Combine(path, "session-keys")));
         }
     }
 
-    // The API takes keys only, so a browser's cookie can never be used against it; pages take sessions only.
-    private static string SchemeOf(HttpContext context) =>
+    // The API accepts only keys, so a browser's cookie can never be used against it. Pages accept only sessions.
+    private static string SelectScheme(HttpContext context) =>
         context.Request.Path.StartsWithSegments("/v1") ? ApiKeys.Scheme : Session.Scheme;
 
-    // Exports would make telemetry of telemetry without end; page views would bury the shop's traces.
-    private static void TraceTheApiOnly(AspNetCoreTraceInstrumentationOptions web)
+    // Tracing exports would create an endless loop of telemetry, and page views would bury the shop's traces.
+    private static void TraceApiOnly(AspNetCoreTraceInstrumentationOptions web)
     {
         web.Filter = context =>
             context.Request.Path.StartsWithSegments("/v1") && !OtlpEndpoints.IsExport(context.Request);

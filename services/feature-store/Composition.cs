@@ -1,20 +1,24 @@
 using System.Text.Json.Serialization;
-using Ecom.FeatureStore.Definitions;
-using Ecom.FeatureStore.Endpoints;
-using Ecom.FeatureStore.Jobs;
-using Ecom.FeatureStore.Storage;
 using Ecom.Features;
 using Ecom.Features.Online;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Http;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.FeatureStore.Customers;
+using Ecom.FeatureStore.Events;
+using Ecom.FeatureStore.Features;
+using Ecom.FeatureStore.Recovery;
+using Ecom.FeatureStore.TrainingSets;
+using Ecom.Hosting;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Settings;
+using Ecom.Messaging;
+using Ecom.OnlineState;
+using Ecom.Shops;
+using Ecom.Storage.Postgres;
+using Ecom.Storage.Redis;
 using StackExchange.Redis;
 
 namespace Ecom.FeatureStore;
 
-/// <summary>What the feature store is made of.</summary>
+/// <summary>Composes the feature store service.</summary>
 internal static class Composition
 {
     public static WebApplicationBuilder AddFeatureStore(this WebApplicationBuilder builder)
@@ -24,25 +28,25 @@ internal static class Composition
         builder.AddPostgres(assembly);
         builder.AddRedis();
         builder.Services.AddOptions<FeatureStoreOptions>()
-            .BindConfiguration(FeatureStoreOptions.Section).ValidateDataAnnotations()
+            .BindSettings(FeatureStoreOptions.Section).ValidateDataAnnotations()
             .Validate(options => options.KeepsEveryWindow, "KeepEventDays must be 0 or at least 396.")
             .ValidateOnStart();
         builder.Services.ConfigureHttpJsonOptions(
             json => json.SerializerOptions.Converters.Add(new JsonStringEnumConverter()));
-        builder.Services.AddSingleton<Months>();
-        builder.Services.AddSingleton(OnlineOf);
-        builder.Services.AddSingleton<EventRecorder>();
-        builder.Services.AddSingleton<EventHistory>();
+        builder.Services.AddSingleton<PartitionStore>();
+        builder.Services.AddSingleton(CreateOnlineFeatures);
+        builder.Services.AddSingleton<EventWriter>();
+        builder.Services.AddSingleton<EventHistoryReader>();
         builder.Services.AddSingleton<GenerationWriter>();
-        builder.Services.AddSingleton<InteractionHistory>();
-        builder.Services.AddSingleton<VisitHistory>();
-        builder.Services.AddSingleton<TrainingLabels>();
-        builder.Services.AddSingleton<Erasure>();
+        builder.Services.AddSingleton<InteractionReader>();
+        builder.Services.AddSingleton<VisitReader>();
+        builder.Services.AddSingleton<TrainingLabelReader>();
+        builder.Services.AddSingleton<ErasureStore>();
         builder.Services.AddSingleton<ObjectionStore>();
-        builder.Services.AddSingleton<LogFills>();
+        builder.Services.AddSingleton<LogFillStore>();
         builder.AddServiceClient<MessageLog>("Ingestion");
 
-        // Before messaging: the first message must find the generations known.
+        // Registered before messaging, so that the generations are loaded before the first message.
         builder.Services.AddSingleton(services => ShopFeatures.With(
             services.GetRequiredService<Shop>().Description.Events));
         builder.AddOnlineState(services => services.GetRequiredService<FeatureSet>().Version);
@@ -64,10 +68,10 @@ internal static class Composition
         return app;
     }
 
-    private static OnlineFeatures OnlineOf(IServiceProvider services)
+    private static OnlineFeatures CreateOnlineFeatures(IServiceProvider services)
     {
         var generations = services.GetRequiredService<Generations>();
-        var pace = services.GetRequiredService<RebuildPace>();
+        var throttle = services.GetRequiredService<RebuildThrottle>();
         return new OnlineFeatures(
             services.GetRequiredService<IConnectionMultiplexer>(),
             services.GetRequiredService<BulkRedis>().GetDatabase,
@@ -75,11 +79,11 @@ internal static class Composition
             "feature-store",
             () =>
             {
-                // Every live read and write asks this; a rebuild names its generation itself.
-                pace.NoteLiveWork();
+                // Every live read and write calls this. A rebuild addresses its generation directly.
+                throttle.RecordLiveWork();
                 return generations.Written;
             },
-            generations.RefreshIfOldAsync,
+            generations.RefreshIfStaleAsync,
             services.GetRequiredService<TimeProvider>());
     }
 }

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Http.Resilience;
 using Microsoft.Extensions.Options;
@@ -5,36 +6,42 @@ using Polly;
 
 namespace Ecom.Client;
 
-/// <summary>Registration of the clients.</summary>
+/// <summary>Registers the Ecom clients for dependency injection.</summary>
 public static class EcomClientExtensions
 {
-    /// <summary>Name of the HttpClient that asks for recommendations, to configure it further.</summary>
+    /// <summary>The name of the HttpClient that requests recommendations, for further configuration.</summary>
     public const string PageClient = "Ecom.Recommendation";
 
-    /// <summary>Name of the HttpClient of feedback and explanations.</summary>
-    public const string PatientClient = "Ecom.Recommendation.Patient";
+    /// <summary>The name of the HttpClient for feedback and explanations.</summary>
+    public const string BackgroundClient = "Ecom.Recommendation.Patient";
+
+    /// <summary>Deprecated. Use <see cref="BackgroundClient"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public const string PatientClient = BackgroundClient;
 
     /// <summary>Name of the HttpClient that sends events.</summary>
     public const string EventClient = "Ecom.Ingestion";
 
-    /// <summary>Name of the HttpClient of planning.</summary>
+    /// <summary>The name of the HttpClient for planning.</summary>
     public const string PlannerClient = "Ecom.Forecasting";
 
-    /// <summary>Name of the HttpClient that asks about customers.</summary>
+    /// <summary>The name of the HttpClient for customer data.</summary>
     public const string ProfileClient = "Ecom.Profiling";
 
     private const string KeyHeader = "X-Api-Key";
 
-    // Names are looked up again after this, so that a platform that moved is found.
+    // DNS names are resolved again after this time, so that address changes are picked up.
     private static readonly TimeSpan _connectionLifetime = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// Adds <see cref="RecommendationClient"/>, <see cref="IngestionClient"/>, <see cref="PlanningClient"/> and
-    /// <see cref="CustomerClient"/>, one of each for the whole process.
+    /// Registers <see cref="RecommendationClient"/>, <see cref="IngestionClient"/>, <see cref="PlanningClient"/> and
+    /// <see cref="CustomerClient"/> as singletons.
     /// </summary>
     /// <param name="services">The storefront's services.</param>
-    /// <param name="configure">Sets addresses and key, and what else is to differ.</param>
-    /// <exception cref="OptionsValidationException">At first use: a setting is out of range or missing.</exception>
+    /// <param name="configure">Sets the addresses, the API key and any other options.</param>
+    /// <exception cref="OptionsValidationException">
+    /// Thrown on first use if a setting is missing or out of range.
+    /// </exception>
     public static IServiceCollection AddEcomClient(
         this IServiceCollection services, Action<EcomClientOptions> configure)
     {
@@ -44,49 +51,49 @@ public static class EcomClientExtensions
                 settings => !string.IsNullOrWhiteSpace(settings.ApiKey),
                 $"{nameof(EcomClientOptions.ApiKey)} is missing.")
             .Validate(
-                settings => settings is { Retries: >= 0 and <= 5, FailureRatio: > 0 and <= 1, RememberedAnswers: >= 0 }
+                settings => settings is { Retries: >= 0 and <= 5, FailureRatio: > 0 and <= 1, FallbackCacheSize: >= 0 }
                     && settings.AttemptTimeout > TimeSpan.Zero
                     && settings.FirstTimeout >= TimeSpan.Zero
                     && settings.TotalTimeout >= settings.AttemptTimeout,
                 "A setting is out of range, or TotalTimeout is shorter than AttemptTimeout.");
-        var first = new FirstAnswer();
+        var first = new FirstRequestTracker();
         var pages = Add(
             services,
             PageClient,
             settings => settings.RecommendationAddress,
             settings => settings.TotalTimeout + settings.FirstTimeout);
         pages.AddResilienceHandler(
-            "page", (pipeline, context) => Build(pipeline, SettingsOf(context.ServiceProvider), first));
-        pages.AddHttpMessageHandler(first.Watch);
-        Add(services, PatientClient, settings => settings.RecommendationAddress, settings => settings.PatientTimeout)
+            "page", (pipeline, context) => BuildPagePipeline(pipeline, GetOptions(context.ServiceProvider), first));
+        pages.AddHttpMessageHandler(first.CreateHandler);
+        Add(services, BackgroundClient, options => options.RecommendationAddress, options => options.BackgroundTimeout)
             .AddResilienceHandler("patient", (pipeline, context) =>
-                BuildPatient(pipeline, SettingsOf(context.ServiceProvider)));
+                BuildLongTimeoutPipeline(pipeline, GetOptions(context.ServiceProvider)));
 
-        // Tries again by itself, and longer than a page may take: the answer says when.
+        // This client has its own retries, which follow Retry-After and may take longer than a page can wait.
         Add(services, EventClient, settings => settings.IngestionAddress, _ => TimeSpan.FromSeconds(30));
         services.AddSingleton(provider => new RecommendationClient(
             provider.GetRequiredService<IHttpClientFactory>().CreateClient(PageClient),
-            provider.GetRequiredService<IHttpClientFactory>().CreateClient(PatientClient),
-            SettingsOf(provider),
+            provider.GetRequiredService<IHttpClientFactory>().CreateClient(BackgroundClient),
+            GetOptions(provider),
             provider.GetService<TimeProvider>()));
-        AddPatient(services, PlannerClient, settings => settings.ForecastingAddress, http => new PlanningClient(http));
-        AddPatient(services, ProfileClient, settings => settings.ProfilingAddress, http => new CustomerClient(http));
+        AddTypedClient(services, PlannerClient, settings => settings.ForecastingAddress, http => new PlanningClient(http));
+        AddTypedClient(services, ProfileClient, settings => settings.ProfilingAddress, http => new CustomerClient(http));
         services.AddSingleton(provider => new IngestionClient(
             provider.GetRequiredService<IHttpClientFactory>().CreateClient(EventClient),
             clock: provider.GetService<TimeProvider>()));
         return services;
     }
 
-    private static EcomClientOptions SettingsOf(IServiceProvider provider) =>
+    private static EcomClientOptions GetOptions(IServiceProvider provider) =>
         provider.GetRequiredService<IOptions<EcomClientOptions>>().Value;
 
-    private static void AddPatient<T>(
+    private static void AddTypedClient<T>(
         IServiceCollection services, string name, Func<EcomClientOptions, Uri?> address, Func<HttpClient, T> create)
         where T : class
     {
-        Add(services, name, address, settings => settings.PatientTimeout)
+        Add(services, name, address, settings => settings.BackgroundTimeout)
             .AddResilienceHandler("patient", (pipeline, context) =>
-                BuildPatient(pipeline, SettingsOf(context.ServiceProvider)));
+                BuildLongTimeoutPipeline(pipeline, GetOptions(context.ServiceProvider)));
         services.AddSingleton(provider => create(
             provider.GetRequiredService<IHttpClientFactory>().CreateClient(name)));
     }
@@ -99,25 +106,25 @@ public static class EcomClientExtensions
     {
         var client = services.AddHttpClient(name, (provider, http) =>
         {
-            var settings = SettingsOf(provider);
+            var settings = GetOptions(provider);
             var where = address(settings)
-                ?? throw new InvalidOperationException($"The address that {name} needs is not set.");
+                ?? throw new InvalidOperationException($"The address for {name} is not configured.");
             http.BaseAddress = new Uri(where.ToString().TrimEnd('/') + "/");
             http.DefaultRequestHeaders.Add(KeyHeader, settings.ApiKey);
 
-            // The pipeline ends attempts; this ends what they leave open.
+            // The pipeline times out each attempt; this timeout covers whatever the pipeline does not.
             http.Timeout = timeout(settings) + settings.AttemptTimeout;
         });
 
-        // The clients live as long as the process, so connections are what is renewed.
+        // The clients are singletons, so connections are recycled instead of handlers.
         return client
             .RedactLoggedHeaders([KeyHeader, "Authorization"])
             .UseSocketsHttpHandler((handler, _) => handler.PooledConnectionLifetime = _connectionLifetime)
             .SetHandlerLifetime(Timeout.InfiniteTimeSpan);
     }
 
-    private static void Build(
-        ResiliencePipelineBuilder<HttpResponseMessage> pipeline, EcomClientOptions settings, FirstAnswer first)
+    private static void BuildPagePipeline(
+        ResiliencePipelineBuilder<HttpResponseMessage> pipeline, EcomClientOptions settings, FirstRequestTracker first)
     {
         pipeline.AddTimeout(Timeout(settings.TotalTimeout));
         AddRetry(pipeline, settings.Retries, settings.RetryDelay);
@@ -133,20 +140,20 @@ public static class EcomClientExtensions
 
         HttpTimeoutStrategyOptions Timeout(TimeSpan usual) => new()
         {
-            TimeoutGenerator = _ => ValueTask.FromResult(first.Limit(usual, settings.FirstTimeout)),
+            TimeoutGenerator = _ => ValueTask.FromResult(first.GetTimeout(usual, settings.FirstTimeout)),
         };
     }
 
-    // Hiding a product twice is hiding it once, so writes are tried again like reads, unless marked.
-    private static void BuildPatient(
+    // Writes are idempotent and are retried like reads, unless they are marked as send-once.
+    private static void BuildLongTimeoutPipeline(
         ResiliencePipelineBuilder<HttpResponseMessage> pipeline, EcomClientOptions settings)
     {
-        pipeline.AddTimeout(settings.PatientTimeout);
+        pipeline.AddTimeout(settings.BackgroundTimeout);
         AddRetry(pipeline, 3, TimeSpan.FromMilliseconds(200));
-        pipeline.AddTimeout(settings.PatientTimeout / 2);
+        pipeline.AddTimeout(settings.BackgroundTimeout / 2);
     }
 
-    // A service that says when to retry is not called before then.
+    // Responses with a Retry-After header are not retried here.
     private static void AddRetry(
         ResiliencePipelineBuilder<HttpResponseMessage> pipeline, int retries, TimeSpan delay)
     {

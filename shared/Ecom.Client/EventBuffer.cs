@@ -6,27 +6,28 @@ namespace Ecom.Client;
 /// Collects events in memory and sends them in batches in the background, so that a page never waits for the platform.
 /// </summary>
 /// <remarks>
-/// Events that are still here when the process dies are lost; send what must not be lost (orders, payments) with
-/// <see cref="IngestionClient.SendAsync"/>. Disposing sends what is left.
+/// Buffered events are lost if the process crashes, so send orders and payments with
+/// <see cref="IngestionClient.SendAsync"/>. Disposing the buffer sends the remaining events.
 /// </remarks>
 public sealed class EventBuffer : IAsyncDisposable
 {
     private readonly IngestionClient _client;
-    private readonly TimeSpan _longestWait;
-    private readonly int _batch;
-    private readonly Action<IReadOnlyList<EventVerdict>>? _onVerdicts;
+    private readonly TimeSpan _maxWait;
+    private readonly int _batchSize;
+    private readonly Action<IReadOnlyList<EventVerdict>>? _onResults;
     private readonly Action<IReadOnlyList<ShopEvent>, EcomRequestException>? _onFailure;
-    private readonly Channel<ShopEvent> _waiting;
+    private readonly Channel<ShopEvent> _queue;
     private readonly Task _sending;
 
     /// <summary>Starts sending.</summary>
     /// <param name="client">Sends the batches.</param>
-    /// <param name="batch">Events that are sent as soon as they are together, 1 to 500. Default 100.</param>
-    /// <param name="longestWait">How long an event waits for others. Default one second.</param>
-    /// <param name="capacity">Events held at most; <see cref="TryAdd"/> refuses more. Default 10,000.</param>
-    /// <param name="onVerdicts">Called with each batch that was sent.</param>
-    /// <param name="onFailure">Called with each batch that could not be sent in all attempts; its events are
-    /// dropped.</param>
+    /// <param name="batch">The batch size, 1 to 500. A full batch is sent immediately. The default is 100.</param>
+    /// <param name="longestWait">The maximum time to wait for a batch to fill. The default is one second.</param>
+    /// <param name="capacity">
+    /// The maximum number of buffered events; <see cref="TryAdd"/> rejects more. The default is 10,000.
+    /// </param>
+    /// <param name="onVerdicts">Called with the results of each batch that was sent.</param>
+    /// <param name="onFailure">Called with each batch for which all attempts failed. Its events are dropped.</param>
     public EventBuffer(
         IngestionClient client,
         int batch = 100,
@@ -36,37 +37,37 @@ public sealed class EventBuffer : IAsyncDisposable
         Action<IReadOnlyList<ShopEvent>, EcomRequestException>? onFailure = null)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(batch, 1);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(batch, IngestionClient.MostEvents);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(batch, IngestionClient.MaxBatchSize);
         _client = client;
-        _batch = batch;
-        _longestWait = longestWait ?? TimeSpan.FromSeconds(1);
-        _onVerdicts = onVerdicts;
+        _batchSize = batch;
+        _maxWait = longestWait ?? TimeSpan.FromSeconds(1);
+        _onResults = onVerdicts;
         _onFailure = onFailure;
-        _waiting = Channel.CreateBounded<ShopEvent>(new BoundedChannelOptions(capacity) { SingleReader = true });
+        _queue = Channel.CreateBounded<ShopEvent>(new BoundedChannelOptions(capacity) { SingleReader = true });
         _sending = Task.Run(SendAsync);
     }
 
-    /// <summary>Takes an event at once.</summary>
-    /// <returns>False if the buffer is full or disposed: the event was not taken.</returns>
-    public bool TryAdd(ShopEvent shopEvent) => _waiting.Writer.TryWrite(shopEvent);
+    /// <summary>Adds an event without waiting.</summary>
+    /// <returns>False if the event was not added because the buffer is full or disposed.</returns>
+    public bool TryAdd(ShopEvent shopEvent) => _queue.Writer.TryWrite(shopEvent);
 
-    /// <summary>Sends what is left, then ends.</summary>
+    /// <summary>Sends the remaining events and stops.</summary>
     public async ValueTask DisposeAsync()
     {
-        _waiting.Writer.TryComplete();
+        _queue.Writer.TryComplete();
         await _sending;
     }
 
     private async Task SendAsync()
     {
-        var events = new List<ShopEvent>(_batch);
-        while (await _waiting.Reader.WaitToReadAsync())
+        var events = new List<ShopEvent>(_batchSize);
+        while (await _queue.Reader.WaitToReadAsync())
         {
-            await GatherAsync(events);
+            await FillBatchAsync(events);
             try
             {
-                var verdicts = await _client.SendBatchAsync(events);
-                _onVerdicts?.Invoke(verdicts);
+                var results = await _client.SendBatchAsync(events);
+                _onResults?.Invoke(results);
             }
             catch (EcomRequestException error)
             {
@@ -77,12 +78,12 @@ public sealed class EventBuffer : IAsyncDisposable
         }
     }
 
-    private async Task GatherAsync(List<ShopEvent> events)
+    private async Task FillBatchAsync(List<ShopEvent> events)
     {
-        using var timeout = new CancellationTokenSource(_longestWait);
-        while (events.Count < _batch)
+        using var timeout = new CancellationTokenSource(_maxWait);
+        while (events.Count < _batchSize)
         {
-            if (_waiting.Reader.TryRead(out var next))
+            if (_queue.Reader.TryRead(out var next))
             {
                 events.Add(next);
                 continue;
@@ -90,7 +91,7 @@ public sealed class EventBuffer : IAsyncDisposable
 
             try
             {
-                if (!await _waiting.Reader.WaitToReadAsync(timeout.Token))
+                if (!await _queue.Reader.WaitToReadAsync(timeout.Token))
                 {
                     return;
                 }

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Net;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
@@ -6,26 +7,31 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Client;
 
-/// <summary>Sends events and products to the platform. Safe for use by many threads.</summary>
+/// <summary>Sends events and products to the platform. This class is thread-safe.</summary>
 /// <remarks>
-/// What passes by itself (408, 429, 502, 503, 504, a broken connection, a time-out) is tried again, after the seconds
-/// of Retry-After
-/// where the platform states them, else with doubling waits; events carry their message ids, so that nothing counts
-/// twice. Give the HttpClient the address of ingestion and the header <c>X-Api-Key</c> with a key of scope ingest.
+/// Transient failures (408, 429, 502, 503, 504, connection errors and timeouts) are retried after the Retry-After
+/// delay, or otherwise with exponential backoff. Message ids make retries idempotent. Configure the HttpClient with the
+/// ingestion address and an <c>X-Api-Key</c> header with the ingest scope.
 /// </remarks>
 /// <param name="http">Client with base address and key.</param>
-/// <param name="attempts">Times to try a request, at least 1. Default 6: about half a minute.</param>
-/// <param name="clock">Clock of the waits; null is the system's.</param>
+/// <param name="attempts">
+/// The maximum number of attempts per request, at least 1. The default of 6 takes about half a minute.
+/// </param>
+/// <param name="clock">The clock for retry delays; null uses the system clock.</param>
 public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvider? clock = null)
 {
-    /// <summary>Most events, or products, that the platform takes in one request.</summary>
-    public const int MostEvents = 500;
+    /// <summary>The maximum number of events or products in one request.</summary>
+    public const int MaxBatchSize = 500;
 
-    // The platform takes 1 MB; the rest is room for the envelope around the events.
-    private const int MostBytes = 1_000_000;
+    /// <summary>Deprecated. Use <see cref="MaxBatchSize"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public const int MostEvents = MaxBatchSize;
 
-    private static readonly TimeSpan _firstWait = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan _longestWait = TimeSpan.FromSeconds(30);
+    // The platform accepts 1 MB; the difference leaves room for the JSON envelope.
+    private const int MaxBytes = 1_000_000;
+
+    private static readonly TimeSpan _initialDelay = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan _maxDelay = TimeSpan.FromSeconds(30);
 
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web)
     {
@@ -35,20 +41,23 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
     private readonly TimeProvider _clock = clock ?? TimeProvider.System;
 
     /// <summary>Sends one event of any type.</summary>
-    /// <exception cref="EcomRequestException">The request was refused or could not be sent.</exception>
+    /// <exception cref="EcomRequestException">The request was rejected or could not be sent.</exception>
     public async Task<EventVerdict> SendAsync(ShopEvent shopEvent, CancellationToken cancellation = default) =>
         (await SendBatchAsync([shopEvent], cancellation))[0];
 
-    /// <summary>Sends events, in as many requests as their number and size ask for, in order.</summary>
-    /// <returns>A verdict for each event, in order; also for rejected ones.</returns>
+    /// <summary>Sends events in order, split into as many requests as their number and size require.</summary>
+    /// <returns>One result per event, in order, including rejected events.</returns>
     /// <exception cref="EcomRequestException">
-    /// A request was refused or could not be sent; events of earlier requests are taken. Sending all again is safe.
+    /// A request was rejected or could not be sent. Events in earlier requests were processed; it is safe to send all
+    /// of them again.
     /// </exception>
     public Task<IReadOnlyList<EventVerdict>> SendBatchAsync(
         IReadOnlyCollection<ShopEvent> events, CancellationToken cancellation = default) =>
         SendManyAsync(HttpMethod.Post, "v1/batch", "batch", events, cancellation);
 
-    /// <summary>Sends products, in as many requests as needed; one that did not change is a duplicate.</summary>
+    /// <summary>
+    /// Sends products in as many requests as needed. An unchanged product is reported as a duplicate.
+    /// </summary>
     /// <inheritdoc cref="SendBatchAsync"/>
     public Task<IReadOnlyList<EventVerdict>> PutProductsAsync(
         IReadOnlyCollection<CatalogueProduct> products, CancellationToken cancellation = default) =>
@@ -57,14 +66,14 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
     private async Task<IReadOnlyList<EventVerdict>> SendManyAsync<T>(
         HttpMethod method, string path, string arrayName, IReadOnlyCollection<T> items, CancellationToken cancellation)
     {
-        var verdicts = new List<EventVerdict>(items.Count);
+        var results = new List<EventVerdict>(items.Count);
         foreach (var body in Pack(items, arrayName))
         {
-            var answer = await SendWithRetryAsync(method, path, body, cancellation);
-            verdicts.AddRange(answer.Results);
+            var response = await SendWithRetryAsync(method, path, body, cancellation);
+            results.AddRange(response.Results);
         }
 
-        return verdicts;
+        return results;
     }
 
     private static IEnumerable<byte[]> Pack<T>(IReadOnlyCollection<T> items, string arrayName)
@@ -73,7 +82,7 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
         var bytes = 0;
         foreach (var item in items.Select(item => JsonSerializer.SerializeToUtf8Bytes(item, _json)))
         {
-            if (packed.Count == MostEvents || (packed.Count > 0 && bytes + item.Length + 1 > MostBytes))
+            if (packed.Count == MaxBatchSize || (packed.Count > 0 && bytes + item.Length + 1 > MaxBytes))
             {
                 yield return Wrap(packed, arrayName);
                 packed.Clear();
@@ -107,12 +116,12 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
         return buffer.ToArray();
     }
 
-    private async Task<Answer> SendWithRetryAsync(
+    private async Task<BatchResponse> SendWithRetryAsync(
         HttpMethod method, string path, byte[] body, CancellationToken cancellation)
     {
         for (var attempt = 1; ; attempt++)
         {
-            TimeSpan? stated = null;
+            TimeSpan? retryAfter = null;
             try
             {
                 using var request = new HttpRequestMessage(method, path) { Content = new ByteArrayContent(body) };
@@ -120,44 +129,44 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
                 using var response = await http.SendAsync(request, cancellation);
                 if (response.IsSuccessStatusCode)
                 {
-                    return await response.Content.ReadFromJsonAsync<Answer>(_json, cancellation)
-                        ?? throw new EcomRequestException((int)response.StatusCode, "The answer is empty", null);
+                    return await response.Content.ReadFromJsonAsync<BatchResponse>(_json, cancellation)
+                        ?? throw new EcomRequestException((int)response.StatusCode, "The response is empty", null);
                 }
 
-                if (attempt >= attempts || !PassesByItself(response.StatusCode))
+                if (attempt >= attempts || !IsTransient(response.StatusCode))
                 {
-                    throw await EcomRequestException.OfAsync(response, cancellation);
+                    throw await EcomRequestException.FromResponseAsync(response, cancellation);
                 }
 
-                stated = EcomRequestException.RetryAfter(response, _clock, _longestWait);
+                retryAfter = EcomRequestException.RetryAfter(response, _clock, _maxDelay);
             }
-            catch (Exception error) when (IsNoAnswer(error, cancellation) && attempt < attempts)
+            catch (Exception error) when (IsNetworkFailure(error, cancellation) && attempt < attempts)
             {
-                // The platform may or may not have taken it, and the message ids make that no matter.
+                // The platform may have received the request, but message ids make the retry safe.
             }
-            catch (Exception error) when (IsNoAnswer(error, cancellation))
+            catch (Exception error) when (IsNetworkFailure(error, cancellation))
             {
                 throw new EcomRequestException(0, "The platform cannot be reached", error.Message, error);
             }
 
-            await Task.Delay(stated ?? GrowingWait(attempt), _clock, cancellation);
+            await Task.Delay(retryAfter ?? GetBackoff(attempt), _clock, cancellation);
         }
     }
 
-    // A time-out of the HttpClient shows as a cancellation that nobody asked for.
-    private static bool IsNoAnswer(Exception error, CancellationToken cancellation) =>
+    // An HttpClient timeout surfaces as a cancellation that the caller did not request.
+    private static bool IsNetworkFailure(Exception error, CancellationToken cancellation) =>
         error is HttpRequestException || (error is TaskCanceledException && !cancellation.IsCancellationRequested);
 
-    private static bool PassesByItself(HttpStatusCode status) => status is
+    private static bool IsTransient(HttpStatusCode status) => status is
         HttpStatusCode.TooManyRequests or HttpStatusCode.BadGateway or HttpStatusCode.ServiceUnavailable
         or HttpStatusCode.GatewayTimeout or HttpStatusCode.RequestTimeout;
 
-    // Up to a quarter is left to chance, so that clients which failed together do not come back together.
-    private static TimeSpan GrowingWait(int attempt)
+    // Up to 25% jitter keeps clients that failed together from retrying together.
+    private static TimeSpan GetBackoff(int attempt)
     {
-        var whole = Math.Min(_firstWait.TotalMilliseconds * Math.Pow(2, attempt - 1), _longestWait.TotalMilliseconds);
-        return TimeSpan.FromMilliseconds(whole * (1 - (RandomNumberGenerator.GetInt32(256) / 1024.0)));
+        var delay = Math.Min(_initialDelay.TotalMilliseconds * Math.Pow(2, attempt - 1), _maxDelay.TotalMilliseconds);
+        return TimeSpan.FromMilliseconds(delay * (1 - (RandomNumberGenerator.GetInt32(256) / 1024.0)));
     }
 
-    private sealed record Answer(IReadOnlyList<EventVerdict> Results);
+    private sealed record BatchResponse(IReadOnlyList<EventVerdict> Results);
 }

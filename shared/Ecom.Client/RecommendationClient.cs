@@ -6,49 +6,57 @@ using Polly;
 
 namespace Ecom.Client;
 
-/// <summary>Asks the platform what to show. Safe for use by many threads; keep one for the whole process.</summary>
+/// <summary>Requests recommendations. This class is thread-safe; use one instance per process.</summary>
 /// <remarks>
-/// <para>A shop page does not wait: time-outs, one retry and a circuit breaker come with
-/// <see cref="EcomClientExtensions.AddEcomClient"/>. When the platform is down, hangs or is overloaded, the answer
-/// comes
-/// from this client's memory and says so (<see cref="Recommendations.Origin"/>): what was answered to the same question
-/// before, else what was recommended most often lately, else the products that the storefront configured.</para>
-/// <para>After 429 or 503 with Retry-After the platform is not asked before that time is over, at most a minute.</para>
+/// <para>
+/// <see cref="EcomClientExtensions.AddEcomClient"/> adds timeouts, one retry and a circuit breaker, so that pages stay
+/// fast. When the platform is unavailable, slow or overloaded, the client returns a fallback and reports it in
+/// <see cref="Recommendations.Origin"/>. It tries the last response to the same request, then the products recommended
+/// most often recently, then the configured fallback products.
+/// </para>
+/// <para>
+/// After a 429 or 503 response with Retry-After, the client does not request recommendations for that time, up to one
+/// minute.
+/// </para>
 /// </remarks>
 public sealed class RecommendationClient
 {
-    private static readonly TimeSpan _longestPause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan _maxPause = TimeSpan.FromMinutes(1);
 
     private readonly HttpClient _pages;
-    private readonly HttpClient _patient;
-    private readonly AnswerMemory _memory;
+    private readonly HttpClient _longTimeout;
+    private readonly FallbackCache _cache;
     private readonly TimeProvider _clock;
     private long _pausedUntil = long.MinValue;
 
-    /// <summary>A client over HttpClients of your own, without retries.</summary>
-    /// <param name="pages">Asks for recommendations: base address, time-out, key of scope read.</param>
-    /// <param name="patient">Feedback (scope ingest) and explanations; null uses the first.</param>
-    /// <param name="settings">What is remembered; null for defaults.</param>
-    /// <param name="clock">Null is the system's.</param>
+    /// <summary>Creates a client that uses your own HttpClients, without retries.</summary>
+    /// <param name="pages">
+    /// The client for recommendations, with a base address, a timeout and an API key with the read scope.
+    /// </param>
+    /// <param name="patient">
+    /// The client for feedback (ingest scope) and explanations; null uses the first client.
+    /// </param>
+    /// <param name="settings">The fallback settings; null uses the defaults.</param>
+    /// <param name="clock">The clock; null uses the system clock.</param>
     public RecommendationClient(
         HttpClient pages, HttpClient? patient = null, EcomClientOptions? settings = null, TimeProvider? clock = null)
     {
         ArgumentNullException.ThrowIfNull(pages);
         _pages = pages;
-        _patient = patient ?? pages;
+        _longTimeout = patient ?? pages;
         _clock = clock ?? TimeProvider.System;
-        _memory = new AnswerMemory(settings ?? new EcomClientOptions(), _clock);
+        _cache = new FallbackCache(settings ?? new EcomClientOptions(), _clock);
     }
 
-    /// <summary>The products for a placement and a visitor, best first.</summary>
-    /// <param name="question">What is to be filled, for whom.</param>
-    /// <param name="cancellation">Stops waiting.</param>
+    /// <summary>Gets the products for a placement and a visitor, best first.</summary>
+    /// <param name="question">The placement, the visitor and any filters.</param>
+    /// <param name="cancellation">Cancels the request.</param>
     /// <returns>Not empty while the shop has products on sale, unless a strict filter leaves none, or
     /// <see cref="Recommendations.Origin"/> is <see cref="AnswerOrigin.Nobody"/>.</returns>
     /// <exception cref="EcomRequestException">
     /// The question is wrong (400), the key is (401, 403), the product is unknown (404); or the platform is down,
     /// nothing is remembered (status of the last answer, 0 without one) and <see
-    /// cref="EcomClientOptions.EmptyWhenAway"/> is not set.
+    /// cref="EcomClientOptions.ReturnEmptyWhenUnavailable"/> is not set.
     /// </exception>
     public async Task<Recommendations> GetAsync(
         RecommendationQuestion question, CancellationToken cancellation = default)
@@ -64,22 +72,26 @@ public sealed class RecommendationClient
         {
             try
             {
-                var answer = await ReadAsync<Recommendations>(_pages, path, cancellation);
-                _memory.Keep(path, question, answer);
-                return answer;
+                var response = await ReadAsync<Recommendations>(_pages, path, cancellation);
+                _cache.Add(path, question, response);
+                return response;
             }
-            catch (EcomRequestException away) when (away.IsTransient)
+            catch (EcomRequestException error) when (error.IsTransient)
             {
-                failure = away;
+                failure = error;
             }
         }
 
-        return _memory.Recall(path, question) ?? throw failure;
+        return _cache.GetFallback(path, question) ?? throw failure;
     }
 
-    /// <summary>Page after page, without repetition, until there is no more or the platform goes away.</summary>
-    /// <param name="question">The first page; <see cref="RecommendationQuestion.Count"/> is the length of each.</param>
-    /// <param name="cancellation">Stops waiting.</param>
+    /// <summary>
+    /// Gets successive pages without duplicates, until there are no more or the platform becomes unavailable.
+    /// </summary>
+    /// <param name="question">
+    /// The request for the first page. <see cref="RecommendationQuestion.Count"/> is the page size.
+    /// </param>
+    /// <param name="cancellation">Cancels the request.</param>
     /// <exception cref="EcomRequestException">As <see cref="GetAsync"/>, for the first page.</exception>
     public async IAsyncEnumerable<Recommendations> GetPagesAsync(
         RecommendationQuestion question, [EnumeratorCancellation] CancellationToken cancellation = default)
@@ -91,7 +103,7 @@ public sealed class RecommendationClient
         {
             page = await GetAsync(question with { Cursor = next }, cancellation);
 
-            // What memory holds may have stood on an earlier page.
+            // A fallback response may repeat products from earlier pages.
             if (page.Items.Count == 0 || page.Origin != AnswerOrigin.Platform)
             {
                 yield break;
@@ -102,28 +114,30 @@ public sealed class RecommendationClient
     }
 
     /// <summary>Hides a product from a visitor, or shows it again.</summary>
-    /// <param name="feedback">Who and what. Saying it twice is saying it once, so it is tried again.</param>
-    /// <param name="cancellation">Stops waiting.</param>
-    /// <exception cref="EcomRequestException">It was refused or could not be said.</exception>
+    /// <param name="feedback">The visitor and the product. Feedback is idempotent, so it is retried.</param>
+    /// <param name="cancellation">Cancels the request.</param>
+    /// <exception cref="EcomRequestException">The request was rejected or could not be sent.</exception>
     public async Task SendFeedbackAsync(RecommendationFeedback feedback, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(feedback);
-        _memory.Forget(feedback.CustomerId, feedback.AnonymousId);
+        _cache.RemoveVisitor(feedback.CustomerId, feedback.AnonymousId);
         using var body = JsonContent.Create(feedback, options: JsonSerializerOptions.Web);
         using var request = new HttpRequestMessage(HttpMethod.Post, "v1/feedback") { Content = body };
-        using var answer = await SendAsync(_patient, request, cancellation);
+        using var response = await SendAsync(_longTimeout, request, cancellation);
     }
 
-    /// <summary>What each stage of an answer says of one product: why it is there, or why it is not.</summary>
-    /// <param name="question">The answer in question.</param>
-    /// <param name="productId">The product in question.</param>
-    /// <param name="cancellation">Stops waiting.</param>
-    /// <exception cref="EcomRequestException">Refused, unknown product (404), or the platform is down.</exception>
+    /// <summary>Explains why a product is or is not recommended, stage by stage.</summary>
+    /// <param name="question">The recommendation request to explain.</param>
+    /// <param name="productId">The product to explain.</param>
+    /// <param name="cancellation">Cancels the request.</param>
+    /// <exception cref="EcomRequestException">
+    /// The request was rejected, the product is unknown (404) or the platform is unavailable.
+    /// </exception>
     public Task<RecommendationExplanation> ExplainAsync(
         RecommendationQuestion question, string productId, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(question);
-        return ReadAsync<RecommendationExplanation>(_patient, question.ToExplainPath(productId), cancellation);
+        return ReadAsync<RecommendationExplanation>(_longTimeout, question.ToExplainPath(productId), cancellation);
     }
 
     private async Task<T> ReadAsync<T>(HttpClient http, string path, CancellationToken cancellation)
@@ -133,11 +147,11 @@ public sealed class RecommendationClient
         try
         {
             return await response.Content.ReadFromJsonAsync<T>(JsonSerializerOptions.Web, cancellation)
-                ?? throw new EcomRequestException(0, "The platform gave an empty answer", null);
+                ?? throw new EcomRequestException(0, "The response is empty", null);
         }
-        catch (JsonException strange)
+        catch (JsonException error)
         {
-            throw new EcomRequestException(0, "The platform's answer has an unexpected form", strange.Message, strange);
+            throw new EcomRequestException(0, "The response has an unexpected format", error.Message, error);
         }
     }
 
@@ -149,10 +163,10 @@ public sealed class RecommendationClient
         {
             response = await http.SendAsync(request, cancellation);
         }
-        catch (Exception away) when (away is HttpRequestException or ExecutionRejectedException
-            || (away is OperationCanceledException && !cancellation.IsCancellationRequested))
+        catch (Exception error) when (error is HttpRequestException or ExecutionRejectedException
+            || (error is OperationCanceledException && !cancellation.IsCancellationRequested))
         {
-            throw new EcomRequestException(0, "The platform cannot be reached", away.Message, away);
+            throw new EcomRequestException(0, "The platform cannot be reached", error.Message, error);
         }
 
         if (response.IsSuccessStatusCode)
@@ -163,14 +177,14 @@ public sealed class RecommendationClient
         using (response)
         {
             if (response.StatusCode is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
-                && EcomRequestException.RetryAfter(response, _clock, _longestPause) is { } pause)
+                && EcomRequestException.RetryAfter(response, _clock, _maxPause) is { } pause)
             {
                 Volatile.Write(
                     ref _pausedUntil,
                     _clock.GetTimestamp() + (long)(pause.TotalSeconds * _clock.TimestampFrequency));
             }
 
-            throw await EcomRequestException.OfAsync(response, cancellation);
+            throw await EcomRequestException.FromResponseAsync(response, cancellation);
         }
     }
 }

@@ -1,33 +1,33 @@
 namespace Ecom.Features;
 
-/// <summary>Asks for the features of an entity at an instant of the past.</summary>
+/// <summary>Requests the features of an entity at a past instant.</summary>
 /// <param name="Entity">The entity.</param>
-/// <param name="At">The instant: events before it count, events at it or after it do not.</param>
+/// <param name="At">The instant. Only events strictly before it count.</param>
 public sealed record ReplayRequest(EntityKey Entity, DateTimeOffset At);
 
-/// <summary>The answer to a <see cref="ReplayRequest"/>.</summary>
-/// <param name="Index">Position of the request in the list that was given.</param>
+/// <summary>The result for a <see cref="ReplayRequest"/>.</summary>
+/// <param name="Index">The position of the request in the input list.</param>
 /// <param name="Request">The request.</param>
-/// <param name="Values">The asked features in the order of the set.</param>
+/// <param name="Values">The requested features in the order of the set.</param>
 public sealed record ReplayRow(int Index, ReplayRequest Request, IReadOnlyList<FeatureValue> Values);
 
 /// <summary>
-/// Computes features at instants of the past by replaying history through the online engine's own state.
+/// Computes features at past instants by replaying history through the same state that is used online.
 /// </summary>
 /// <remarks>
-/// A row at t sees the events before t and the identities known before t, and nothing else: whatever happens later,
-/// the row stays. Memory is the state of the entities asked for, and of the visitors if customers are.
+/// A row at time t depends only on the events and identities known before t, so later data never changes it. Memory use
+/// is the state of the requested entities, plus all visitors if any customer is requested.
 /// </remarks>
 /// <param name="set">The definitions.</param>
 public sealed class FeatureReplay(FeatureSet set)
 {
     private readonly FeatureMemory _states = new(set);
 
-    /// <summary>Replays events up to the last instant asked for.</summary>
+    /// <summary>Replays events up to the last requested instant.</summary>
     /// <param name="events">History, ordered by time; each event once.</param>
-    /// <param name="requests">What is asked, in any order.</param>
-    /// <param name="names">The features wanted; null is all.</param>
-    /// <param name="cancellation">Ends the replay.</param>
+    /// <param name="requests">The requests, in any order.</param>
+    /// <param name="names">The features to compute, or null for all.</param>
+    /// <param name="cancellation">The cancellation token.</param>
     /// <returns>One row per request, ordered by instant, then by position in the list.</returns>
     /// <exception cref="InvalidOperationException">History is not ordered by time.</exception>
     public async IAsyncEnumerable<ReplayRow> RunAsync(
@@ -39,8 +39,8 @@ public sealed class FeatureReplay(FeatureSet set)
         ArgumentNullException.ThrowIfNull(events);
         ArgumentNullException.ThrowIfNull(requests);
         _states.Clear();
-        var asked = requests.Select(request => request.Entity).ToHashSet();
-        var needsVisitors = asked.Any(entity => entity.Kind == EntityKind.Customer);
+        var requested = requests.Select(request => request.Entity).ToHashSet();
+        var needsVisitors = requested.Any(entity => entity.Kind == EntityKind.Customer);
         var waiting = new Queue<(int Index, ReplayRequest Request)>(
             requests.Index().OrderBy(pair => pair.Item.At).ThenBy(pair => pair.Index));
         long reachedMs = 0;
@@ -62,7 +62,7 @@ public sealed class FeatureReplay(FeatureSet set)
                 yield break;
             }
 
-            Add(shopEvent, asked, needsVisitors);
+            Add(shopEvent, requested, needsVisitors);
         }
 
         while (waiting.Count > 0)
@@ -71,23 +71,23 @@ public sealed class FeatureReplay(FeatureSet set)
         }
     }
 
-    private void Add(ShopEvent shopEvent, HashSet<EntityKey> asked, bool needsVisitors)
+    private void Add(ShopEvent shopEvent, HashSet<EntityKey> requested, bool needsVisitors)
     {
-        foreach (var entity in set.Touched(shopEvent))
+        foreach (var entity in set.GetAffectedEntities(shopEvent))
         {
-            if (asked.Contains(entity) || (needsVisitors && entity.Kind == EntityKind.Visitor))
+            if (requested.Contains(entity) || (needsVisitors && entity.Kind == EntityKind.Visitor))
             {
                 _states.Add(entity, shopEvent);
             }
         }
     }
 
-    private ReplayRow Row((int Index, ReplayRequest Request) asked, IReadOnlySet<string>? names)
+    private ReplayRow Row((int Index, ReplayRequest Request) requested, IReadOnlySet<string>? names)
     {
-        var (entity, at) = asked.Request;
+        var (entity, at) = requested.Request;
         var state = WithVisitors(_states.Find(entity) ?? new EntityState(set, entity.Kind));
-        var features = set.FeaturesOf(entity.Kind).Where(feature => names is null || names.Contains(feature.Name));
-        return new ReplayRow(asked.Index, asked.Request, [.. features.Select(feature => state.Read(feature, at))]);
+        var features = set.GetFeatures(entity.Kind).Where(feature => names is null || names.Contains(feature.Name));
+        return new ReplayRow(requested.Index, requested.Request, [.. features.Select(feature => state.Read(feature, at))]);
     }
 
     private EntityState WithVisitors(EntityState customer)
@@ -97,16 +97,16 @@ public sealed class FeatureReplay(FeatureSet set)
             return customer;
         }
 
-        var whole = new EntityState(set, customer.Kind);
-        whole.Merge(customer);
+        var merged = new EntityState(set, customer.Kind);
+        merged.Merge(customer);
         foreach (var anonymous in customer.AnonymousIds)
         {
             if (_states.Find(new EntityKey(EntityKind.Visitor, anonymous)) is { } visitor)
             {
-                whole.Merge(visitor);
+                merged.Merge(visitor);
             }
         }
 
-        return whole;
+        return merged;
     }
 }

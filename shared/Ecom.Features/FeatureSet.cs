@@ -13,12 +13,12 @@ namespace Ecom.Features;
 /// <param name="Slot">Position of the definition among those of its entity kind.</param>
 public sealed record Feature(string Name, FeatureDefinition Definition, TimeSpan Window, int Slot);
 
-/// <summary>A checked list of definitions, and the fold of events into them.</summary>
+/// <summary>A validated list of feature definitions that folds events into entity deltas.</summary>
 public sealed partial class FeatureSet
 {
     /// <summary>
-    /// Members that one distinct count keeps for one entity, the newest first: 1,000. A count of 1,000 means "1,000
-    /// or more".
+    /// The maximum number of members that a distinct count retains per entity, keeping the newest. A count of 1,000
+    /// means 1,000 or more.
     /// </summary>
     public const int MemberCap = 1000;
 
@@ -31,28 +31,29 @@ public sealed partial class FeatureSet
     private readonly long[] _reachesMs;
     private readonly string[] _retentionTexts;
     private readonly byte[][][] _names;
-    private readonly List<int>?[,] _slotsOf = new List<int>[_kinds.Length, Enum.GetValues<ShopEventKind>().Length];
+    private readonly List<int>?[,] _slots = new List<int>[_kinds.Length, Enum.GetValues<ShopEventKind>().Length];
 
-    /// <summary>Checks and takes definitions.</summary>
-    /// <exception cref="ArgumentException">A definition is wrong, or two features share a name; the message says
-    /// which.</exception>
+    /// <summary>Validates the definitions and creates the set.</summary>
+    /// <exception cref="ArgumentException">
+    /// A definition is invalid or two features share a name. The message says which.
+    /// </exception>
     public FeatureSet(IEnumerable<FeatureDefinition> definitions)
     {
         ArgumentNullException.ThrowIfNull(definitions);
         Definitions = [.. definitions];
         foreach (var definition in Definitions)
         {
-            Check(definition);
+            Validate(definition);
         }
 
-        _definitions = [.. _kinds.Select(kind => Definitions.Where(d => d.Entity == Defining(kind)).ToArray())];
-        _features = [.. _definitions.Select(FeaturesOf)];
-        _levels = [.. _definitions.Select(group => group.Select(LevelsOf).ToArray())];
-        _retentions = [.. _definitions.Select(group => group.Select(Retention.Of).ToArray())];
-        _reachesMs = [.. _retentions.Select(group => group.Select(kept => kept.ReachMs).DefaultIfEmpty().Max())];
+        _definitions = [.. _kinds.Select(kind => Definitions.Where(d => d.Entity == GetDefiningKind(kind)).ToArray())];
+        _features = [.. _definitions.Select(GetFeatures)];
+        _levels = [.. _definitions.Select(group => group.Select(GetLevels).ToArray())];
+        _retentions = [.. _definitions.Select(group => group.Select(Retention.From).ToArray())];
+        _reachesMs = [.. _retentions.Select(group => group.Select(retention => retention.ReachMs).DefaultIfEmpty().Max())];
         _retentionTexts = [.. _definitions.Zip(_retentions, Retention.Encode)];
         _names = [.. _definitions.Select(group => group.Select(d => Encoding.UTF8.GetBytes(d.Name)).ToArray())];
-        foreach (var name in _kinds.Where(kind => kind == Defining(kind)).SelectMany(kind => _features[(int)kind])
+        foreach (var name in _kinds.Where(kind => kind == GetDefiningKind(kind)).SelectMany(kind => _features[(int)kind])
             .GroupBy(feature => feature.Name).Where(group => group.Count() > 1).Select(group => group.Key))
         {
             throw new ArgumentException($"Two features are named '{name}'.", nameof(definitions));
@@ -67,7 +68,8 @@ public sealed partial class FeatureSet
     public IReadOnlyList<FeatureDefinition> Definitions { get; }
 
     /// <summary>
-    /// Twelve hexadecimal digits that change with any definition. Another version needs another generation of state.
+    /// A hash of twelve hexadecimal digits that changes with any definition. A new version requires a new generation of
+    /// state.
     /// </summary>
     public string Version { get; }
 
@@ -75,34 +77,37 @@ public sealed partial class FeatureSet
     public IReadOnlyList<ShopEventKind> Events =>
         [.. Definitions.SelectMany(one => one.Events).Append(ShopEventKind.CustomerIdentified).Distinct()];
 
-    /// <summary>The age from which an event changes no present state, unless it identifies a customer.</summary>
+    /// <summary>
+    /// The age beyond which an event no longer changes the current state, unless it identifies a customer.
+    /// </summary>
     public TimeSpan Reach => TimeSpan.FromMilliseconds(_reachesMs.Max());
 
-    /// <summary>The definitions of a kind; a visitor has those of customers.</summary>
-    public IReadOnlyList<FeatureDefinition> DefinitionsOf(EntityKind kind) => _definitions[(int)kind];
+    /// <summary>Returns the definitions for an entity kind. Visitors share those of customers.</summary>
+    public IReadOnlyList<FeatureDefinition> GetDefinitions(EntityKind kind) => _definitions[(int)kind];
 
-    /// <summary>The features of a kind; a visitor has those of customers.</summary>
-    public IReadOnlyList<Feature> FeaturesOf(EntityKind kind) => _features[(int)kind];
+    /// <summary>Returns the features of an entity kind. Visitors share those of customers.</summary>
+    public IReadOnlyList<Feature> GetFeatures(EntityKind kind) => _features[(int)kind];
 
     /// <summary>The longest window of a kind; zero if it has no features.</summary>
     public TimeSpan LongestWindow(EntityKind kind) =>
         _features[(int)kind].Select(feature => feature.Window).DefaultIfEmpty().Max();
 
-    /// <summary>What one message adds, entity by entity.</summary>
-    /// <param name="messageId">Id of the bus message: it counts once for each entity.</param>
+    /// <summary>Computes the change that one message makes to each entity.</summary>
+    /// <param name="messageId">The id of the bus message, which is applied once per entity.</param>
     /// <param name="events">Its events.</param>
-    /// <returns>One delta an entity, ordered by kind and id; entities that no definition touches are left
-    /// out.</returns>
+    /// <returns>
+    /// One delta per entity, ordered by kind and id. Entities that no definition applies to are omitted.
+    /// </returns>
     public IReadOnlyList<EntityDelta> Fold(Guid messageId, IReadOnlyList<ShopEvent> events) =>
         Fold([KeyValuePair.Create(messageId, events)]);
 
-    /// <summary>What several messages add together, entity by entity.</summary>
-    /// <param name="messages">Ids, each once, and events. They must not change afterwards.</param>
+    /// <summary>Computes the combined change that several messages make to each entity.</summary>
+    /// <param name="messages">The distinct message ids with their events. They must not be modified afterwards.</param>
     /// <param name="readFrom">
-    /// The earliest instant that will be read, if there is one. An event then leaves out the entities none of whose
-    /// windows reach back to it, such as the sessions of last year, and the tiles that no window reaches.
+    /// The earliest instant that will be read, if known. An event then skips entities and tiles whose windows do not
+    /// reach back to it, such as last year's sessions.
     /// </param>
-    /// <returns>As for one message.</returns>
+    /// <returns>One delta per entity, ordered by kind and id.</returns>
     public IReadOnlyList<EntityDelta> Fold(
         IReadOnlyList<KeyValuePair<Guid, IReadOnlyList<ShopEvent>>> messages, DateTimeOffset? readFrom = null)
     {
@@ -113,7 +118,7 @@ public sealed partial class FeatureSet
         {
             foreach (var shopEvent in events)
             {
-                foreach (var entity in Touched(shopEvent))
+                foreach (var entity in GetAffectedEntities(shopEvent))
                 {
                     if (readFromMs - shopEvent.AtMs > _reachesMs[(int)entity.Kind] && !Links(entity.Kind, shopEvent))
                     {
@@ -137,13 +142,13 @@ public sealed partial class FeatureSet
     }
 
     /// <summary>The entities whose state an event changes.</summary>
-    public IEnumerable<EntityKey> Touched(ShopEvent shopEvent)
+    public IEnumerable<EntityKey> GetAffectedEntities(ShopEvent shopEvent)
     {
         ArgumentNullException.ThrowIfNull(shopEvent);
         foreach (var kind in _kinds)
         {
             if (shopEvent.EntityId(kind) is { } id
-                && (SlotsOf(kind, shopEvent.Kind).Length > 0 || Links(kind, shopEvent)))
+                && (GetSlots(kind, shopEvent.Kind).Length > 0 || Links(kind, shopEvent)))
             {
                 yield return new EntityKey(kind, id);
             }
@@ -155,20 +160,20 @@ public sealed partial class FeatureSet
         }
     }
 
-    internal ReadOnlySpan<int> SlotsOf(EntityKind kind, ShopEventKind shopEvent) =>
-        CollectionsMarshal.AsSpan(_slotsOf[(int)kind, (int)shopEvent]);
+    internal ReadOnlySpan<int> GetSlots(EntityKind kind, ShopEventKind shopEvent) =>
+        CollectionsMarshal.AsSpan(_slots[(int)kind, (int)shopEvent]);
 
-    internal TileLevel[] LevelsOf(EntityKind kind, int slot) => _levels[(int)kind][slot];
+    internal TileLevel[] GetLevels(EntityKind kind, int slot) => _levels[(int)kind][slot];
 
-    internal Retention RetentionOf(EntityKind kind, int slot) => _retentions[(int)kind][slot];
+    internal Retention GetRetention(EntityKind kind, int slot) => _retentions[(int)kind][slot];
 
-    /// <summary>What the script that changes states needs in order to drop what no window reaches.</summary>
-    internal string RetentionTextOf(EntityKind kind) => _retentionTexts[(int)kind];
+    /// <summary>Returns the retention specification that the Redis script uses to drop expired fields.</summary>
+    internal string GetRetentionSpec(EntityKind kind) => _retentionTexts[(int)kind];
 
     /// <param name="kind">Kind of entity.</param>
     /// <param name="name">Name of a definition, as UTF-8.</param>
     /// <returns>-1 if the kind has no such definition.</returns>
-    internal int SlotNamed(EntityKind kind, ReadOnlySpan<byte> name)
+    internal int FindSlot(EntityKind kind, ReadOnlySpan<byte> name)
     {
         var names = _names[(int)kind];
         for (var slot = 0; slot < names.Length; slot++)
@@ -186,16 +191,16 @@ public sealed partial class FeatureSet
         kind is EntityKind.Customer or EntityKind.Visitor
         && shopEvent is { Kind: ShopEventKind.CustomerIdentified, Anonymous: not null, Customer: not null };
 
-    private static EntityKind Defining(EntityKind kind) => kind == EntityKind.Visitor ? EntityKind.Customer : kind;
+    private static EntityKind GetDefiningKind(EntityKind kind) => kind == EntityKind.Visitor ? EntityKind.Customer : kind;
 
-    private static Feature[] FeaturesOf(FeatureDefinition[] definitions) =>
+    private static Feature[] GetFeatures(FeatureDefinition[] definitions) =>
     [
         .. definitions.SelectMany((definition, slot) => definition.Windows.Select(
             window => new Feature(definition.FeatureName(window), definition, window, slot))),
     ];
 
-    private static TileLevel[] LevelsOf(FeatureDefinition definition) =>
-        [.. definition.Windows.Select(definition.LevelOf).Distinct().Order()];
+    private static TileLevel[] GetLevels(FeatureDefinition definition) =>
+        [.. definition.Windows.Select(definition.GetLevel).Distinct().Order()];
 
     private void FillSlots()
     {
@@ -205,13 +210,13 @@ public sealed partial class FeatureSet
             {
                 foreach (var shopEvent in definition.Events)
                 {
-                    (_slotsOf[(int)kind, (int)shopEvent] ??= []).Add(slot);
+                    (_slots[(int)kind, (int)shopEvent] ??= []).Add(slot);
                 }
             }
         }
     }
 
-    private static void Check(FeatureDefinition definition)
+    private static void Validate(FeatureDefinition definition)
     {
         var name = definition.Name;
         Require(SnakeCase().IsMatch(name), "a name is lower-case snake_case");
@@ -225,7 +230,7 @@ public sealed partial class FeatureSet
             "a window is 1 minute to 365 days in whole minutes");
         Require(definition.Divisor >= 1, "a divisor is at least 1");
         Require(definition.Filter.All(condition => IsText(condition.Field)), "a filter names a text field");
-        Require(FieldFits(definition), "the aggregation does not fit the field it is of");
+        Require(FieldFits(definition), "the aggregation does not fit the type of its field");
         Require(definition.Description.Length > 0, "it needs a description");
         Require(definition.Owner.Length > 0, "it needs an owner");
 

@@ -3,21 +3,25 @@ using System.Text;
 
 namespace Ecom.Features;
 
-/// <summary>How long what a definition holds is kept, counted back from the newest event of the entity.</summary>
-/// <param name="TilesMs">By level, milliseconds; 0 where the definition has no tiles.</param>
-/// <param name="MembersMs">Of members of a distinct count, milliseconds.</param>
+/// <summary>How long a definition's data is retained, counted back from the entity's newest event.</summary>
+/// <param name="TilesMs">
+/// The retention of tiles by level, in milliseconds. It is 0 for levels that the definition does not use.
+/// </param>
+/// <param name="MembersMs">The retention of a distinct count's members, in milliseconds.</param>
 internal sealed record Retention(long[] TilesMs, long MembersMs)
 {
     /// <summary>The letters of tile levels in stored fields.</summary>
     public const string Letters = "mhdl";
 
-    /// <summary>The age from which nothing of an event is kept, milliseconds.</summary>
+    /// <summary>The age in milliseconds beyond which nothing of an event is retained.</summary>
     public long ReachMs => TilesMs.Index()
         .Select(level => level.Item == 0 ? 0 : level.Item + Tiles.LengthMs((TileLevel)level.Index))
         .Append(MembersMs).Max();
 
-    /// <summary>Those of some levels, shortest first, that still keep the tile of an event at an instant.</summary>
-    public ReadOnlySpan<TileLevel> Reaching(ReadOnlySpan<TileLevel> levels, long eventMs, long nowMs)
+    /// <summary>
+    /// Returns those of the given levels, shortest first, that still retain an event's tile at the given instant.
+    /// </summary>
+    public ReadOnlySpan<TileLevel> GetRetainingLevels(ReadOnlySpan<TileLevel> levels, long eventMs, long nowMs)
     {
         while (levels is [var level, .. var longer]
             && Tiles.IndexOf(level, eventMs) < Tiles.IndexOf(level, nowMs - TilesMs[(int)level]))
@@ -28,20 +32,20 @@ internal sealed record Retention(long[] TilesMs, long MembersMs)
         return levels;
     }
 
-    public static Retention Of(FeatureDefinition definition)
+    public static Retention From(FeatureDefinition definition)
     {
         var tiles = new long[Tiles.LevelCount];
-        foreach (var level in definition.Windows.GroupBy(definition.LevelOf))
+        foreach (var level in definition.Windows.GroupBy(definition.GetLevel))
         {
-            tiles[(int)level.Key] = Tiles.KeptMs(level.Key, level.Max());
+            tiles[(int)level.Key] = Tiles.RetentionMs(level.Key, level.Max());
         }
 
-        return new Retention(tiles, Tiles.MembersKeptMs(definition.Windows.Max()));
+        return new Retention(tiles, Tiles.MemberRetentionMs(definition.Windows.Max()));
     }
 
     /// <summary>
-    /// <c>name m60000:7260000 s1:612000000;</c> for each definition: letter, length and retention of its tiles, and of
-    /// its members (s).
+    /// Encodes each definition as <c>name m60000:7260000 s1:612000000;</c> with the letter, length and retention of its
+    /// tiles and of its members (s).
     /// </summary>
     public static string Encode(FeatureDefinition[] definitions, Retention[] retentions)
     {
@@ -49,10 +53,10 @@ internal sealed record Retention(long[] TilesMs, long MembersMs)
         foreach (var (definition, retention) in definitions.Zip(retentions))
         {
             text.Append(definition.Name);
-            foreach (var (level, kept) in retention.TilesMs.Index().Where(pair => pair.Item > 0))
+            foreach (var (level, retentionMs) in retention.TilesMs.Index().Where(pair => pair.Item > 0))
             {
                 text.Append(
-                    CultureInfo.InvariantCulture, $" {Letters[level]}{Tiles.LengthMs((TileLevel)level)}:{kept}");
+                    CultureInfo.InvariantCulture, $" {Letters[level]}{Tiles.LengthMs((TileLevel)level)}:{retentionMs}");
             }
 
             text.Append(CultureInfo.InvariantCulture, $" s1:{retention.MembersMs};");

@@ -7,21 +7,21 @@ using Ecom.Contracts.Payments;
 
 namespace Ecom.Features;
 
-/// <summary>Makes engine events of contract messages: the one place that maps fields.</summary>
-/// <remarks>Robots' events give nothing: they train and count nothing.</remarks>
+/// <summary>Converts contract messages to engine events. This is the only place that maps their fields.</summary>
+/// <remarks>Bot events produce no engine events, so they are excluded from training and counts.</remarks>
 public static class ShopEvents
 {
-    private const string WishWithdrawn = "Product Removed from Wishlist";
+    private const string WishRemoved = "Product Removed from Wishlist";
     private static readonly Source _noSource = new();
 
-    /// <summary>The events of one message, robots' left out, in the message's order.</summary>
+    /// <summary>Converts a message's interactions in order, skipping those of bots.</summary>
     public static IReadOnlyList<ShopEvent> From(InteractionsRecorded message)
     {
         ArgumentNullException.ThrowIfNull(message);
         return [.. message.Interactions.SelectMany(From)];
     }
 
-    /// <summary>One event, or none for a robot.</summary>
+    /// <summary>Converts an interaction to one event, or to none for a bot.</summary>
     public static IReadOnlyList<ShopEvent> From(Interaction interaction)
     {
         ArgumentNullException.ThrowIfNull(interaction);
@@ -29,7 +29,7 @@ public static class ShopEvents
         return source.IsBot
             ? []
             : [
-                At(KindOf(interaction.Kind), interaction.EventId, interaction.OccurredAt, source) with
+                Create(ToEventKind(interaction.Kind), interaction.EventId, interaction.OccurredAt, source) with
                 {
                     Customer = interaction.CustomerId,
                     Anonymous = interaction.AnonymousId,
@@ -43,14 +43,14 @@ public static class ShopEvents
             ];
     }
 
-    /// <summary>The events of the shop's own in one message, robots' left out, in the message's order.</summary>
+    /// <summary>Converts a message's custom events in order, skipping those of bots.</summary>
     public static IReadOnlyList<ShopEvent> From(CustomEventsRecorded message)
     {
         ArgumentNullException.ThrowIfNull(message);
         return [.. message.Events.Where(custom => !custom.Source.IsBot).Select(From)];
     }
 
-    /// <summary>The order, then its lines.</summary>
+    /// <summary>Converts an order to one event followed by one per line.</summary>
     public static IReadOnlyList<ShopEvent> From(OrderPlaced message)
     {
         ArgumentNullException.ThrowIfNull(message);
@@ -59,7 +59,7 @@ public static class ShopEvents
             return [];
         }
 
-        var whole = At(ShopEventKind.OrderPlaced, message.EventId, message.PlacedAt, message.Source) with
+        var header = Create(ShopEventKind.OrderPlaced, message.EventId, message.PlacedAt, message.Source) with
         {
             Customer = message.CustomerId,
             Anonymous = message.AnonymousId,
@@ -70,16 +70,16 @@ public static class ShopEvents
             Coupon = message.Coupons.Count == 0 ? null : string.Join(',', message.Coupons),
             Backfill = message.Backfill,
         };
-        return [whole, .. Lines(whole, ShopEventKind.ProductBought, message.Lines)];
+        return [header, .. Lines(header, ShopEventKind.ProductBought, message.Lines)];
     }
 
-    /// <summary>The cancellation.</summary>
+    /// <summary>Converts a cancellation to one event.</summary>
     public static IReadOnlyList<ShopEvent> From(OrderCancelled message)
     {
         ArgumentNullException.ThrowIfNull(message);
         return
         [
-            At(ShopEventKind.OrderCancelled, message.EventId, message.CancelledAt, _noSource) with
+            Create(ShopEventKind.OrderCancelled, message.EventId, message.CancelledAt, _noSource) with
             {
                 Customer = message.CustomerId,
                 Reference = message.OrderId,
@@ -88,11 +88,11 @@ public static class ShopEvents
         ];
     }
 
-    /// <summary>The refund, then its lines. Amounts and units are positive.</summary>
+    /// <summary>Converts a refund to one event followed by one per line. Amounts and units are positive.</summary>
     public static IReadOnlyList<ShopEvent> From(OrderRefunded message)
     {
         ArgumentNullException.ThrowIfNull(message);
-        var whole = At(ShopEventKind.OrderRefunded, message.EventId, message.RefundedAt, _noSource) with
+        var header = Create(ShopEventKind.OrderRefunded, message.EventId, message.RefundedAt, _noSource) with
         {
             Customer = message.CustomerId,
             Anonymous = message.AnonymousId,
@@ -102,10 +102,12 @@ public static class ShopEvents
             Quantity = message.Lines.Sum(line => (long)line.Quantity),
             Backfill = message.Backfill,
         };
-        return [whole, .. Lines(whole, ShopEventKind.ProductReturned, message.Lines)];
+        return [header, .. Lines(header, ShopEventKind.ProductReturned, message.Lines)];
     }
 
-    /// <summary>The attempt, then what it pays for; nothing for a robot.</summary>
+    /// <summary>
+    /// Converts a payment attempt to one event followed by one per line of goods, or to none for a bot.
+    /// </summary>
     public static IReadOnlyList<ShopEvent> From(PaymentAttempted message)
     {
         ArgumentNullException.ThrowIfNull(message);
@@ -114,12 +116,12 @@ public static class ShopEvents
             return [];
         }
 
-        var whole = Payment(message);
-        return [whole, .. Lines(whole, ShopEventKind.ProductPaidFor, message.Goods)];
+        var header = Payment(message);
+        return [header, .. Lines(header, ShopEventKind.ProductPaidFor, message.Goods)];
     }
 
-    /// <summary>The dispute, with the entities of the payment it is about.</summary>
-    /// <param name="dispute">The dispute; its time is when the label counts from.</param>
+    /// <summary>Converts a dispute to an event that has the entities of the disputed payment.</summary>
+    /// <param name="dispute">The dispute. The label applies from its time.</param>
     /// <param name="payment">The engine event of the disputed payment.</param>
     public static IReadOnlyList<ShopEvent> From(PaymentDisputed dispute, ShopEvent payment)
     {
@@ -139,14 +141,15 @@ public static class ShopEvents
     }
 
     /// <summary>
-    /// The identification; links the anonymous id to the customer. Robots' too: it is a fact about ids.
+    /// Converts an identification, which links the anonymous id to the customer. Bots are included, because the link is
+    /// a fact about ids.
     /// </summary>
     public static IReadOnlyList<ShopEvent> From(CustomerIdentified message)
     {
         ArgumentNullException.ThrowIfNull(message);
         return
         [
-            At(ShopEventKind.CustomerIdentified, message.EventId, message.IdentifiedAt, message.Source) with
+            Create(ShopEventKind.CustomerIdentified, message.EventId, message.IdentifiedAt, message.Source) with
             {
                 Customer = message.CustomerId,
                 Anonymous = message.AnonymousId,
@@ -158,13 +161,13 @@ public static class ShopEvents
         ];
     }
 
-    /// <summary>The change, with list price as amount and stock as quantity.</summary>
+    /// <summary>Converts a product change, with the list price as amount and the stock as quantity.</summary>
     public static IReadOnlyList<ShopEvent> From(ProductChanged message)
     {
         ArgumentNullException.ThrowIfNull(message);
         return
         [
-            At(ShopEventKind.ProductChanged, message.EventId, message.ChangedAt, _noSource) with
+            Create(ShopEventKind.ProductChanged, message.EventId, message.ChangedAt, _noSource) with
             {
                 Product = message.ProductId,
                 Category = message.Category,
@@ -178,8 +181,8 @@ public static class ShopEvents
 
     private static ShopEvent From(CustomEvent custom)
     {
-        var isUnwish = custom.Name == WishWithdrawn;
-        return At(
+        var isUnwish = custom.Name == WishRemoved;
+        return Create(
             isUnwish ? ShopEventKind.ProductUnwished : ShopEventKind.CustomEvent,
             custom.EventId,
             custom.OccurredAt,
@@ -194,7 +197,7 @@ public static class ShopEvents
     }
 
     private static ShopEvent Payment(PaymentAttempted message) =>
-        At(ShopEventKind.PaymentAttempted, message.EventId, message.AttemptedAt, message.Source) with
+        Create(ShopEventKind.PaymentAttempted, message.EventId, message.AttemptedAt, message.Source) with
         {
             Customer = message.CustomerId,
             Anonymous = message.AnonymousId,
@@ -221,8 +224,8 @@ public static class ShopEvents
         };
 
     private static IEnumerable<ShopEvent> Lines(
-        ShopEvent whole, ShopEventKind kind, IReadOnlyList<OrderLine> lines) =>
-        lines.Select((line, index) => whole with
+        ShopEvent header, ShopEventKind kind, IReadOnlyList<OrderLine> lines) =>
+        lines.Select((line, index) => header with
         {
             Kind = kind,
             Line = index + 1,
@@ -234,7 +237,7 @@ public static class ShopEvents
             Quantity = line.Quantity,
         });
 
-    private static ShopEvent At(ShopEventKind kind, Guid id, DateTimeOffset at, Source source) => new()
+    private static ShopEvent Create(ShopEventKind kind, Guid id, DateTimeOffset at, Source source) => new()
     {
         Kind = kind,
         Id = id,
@@ -246,7 +249,7 @@ public static class ShopEvents
         IpCountry = source.IpCountry,
     };
 
-    private static ShopEventKind KindOf(InteractionKind kind) => kind switch
+    private static ShopEventKind ToEventKind(InteractionKind kind) => kind switch
     {
         InteractionKind.ProductViewed => ShopEventKind.ProductViewed,
         InteractionKind.ProductClicked => ShopEventKind.ProductClicked,

@@ -9,7 +9,7 @@ namespace Ecom.Features;
 public static class StandardEvents
 {
     /// <summary>Ignores case, spaces, underscores and hyphens.</summary>
-    public static IEqualityComparer<string> NameComparer => EventNames.Comparer;
+    public static IEqualityComparer<string> NameComparer => EventNameComparer.Comparer;
 
     /// <summary>Names of interactions. The first name of each kind is its standard name.</summary>
     public static IReadOnlyList<(string Name, InteractionKind Kind)> Interactions { get; } =
@@ -41,7 +41,7 @@ public static class StandardEvents
         "Coupon Denied", "Coupon Removed", "Product Shared", "Cart Shared", "Product Removed from Wishlist",
     ];
 
-    /// <summary>The standard names of the events of Google Analytics 4.</summary>
+    /// <summary>Maps the event names of Google Analytics 4 to standard names.</summary>
     public static IReadOnlyDictionary<string, string> GoogleNames { get; } = new Dictionary<string, string>
     {
         ["view_item"] = "Product Viewed",

@@ -2,19 +2,21 @@ using System.Collections;
 
 namespace Ecom.Features;
 
-/// <summary>Values by tile, each level in the order of time: a window is one stretch of two arrays.</summary>
+/// <summary>
+/// Maps tiles to values. Each level is sorted by time, so a window is one contiguous range of two arrays.
+/// </summary>
 /// <remarks>
-/// Adding at the end, as live events do, is constant; anywhere else it moves what is later. Not thread-safe.
+/// Appending, as live events do, takes constant time. Inserting elsewhere shifts the later tiles. Not thread-safe.
 /// </remarks>
 internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
     where T : struct
 {
     private readonly Level[] _levels = new Level[Tiles.LevelCount];
 
-    /// <summary>The value of a tile, to be read and written; valid until the map changes next.</summary>
-    /// <param name="tile">The tile; it is made if it is not there.</param>
-    /// <param name="isNew">Whether it was made, with the default value.</param>
-    public ref T At(Tile tile, out bool isNew)
+    /// <summary>Returns a writable reference to a tile's value. It is valid until the map next changes.</summary>
+    /// <param name="tile">The tile, which is created if it does not exist.</param>
+    /// <param name="isNew">Whether the tile was created, with the default value.</param>
+    public ref T GetOrAdd(Tile tile, out bool isNew)
     {
         ref var level = ref _levels[(int)tile.Level];
         level.Indexes ??= new long[4];
@@ -34,8 +36,8 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
         return ref level.Values![position];
     }
 
-    /// <summary>The contents of the tiles of a level from one to another, both included.</summary>
-    public Stretch Within(TileLevel name, long first, long last)
+    /// <summary>Returns the tiles of a level in an inclusive range of indexes.</summary>
+    public TileRange Within(TileLevel name, long first, long last)
     {
         ref var level = ref _levels[(int)name];
         if (level.Count == 0)
@@ -43,14 +45,14 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
             return default;
         }
 
-        var begin = FirstNotBefore(level, first);
-        var end = level.Indexes![level.Count - 1] <= last ? level.Count : FirstNotBefore(level, last + 1);
+        var begin = LowerBound(level, first);
+        var end = level.Indexes![level.Count - 1] <= last ? level.Count : LowerBound(level, last + 1);
         return begin >= end
             ? default
-            : new Stretch(level.Indexes.AsSpan(begin, end - begin), level.Values.AsSpan(begin, end - begin));
+            : new TileRange(level.Indexes.AsSpan(begin, end - begin), level.Values.AsSpan(begin, end - begin));
     }
 
-    /// <summary>Drops the tiles of a level before one.</summary>
+    /// <summary>Drops the tiles of a level before the given index.</summary>
     public void DropBefore(TileLevel name, long first)
     {
         ref var level = ref _levels[(int)name];
@@ -59,14 +61,14 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
             return;
         }
 
-        var dropped = FirstNotBefore(level, first);
+        var dropped = LowerBound(level, first);
         level.Count -= dropped;
         Array.Copy(level.Indexes, dropped, level.Indexes, 0, level.Count);
         Array.Copy(level.Values!, dropped, level.Values!, 0, level.Count);
         Array.Clear(level.Values!, level.Count, dropped);
     }
 
-    /// <summary>All tiles, level by level, in the order of time.</summary>
+    /// <summary>Enumerates all tiles, level by level, in time order.</summary>
     public IEnumerator<KeyValuePair<Tile, T>> GetEnumerator()
     {
         for (var name = 0; name < _levels.Length; name++)
@@ -81,7 +83,7 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    private static int FirstNotBefore(in Level level, long index)
+    private static int LowerBound(in Level level, long index)
     {
         var position = Array.BinarySearch(level.Indexes!, 0, level.Count, index);
         return position < 0 ? ~position : position;
@@ -100,8 +102,8 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
         level.Count++;
     }
 
-    /// <summary>Tiles next to each other in time, and their values.</summary>
-    public readonly ref struct Stretch(ReadOnlySpan<long> indexes, ReadOnlySpan<T> values)
+    /// <summary>A range of tiles in time order, with their values.</summary>
+    public readonly ref struct TileRange(ReadOnlySpan<long> indexes, ReadOnlySpan<T> values)
     {
         /// <summary>Numbers of the tiles, ascending.</summary>
         public ReadOnlySpan<long> Indexes { get; } = indexes;

@@ -1,7 +1,7 @@
 namespace Ecom.Simulator;
 
-/// <summary>Honest customers that share what rings share: homes, offices, a device or a card between two.</summary>
-/// <remarks>It has random streams of its own: nobody comes, looks or buys otherwise because of it.</remarks>
+/// <summary>Makes genuine customers share IP addresses, devices and cards, as fraud rings do.</summary>
+/// <remarks>It uses separate random streams, so it does not affect visits or purchases.</remarks>
 internal static class Neighbourhood
 {
     private const double HomeChance = 0.12;
@@ -10,34 +10,34 @@ internal static class Neighbourhood
     private const int CustomersPerOffice = 60;
 
     /// <summary>
-    /// Moves some three of ten customers together, two to four to a home, and lets some five to twenty buy from each
-    /// office or café too.
+    /// Groups about three in ten customers into homes of two to four, and assigns five to twenty to each office or
+    /// café.
     /// </summary>
     /// <returns>The places.</returns>
-    public static IReadOnlyList<SharedPlace> Settle(int seed, IReadOnlyList<Customer> customers)
+    public static IReadOnlyList<SharedPlace> AssignPlaces(int seed, IReadOnlyList<Customer> customers)
     {
         Customer[] known = [.. customers.Where(customer => customer.Id is not null)];
-        return [.. Homes(new Dice(seed, "homes"), known), .. Offices(new Dice(seed, "offices"), known)];
+        return [.. Homes(new RandomStream(seed, "homes"), known), .. Offices(new RandomStream(seed, "offices"), known)];
     }
 
-    private static IEnumerable<SharedPlace> Homes(Dice dice, Customer[] known)
+    private static IEnumerable<SharedPlace> Homes(RandomStream random, Customer[] known)
     {
         for (var at = 0; at < known.Length; at++)
         {
-            if (!dice.Chance(HomeChance))
+            if (!random.Chance(HomeChance))
             {
                 continue;
             }
 
-            Customer[] family = [.. known.Skip(at).Take(dice.Int(2, 5))];
-            var ip = CustomerGenerator.NewIp(dice);
+            Customer[] family = [.. known.Skip(at).Take(random.Int(2, 5))];
+            var ip = CustomerGenerator.NewIp(random);
             foreach (var member in family)
             {
                 member.Devices = [.. member.Devices.Select(device => device with { Ip = ip })];
             }
 
-            ShareDevice(dice, family);
-            if (family.Length > 1 && dice.Chance(SharedCardChance))
+            ShareDevice(random, family);
+            if (family.Length > 1 && random.Chance(SharedCardChance))
             {
                 family[1].Cards = [family[0].Cards[0], .. family[1].Cards.Skip(1)];
             }
@@ -47,15 +47,15 @@ internal static class Neighbourhood
         }
     }
 
-    // Each in a browser of its own.
-    private static void ShareDevice(Dice dice, Customer[] family)
+    // Each member uses their own browser.
+    private static void ShareDevice(RandomStream random, Customer[] family)
     {
-        if (!dice.Chance(SharedDeviceChance))
+        if (!random.Chance(SharedDeviceChance))
         {
             return;
         }
 
-        foreach (var member in family.Skip(1).Where((_, index) => index == 0 || dice.Chance(0.5)))
+        foreach (var member in family.Skip(1).Where((_, index) => index == 0 || random.Chance(0.5)))
         {
             var own = member.Devices[0];
             member.Devices =
@@ -65,12 +65,12 @@ internal static class Neighbourhood
         }
     }
 
-    private static IEnumerable<SharedPlace> Offices(Dice dice, Customer[] known)
+    private static IEnumerable<SharedPlace> Offices(RandomStream random, Customer[] known)
     {
         for (var office = 0; office < known.Length / CustomersPerOffice; office++)
         {
-            var ip = CustomerGenerator.NewIp(dice);
-            var staff = Enumerable.Range(0, dice.Int(5, 21)).Select(_ => dice.Pick(known)).Distinct().ToArray();
+            var ip = CustomerGenerator.NewIp(random);
+            var staff = Enumerable.Range(0, random.Int(5, 21)).Select(_ => random.Pick(known)).Distinct().ToArray();
             foreach (var customer in staff)
             {
                 customer.Devices = [.. customer.Devices.SkipLast(1), customer.Devices[^1] with { Ip = ip }];

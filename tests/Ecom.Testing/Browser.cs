@@ -3,10 +3,10 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Testing;
 
-/// <summary>Chromium without a window, which shows one page and reaches nothing beyond this machine.</summary>
+/// <summary>A headless Chromium that opens one page and can reach only this machine.</summary>
 public sealed class Browser : IAsyncDisposable
 {
-    private const string Person =
+    private const string UserAgent =
         "Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Safari/537.36";
 
     private readonly string _profile = Directory.CreateTempSubdirectory("ecom-browser-").FullName;
@@ -18,8 +18,8 @@ public sealed class Browser : IAsyncDisposable
         [
             "--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
             "--disable-component-update", "--disable-sync", "--remote-debugging-port=0",
-            // By its own name it is a robot, whose events count nothing.
-            $"--user-agent={Person}",
+            // With its default user agent it would be detected as a bot, whose events are not counted.
+            $"--user-agent={UserAgent}",
             "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", $"--user-data-dir={_profile}",
             // Chromium refuses to start as root with its sandbox.
             .. Environment.IsPrivilegedProcess ? new[] { "--no-sandbox" } : [],
@@ -39,7 +39,7 @@ public sealed class Browser : IAsyncDisposable
     /// <summary>Opens a page.</summary>
     public static Browser Open(Uri page) => new(page);
 
-    /// <summary>Closes the browser and deletes what it kept.</summary>
+    /// <summary>Closes the browser and deletes its profile.</summary>
     public async ValueTask DisposeAsync()
     {
         _process.Kill(entireProcessTree: true);
@@ -48,7 +48,7 @@ public sealed class Browser : IAsyncDisposable
         await Eventually.BeTrueAsync(() => Task.FromResult(TryDelete()));
     }
 
-    // Its other processes end a moment later, and write until then.
+    // The browser's other processes keep writing until they exit a moment later.
     private bool TryDelete()
     {
         try

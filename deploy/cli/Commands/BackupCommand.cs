@@ -15,22 +15,22 @@ internal static class BackupCommand
         {
             Description = "File for privacy key and API keys. Default: FOLDER.secrets.json, next to the folder.",
         };
-        var command = new Command("backup", "Copies the whole shop into a folder, while the system runs.")
+        var command = new Command("backup", "Backs up the shop to a folder while the system is running.")
         {
             folder, secrets,
         };
         command.SetAction((parsed, cancellation) => RunAsync(
-            FolderOf(parsed.GetValue(folder)!), parsed.GetValue(secrets), cancellation));
+            NormalisePath(parsed.GetValue(folder)!), parsed.GetValue(secrets), cancellation));
         return command;
     }
 
-    /// <summary>The whole path, as a name to which something may be added.</summary>
-    public static string FolderOf(string folder) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
+    /// <summary>Returns the full path without a trailing separator, so that a suffix can be appended.</summary>
+    public static string NormalisePath(string folder) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
 
     private static async Task<int> RunAsync(string folder, string? secretsFile, CancellationToken cancellation)
     {
         var instance = new InstanceDirectory(Repository.MainInstance);
-        var secrets = secretsFile is null ? BackupSecrets.PathFor(folder) : Path.GetFullPath(secretsFile);
+        var secrets = secretsFile is null ? BackupSecrets.GetPath(folder) : Path.GetFullPath(secretsFile);
         var backup = new SystemBackup(instance, new EcomSystem(instance).FindPostgres(), TimeProvider.System);
         BackupManifest? manifest = null;
         await Terminal.RunAsync("copying", async report =>
@@ -38,7 +38,7 @@ internal static class BackupCommand
         Terminal.Write(
             $"{folder}: {manifest!.Events:N0} events, {manifest.Contents.Sum(file => file.Bytes) / 1e6:N0} MB, "
             + $"as of {manifest.TakenAt:u}");
-        Terminal.Write($"{secrets}: the privacy key and the API keys. Keep this file somewhere else than the backup.");
+        Terminal.Write($"{secrets}: the privacy key and the API keys. Store this file separately from the backup.");
         return 0;
     }
 }

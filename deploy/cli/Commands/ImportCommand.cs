@@ -3,7 +3,10 @@ using System.Text.Json;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Tables;
+using Ecom.Import.Mappings;
+using Ecom.Import.Reading;
+using Ecom.Import.Sending;
+using Ecom.Import.Tables;
 using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
@@ -19,28 +22,28 @@ internal static class ImportCommand
 
     private static readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Shows what was understood and sends nothing. Returns 1 if a line would be refused.",
+        Description = "Previews the import and sends nothing. Returns 1 if a line would be rejected.",
     };
 
     private static readonly Option<bool> _yes = new("--yes") { Description = "Sends without asking." };
     private static readonly Option<string?> _map = new("--map")
     {
-        Description = "A file that says what the columns mean; see docs/connect/importing.md.",
+        Description = "A column mapping file; see docs/connect/importing.md.",
     };
 
     private static readonly Option<string?> _saveMap = new("--save-map")
     {
-        Description = "Writes what was recognised to a file, as a start for your own mapping.",
+        Description = "Saves the detected mapping to a file that you can edit.",
     };
 
     private static readonly Option<string?> _dates = new("--dates")
     {
-        Description = "What comes first in dates such as 05/03/2026.",
+        Description = "The order of day and month in dates such as 05/03/2026.",
     };
 
     private static readonly Option<string?> _decimal = new("--decimal")
     {
-        Description = "The decimal sign of numbers.",
+        Description = "The decimal separator.",
     };
 
     private static readonly Option<string?> _ids = new("--ids")
@@ -55,17 +58,17 @@ internal static class ImportCommand
 
     private static readonly Option<string?> _encoding = new("--encoding")
     {
-        Description = "Encoding of text, such as windows-1251; else UTF-8, UTF-16 or cp1252 by what fits.",
+        Description = "Encoding of text, such as windows-1251. Default: detects UTF-8, UTF-16 or cp1252.",
     };
 
     private static readonly Option<string?> _timeZone = new("--time-zone")
     {
-        Description = "Zone of times that state none, such as Europe/Berlin; else the shop's.",
+        Description = "Time zone for times without one, such as Europe/Berlin. Default: the shop's.",
     };
 
     private static readonly Option<string?> _currency = new("--currency")
     {
-        Description = "Currency of amounts that state none, such as EUR; else the shop's.",
+        Description = "Currency for amounts without one, such as EUR. Default: the shop's.",
     };
 
     private static readonly Option<bool> _moveToPresent = new("--move-to-present")
@@ -75,23 +78,23 @@ internal static class ImportCommand
 
     private static readonly Option<bool> _noTraining = new("--no-training")
     {
-        Description = "Ends when all is sent, without training first models: use it while more files are to come.",
+        Description = "Skips training the first models. Use it when more files will follow.",
     };
 
     private static readonly Option<string?> _rejected = new("--rejected")
     {
-        Description = "File for rows that cannot be taken; with several files a folder. Else .local/imports.",
+        Description = "File for rejected rows, or a folder for several files. Default: .local/imports.",
     };
 
     private static readonly Option<string?> _json = new("--json") { Description = "File for the summary as JSON." };
     private static readonly Option<string?> _url = new("--url")
     {
-        Description = "Address of ingestion; else that of the running system.",
+        Description = "URL of the ingestion service. Default: the running system.",
     };
 
     private static readonly Option<string?> _key = new("--key") { Description = "API key with the scope ingest." };
 
-    /// <summary>Where unfinished imports and the shop that was loaded last are kept.</summary>
+    /// <summary>The folder that stores unfinished imports and the last imported shop.</summary>
     public static string StateFolder => Path.Combine(Repository.MainInstance, "imports");
 
     public static Command Create()
@@ -115,30 +118,30 @@ internal static class ImportCommand
         var files = parsed.GetRequiredValue(_files);
         var isDry = parsed.GetValue(_dryRun);
         var target = FindTarget(parsed, isDry);
-        var shop = await ShopSettings.FindAsync(target, IsHere(parsed), cancellation);
-        using var reader = new HistoryReader(ChoiceOf(parsed, shop), CanAsk ? Ask : null);
+        var shop = await ShopSettingsLookup.FindAsync(target, IsLocal(parsed), cancellation);
+        using var reader = new HistoryReader(GetReadOptions(parsed, shop), CanPrompt ? Prompt : null);
         var own = parsed.GetValue(_map) is { } map ? MappingFile.Load(map) : [];
         await Terminal.RunAsync("reading", report => Task.Run(
             () => reader.Read(files, own, rows => report($"{rows:N0} rows read")), cancellation));
-        reader.Settle();
+        reader.ResolveFormats();
         if (parsed.GetValue(_saveMap) is { } saved)
         {
             ImportFiles.Write(saved, _saveMap.Name,
                 () => MappingFile.Save(saved, [.. reader.Tables.Select(table => table.Mapping).Distinct()]));
         }
 
-        var import = isDry ? null : Connect(target!, IsHere(parsed));
+        var import = isDry ? null : Connect(target!, IsLocal(parsed));
         var shift = import?.FindShift(files, target!.Address, parsed.GetValue(_moveToPresent), reader)
             ?? (parsed.GetValue(_moveToPresent) && reader.FindLast() is { } last
                 ? WeekShift.ToPresent(last, TimeProvider.System.GetUtcNow()) : TimeSpan.Zero);
         using var history = reader.Build(shift, TimeProvider.System.GetUtcNow());
-        var report = ImportReport.Of(string.Join(", ", files.Select(Path.GetFileName)), history, shop.Currency);
+        var report = ImportReport.Create(string.Join(", ", files.Select(Path.GetFileName)), history, shop.Currency);
         foreach (var line in HistoryDisplay.Lines(history, report, shop))
         {
             Terminal.Write(line);
         }
 
-        if (import is not null && (parsed.GetValue(_yes) || IsWanted(target!.Address)))
+        if (import is not null && (parsed.GetValue(_yes) || Confirm(target!.Address)))
         {
             report = await TransferDisplay.RunAsync(silent: false, progress =>
                 import.SendAsync(files, history, target!.Address, shop.Currency, progress, cancellation));
@@ -148,7 +151,7 @@ internal static class ImportCommand
         WriteFiles(parsed, history, report);
         if (!report.DryRun)
         {
-            await AfterImport.RunAsync(target!, IsHere(parsed) && !parsed.GetValue(_noTraining), cancellation);
+            await AfterImport.RunAsync(target!, IsLocal(parsed) && !parsed.GetValue(_noTraining), cancellation);
         }
 
         return (isDry || !report.DryRun) && report.IsGood ? 0 : 1;
@@ -174,9 +177,9 @@ internal static class ImportCommand
         }
     }
 
-    private static bool IsHere(ParseResult parsed) => parsed.GetValue(_url) is null;
+    private static bool IsLocal(ParseResult parsed) => parsed.GetValue(_url) is null;
 
-    // A dry run needs no system, but takes currency and time zone of one that runs.
+    // A dry run needs no system, but uses the currency and time zone of a running one.
     private static IngestionTarget? FindTarget(ParseResult parsed, bool isDry)
     {
         try
@@ -189,7 +192,7 @@ internal static class ImportCommand
         }
     }
 
-    private static ReadingChoice ChoiceOf(ParseResult parsed, ShopSettings shop)
+    private static ReadingChoice GetReadOptions(ParseResult parsed, ShopSettings shop)
     {
         var zone = parsed.GetValue(_timeZone) ?? shop.TimeZone;
         return new ReadingChoice
@@ -214,10 +217,11 @@ internal static class ImportCommand
         };
     }
 
-    private static ShopImport Connect(IngestionTarget target, bool isHere)
+    private static ShopImport Connect(IngestionTarget target, bool isLocal)
     {
         var gateway = IngestionGateway.Connect(target.Address, target.Key, TimeProvider.System);
-        return new ShopImport(gateway, TimeProvider.System, StateFolder, isHere ? FindKnownAsync : null);
+        return new ShopImport(gateway, TimeProvider.System, StateFolder, isLocal ? FindKnownAsync : null,
+            onSent: history => SavedShop.Save(StateFolder, history));
     }
 
     private static async Task<IReadOnlySet<string>> FindKnownAsync(
@@ -227,27 +231,27 @@ internal static class ImportCommand
         return await KnownProducts.FindAsync(system, products, cancellation);
     }
 
-    private static bool CanAsk => AnsiConsole.Profile.Capabilities.Interactive && !Console.IsInputRedirected;
+    private static bool CanPrompt => AnsiConsole.Profile.Capabilities.Interactive && !Console.IsInputRedirected;
 
-    private static string Ask(OpenQuestion question) => AnsiConsole.Prompt(
-        new SelectionPrompt<string>().Title(Markup.Escape(question.Text)).AddChoices(question.Answers));
+    private static string Prompt(OpenQuestion request) => AnsiConsole.Prompt(
+        new SelectionPrompt<string>().Title(Markup.Escape(request.Text)).AddChoices(request.Answers));
 
-    // A script may answer too: echo y | ./ecom import FILE.
-    private static bool IsWanted(Uri address)
+    // Scripts can confirm too: echo y | ./ecom import FILE.
+    private static bool Confirm(Uri address)
     {
         AnsiConsole.Write($"Send to {address}? [y/N] ");
-        var answer = Console.In.ReadLine();
-        if (answer is null)
+        var response = Console.In.ReadLine();
+        if (response is null)
         {
             AnsiConsole.WriteLine();
         }
 
-        var isWanted = answer?.Trim().StartsWith("y", StringComparison.OrdinalIgnoreCase) == true;
-        AnsiConsole.WriteLine(isWanted ? "" : answer is null ? "Nothing was sent: add --yes." : "Nothing was sent.");
-        return isWanted;
+        var isConfirmed = response?.Trim().StartsWith("y", StringComparison.OrdinalIgnoreCase) == true;
+        AnsiConsole.WriteLine(isConfirmed ? "" : response is null ? "Nothing was sent: add --yes." : "Nothing was sent.");
+        return isConfirmed;
     }
 
-    // The first release had this one format.
+    // The first release supported only this format.
     private static Command OnlineRetail()
     {
         var file = new Argument<string>("file") { Description = "The file." };
@@ -262,8 +266,8 @@ internal static class ImportCommand
         command.SetAction(async (parsed, cancellation) =>
         {
             var target = IngestionTarget.Resolve(parsed.GetValue(url), parsed.GetValue(key), "importer");
-            var import = Connect(target, isHere: false);
-            var shop = await ShopSettings.FindAsync(target, parsed.GetValue(url) is null, cancellation);
+            var import = Connect(target, isLocal: false);
+            var shop = await ShopSettingsLookup.FindAsync(target, parsed.GetValue(url) is null, cancellation);
             var isJson = parsed.GetValue(json);
             var report = await TransferDisplay.RunAsync(isJson, progress => import.RunAsync(
                 [parsed.GetRequiredValue(file)], target.Address, shop, moveToPresent: false, progress, cancellation));

@@ -1,19 +1,18 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json.Nodes;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Commands;
 
-/// <summary>Sends a planner's sheet to forecasting as it is.</summary>
+/// <summary>Uploads a planning sheet to forecasting unchanged.</summary>
 internal static class PlanSheet
 {
-    /// <returns>What was taken, and the lines that are wrong.</returns>
-    /// <exception cref="SetupException">The service refuses the sheet or does not answer.</exception>
+    /// <returns>The number of accepted lines and the invalid lines.</returns>
+    /// <exception cref="SetupException">The service rejects the sheet or does not respond.</exception>
     public static async Task<JsonNode> SendAsync(
         HttpClient http, Uri address, FileInfo file, string? charset, CancellationToken cancellation)
     {
-        // Plans are put in place of older ones; what was seen elsewhere is added.
+        // Plans replace earlier ones. Market prices are appended.
         var method = address.AbsolutePath.EndsWith("market-prices", StringComparison.Ordinal)
             ? HttpMethod.Post
             : HttpMethod.Put;
@@ -27,10 +26,10 @@ internal static class PlanSheet
         try
         {
             using var response = await http.SendAsync(request, cancellation);
-            var answer = JsonNode.Parse(await response.Content.ReadAsStringAsync(cancellation))!;
+            var result = JsonNode.Parse(await response.Content.ReadAsStringAsync(cancellation))!;
             return response.StatusCode == HttpStatusCode.OK
-                ? answer
-                : throw new SetupException($"{file.Name}: {answer["detail"] ?? answer["title"]}");
+                ? result
+                : throw new SetupException($"{file.Name}: {result["detail"] ?? result["title"]}");
         }
         catch (HttpRequestException failure)
         {

@@ -1,13 +1,12 @@
 using System.CommandLine;
-using Ecom.Cli.Infrastructure;
 using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
 
-/// <summary>How commands speak to their user.</summary>
+/// <summary>Runs commands and writes their console output.</summary>
 internal static class Terminal
 {
-    /// <summary>Runs what the arguments say, and tells what goes wrong.</summary>
+    /// <summary>Runs the command given by the arguments and reports failures.</summary>
     /// <returns>Exit code of the program.</returns>
     public static async Task<int> InvokeAsync(Command root, string[] args)
     {
@@ -39,29 +38,29 @@ internal static class Terminal
     }
 
     /// <summary>
-    /// Runs something that takes a while, with a line for each step and a sign of life on a terminal.
+    /// Runs a long operation, printing one line per step and showing a spinner on interactive terminals.
     /// </summary>
     public static async Task RunAsync(string title, Func<Action<string>, Task> work)
     {
-        var sayLock = new Lock();
+        var outputLock = new Lock();
         if (!AnsiConsole.Profile.Capabilities.Interactive)
         {
-            await work(Say);
+            await work(Report);
             return;
         }
 
-        await AnsiConsole.Status().StartAsync(Markup.Escape(title), _ => work(Say));
+        await AnsiConsole.Status().StartAsync(Markup.Escape(title), _ => work(Report));
 
         // Steps are reported from several threads.
-        void Say(string step)
+        void Report(string step)
         {
-            lock (sayLock)
+            lock (outputLock)
             {
                 AnsiConsole.MarkupLineInterpolated($"[green]·[/] {step}");
             }
         }
     }
 
-    /// <summary>A line as it is: no markup, no wrapping.</summary>
+    /// <summary>Writes a line without markup or wrapping.</summary>
     public static void Write(string line) => AnsiConsole.Profile.Out.Writer.WriteLine(line);
 }

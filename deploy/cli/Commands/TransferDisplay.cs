@@ -1,20 +1,22 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
-using Ecom.Cli.Import;
+using Ecom.Import.Sending;
 using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
 
-/// <summary>Shows how events go in, and what came of them.</summary>
+/// <summary>Shows the progress and the result of a transfer.</summary>
 internal static class TransferDisplay
 {
-    private static readonly TimeSpan _lineEvery = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan _lineInterval = TimeSpan.FromSeconds(5);
 
-    /// <summary>How reports are written as JSON.</summary>
+    /// <summary>The serializer options for reports.</summary>
     public static JsonSerializerOptions Json { get; } = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
-    /// <summary>Shows a transfer: a bar and a rate on a terminal, lines elsewhere, nothing for JSON.</summary>
+    /// <summary>
+    /// Runs a transfer. Shows a progress bar on a terminal, plain lines elsewhere, and nothing for JSON output.
+    /// </summary>
     public static async Task<ImportReport> RunAsync(
         bool silent, Func<Action<string, int, int>, Task<ImportReport>> transfer)
     {
@@ -37,7 +39,7 @@ internal static class TransferDisplay
         }
         else
         {
-            AnsiConsole.Write(ReportTable.Of(report));
+            AnsiConsole.Write(ReportTable.Create(report));
             var seconds = report.Seconds.ToString("0.0", CultureInfo.InvariantCulture);
             AnsiConsole.MarkupLineInterpolated($"{report.Source}: {seconds} s, {report.EventsPerSecond:N0} events/s");
             if (report.ShiftDays != 0)
@@ -67,7 +69,7 @@ internal static class TransferDisplay
                         return;
                     }
 
-                    // A resumed import begins somewhere in the middle: its rate counts from there.
+                    // A resumed import starts in the middle, so measure its rate from there.
                     first = first == 0 ? sent : first;
                     var rate = (sent - first) / Math.Max(0.001, watch.Elapsed.TotalSeconds);
                     bar.IsIndeterminate(false).MaxValue(all).Value(sent);
@@ -83,7 +85,7 @@ internal static class TransferDisplay
         var lastStage = "";
         return await transfer((stage, sent, all) =>
         {
-            if (stage != lastStage || watch.Elapsed - last > _lineEvery || (sent == all && all > 0))
+            if (stage != lastStage || watch.Elapsed - last > _lineInterval || (sent == all && all > 0))
             {
                 (lastStage, last) = (stage, watch.Elapsed);
                 var counts = all > 0 ? $" {sent:N0} of {all:N0}" : "";

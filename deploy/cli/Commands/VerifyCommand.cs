@@ -11,7 +11,7 @@ namespace Ecom.Cli.Commands;
 internal static class VerifyCommand
 {
     private const int DefaultSample = 300;
-    private const int MostShown = 50;
+    private const int MaxShown = 50;
 
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web)
     {
@@ -23,7 +23,7 @@ internal static class VerifyCommand
     {
         var sample = new Option<int>("--sample")
         {
-            Description = "How many customers, products, cards and devices to check, of each, at random.",
+            Description = "Random sample size for each of customers, products, cards and devices.",
             DefaultValueFactory = _ => DefaultSample,
         };
         var all = new Option<bool>("--all") { Description = "Checks all of them." };
@@ -73,18 +73,18 @@ internal static class VerifyCommand
 
     private static void Show(VerificationResult result)
     {
-        foreach (var difference in result.Differences.Take(MostShown))
+        foreach (var difference in result.Differences.Take(MaxShown))
         {
             Terminal.Write(difference.ToString());
         }
 
-        if (result.Differences.Count > MostShown)
+        if (result.Differences.Count > MaxShown)
         {
-            Terminal.Write($"and {result.Differences.Count - MostShown:N0} more: --json prints them all");
+            Terminal.Write($"and {result.Differences.Count - MaxShown:N0} more: --json prints them all");
         }
 
         Terminal.Write(string.Create(
             CultureInfo.InvariantCulture,
-            $"{result.Events:N0} events, {result.Compared:N0} answers compared, {result.Differences.Count:N0} differ"));
+            $"{result.Events:N0} events, {result.Compared:N0} values compared, {result.Differences.Count:N0} differ"));
     }
 }

@@ -3,18 +3,19 @@ using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Cli.Training;
+using Ecom.Import.Sending;
 using Ecom.Simulator;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>The main job: start everything, load a shop, train, and let every service answer.</summary>
+/// <summary>Runs the demo: starts the system, loads a shop, trains the models and queries every service.</summary>
 internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
 {
     private const int LabelMaturityDays = 40;
     private const int MinimumFrauds = 10;
 
-    // Each recommender must beat the champion and the baseline on held-out data; the best of them ends up serving.
-    public static readonly IReadOnlyList<Recipe> Models =
+    // Each recommender must beat the champion and the baseline on held-out data, so the best one ends up serving.
+    public static readonly IReadOnlyList<TrainingConfig> Models =
     [
         new("popularity"), new("item-knn"), new("als"), new("blend"), new("segments"),
         new("purchases", MustSucceed: false),
@@ -24,10 +25,10 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
     private readonly InstanceDirectory _instance = new(Repository.MainInstance);
 
     /// <summary>
-    /// Half a year of a small shop has few frauds, and half of its disputes take longer than a month: fewer frauds in
-    /// each part, and small trees. The trainer finds how long the parts must be.
+    /// The fraud training configuration. Six months of a small shop contain few frauds, and half of the disputes take
+    /// over a month, so it requires fewer frauds per split and uses small trees. The trainer chooses the split lengths.
     /// </summary>
-    public static Recipe Fraud => new(
+    public static TrainingConfig Fraud => new(
         "fraud-trees",
         new { LabelMaturityDays, MinimumFrauds, Trees = 60, Depth = 3, LearningRate = 0.05 },
         MustSucceed: false)
@@ -57,10 +58,10 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         });
 
         var shop = SavedShop.Load(ImportCommand.StateFolder)
-            ?? throw new SetupException("The loaded shop was not kept: run the demo again.");
-        var answers = await new DemoAnswers(client).CollectAsync(
+            ?? throw new SetupException("The loaded shop was not saved: run the demo again.");
+        var results = await new DemoResults(client).CollectAsync(
             history, onTop, shop, () => clock.GetElapsedTime(started).TotalSeconds, cancellation);
-        return answers with { NoFraudModel = noFraudModel };
+        return results with { NoFraudModel = noFraudModel };
     }
 
     private Task<ImportReport> LoadAsync(CancellationToken cancellation) =>
@@ -68,22 +69,24 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         {
             if (options.Data is not { } file)
             {
-                return await SimulationTo("simulator").LoadHistoryAsync(
+                return await CreateSimulation("simulator").LoadHistoryAsync(
                     options.Shop, rate: 0, progress, cancellation);
             }
 
             var target = IngestionTarget.Resolve(null, null, "importer");
             var gateway = IngestionGateway.Connect(target.Address, target.Key, clock);
-            var shop = await ShopSettings.FindAsync(target, isHere: true, cancellation);
-            return await new ShopImport(gateway, clock, ImportCommand.StateFolder).RunAsync(
+            var shop = await ShopSettingsLookup.FindAsync(target, isLocal: true, cancellation);
+            var import = new ShopImport(gateway, clock, ImportCommand.StateFolder,
+                onSent: history => SavedShop.Save(ImportCommand.StateFolder, history));
+            return await import.RunAsync(
                 [file], target.Address, shop, moveToPresent: !options.KeepDates, progress, cancellation);
         });
 
     private Task<ImportReport> SendOnTopAsync(CancellationToken cancellation) =>
-        TransferDisplay.RunAsync(silent: false, progress => SimulationTo("simulator").RunOnTopAsync(
+        TransferDisplay.RunAsync(silent: false, progress => CreateSimulation("simulator").RunOnTopAsync(
             new OnTopOptions { Seed = options.Shop.Seed }, rate: 0, progress, cancellation));
 
-    private SimulationRun SimulationTo(string client)
+    private SimulationRun CreateSimulation(string client)
     {
         var target = IngestionTarget.Resolve(null, null, client);
         return new SimulationRun(

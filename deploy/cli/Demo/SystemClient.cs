@@ -9,13 +9,13 @@ using Polly;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>Asks the services of the running system, with the key of its administrator.</summary>
+/// <summary>Calls the services of the running system with the administrator key.</summary>
 internal sealed class SystemClient : IDisposable
 {
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(20);
 
-    // A request over the key's rate limit was not carried out, so it is safe to send again after Retry-After.
-    private static readonly ResiliencePipeline<HttpResponseMessage> _withinLimit =
+    // A rate-limited request was not executed, so it is safe to retry after Retry-After.
+    private static readonly ResiliencePipeline<HttpResponseMessage> _rateLimitRetry =
         new ResiliencePipelineBuilder<HttpResponseMessage>()
             .AddRetry(new HttpRetryStrategyOptions
             {
@@ -27,7 +27,7 @@ internal sealed class SystemClient : IDisposable
 
     private readonly InstanceDirectory _instance;
     private readonly HttpClient _http =
-        new(new ResilienceHandler(_withinLimit) { InnerHandler = new HttpClientHandler() });
+        new(new ResilienceHandler(_rateLimitRetry) { InnerHandler = new HttpClientHandler() });
 
     /// <exception cref="SetupException">No system has been started in the instance.</exception>
     public SystemClient(InstanceDirectory instance)
@@ -38,7 +38,7 @@ internal sealed class SystemClient : IDisposable
             ?? throw new SetupException("No system has been started here. Run ./ecom up."));
     }
 
-    /// <summary>How long a service may take to answer.</summary>
+    /// <summary>The request timeout.</summary>
     public TimeSpan Timeout { get => _http.Timeout; init => _http.Timeout = value; }
 
     public void Dispose() => _http.Dispose();
@@ -46,73 +46,71 @@ internal sealed class SystemClient : IDisposable
     /// <param name="service">Name of the service, for example "feature-store".</param>
     /// <param name="path">Path and query.</param>
     /// <param name="cancellation">Stops waiting.</param>
-    /// <returns>Null when the service knows nothing of it (404).</returns>
-    /// <exception cref="SetupException">The service refuses or does not answer.</exception>
+    /// <returns>Null if the service returns 404.</returns>
+    /// <exception cref="SetupException">The service rejects the request or does not respond.</exception>
     public async Task<JsonNode?> GetAsync(string service, string path, CancellationToken cancellation)
     {
-        using var answer = await SendAsync(
+        using var response = await SendAsync(
             new HttpRequestMessage(HttpMethod.Get, Address(service, path)), cancellation);
-        return answer.StatusCode == HttpStatusCode.NotFound
+        return response.StatusCode == HttpStatusCode.NotFound
             ? null
-            : await ReadAsync<JsonNode>(answer, cancellation);
+            : await ReadAsync<JsonNode>(response, cancellation);
     }
 
-    /// <summary>Reads an answer that must be there.</summary>
-    /// <exception cref="SetupException">The service refuses or does not answer.</exception>
+    /// <summary>Gets a resource that must exist.</summary>
+    /// <exception cref="SetupException">The service rejects the request or does not respond.</exception>
     public async Task<T> GetAsync<T>(string service, string path, CancellationToken cancellation)
     {
         var address = Address(service, path);
-        using var answer = await SendAsync(new HttpRequestMessage(HttpMethod.Get, address), cancellation);
-        return await ReadAsync<T>(answer, cancellation) ?? throw new SetupException($"{address} answers with nothing.");
+        using var response = await SendAsync(new HttpRequestMessage(HttpMethod.Get, address), cancellation);
+        return await ReadAsync<T>(response, cancellation) ?? throw new SetupException($"{address} returned no body.");
     }
 
-    /// <exception cref="SetupException">The service refuses or does not answer.</exception>
+    /// <exception cref="SetupException">The service rejects the request or does not respond.</exception>
     public Task<JsonNode?> PostAsync(string service, string path, object? body, CancellationToken cancellation) =>
         ChangeAsync(HttpMethod.Post, service, path, body, cancellation);
 
-    /// <exception cref="SetupException">The service refuses or does not answer.</exception>
+    /// <exception cref="SetupException">The service rejects the request or does not respond.</exception>
     public Task<JsonNode?> PutAsync(string service, string path, object? body, CancellationToken cancellation) =>
         ChangeAsync(HttpMethod.Put, service, path, body, cancellation);
 
-    /// <summary>
-    /// What a service says of its readiness, also while it is not ready; null while it does not answer.
-    /// </summary>
+    /// <summary>Returns a service's readiness report, even if it is not ready; null if it does not respond.</summary>
     public async Task<JsonNode?> TryReadHealthAsync(string service, CancellationToken cancellation)
     {
         try
         {
-            using var answer = await _http.GetAsync(Address(service, "/health/ready"), cancellation);
-            return await answer.Content.ReadFromJsonAsync<JsonNode>(cancellation);
+            using var response = await _http.GetAsync(Address(service, "/health/ready"), cancellation);
+            return await response.Content.ReadFromJsonAsync<JsonNode>(cancellation);
         }
-        catch (Exception silent) when (silent is HttpRequestException
-            || (silent is TaskCanceledException && !cancellation.IsCancellationRequested))
+        catch (Exception exception) when (exception is HttpRequestException
+            || (exception is TaskCanceledException && !cancellation.IsCancellationRequested))
         {
             return null;
         }
     }
 
-    /// <summary>Whether a service says that it is ready.</summary>
+    /// <summary>Returns whether a service reports that it is ready.</summary>
     public async Task<bool> IsReadyAsync(string service, CancellationToken cancellation) =>
         await TryGetAsync(service, "/health/ready?brief=true", cancellation) is not null;
 
     /// <summary>A GET that may fail.</summary>
-    /// <returns>Null when there is no answer within 20 seconds, or one that is no success.</returns>
+    /// <returns>Null if the request fails or times out after 20 seconds.</returns>
     public Task<JsonNode?> TryGetAsync(string service, string path, CancellationToken cancellation) =>
         TrySendAsync(new HttpRequestMessage(HttpMethod.Get, Address(service, path)), cancellation);
 
     /// <summary>A POST that may fail.</summary>
-    /// <returns>Null when there is no answer within 20 seconds, or one that is no success.</returns>
+    /// <returns>Null if the request fails or times out after 20 seconds.</returns>
     public Task<JsonNode?> TryPostAsync(string service, string path, object body, CancellationToken cancellation) =>
         TrySendAsync(
             new HttpRequestMessage(HttpMethod.Post, Address(service, path)) { Content = JsonContent.Create(body) },
             cancellation);
 
-    /// <summary>Whether an exception says that a request got no answer.</summary>
-    public static bool IsNoAnswer(Exception error, CancellationToken cancellation) =>
+    /// <summary>Returns whether an exception means that a request received no response.</summary>
+    public static bool IsNoResponse(Exception error, CancellationToken cancellation) =>
         error is HttpRequestException or IOException or JsonException
         || (error is OperationCanceledException && !cancellation.IsCancellationRequested);
 
-    /// <summary>A client of its own with the administrator's key and without traces, for many requests.</summary>
+    /// <summary>Creates a separate client for bulk requests, with the administrator key and without tracing.</summary>
     public HttpClient Connect()
     {
         var http = new HttpClient(new SocketsHttpHandler { ActivityHeadersPropagator = null });
@@ -120,20 +118,20 @@ internal sealed class SystemClient : IDisposable
         return http;
     }
 
-    /// <summary>Where a service listens.</summary>
+    /// <summary>Returns the URL of a path on a service.</summary>
     public Uri Address(string service, string path = "") => new(
-        ServiceEnvironment.AddressOf(_instance, ServiceDefinition.All.Single(known => known.Name == service)), path);
+        ServiceEnvironment.GetAddress(_instance, ServiceDefinition.All.Single(known => known.Name == service)), path);
 
     private async Task<JsonNode?> TrySendAsync(HttpRequestMessage request, CancellationToken cancellation)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(_patience);
+        limit.CancelAfter(_timeout);
         try
         {
-            using var answer = await _http.SendAsync(request, limit.Token);
-            return answer.IsSuccessStatusCode ? await answer.Content.ReadFromJsonAsync<JsonNode>(limit.Token) : null;
+            using var response = await _http.SendAsync(request, limit.Token);
+            return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<JsonNode>(limit.Token) : null;
         }
-        catch (Exception none) when (IsNoAnswer(none, cancellation))
+        catch (Exception exception) when (IsNoResponse(exception, cancellation))
         {
             return null;
         }
@@ -150,8 +148,8 @@ internal sealed class SystemClient : IDisposable
         {
             Content = body is null ? null : JsonContent.Create(body),
         };
-        using var answer = await SendAsync(request, cancellation);
-        return await ReadAsync<JsonNode>(answer, cancellation);
+        using var response = await SendAsync(request, cancellation);
+        return await ReadAsync<JsonNode>(response, cancellation);
     }
 
     private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellation)
@@ -160,7 +158,7 @@ internal sealed class SystemClient : IDisposable
         {
             return await _http.SendAsync(request, cancellation);
         }
-        catch (Exception failure) when (IsNoAnswer(failure, cancellation))
+        catch (Exception failure) when (IsNoResponse(failure, cancellation))
         {
             throw new SetupException(
                 $"{request.RequestUri} does not answer ({failure.Message}). See ./ecom status and ./ecom logs.",
@@ -168,15 +166,15 @@ internal sealed class SystemClient : IDisposable
         }
     }
 
-    private static async Task<T?> ReadAsync<T>(HttpResponseMessage answer, CancellationToken cancellation)
+    private static async Task<T?> ReadAsync<T>(HttpResponseMessage response, CancellationToken cancellation)
     {
-        if (!answer.IsSuccessStatusCode)
+        if (!response.IsSuccessStatusCode)
         {
-            var text = await answer.Content.ReadAsStringAsync(cancellation);
+            var text = await response.Content.ReadAsStringAsync(cancellation);
             var start = text[..Math.Min(500, text.Length)];
-            throw new SetupException($"{answer.RequestMessage?.RequestUri} says {(int)answer.StatusCode}: {start}");
+            throw new SetupException($"{response.RequestMessage?.RequestUri} returned {(int)response.StatusCode}: {start}");
         }
 
-        return await answer.Content.ReadFromJsonAsync<T>(cancellation);
+        return await response.Content.ReadFromJsonAsync<T>(cancellation);
     }
 }

@@ -1,37 +1,40 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Import;
 
-/// <summary>Which products the running system knows: its catalogue says more of them than an order does.</summary>
+/// <summary>
+/// Finds the products that the running system already knows, so that order data does not overwrite them.
+/// </summary>
 internal static class KnownProducts
 {
-    private const int QuestionsInFlight = 8;
+    private const int MaxConcurrency = 8;
 
-    /// <summary>Those of some products that the catalogue has; all of them if nobody answers.</summary>
+    /// <summary>
+    /// Returns the given products that are in the catalogue, or all of them if the system does not respond.
+    /// </summary>
     /// <param name="system">The running system.</param>
-    /// <param name="ids">Products to ask for.</param>
-    /// <param name="cancellation">Stops asking.</param>
+    /// <param name="ids">The products to look up.</param>
+    /// <param name="cancellation">Cancels the lookup.</param>
     public static async Task<IReadOnlySet<string>> FindAsync(
         SystemClient system, IEnumerable<string> ids, CancellationToken cancellation)
     {
-        var asked = ids.ToArray();
+        var requested = ids.ToArray();
         var known = new ConcurrentDictionary<string, bool>();
         try
         {
-            await AskAsync(system, asked, known, cancellation);
+            await QueryAsync(system, requested, known, cancellation);
             return known.Keys.ToHashSet();
         }
         catch (SetupException)
         {
-            // Better a product without a name than one that has lost its stock.
-            return asked.ToHashSet();
+            // A product without a name is better than one whose stock is overwritten.
+            return requested.ToHashSet();
         }
     }
 
-    private static async Task AskAsync(SystemClient system, string[] ids, ConcurrentDictionary<string, bool> known,
+    private static async Task QueryAsync(SystemClient system, string[] ids, ConcurrentDictionary<string, bool> known,
         CancellationToken cancellation)
     {
         var summary = await system.GetAsync("ingestion", "/v1/summary", cancellation);
@@ -39,7 +42,7 @@ internal static class KnownProducts
         {
             var options = new ParallelOptions
             {
-                MaxDegreeOfParallelism = QuestionsInFlight,
+                MaxDegreeOfParallelism = MaxConcurrency,
                 CancellationToken = cancellation,
             };
             await Parallel.ForEachAsync(ids, options, async (id, cancel) =>

@@ -1,16 +1,38 @@
 using System.Text.Json;
-using Ecom.Cli.Infrastructure;
+using Ecom.Import.Reading;
 using Ecom.Simulator;
 
 namespace Ecom.Cli.Import;
 
-/// <summary>The shop that was loaded last, kept so that the simulator can go on from it.</summary>
+/// <summary>Stores the last loaded shop, so that the simulator can continue from it.</summary>
 internal static class SavedShop
 {
     private const string FileName = "shop.json";
 
     public static void Save(string folder, ImportedShop shop) =>
         ImportFiles.Replace(Path.Combine(folder, FileName), file => JsonSerializer.Serialize(file, shop));
+
+    /// <summary>Saves an imported shop, unless it lacks the products or customers that the simulator needs.</summary>
+    public static void Save(string folder, History history)
+    {
+        ShopProduct[] products =
+        [
+            .. history.Catalogue.ToShop().Select(product => new ShopProduct
+            {
+                ProductId = product.ProductId,
+                Name = product.Name,
+                Brand = product.Brand,
+                Category = product.Category,
+                Price = product.Price,
+                Popularity = product.Popularity,
+            }),
+        ];
+        var shop = new ImportedShop { Products = products, CustomerIds = history.People.CustomerIds };
+        if (shop.Products.Count > 0 && shop.CustomerIds.Count > 0)
+        {
+            Save(folder, shop);
+        }
+    }
 
     /// <returns>Null if none was loaded.</returns>
     public static ImportedShop? Load(string folder)
@@ -20,9 +42,9 @@ internal static class SavedShop
         {
             return File.Exists(path) ? JsonSerializer.Deserialize<ImportedShop>(File.ReadAllText(path)) : null;
         }
-        catch (JsonException broken)
+        catch (JsonException error)
         {
-            throw new SetupException($"{path} cannot be read ({broken.Message}). Delete it and load a shop.", broken);
+            throw new SetupException($"{path} cannot be read ({error.Message}). Delete it and load a shop.", error);
         }
     }
 }

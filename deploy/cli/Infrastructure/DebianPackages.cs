@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>The servers' programs, from the distribution's packages.</summary>
+/// <summary>Locates and installs the server programs from the distribution's packages.</summary>
 internal static class DebianPackages
 {
     public const string RedisProgram = "/usr/bin/redis-server";
@@ -16,7 +16,7 @@ internal static class DebianPackages
     /// <summary>A connection pooler, for tests.</summary>
     public const string PgBouncer = "pgbouncer";
 
-    /// <summary>Brings Node.js too.</summary>
+    /// <summary>Also installs Node.js.</summary>
     public const string Npm = "npm";
 
     private const string PostgresPackage = "postgresql";
@@ -24,31 +24,31 @@ internal static class DebianPackages
     private const string RabbitMqPackage = "rabbitmq-server";
 
     /// <summary>
-    /// Folder of the newest PostgreSQL's programs, or of a given major version's; null if there is none.
+    /// Returns the program folder of the given or the newest PostgreSQL major version; null if there is none.
     /// </summary>
     public static string? PostgresPrograms(int? version = null) =>
         PostgresVersions("postgres").LastOrDefault(found => version is null || found.Number == version).Folder;
 
     /// <summary>
-    /// Path of the oldest client program that can work with a server, since newer ones send settings that it does not
-    /// know; null if there is none.
+    /// Returns the path of the oldest client program compatible with a server, or null. Newer clients send settings
+    /// that the server does not know.
     /// </summary>
-    public static string? PostgresClientFor(string program, int serverVersion) =>
+    public static string? FindPostgresClient(string program, int serverVersion) =>
         PostgresVersions(program).Where(found => found.Number >= serverVersion)
             .Select(found => Path.Combine(found.Folder, program)).FirstOrDefault();
 
     /// <summary>Installs packages where they are missing, if permitted.</summary>
     /// <param name="wanted">Names of servers, for example <see cref="PostgresServer.Name"/>, or programs.</param>
-    /// <param name="report">Called with what is installed.</param>
+    /// <param name="report">Receives progress messages.</param>
     /// <param name="cancellation">Ends apt-get.</param>
     /// <exception cref="SetupException">
-    /// Something is missing and cannot be installed; says which command helps.
+    /// A missing package cannot be installed. The message gives the command to run.
     /// </exception>
     public static async Task EnsureAsync(
         IEnumerable<string> wanted, Action<string> report, CancellationToken cancellation)
     {
         StartPolicy.Restore();
-        var missing = wanted.Select(PackageOf).Where(package => !Has(package)).ToArray();
+        var missing = wanted.Select(GetPackage).Where(package => !IsInstalled(package)).ToArray();
         if (missing.Length == 0)
         {
             return;
@@ -74,7 +74,7 @@ internal static class DebianPackages
             StartPolicy.Restore();
         }
 
-        var still = missing.Where(package => !Has(package)).ToArray();
+        var still = missing.Where(package => !IsInstalled(package)).ToArray();
         if (still.Length > 0)
         {
             throw new SetupException(
@@ -93,7 +93,7 @@ internal static class DebianPackages
             .OrderBy(found => found.Number);
     }
 
-    private static string PackageOf(string server) => server switch
+    private static string GetPackage(string server) => server switch
     {
         PostgresServer.Name => PostgresPackage,
         RedisServer.Name => RedisPackage,
@@ -101,7 +101,7 @@ internal static class DebianPackages
         _ => server,
     };
 
-    private static bool Has(string package) => package switch
+    private static bool IsInstalled(string package) => package switch
     {
         PostgresPackage => PostgresPrograms() is not null,
         RedisPackage => File.Exists(RedisProgram),

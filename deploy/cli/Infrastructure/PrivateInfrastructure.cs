@@ -1,6 +1,6 @@
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>Where the three servers are, for whoever may administer them.</summary>
+/// <summary>The addresses of the three servers, with administrator credentials.</summary>
 internal sealed record InfrastructureAddresses
 {
     /// <summary>Npgsql connection string of a role that may create databases and roles.</summary>
@@ -18,7 +18,9 @@ internal sealed record InfrastructureAddresses
 
 /// <summary>PostgreSQL, Redis and RabbitMQ from the distribution's packages, private to one folder.</summary>
 /// <param name="instance">Holds data, logs, secrets and ports.</param>
-/// <param name="forTests">True: faster instead of durable, many Redis databases, broker with management.</param>
+/// <param name="forTests">
+/// Whether to favour speed over durability, with many Redis databases and the broker's management plug-in.
+/// </param>
 internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool forTests)
 {
     public static readonly IReadOnlyList<string> Processes =
@@ -30,23 +32,27 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
     private readonly RedisServer _redis = new(instance, durable: !forTests);
     private readonly RabbitMqServer _rabbitMq = new(instance, management: forTests);
 
-    /// <summary>Starts what is not running and waits until all answer. Installs packages where permitted.</summary>
-    /// <param name="given">Servers that are somewhere else; none is started in their place.</param>
+    /// <summary>
+    /// Starts the servers that are not running and waits until all respond. Installs packages if permitted.
+    /// </summary>
+    /// <param name="given">External servers, for which no private server is started.</param>
     /// <param name="report">Called with each step.</param>
-    /// <param name="cancellation">Leaves what has been started.</param>
-    /// <exception cref="SetupException">A package is missing or a server does not start; says what to do.</exception>
+    /// <param name="cancellation">Stops waiting. Servers that have started keep running.</param>
+    /// <exception cref="SetupException">
+    /// A package is missing or a server does not start. The message suggests a remedy.
+    /// </exception>
     public async Task<InfrastructureAddresses> StartAsync(
         GivenAddresses given, Action<string> report, CancellationToken cancellation)
     {
         var wanted = given.Absent;
         await DebianPackages.EnsureAsync(wanted, report, cancellation);
-        using var alone = await instance.LockAsync(LockName, report, cancellation);
+        using var instanceLock = await instance.LockAsync(LockName, report, cancellation);
 
-        // A server that waits for its next restart, or that nothing would restart, is started anew.
+        // Restart a server that is waiting for its next restart or has no supervisor.
         await Task.WhenAll(wanted
-            .Where(server => instance.Processes.Find(server) is null || !instance.Processes.ComesBack(server))
+            .Where(server => instance.Processes.Find(server) is null || !instance.Processes.IsSupervised(server))
             .Select(server => StopAsync(server, cancellation)));
-        await TakePortsAsync(wanted, cancellation);
+        await AssignPortsAsync(wanted, cancellation);
         await Task.WhenAll(wanted.Select(StartAsync));
         return new InfrastructureAddresses
         {
@@ -58,8 +64,8 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
 
         async Task StartAsync(string server)
         {
-            // Tests keep their data in memory, and lose nothing with it.
-            if (!forTests && ServerAccount.WarningOf(instance, server) is { } warning)
+            // Test data is kept in memory, so losing it needs no warning.
+            if (!forTests && ServerAccount.GetWarning(instance, server) is { } warning)
             {
                 report(warning);
             }
@@ -70,13 +76,13 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
                 RedisServer.Name => _redis.StartAsync(cancellation),
                 _ => _rabbitMq.StartAsync(cancellation),
             });
-            report($"{server} answers on port {instance.Ports.Known(server)}");
+            report($"{server} is ready on port {instance.Ports.Get(server)}");
         }
     }
 
     public async Task StopAsync(Action<string> report, CancellationToken cancellation)
     {
-        using var alone = await instance.LockAsync(LockName, report, cancellation);
+        using var instanceLock = await instance.LockAsync(LockName, report, cancellation);
         await Task.WhenAll(
             _postgres.StopAsync(cancellation), _redis.StopAsync(cancellation), _rabbitMq.StopAsync(cancellation));
     }
@@ -97,18 +103,18 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
         _ => _rabbitMq.StopAsync(cancellation),
     };
 
-    // A port can only move while its server is down; one that runs keeps what it has.
-    private async Task TakePortsAsync(IEnumerable<string> wanted, CancellationToken cancellation)
+    // A port can change only while its server is down.
+    private async Task AssignPortsAsync(IEnumerable<string> wanted, CancellationToken cancellation)
     {
-        foreach (var server in wanted.Where(server => !instance.Processes.ComesBack(server)))
+        foreach (var server in wanted.Where(server => !instance.Processes.IsSupervised(server)))
         {
             if (server == RabbitMqServer.Name)
             {
-                await _rabbitMq.TakePortsAsync(cancellation);
+                await _rabbitMq.AssignPortsAsync(cancellation);
             }
             else
             {
-                _ = await instance.Ports.ForAsync(server, cancellation);
+                _ = await instance.Ports.AssignAsync(server, cancellation);
             }
         }
 

@@ -7,10 +7,10 @@ using RabbitMQ.Client.Exceptions;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>A RabbitMQ broker of the instance's own, with an Erlang port mapper of its own.</summary>
-/// <param name="instance">Where it lives.</param>
+/// <summary>The private RabbitMQ broker of an instance, with its own Erlang port mapper.</summary>
+/// <param name="instance">The owning instance.</param>
 /// <param name="management">
-/// True: the management plug-in listens on a loopback port, and the user may administer.
+/// Whether the management plug-in listens on a loopback port and the user is an administrator.
 /// </param>
 internal sealed class RabbitMqServer(InstanceDirectory instance, bool management)
 {
@@ -23,9 +23,9 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     private const string ManagementPort = "rabbitmq-management";
     private const string DistributionPort = "rabbitmq-distribution";
 
-    // The broker loads its thousand modules one by one, each time copying the table of all functions. Loading them
-    // beforehand, an application at once, saves a third of its start. The small programs that it starts itself, one
-    // every minute, must not inherit this.
+    // The broker loads about a thousand modules one by one and copies the function table each time. Preloading them per
+    // application saves a third of its start-up time. The helper programs that it starts every minute must not inherit
+    // this.
     private const string LoadModules = """
         -eval 'os:unsetenv("ERL_AFLAGS"),
             [catch code:ensure_modules_loaded([list_to_atom(filename:rootname(File))
@@ -34,44 +34,44 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
                 xmerl, cuttlefish, ranch, sasl, osiris, tools, public_key, observer_cli]]'
         """;
 
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(45);
+    private static readonly TimeSpan _stopTimeout = TimeSpan.FromSeconds(45);
     private readonly ServerAccount _account = new("rabbitmq");
 
     public Uri Address => new(
-        $"amqp://{User}:{instance.Secret(Name)}@127.0.0.1:{instance.Ports.Known(Name)}/{VirtualHost}");
+        $"amqp://{User}:{instance.Secret(Name)}@127.0.0.1:{instance.Ports.Get(Name)}/{VirtualHost}");
 
     public Uri? ManagementAddress => management
-        ? new($"http://{User}:{instance.Secret(Name)}@127.0.0.1:{instance.Ports.Known(ManagementPort)}")
+        ? new($"http://{User}:{instance.Secret(Name)}@127.0.0.1:{instance.Ports.Get(ManagementPort)}")
         : null;
 
-    /// <summary>Chooses the ports of a broker that does not run. A port mapper left alone is ended.</summary>
-    public async Task TakePortsAsync(CancellationToken cancellation)
+    /// <summary>Assigns the ports of a stopped broker, and stops any leftover port mapper.</summary>
+    public async Task AssignPortsAsync(CancellationToken cancellation)
     {
-        await instance.Processes.StopAsync(PortMapper, OwnProcesses.Terminate, TimeSpan.FromSeconds(5), cancellation);
+        await instance.Processes.StopAsync(PortMapper, InstanceProcesses.Terminate, TimeSpan.FromSeconds(5), cancellation);
         foreach (var name in new[] { Name, PortMapper, ManagementPort, DistributionPort })
         {
-            _ = await instance.Ports.ForAsync(name, cancellation);
+            _ = await instance.Ports.AssignAsync(name, cancellation);
         }
     }
 
     public async Task StartAsync(CancellationToken cancellation)
     {
-        if (!instance.Processes.ComesBack(Name))
+        if (!instance.Processes.IsSupervised(Name))
         {
             await LaunchAsync(cancellation);
         }
 
-        await ServerStart.WaitAsync(instance, Name, AnswersAsync, cancellation);
+        await ServerStart.WaitAsync(instance, Name, IsReadyAsync, cancellation);
     }
 
     public async Task StopAsync(CancellationToken cancellation)
     {
-        await instance.Processes.StopAsync(Name, OwnProcesses.Terminate, _patience, cancellation);
-        await instance.Processes.StopAsync(PortMapper, OwnProcesses.Terminate, TimeSpan.FromSeconds(5), cancellation);
+        await instance.Processes.StopAsync(Name, InstanceProcesses.Terminate, _stopTimeout, cancellation);
+        await instance.Processes.StopAsync(PortMapper, InstanceProcesses.Terminate, TimeSpan.FromSeconds(5), cancellation);
     }
 
     /// <summary>Runs <c>rabbitmqctl</c> against the running broker.</summary>
-    /// <exception cref="SetupException">It returned something other than 0.</exception>
+    /// <exception cref="SetupException">It returned a non-zero exit code.</exception>
     public async Task ControlAsync(IEnumerable<string> arguments, CancellationToken cancellation)
     {
         var folder = await _account.FolderAsync(instance, Name, cancellation);
@@ -93,10 +93,10 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     {
         var folder = await _account.FolderAsync(instance, Name, cancellation);
         WriteSettings(folder);
-        await _account.OwnAsync(folder, cancellation);
-        if (!instance.Processes.ComesBack(PortMapper))
+        await _account.SetOwnerAsync(folder, cancellation);
+        if (!instance.Processes.IsSupervised(PortMapper))
         {
-            var port = $"{instance.Ports.Known(PortMapper)}";
+            var port = $"{instance.Ports.Get(PortMapper)}";
             Start(PortMapper, ["epmd", "-address", "127.0.0.1", "-port", port], folder);
         }
 
@@ -107,9 +107,9 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     {
         Name = name,
         Command = _account.Command(command),
-        LogPath = instance.LogOf(name),
+        LogPath = instance.GetLogPath(name),
         WorkingDirectory = folder,
-        ComesBack = true,
+        AutoRestart = true,
         Environment = new Dictionary<string, string>(Variables(folder))
         {
             ["ERL_AFLAGS"] = LoadModules.ReplaceLineEndings(" "),
@@ -120,10 +120,10 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     {
         ["HOME"] = folder,
         ["ERL_EPMD_ADDRESS"] = "127.0.0.1",
-        ["ERL_EPMD_PORT"] = $"{instance.Ports.Known(PortMapper)}",
+        ["ERL_EPMD_PORT"] = $"{instance.Ports.Get(PortMapper)}",
         ["RABBITMQ_NODENAME"] = $"ecom-{instance.Hash}@localhost",
-        ["RABBITMQ_DIST_PORT"] = $"{instance.Ports.Known(DistributionPort)}",
-        // A file that is not there: the system-wide settings stay out.
+        ["RABBITMQ_DIST_PORT"] = $"{instance.Ports.Get(DistributionPort)}",
+        // Point to missing files, so that the system-wide settings are ignored.
         ["RABBITMQ_CONF_ENV_FILE"] = Path.Combine(folder, "no-environment"),
         ["RABBITMQ_ADVANCED_CONFIG_FILE"] = Path.Combine(folder, "no-advanced.config"),
         ["RABBITMQ_CONFIG_FILE"] = Path.Combine(folder, "rabbitmq.conf"),
@@ -131,11 +131,11 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         ["RABBITMQ_MNESIA_BASE"] = Path.Combine(folder, "mnesia"),
         ["RABBITMQ_LOG_BASE"] = Path.Combine(folder, "log"),
         ["RABBITMQ_PID_FILE"] = Path.Combine(folder, "pid"),
-        // Together: the start script is replaced by the Erlang machine, which then gets our signals itself.
+        // With these two settings, the start script execs the Erlang VM, which then receives signals directly.
         ["RABBITMQ_ALLOW_INPUT"] = "1",
         ["RABBITMQ_SERVER_START_ARGS"] = "-noinput",
-        // Schedulers neither spin nor wait for a core of their own: the machine has other work. With one on every
-        // core, a message costs more, since they keep waking each other.
+        // Schedulers do not spin or bind to cores, because the machine is shared. With one scheduler per core, messages
+        // cost more, since the schedulers keep waking each other.
         ["RABBITMQ_SCHEDULER_BIND_TYPE"] = "u",
         ["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] = $"+S {Math.Max(1, Environment.ProcessorCount / 2)} "
             + "+sbwt none +sbwtdcpu none +sbwtdio none -kernel inet_dist_use_interface {127,0,0,1}",
@@ -149,7 +149,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         instance.WritePrivate(
             Path.Combine(Name, "rabbitmq.conf"),
             $"""
-            listeners.tcp.1 = 127.0.0.1:{instance.Ports.Known(Name)}
+            listeners.tcp.1 = 127.0.0.1:{instance.Ports.Get(Name)}
             load_definitions = {Path.Combine(folder, "definitions.json")}
             log.console = true
             log.console.level = warning
@@ -162,16 +162,16 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
             + (management ? ManagementSettings() : ""));
     }
 
-    // Without statistics: nobody looks at them.
+    // Statistics are unused, so they are disabled.
     private string ManagementSettings() => $"""
         management.tcp.ip = 127.0.0.1
-        management.tcp.port = {instance.Ports.Known(ManagementPort)}
+        management.tcp.port = {instance.Ports.Get(ManagementPort)}
         management.disable_stats = true
         management_agent.disable_metrics_collector = true
 
         """;
 
-    // Loaded at each start: no default user is made, and a first start that was cut off does not matter.
+    // Loaded at every start, so no default user is created and an interrupted first start is harmless.
     private string Definitions() => JsonSerializer.Serialize(new
     {
         users = new[]
@@ -194,8 +194,8 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         return Convert.ToBase64String([.. salt, .. SHA256.HashData([.. salt, .. Encoding.UTF8.GetBytes(password)])]);
     }
 
-    /// <summary>Whether a client gets in.</summary>
-    public async Task<bool> AnswersAsync(CancellationToken cancellation)
+    /// <summary>Returns whether the broker accepts connections.</summary>
+    public async Task<bool> IsReadyAsync(CancellationToken cancellation)
     {
         try
         {
@@ -215,8 +215,8 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         {
             using var client = new HttpClient();
             var page = new UriBuilder(address) { UserName = "", Password = "" }.Uri;
-            using var answer = await client.GetAsync(page, cancellation);
-            return answer.IsSuccessStatusCode;
+            using var response = await client.GetAsync(page, cancellation);
+            return response.IsSuccessStatusCode;
         }
         catch (HttpRequestException)
         {

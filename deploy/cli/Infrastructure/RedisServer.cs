@@ -4,15 +4,15 @@ using StackExchange.Redis;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>A Redis server of the instance's own.</summary>
-/// <param name="instance">Where it lives.</param>
+/// <summary>The private Redis server of an instance.</summary>
+/// <param name="instance">The owning instance.</param>
 /// <param name="durable">False for tests: nothing is written to disk, and there are 512 databases.</param>
 /// <param name="moreSettings">Further lines of its configuration.</param>
 internal sealed class RedisServer(InstanceDirectory instance, bool durable, string moreSettings = "")
 {
     public const string Name = "redis";
 
-    // Redis exits with 1 if its file ends in an unfinished write. The services restore what is cut off.
+    // Redis exits with 1 if its append-only file ends in a partial write. The services restore the truncated data.
     private const string RepairFile = """
         [ "$2" = 1 ] && cd "$1/appendonlydir" 2>/dev/null || exit
         tail -n 1 appendonly.aof.manifest >last.manifest
@@ -20,15 +20,15 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
         rm last.manifest
         """;
 
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan _stopTimeout = TimeSpan.FromSeconds(20);
     private readonly ServerAccount _account = new("redis");
 
     /// <summary>StackExchange.Redis configuration.</summary>
-    public string Configuration => $"127.0.0.1:{instance.Ports.Known(Name)},password={instance.Secret(Name)}";
+    public string Configuration => $"127.0.0.1:{instance.Ports.Get(Name)},password={instance.Secret(Name)}";
 
     public async Task StartAsync(CancellationToken cancellation)
     {
-        var isNew = !instance.Processes.ComesBack(Name);
+        var isNew = !instance.Processes.IsSupervised(Name);
         if (isNew)
         {
             await LaunchAsync(cancellation);
@@ -36,40 +36,41 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
 
         await ServerStart.WaitAsync(instance, Name, ListensAsync, cancellation);
 
-        // It loads its files now. Next to busy services, which all wait for it, it would get a third of a core.
-        using var first = isNew && instance.Processes.Find(Name) is { } loading ? new Precedence(loading.Id) : null;
+        // Redis is loading its files. Without a boost it would get a third of a core, competing with the services that
+        // wait for it.
+        using var boost = isNew && instance.Processes.Find(Name) is { } loading ? new PriorityBoost(loading.Id) : null;
         await ServerStart.WaitAsync(
-            instance, Name, async token => await ListensAsync(token) && await AnswersAsync(), cancellation);
+            instance, Name, async token => await ListensAsync(token) && await IsReadyAsync(), cancellation);
     }
 
     public Task StopAsync(CancellationToken cancellation) =>
-        instance.Processes.StopAsync(Name, OwnProcesses.Terminate, _patience, cancellation);
+        instance.Processes.StopAsync(Name, InstanceProcesses.Terminate, _stopTimeout, cancellation);
 
     private async Task LaunchAsync(CancellationToken cancellation)
     {
         var folder = await _account.FolderAsync(instance, Name, cancellation);
         var configuration = Path.Combine(folder, "redis.conf");
         instance.WritePrivate(Path.Combine(Name, "redis.conf"), Settings(folder));
-        await _account.OwnAsync(configuration, cancellation);
+        await _account.SetOwnerAsync(configuration, cancellation);
         instance.Processes.Start(new DetachedStart
         {
             Name = Name,
             Command = _account.Command(DebianPackages.RedisProgram, configuration),
-            LogPath = instance.LogOf(Name),
+            LogPath = instance.GetLogPath(Name),
             WorkingDirectory = folder,
             Environment = new Dictionary<string, string>(),
-            ComesBack = true,
+            AutoRestart = true,
             Recovery = _account.Command("sh", "-c", RepairFile, "sh", folder),
         });
     }
 
-    /// <summary>Whether a client gets in.</summary>
-    public async Task<bool> AnswersAsync()
+    /// <summary>Returns whether the server accepts connections.</summary>
+    public async Task<bool> IsReadyAsync()
     {
         try
         {
-            var quickly = Configuration + ",connectTimeout=2000";
-            await using var connection = await ConnectionMultiplexer.ConnectAsync(quickly);
+            var configuration = Configuration + ",connectTimeout=2000";
+            await using var connection = await ConnectionMultiplexer.ConnectAsync(configuration);
             await connection.GetDatabase().PingAsync();
             return true;
         }
@@ -84,7 +85,7 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
         try
         {
             using var client = new TcpClient();
-            await client.ConnectAsync(IPAddress.Loopback, instance.Ports.Known(Name), cancellation);
+            await client.ConnectAsync(IPAddress.Loopback, instance.Ports.Get(Name), cancellation);
             return true;
         }
         catch (SocketException)
@@ -95,7 +96,7 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
 
     private string Settings(string folder) => $"""
         bind 127.0.0.1
-        port {instance.Ports.Known(Name)}
+        port {instance.Ports.Get(Name)}
         protected-mode yes
         requirepass {instance.Secret(Name)}
         dir "{folder}"

@@ -6,13 +6,13 @@ using StackExchange.Redis;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>Where a server of the user's listens; of several nodes the first.</summary>
+/// <summary>The address of an external server, or of its first node.</summary>
 /// <param name="Host">A name, an IP address, or the folder of PostgreSQL's socket.</param>
-/// <param name="Port">As given, else the usual one.</param>
+/// <param name="Port">The given port, or the server's default port.</param>
 internal sealed record ServerAddress(string Host, int Port)
 {
-    /// <summary>The addresses of those servers that are given, by name.</summary>
-    public static SortedDictionary<string, ServerAddress> Of(GivenAddresses given)
+    /// <summary>Returns the addresses of the external servers, by name.</summary>
+    public static SortedDictionary<string, ServerAddress> From(GivenAddresses given)
     {
         var all = new SortedDictionary<string, ServerAddress>(StringComparer.Ordinal);
         if (given.Postgres is not null && new NpgsqlConnectionStringBuilder(given.Postgres) is { Host: { } } postgres)
@@ -48,8 +48,8 @@ internal sealed record ServerAddress(string Host, int Port)
             cancellation);
     }
 
-    private static ServerAddress Read(string text, int usualPort) =>
+    private static ServerAddress Read(string text, int defaultPort) =>
         !text.StartsWith('/') && Uri.TryCreate($"tcp://{text}", UriKind.Absolute, out var address)
-            ? new ServerAddress(address.IdnHost, address.Port > 0 ? address.Port : usualPort)
-            : new ServerAddress(text, usualPort);
+            ? new ServerAddress(address.IdnHost, address.Port > 0 ? address.Port : defaultPort)
+            : new ServerAddress(text, defaultPort);
 }

@@ -4,12 +4,12 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>The three servers and the eight services of one instance, as one thing.</summary>
+/// <summary>Starts, stops and inspects the three servers and eight services of an instance.</summary>
 internal sealed class EcomSystem(InstanceDirectory instance)
 {
     public const string Database = "ecom";
 
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan _connectTimeout = TimeSpan.FromSeconds(2);
 
     private readonly PrivateInfrastructure _infrastructure = new(instance, forTests: false);
     private readonly DockerInfrastructure _containers = new(instance);
@@ -24,17 +24,17 @@ internal sealed class EcomSystem(InstanceDirectory instance)
             new SchemaOwner(service.Schema, service.Role, instance.Secret(service.Role))),
     ];
 
-    public static EcomSystem OfCheckout() => new(new InstanceDirectory(Repository.MainInstance));
+    public static EcomSystem FromCheckout() => new(new InstanceDirectory(Repository.MainInstance));
 
-    /// <summary>Keeps other commands from starting and stopping the system.</summary>
+    /// <summary>Prevents other commands from starting or stopping the system.</summary>
     public Task<IDisposable> LockAsync(Action<string> report, CancellationToken cancellation) =>
         instance.LockAsync("system", report, cancellation);
 
-    /// <summary>Brings everything up and waits until it is ready; what runs already is left alone.</summary>
-    /// <exception cref="SetupException">Something cannot be started; says what and what to do.</exception>
+    /// <summary>Starts everything that is not running and waits until it is ready.</summary>
+    /// <exception cref="SetupException">Something cannot be started. The message suggests a remedy.</exception>
     public async Task UpAsync(UpOptions options, Action<string> report, CancellationToken cancellation)
     {
-        using var alone = await LockAsync(report, cancellation);
+        using var systemLock = await LockAsync(report, cancellation);
         UnfinishedRestore.RequireNone(instance);
         var servers = Choose(options);
         var building = options.Built
@@ -42,27 +42,27 @@ internal sealed class EcomSystem(InstanceDirectory instance)
             : SourceStamp.BuildServicesAsync(instance, report, cancellation);
         var addresses = await StartAsync(options, report, cancellation);
         if (await FindOwnRedisAsync(options.Docker, cancellation) is { } redis
-            && !await new OrderlyRedis(redis).TryOpenAsync())
+            && !await new RedisShutdownMarkers(redis).TryOpenAsync())
         {
             report("redis cannot write: its data is rebuilt");
         }
 
         await building;
-        var settings = new GivenSettings(instance, Variables(), KnownSettings.OfPrograms);
+        var settings = new GivenSettings(instance, Variables(), KnownSettings.FromPrograms);
         var environment = new ServiceEnvironment(
             instance,
             addresses,
             await CreateDatabaseAsync(addresses, cancellation),
             ApiKeyFile.Ensure(instance, report),
             options.SampleRatio);
-        servers.Remember();
-        await _services.TakePortsAsync(cancellation);
-        var given = ServiceDefinition.All.ToDictionary(service => service.Name, settings.For);
+        servers.Save();
+        await _services.AssignPortsAsync(cancellation);
+        var given = ServiceDefinition.All.ToDictionary(service => service.Name, settings.GetSettings);
         var environments = ServiceDefinition.All.ToDictionary(
             service => service.Name,
-            service => environment.For(service, given[service.Name]).Concat(options.Variables).ToDictionary());
+            service => environment.Build(service, given[service.Name]).Concat(options.Variables).ToDictionary());
         _environment = service => environments[service.Name];
-        foreach (var lost in settings.Remember(given))
+        foreach (var lost in settings.Save(given))
         {
             report($"{lost} was set before and is not set now: using its default");
         }
@@ -83,27 +83,27 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         await Task.WhenAll(ServiceDefinition.All.Select(async service =>
         {
             await _services.WaitUntilReadyAsync(service, cancellation);
-            report($"{service.Name} is ready at {ServiceEnvironment.AddressOf(instance, service)}");
+            report($"{service.Name} is ready at {ServiceEnvironment.GetAddress(instance, service)}");
         }));
         ServicePrograms.RemoveOld(instance);
     }
 
-    /// <summary>Starts the servers alone, if they do not run.</summary>
+    /// <summary>Starts only the servers, if they are not running.</summary>
     /// <exception cref="SetupException">
-    /// One cannot be started, or others are asked for than the system ran on.
+    /// A server cannot be started, or the requested servers differ from those used before.
     /// </exception>
     public async Task<InfrastructureAddresses> StartServersAsync(
         UpOptions options, Action<string> report, CancellationToken cancellation)
     {
-        using var alone = await LockAsync(report, cancellation);
+        using var systemLock = await LockAsync(report, cancellation);
         Choose(options);
         return await StartAsync(options, report, cancellation);
     }
 
     /// <summary>
-    /// Starts a server or service that has ended, as <see cref="UpAsync"/> did; a server answers then.
+    /// Restarts a stopped server or service as <see cref="UpAsync"/> started it. For a server, waits until it responds.
     /// </summary>
-    public async Task StartAgainAsync(string name, CancellationToken cancellation)
+    public async Task RestartAsync(string name, CancellationToken cancellation)
     {
         var environment = _environment ?? throw new InvalidOperationException("The system was not brought up.");
         if (PrivateInfrastructure.Processes.Contains(name))
@@ -119,7 +119,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     /// <summary>Stops services, then servers. Nothing of the instance is left running.</summary>
     public async Task DownAsync(bool purge, Action<string> report, CancellationToken cancellation)
     {
-        using var alone = await LockAsync(report, cancellation);
+        using var systemLock = await LockAsync(report, cancellation);
         var redis = await FindOwnRedisAsync(ServerChoice.HadContainers(instance), cancellation);
         if (redis is not null && !purge)
         {
@@ -139,7 +139,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
                 report($"{name} stopped");
             }
         }));
-        if (redis is not null && !await new OrderlyRedis(redis).TryCloseAsync())
+        if (redis is not null && !await new RedisShutdownMarkers(redis).TryCloseAsync())
         {
             report("redis cannot write: its data is rebuilt at the next start");
         }
@@ -156,12 +156,12 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         }
     }
 
-    /// <summary>Ends whatever runs in the folder and deletes it.</summary>
+    /// <summary>Stops all processes of the instance in a folder and deletes the folder.</summary>
     public static async Task RemoveAsync(string folder, CancellationToken cancellation)
     {
         if (Directory.Exists(folder))
         {
-            // PostgreSQL stops by itself: killed, it would leave memory of the system behind.
+            // Stop PostgreSQL cleanly, because killing it would leak shared memory.
             var instance = new InstanceDirectory(folder);
             await instance.Processes.KillAllAsync(except: PostgresServer.Name, cancellation);
             var servers = new PrivateInfrastructure(instance, forTests: false);
@@ -171,9 +171,9 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         }
     }
 
-    /// <summary>PostgreSQL's administrator on the servers that the system ran on last.</summary>
+    /// <summary>Returns the administrator connection of the PostgreSQL server that the system last used.</summary>
     /// <returns>Npgsql connection string.</returns>
-    /// <exception cref="SetupException">The system never ran, or other servers are asked for.</exception>
+    /// <exception cref="SetupException">The system has never run, or different servers are requested.</exception>
     public string FindPostgres()
     {
         var given = GivenAddresses.FromEnvironment(Environment.GetEnvironmentVariable);
@@ -210,14 +210,14 @@ internal sealed class EcomSystem(InstanceDirectory instance)
                 }
 
                 // A server in a container has no process here, but listens.
-                var listens = instance.Assigned.TryGetValue(name, out var port) && !PortBook.IsFree(port);
+                var listens = instance.Assigned.TryGetValue(name, out var port) && !PortAllocator.IsFree(port);
                 return Describe(name, "server", instance.Processes.Find(name), listens);
             }));
         return [.. services, .. servers];
     }
 
-    /// <summary>Takes the servers that the options and the environment ask for; starts nothing.</summary>
-    /// <exception cref="SetupException">Others are asked for than the system ran on.</exception>
+    /// <summary>Selects the servers from the options and the environment without starting them.</summary>
+    /// <exception cref="SetupException">The requested servers differ from those used before.</exception>
     public ServerChoice Choose(UpOptions options)
     {
         _given = options.OwnServers
@@ -241,7 +241,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
             .ToDictionary(variable => (string)variable.Key, variable => (string?)variable.Value ?? "");
 
-    // Its configuration; null while it does not run.
+    // Returns its connection configuration, or null if it is not running.
     private async Task<string?> FindOwnRedisAsync(bool docker, CancellationToken cancellation) =>
         instance.Processes.Find(RedisServer.Name) is not null
         || (docker && await _containers.HasAsync(RedisServer.Name, cancellation))
@@ -252,13 +252,13 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         string name, ServerAddress address, CancellationToken cancellation)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(_patience);
+        limit.CancelAfter(_connectTimeout);
         var listens = true;
         try
         {
             await address.ConnectAsync(limit.Token);
         }
-        catch (Exception none) when (none is SocketException || limit.IsCancellationRequested)
+        catch (Exception error) when (error is SocketException || limit.IsCancellationRequested)
         {
             listens = false;
         }
@@ -273,14 +273,14 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         };
     }
 
-    private ProcessStatus Describe(string name, string kind, OwnProcess? process, bool ready) => new()
+    private ProcessStatus Describe(string name, string kind, InstanceProcess? process, bool ready) => new()
     {
         Name = name,
         Kind = kind,
         ProcessId = process?.Id,
         Port = instance.Assigned.TryGetValue(name, out var port) ? port : null,
         Ready = ready,
-        MemoryBytes = process is null ? 0 : OwnProcesses.MemoryBytes(process.Id),
+        MemoryBytes = process is null ? 0 : InstanceProcesses.MemoryBytes(process.Id),
     };
 
     private async Task<IReadOnlyDictionary<string, string>> CreateDatabaseAsync(

@@ -4,13 +4,13 @@ using Ecom.Cli.Demo;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>What an answer of <c>/health/ready</c> says about a service that may well be ready.</summary>
-/// <param name="Rebuild">How far a rebuild is; null if none runs.</param>
+/// <summary>The notices in a <c>/health/ready</c> response, which a ready service can also report.</summary>
+/// <param name="Rebuild">The progress of a rebuild; null if none is running.</param>
 /// <param name="Jobs">Background work that is failing; null if none is.</param>
 /// <param name="Warning">A problem with the installation that an operator should fix, or null.</param>
 internal readonly record struct HealthNotes(string? Rebuild, string? Jobs, string? Warning)
 {
-    public static HealthNotes Of(JsonNode? health)
+    public static HealthNotes From(JsonNode? health)
     {
         return new HealthNotes(Describe("rebuild"), Describe("jobs"), Describe("currency") ?? Describe("lightgbm"));
 
@@ -18,12 +18,12 @@ internal readonly record struct HealthNotes(string? Rebuild, string? Jobs, strin
             (string?)health.Rows().FirstOrDefault(check => (string?)check["name"] == name)?["description"];
     }
 
-    /// <summary>An answer that is not JSON says nothing.</summary>
+    /// <summary>Parses a response. One that is not JSON has no notices.</summary>
     public static HealthNotes Parse(string health)
     {
         try
         {
-            return Of(JsonNode.Parse(health));
+            return From(JsonNode.Parse(health));
         }
         catch (JsonException)
         {

@@ -4,20 +4,25 @@ using System.Runtime.Loader;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>The settings that the services have: the properties of the classes of options in their programs.</summary>
-/// <param name="options">Classes that name their section of the configuration in a constant <c>Section</c>.</param>
+/// <summary>The settings that the services support, read from the properties of their options classes.</summary>
+/// <param name="options">The classes that declare their configuration section in a <c>Section</c> constant.</param>
 internal sealed class KnownSettings(IEnumerable<Type> options)
 {
     private const string Separator = "__";
 
+    private static readonly string[] _libraries =
+        ["Shops", "Hosting", "Storage", "Messaging", "OnlineState", "Webhooks"];
+
     private readonly Dictionary<string, Type> _sections = options
-        .Select(type => (Section: SectionOf(type), Type: type))
+        .Select(type => (Section: GetSection(type), Type: type))
         .Where(known => known.Section is not null)
         .DistinctBy(known => known.Section, StringComparer.OrdinalIgnoreCase)
         .ToDictionary(known => known.Section!, known => known.Type, StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Reads the services' built programs. Nothing of them runs, and a build may write over them.</summary>
-    public static KnownSettings OfPrograms()
+    /// <summary>
+    /// Reads the settings from in-memory copies of the built services, without running or locking them.
+    /// </summary>
+    public static KnownSettings FromPrograms()
     {
         var programs = new AssemblyLoadContext("settings", isCollectible: true);
         var folders = ServiceDefinition.All
@@ -28,9 +33,10 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
         string[] files =
         [
             .. ServiceDefinition.All.Select(ServicePrograms.BuiltProgram),
-            Path.Combine(folders[0], "Ecom.ServiceDefaults.dll"),
+            .. _libraries.Select(library => folders
+                .Select(folder => Path.Combine(folder, $"Ecom.{library}.dll")).First(File.Exists)),
         ];
-        return new KnownSettings([.. files.Select(Load).SelectMany(TypesOf)]);
+        return new KnownSettings([.. files.Select(Load).SelectMany(GetTypes)]);
 
         Assembly Load(string path)
         {
@@ -40,27 +46,27 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
         }
     }
 
-    /// <summary>Whether a service reads a section of this name, or one so like it that it must be meant.</summary>
-    public bool Concerns(string section) =>
+    /// <summary>Returns whether a section name is a known section or a likely misspelling of one.</summary>
+    public bool MatchesSection(string section) =>
         _sections.ContainsKey(section) || EditDistance.Between(Nearest(_sections.Keys, section), section) <= 2;
 
     /// <summary>The known setting that is nearest to a variable; null if the variable itself is one.</summary>
-    public string? Correct(string variable)
+    public string? Suggest(string variable)
     {
         var path = variable.Split(Separator);
         var section = Nearest(_sections.Keys, path[0]);
-        var correct = string.Join(Separator, [section, .. Follow(_sections[section], path.AsSpan(1).ToArray())]);
+        var correct = string.Join(Separator, [section, .. ResolvePath(_sections[section], path.AsSpan(1).ToArray())]);
         return correct.Equals(variable, StringComparison.OrdinalIgnoreCase) ? null : correct;
     }
 
-    // The way from an object to a value that comes nearest to the one that is asked for.
-    private static IEnumerable<string> Follow(Type type, string[] path)
+    // Returns the valid property path that is closest to the requested one.
+    private static IEnumerable<string> ResolvePath(Type type, string[] path)
     {
         type = Nullable.GetUnderlyingType(type) ?? type;
-        if (ItemOf(type) is { } item)
+        if (GetItemType(type) is { } item)
         {
-            // A list by position, a dictionary by any name.
-            return [path is [var key, ..] ? key : "0", .. Follow(item, path is [] ? [] : path[1..])];
+            // Lists are indexed by position, and dictionaries by any key.
+            return [path is [var key, ..] ? key : "0", .. ResolvePath(item, path is [] ? [] : path[1..])];
         }
 
         if (type.Namespace?.StartsWith("Ecom", StringComparison.Ordinal) != true || type.IsEnum)
@@ -69,12 +75,23 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
         }
 
         var properties = type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
-            .Where(property => property.CanWrite).ToDictionary(property => property.Name);
-        var name = Nearest(properties.Keys, path is [var stated, ..] ? stated : "");
-        return [name, .. Follow(properties[name].PropertyType, path is [] ? [] : path[1..])];
+            .Where(property => property.CanWrite)
+            .SelectMany(GetNames, (property, name) => (name, property)).ToDictionary();
+        var given = path is [var first, ..] ? first : "";
+        var nearest = Nearest(properties.Keys, given);
+
+        // A former name is accepted, but never suggested.
+        var correct = nearest.Equals(given, StringComparison.OrdinalIgnoreCase) ? nearest : properties[nearest].Name;
+        return [correct, .. ResolvePath(properties[nearest].PropertyType, path is [] ? [] : path[1..])];
     }
 
-    private static Type? ItemOf(Type type) =>
+    // The attribute is found by its name, because the command does not reference the services' libraries.
+    private static IEnumerable<string> GetNames(PropertyInfo property) => property.CustomAttributes
+        .Where(attribute => attribute.AttributeType.Name == "FormerNameAttribute")
+        .Select(attribute => (string)attribute.ConstructorArguments[0].Value!)
+        .Prepend(property.Name);
+
+    private static Type? GetItemType(Type type) =>
         type != typeof(string) && type.IsAssignableTo(typeof(IEnumerable))
             ? type.IsArray ? type.GetElementType() : type.GetGenericArguments()[^1]
             : null;
@@ -82,20 +99,20 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
     private static string Nearest(IEnumerable<string> names, string name) =>
         names.MinBy(known => EditDistance.Between(known, name))!;
 
-    private static string? SectionOf(Type type) => type
+    private static string? GetSection(Type type) => type
         .GetField("Section", BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static)
         ?.GetRawConstantValue() as string;
 
-    private static IEnumerable<Type> TypesOf(Assembly assembly)
+    private static IEnumerable<Type> GetTypes(Assembly assembly)
     {
         try
         {
             return assembly.GetTypes();
         }
-        catch (ReflectionTypeLoadException some)
+        catch (ReflectionTypeLoadException error)
         {
-            // Types that need what this command does not bring are no options.
-            return some.Types.OfType<Type>();
+            // Types with unavailable dependencies are not options classes.
+            return error.Types.OfType<Type>();
         }
     }
 }

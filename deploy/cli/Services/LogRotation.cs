@@ -3,17 +3,15 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>
-/// Keeps the logs of services and servers from growing without end: of each, the last part and the one before.
-/// </summary>
+/// <summary>Rotates the logs of services and servers, keeping the current and the previous file.</summary>
 internal static class LogRotation
 {
     public const string Name = "log-rotation";
 
-    private const long MostBytes = 20_000_000;
-    private const int SecondsBetweenLooks = 60;
+    private const long MaxBytes = 20_000_000;
+    private const int IntervalSeconds = 60;
 
-    // Whoever writes a log appends to it, and so goes on at the start of the emptied file.
+    // Writers open their log in append mode, so they continue at the start of the truncated file.
     private const string Script = """
         while sleep "$3"; do
             for log in "$1"/*.log; do
@@ -25,9 +23,9 @@ internal static class LogRotation
         done
         """;
 
-    /// <summary>Starts it, unless it runs.</summary>
+    /// <summary>Starts the rotation process unless it is running.</summary>
     public static void Start(
-        InstanceDirectory instance, long mostBytes = MostBytes, double secondsBetweenLooks = SecondsBetweenLooks)
+        InstanceDirectory instance, long maxBytes = MaxBytes, double intervalSeconds = IntervalSeconds)
     {
         if (instance.Processes.Find(Name) is null)
         {
@@ -36,8 +34,8 @@ internal static class LogRotation
                 Name = Name,
                 Command =
                 [
-                    "/bin/sh", "-c", Script, Name, instance.Logs, mostBytes.ToString(CultureInfo.InvariantCulture),
-                    secondsBetweenLooks.ToString(CultureInfo.InvariantCulture),
+                    "/bin/sh", "-c", Script, Name, instance.Logs, maxBytes.ToString(CultureInfo.InvariantCulture),
+                    intervalSeconds.ToString(CultureInfo.InvariantCulture),
                 ],
                 LogPath = "/dev/null",
                 WorkingDirectory = "/",

@@ -4,32 +4,32 @@ using StackExchange.Redis;
 namespace Ecom.Cli.Services;
 
 /// <summary>
-/// Turns the commands in Redis' file into a snapshot before a planned stop. Redis serves meanwhile, and loads a
-/// snapshot several times faster than it replays commands.
+/// Rewrites Redis' append-only file as a snapshot before a planned stop. Redis keeps serving during the rewrite, and
+/// loads a snapshot several times faster than it replays commands.
 /// </summary>
 internal static class RedisCompaction
 {
-    // Fewer are replayed in about a quarter of a second.
-    private const long FewBytes = 8 * 1024 * 1024;
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(30);
+    // Below this size, replaying takes at most about a quarter of a second.
+    private const long MinBytes = 8 * 1024 * 1024;
+    private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Waits half a minute at most. A failure is reported, and only makes the next start slower.</summary>
     public static async Task RunAsync(string configuration, Action<string> report, CancellationToken cancellation)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(_patience);
+        limit.CancelAfter(_timeout);
         try
         {
             await using var redis = await ConnectionMultiplexer.ConnectAsync(configuration + ",allowAdmin=true");
             var server = redis.GetServers()[0];
             var file = await AwaitRewriteAsync(server, limit.Token);
-            if (Bytes(file, "aof_current_size") - Bytes(file, "aof_base_size") < FewBytes)
+            if (Bytes(file, "aof_current_size") - Bytes(file, "aof_base_size") < MinBytes)
             {
                 return;
             }
 
-            report("redis compacts its file for a quick start; the services still answer");
+            report("redis compacts its file for a quick start; the services stay available");
             await server.SaveAsync(SaveType.BackgroundRewriteAppendOnlyFile);
             if ((await AwaitRewriteAsync(server, limit.Token))["aof_last_bgrewrite_status"] != "ok")
             {
@@ -38,7 +38,7 @@ internal static class RedisCompaction
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            report(Failure($"it took more than {_patience.TotalSeconds:0} s"));
+            report(Failure($"it took more than {_timeout.TotalSeconds:0} s"));
         }
         catch (Exception failure) when (failure is RedisException or TimeoutException)
         {

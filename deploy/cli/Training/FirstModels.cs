@@ -1,28 +1,27 @@
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Training;
 
 /// <summary>
-/// Takes a shop from an imported history to decisions: trains the models that have no champion yet, and waits until the
-/// services have made their lists, segments and forecasts. Champions are retrained by training's own schedule.
+/// Trains the models that have no champion after an import, and waits until the services have built their lists,
+/// segments and forecasts. Existing champions are retrained by training's own schedule.
 /// </summary>
 internal sealed class FirstModels(SystemClient client)
 {
-    /// <summary>How long the backlog, and any rebuild that it waits for, may stand still.</summary>
-    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(2);
+    /// <summary>How long the backlog, and any rebuild that it waits for, may make no progress.</summary>
+    public TimeSpan StallTimeout { get; init; } = TimeSpan.FromMinutes(2);
 
-    /// <returns>By trainer, why its model has no champion; null if it has one.</returns>
-    /// <exception cref="SetupException">A service does not answer, or makes no progress.</exception>
+    /// <returns>For each trainer, the reason why its model has no champion; null if it has one.</returns>
+    /// <exception cref="SetupException">A service does not respond or makes no progress.</exception>
     public async Task<IReadOnlyDictionary<string, string?>> TrainAsync(
         IReadOnlyList<(string Trainer, string Model)> wanted, Action<string> report, CancellationToken cancellation)
     {
-        var missing = new List<Recipe>();
+        var missing = new List<TrainingConfig>();
         foreach (var (trainer, model) in wanted)
         {
             if (await client.GetAsync("training", $"/v1/models/{model}/champion", cancellation) is null)
             {
-                missing.Add(new Recipe(trainer, MustSucceed: false));
+                missing.Add(new TrainingConfig(trainer, MustSucceed: false));
             }
         }
 
@@ -39,15 +38,15 @@ internal sealed class FirstModels(SystemClient client)
         return reasons;
     }
 
-    // A large history may take hours; a service that is down takes for ever.
+    // A large history may take hours, so time out only when progress stops.
     private async Task DrainAsync(Action<string> report, CancellationToken cancellation)
     {
-        using var standstill = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        standstill.CancelAfter(Patience);
+        using var stall = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        stall.CancelAfter(StallTimeout);
         string? last = null;
         try
         {
-            await new Backlog(client).DrainAsync(Report, standstill.Token);
+            await new Backlog(client).DrainAsync(Report, stall.Token);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
@@ -58,7 +57,7 @@ internal sealed class FirstModels(SystemClient client)
         {
             if (left != last)
             {
-                standstill.CancelAfter(Patience);
+                stall.CancelAfter(StallTimeout);
                 report(last = left);
             }
         }
@@ -72,11 +71,11 @@ internal sealed class FirstModels(SystemClient client)
             return null;
         }
 
-        var refused = await client.GetAsync("training", $"{path}/challenger", cancellation) is { } challenger
+        var rejected = await client.GetAsync("training", $"{path}/challenger", cancellation) is { } challenger
             ? await client.GetAsync("training", $"{path}/versions/{challenger["version"]}", cancellation)
             : null;
-        return refused is null ? "No version was promoted."
-            : (string?)refused["trainer"] == trainer ? $"{refused["verdict"]}"
-            : $"No champion, nor by {refused["trainer"]}: {refused["verdict"]}";
+        return rejected is null ? "No version was promoted."
+            : (string?)rejected["trainer"] == trainer ? $"{rejected["verdict"]}"
+            : $"No champion, nor by {rejected["trainer"]}: {rejected["verdict"]}";
     }
 }

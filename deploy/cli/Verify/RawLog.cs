@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
@@ -9,33 +8,35 @@ using Ecom.Contracts.Payments;
 
 namespace Ecom.Cli.Verify;
 
-/// <summary>Follows ingestion's log: the first call reads all of it, later ones what has come since.</summary>
+/// <summary>
+/// Reads ingestion's log incrementally: the first call reads all of it, and later calls read the new entries.
+/// </summary>
 /// <param name="client">The system.</param>
-/// <param name="truth">Called with every message.</param>
+/// <param name="truth">Receives every message.</param>
 internal sealed class RawLog(SystemClient client, ShopTruth truth)
 {
-    private const int EventsAtOnce = 2_000;
+    private const int PageSize = 2_000;
     private const int EventsBetweenReports = 50_000;
     private string? _cursor;
 
     /// <summary>Events that were read so far.</summary>
     public long Events { get; private set; }
 
-    /// <exception cref="SetupException">Ingestion does not answer, or refuses.</exception>
-    public async Task FollowAsync(Action<string> report, CancellationToken cancellation)
+    /// <exception cref="SetupException">Ingestion does not respond or rejects the request.</exception>
+    public async Task CatchUpAsync(Action<string> report, CancellationToken cancellation)
     {
         var reported = Events;
-        for (var isThrough = false; !isThrough;)
+        for (var isCaughtUp = false; !isCaughtUp;)
         {
             var after = _cursor is null ? string.Empty : $"&after={Uri.EscapeDataString(_cursor)}";
             var page = await client.GetAsync<Page>(
-                "ingestion", $"/v1/log?limit={EventsAtOnce}&customEvents=true{after}", cancellation);
+                "ingestion", $"/v1/log?limit={PageSize}&customEvents=true{after}", cancellation);
             foreach (var message in page.Messages)
             {
-                Events += Take(message);
+                Events += Apply(message);
             }
 
-            (_cursor, isThrough) = (page.Next, page.CaughtUp);
+            (_cursor, isCaughtUp) = (page.Next, page.CaughtUp);
             if (Events - reported >= EventsBetweenReports)
             {
                 reported = Events;
@@ -44,7 +45,7 @@ internal sealed class RawLog(SystemClient client, ShopTruth truth)
         }
     }
 
-    private int Take(Message message)
+    private int Apply(Message message)
     {
         switch (message.Type[(message.Type.LastIndexOf('.') + 1)..])
         {

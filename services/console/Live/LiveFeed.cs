@@ -3,23 +3,29 @@ using OpenTelemetry;
 
 namespace Ecom.Console.Live;
 
-/// <summary>Looks at all sources at an interval and keeps the last look and the rates of the last minutes.</summary>
-/// <remarks>While no page is open it reads only the totals for the rates: the rest wakes every service.</remarks>
+/// <summary>
+/// Polls all sources at an interval, and holds the latest snapshot and the rates of the last few minutes.
+/// </summary>
+/// <remarks>
+/// While no page is open it reads only the totals for the rates, because a full poll wakes every service.
+/// </remarks>
 internal sealed partial class LiveFeed(
     IServiceScopeFactory scopes, IOptions<ConsoleOptions> options, TimeProvider clock, ILogger<LiveFeed> logger)
     : BackgroundService
 {
-    /// <summary>Samples kept: five minutes at the default interval.</summary>
+    /// <summary>The number of samples retained, which is five minutes at the default interval.</summary>
     public const int HistoryLength = 150;
 
     private readonly Queue<RateSample> _history = new();
-    private (DateTimeOffset At, IngestionTotals Totals)? _before;
+    private (DateTimeOffset At, IngestionTotals Totals)? _previous;
     private LiveSnapshot _rates = LiveSnapshot.Empty;
 
-    /// <summary>The last look.</summary>
+    /// <summary>The latest snapshot.</summary>
     public LiveSnapshot Current { get; private set; } = LiveSnapshot.Empty;
 
-    /// <summary>Raised after each look, on the feed's own thread; whoever listens is watching.</summary>
+    /// <summary>
+    /// Raised on the feed's own thread after each poll. Having a subscriber means that a page is open.
+    /// </summary>
     public event Action? Changed;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -30,7 +36,7 @@ internal sealed partial class LiveFeed(
         {
             try
             {
-                await LookAsync(stoppingToken);
+                await PollAsync(stoppingToken);
                 await timer.WaitForNextTickAsync(stoppingToken);
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
@@ -46,33 +52,33 @@ internal sealed partial class LiveFeed(
         }
     }
 
-    /// <summary>The last look; a new one if nobody was watching.</summary>
+    /// <summary>Returns the latest snapshot, polling first if no page was open.</summary>
     public async Task<LiveSnapshot> OpenAsync(CancellationToken cancellation)
     {
         if (Changed is null && !(clock.GetUtcNow() - Current.TakenAt < options.Value.PollInterval))
         {
             await using var scope = scopes.CreateAsyncScope();
-            await LookAtAllAsync(scope.ServiceProvider.GetRequiredService<LiveSources>(), cancellation);
+            await PollAllAsync(scope.ServiceProvider.GetRequiredService<LiveSources>(), cancellation);
         }
 
         return Current;
     }
 
-    private async Task LookAsync(CancellationToken cancellation)
+    private async Task PollAsync(CancellationToken cancellation)
     {
         await using var scope = scopes.CreateAsyncScope();
         var sources = scope.ServiceProvider.GetRequiredService<LiveSources>();
         var totals = await sources.ReadTotalsAsync(cancellation);
-        Remember(clock.GetUtcNow(), totals);
+        AddSample(clock.GetUtcNow(), totals);
         _rates = LiveSnapshot.Empty with { Totals = totals, History = [.. _history] };
         if (Changed is not null)
         {
-            await LookAtAllAsync(sources, cancellation);
+            await PollAllAsync(sources, cancellation);
             Changed?.Invoke();
         }
     }
 
-    private async Task LookAtAllAsync(LiveSources sources, CancellationToken cancellation)
+    private async Task PollAllAsync(LiveSources sources, CancellationToken cancellation)
     {
         var services = sources.ReadServicesAsync(cancellation);
         var recent = sources.ReadRecentAsync(cancellation);
@@ -86,24 +92,24 @@ internal sealed partial class LiveFeed(
         };
     }
 
-    private void Remember(DateTimeOffset now, IngestionTotals? totals)
+    private void AddSample(DateTimeOffset now, IngestionTotals? totals)
     {
-        var seconds = _before is { } before ? (now - before.At).TotalSeconds : 0;
+        var seconds = _previous is { } before ? (now - before.At).TotalSeconds : 0;
         _history.Enqueue(new RateSample
         {
             At = now,
-            EventsIn = Rate(totals?.Accepted, _before?.Totals.Accepted, seconds),
-            MessagesOut = Rate(totals?.Published, _before?.Totals.Published, seconds),
+            EventsIn = Rate(totals?.Accepted, _previous?.Totals.Accepted, seconds),
+            MessagesOut = Rate(totals?.Published, _previous?.Totals.Published, seconds),
         });
         while (_history.Count > HistoryLength)
         {
             _history.Dequeue();
         }
 
-        _before = totals is null ? null : (now, totals);
+        _previous = totals is null ? null : (now, totals);
     }
 
-    // A counter that went back belongs to a process that was started again.
+    // A counter that decreased belongs to a restarted process.
     private static double? Rate(long? now, long? before, double seconds) =>
         now is null || before is null || now < before || seconds <= 0 ? null : (now - before) / seconds;
 

@@ -1,14 +1,17 @@
 using System.Diagnostics;
 using System.Text.Json;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Console.Live;
 
-/// <summary>Asks the services, each for two seconds at most; one that is away costs only its own part.</summary>
+/// <summary>
+/// Queries the services with a timeout of two seconds each. An unavailable service affects only its own part of the
+/// page.
+/// </summary>
 /// <remarks>
-/// The services are asked one shortly after the other: their checks of readiness at the same moment would hold up a
-/// small machine, and with it the payments and pages that are under way.
+/// The requests are staggered, because simultaneous readiness checks would stall a small machine and delay the payments
+/// and pages in flight.
 /// </remarks>
 internal sealed class LiveSources(
     HttpClient http, IConfiguration configuration, IOptions<ApiKeyOptions> keys, IOptions<ConsoleOptions> options)
@@ -25,42 +28,42 @@ internal sealed class LiveSources(
         ("console", "Services:Console"),
     ];
 
-    /// <summary>Readiness of every service, in the order of the flow.</summary>
+    /// <summary>Returns the readiness of every service, in the order of the data flow.</summary>
     public Task<ServiceState[]> ReadServicesAsync(CancellationToken cancellation)
     {
-        var apart = options.Value.PollInterval / 2 / _services.Length;
+        var stagger = options.Value.PollInterval / 2 / _services.Length;
         return Task.WhenAll(_services.Select(async (service, index) =>
         {
-            await Task.Delay(index * apart, cancellation);
+            await Task.Delay(index * stagger, cancellation);
             return await ReadServiceAsync(service.Name, service.Setting, cancellation);
         }));
     }
 
-    /// <summary>Ingestion's counts; null if it does not answer.</summary>
+    /// <summary>Returns the ingestion totals, or null if ingestion does not respond.</summary>
     public async Task<IngestionTotals?> ReadTotalsAsync(CancellationToken cancellation)
     {
-        var summary = ReadIngestionAsync("v1/summary", Readings.Totals, cancellation);
+        var summary = ReadIngestionAsync("v1/summary", ServiceResponses.Totals, cancellation);
         var metrics = ReadTextAsync("Services:Ingestion", "metrics", cancellation);
         var totals = await summary;
         var published = await metrics is { } page ? MetricsPage.Published(page) : null;
         return totals is null ? null : totals with { Published = published };
     }
 
-    /// <summary>Ingestion's newest events; null if it does not answer.</summary>
+    /// <summary>Returns the latest events, or null if ingestion does not respond.</summary>
     public Task<IReadOnlyList<RecentEvent>?> ReadRecentAsync(CancellationToken cancellation) =>
-        ReadIngestionAsync("v1/events/recent?limit=20", Readings.Recent, cancellation);
+        ReadIngestionAsync("v1/events/recent?limit=20", ServiceResponses.Recent, cancellation);
 
-    /// <summary>Ingestion's counts of rejected events by reason; null if it does not answer.</summary>
+    /// <summary>Returns the counts of rejected events by reason, or null if ingestion does not respond.</summary>
     public Task<IReadOnlyList<RejectReason>?> ReadRejectsAsync(CancellationToken cancellation) =>
-        ReadIngestionAsync("v1/rejected/summary", Readings.Rejects, cancellation);
+        ReadIngestionAsync("v1/rejected/summary", ServiceResponses.Rejects, cancellation);
 
     private async Task<ServiceState> ReadServiceAsync(string name, string setting, CancellationToken cancellation)
     {
         var started = Stopwatch.GetTimestamp();
-        var answer = await ReadTextAsync(setting, "health/ready", cancellation);
-        if (answer is not null && TryParse(answer, out var health))
+        var body = await ReadTextAsync(setting, "health/ready", cancellation);
+        if (body is not null && TryParse(body, out var health))
         {
-            return Readings.Service(name, health, Stopwatch.GetElapsedTime(started).TotalMilliseconds);
+            return ServiceResponses.Service(name, health, Stopwatch.GetElapsedTime(started).TotalMilliseconds);
         }
 
         return new ServiceState
@@ -75,11 +78,12 @@ internal sealed class LiveSources(
     private async Task<T?> ReadIngestionAsync<T>(
         string path, Func<JsonElement, T> read, CancellationToken cancellation)
         where T : class =>
-        await ReadTextAsync("Services:Ingestion", path, cancellation) is { } answer && TryParse(answer, out var json)
+        await ReadTextAsync("Services:Ingestion", path, cancellation) is { } body && TryParse(body, out var json)
             ? read(json)
             : null;
 
-    // An unready service says 503 and why: only answers of another kind are useless.
+    // A service that is not ready responds with 503 and the reason, so that body is used. Other error responses are
+    // ignored.
     private async Task<string?> ReadTextAsync(string setting, string path, CancellationToken cancellation)
     {
         if (configuration[setting] is not { } address)
@@ -104,7 +108,7 @@ internal sealed class LiveSources(
         }
     }
 
-    // The service asked must not start a trace for every look.
+    // An unsampled parent keeps the service from recording a trace for every poll.
     private static string Unsampled() =>
         $"00-{ActivityTraceId.CreateRandom()}-{ActivitySpanId.CreateRandom()}-00";
 

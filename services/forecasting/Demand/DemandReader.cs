@@ -1,24 +1,28 @@
 using System.Runtime.CompilerServices;
 using Ecom.Algorithms.Forecasting;
-using Ecom.Forecasting.Storage;
-using Ecom.ServiceDefaults;
+using Ecom.Forecasting.Events;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Sales;
+using Ecom.Forecasting.Suppliers;
+using Ecom.Shops;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>What is known of the shop as a whole.</summary>
+/// <summary>The daily data of the shop as a whole.</summary>
 /// <param name="Lines">Order lines by day.</param>
-/// <param name="Calendar">When what was on sale, and will be.</param>
+/// <param name="Calendar">The past and planned discounts.</param>
 internal sealed record ShopDays(IReadOnlyDictionary<DateOnly, long> Lines, SalesCalendar Calendar)
 {
-    /// <summary>When the shop sells otherwise than usual.</summary>
+    /// <summary>The days on which the shop's sales differ from usual.</summary>
     public EventCalendar Events { get; init; } = EventCalendar.None;
 
-    /// <summary>Units that four in five of its order lines have at most.</summary>
+    /// <summary>The 80th percentile of the units in an order line.</summary>
     public int UsualUnits { get; init; } = 1;
 }
 
-/// <summary>Reads the demand of all products that sell, batch by batch, by product id.</summary>
+/// <summary>Reads the demand of all active products in batches, ordered by product ID.</summary>
 internal sealed class DemandReader(
     SalesStore sales,
     StockStore stock,
@@ -30,47 +34,51 @@ internal sealed class DemandReader(
     Shop shop,
     IOptions<ForecastingOptions> options)
 {
-    /// <summary>Most products that are read at once.</summary>
+    /// <summary>The maximum number of products in a batch.</summary>
     public const int BatchSize = 200;
 
-    private string HolidaysOf => options.Value.Holidays is { Length: > 0 } own ? own : shop.Description.Country;
+    private string HolidayCountry => options.Value.Holidays is { Length: > 0 } own ? own : shop.Description.Country;
 
-    /// <summary>The shop as far back as forecasts look.</summary>
+    /// <summary>Reads the shop's data for the full history window.</summary>
     /// <param name="origin">Last day.</param>
-    /// <param name="cancellation">Stops the queries.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task<ShopDays> ReadShopAsync(DateOnly origin, CancellationToken cancellation) => new(
         await sales.ReadLinesByDayAsync(FirstDay(origin), origin, cancellation),
         await prices.ReadCalendarAsync(FirstDay(origin), origin, cancellation))
     {
-        // What was entered for a day comes before what the country says.
+        // Manually entered events take precedence over public holidays.
         Events = new EventCalendar(
         [
             .. await events.ReadAsync(FirstDay(origin), 0, int.MaxValue, cancellation),
-            .. PublicHolidays.Of(HolidaysOf, FirstDay(origin).Year, origin.Year + 2),
+            .. PublicHolidays.GetEvents(HolidayCountry, FirstDay(origin).Year, origin.Year + 2),
         ]),
         UsualUnits = await sales.ReadUsualUnitsAsync(FirstDay(origin), origin, cancellation),
     };
 
-    /// <summary>Whole days only, as learning needs them.</summary>
+    /// <summary>Reads complete days only, as required for learning.</summary>
     /// <param name="after">Products after this id.</param>
-    /// <param name="origin">Last day of every series.</param>
-    /// <param name="shop">The whole shop.</param>
-    /// <param name="cancellation">Stops the queries.</param>
+    /// <param name="origin">The last day of every series.</param>
+    /// <param name="shop">The shop's daily data.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public IAsyncEnumerable<IReadOnlyList<ProductHistory>> ReadAsync(
         string after, DateOnly origin, ShopDays shop, CancellationToken cancellation) =>
-        ReadAsync(after, WindowOf(origin, origin, shop), shop, cancellation);
+        ReadAsync(after, GetWindow(origin, origin, shop), shop, cancellation);
 
-    /// <summary>The same with what the day after the origin has sold so far, and the products that began on it.
+    /// <summary>
+    /// Reads the demand including the sales so far on the day after the origin, and the products that first sold on
+    /// that day.
     /// </summary>
     public IAsyncEnumerable<IReadOnlyList<ProductHistory>> ReadWithTodayAsync(
         string after, DateOnly origin, ShopDays shop, CancellationToken cancellation) =>
-        ReadAsync(after, WindowOf(origin, origin.AddDays(1), shop), shop, cancellation);
+        ReadAsync(after, GetWindow(origin, origin.AddDays(1), shop), shop, cancellation);
 
-    /// <summary>Those of some products that sell, with what the day after the origin has sold so far.</summary>
+    /// <summary>
+    /// Reads the given products if they are active, including the sales so far on the day after the origin.
+    /// </summary>
     public async Task<IReadOnlyList<ProductHistory>> ReadAsync(
         string[] productIds, DateOnly origin, ShopDays shop, CancellationToken cancellation)
     {
-        var window = WindowOf(origin, origin.AddDays(1), shop);
+        var window = GetWindow(origin, origin.AddDays(1), shop);
         return await CompleteAsync(await sales.ReadAsync(productIds, window, cancellation), window, shop, cancellation);
     }
 
@@ -93,12 +101,13 @@ internal sealed class DemandReader(
         var supply = await supplies.ReadAsync(ids, cancellation);
         var known = await prices.ReadAsync(ids, cancellation);
         var corrected = await corrections.ReadAsync(ids, origin, cancellation);
-        var wanted = await methods.ReadAsync(ids, cancellation);
-        return [.. batch.Select(HistoryOf)];
+        var fixedMethods = await methods.ReadAsync(ids, cancellation);
+        return [.. batch.Select(ToHistory)];
 
-        ProductHistory HistoryOf(ProductSales product)
+        ProductHistory ToHistory(ProductSales product)
         {
-            // A product that began today has no other day: it is forecast as it will be tomorrow if it sells no more.
+            // A product that first sold today has no other day. It is forecast as it will be tomorrow if it sells
+            // nothing more.
             var (id, last) = (product.ProductId, product.Days[0] > origin ? window.To : origin);
             return new ProductHistory(
                 product,
@@ -107,14 +116,14 @@ internal sealed class DemandReader(
                 supply.GetValueOrDefault(id),
                 corrected[id])
             {
-                Method = wanted.GetValueOrDefault(id)?.Method,
+                Method = fixedMethods.GetValueOrDefault(id)?.Method,
                 Today = product.Days[^1] > origin ? new SalesSoFar(product.Units[^1], product.Orders[^1]) : null,
                 SoldOnlyToday = !product.Days.Any(day => window.SoldSince <= day && day <= origin),
             };
         }
     }
 
-    private SalesWindow WindowOf(DateOnly origin, DateOnly to, ShopDays shop) =>
+    private SalesWindow GetWindow(DateOnly origin, DateOnly to, ShopDays shop) =>
         new(FirstDay(origin), origin.AddDays(-options.Value.ActiveDays), origin, to, shop.UsualUnits);
 
     private DateOnly FirstDay(DateOnly origin) => origin.AddDays(1 - options.Value.HistoryDays);

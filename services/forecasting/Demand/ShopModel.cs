@@ -1,25 +1,28 @@
 using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Pricing;
 using Ecom.Algorithms.Trees;
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Events;
+using Ecom.Forecasting.Prices;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>What the products of a shop have in common.</summary>
-/// <param name="Prices">How demand follows price.</param>
-/// <param name="Demand">What products will sell; null before anything was learnt.</param>
-internal sealed record ShopKnowledge(PriceResponses Prices, DemandModel? Demand)
+/// <summary>The models that all products of a shop share.</summary>
+/// <param name="Prices">The response of demand to price.</param>
+/// <param name="Demand">The shared demand model, or null if none has been learnt.</param>
+internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
 {
-    public static ShopKnowledge None { get; } = new(PriceResponses.None, null);
+    public static SharedModels None { get; } = new(PriceResponses.None, null);
 
-    /// <summary>What events do.</summary>
+    /// <summary>The effects of events.</summary>
     public EventEffects Events { get; init; } = EventEffects.None;
 
-    /// <summary>What a product would have sold at its list price of today and without events.</summary>
+    /// <summary>Returns the demand that a product would have had at today's list price and without events.</summary>
     public DemandHistory Usual(ProductHistory product, ShopDays shop) =>
         WithoutEvents(AtListPrice(product, shop), product.Series.Days, shop.Events);
 
-    /// <summary>What a product would have sold at its list price of today, and how it was really offered.</summary>
+    /// <summary>
+    /// Returns the demand that a product would have had at today's list price, with the actual offers.
+    /// </summary>
     public DemandHistory AtListPrice(ProductHistory product, ShopDays shop)
     {
         var (series, prices) = (product.Series, product.Prices);
@@ -36,12 +39,14 @@ internal sealed record ShopKnowledge(PriceResponses Prices, DemandModel? Demand)
                     shop.Events.On(day, prices.Category) is not null)),
             ],
         };
-        return Prices.For(product.Sales.ProductId, prices.Category) is { } response
+        return Prices.Find(product.Sales.ProductId, prices.Category) is { } response
             ? sold.Without(Array.ConvertAll(past, price => response.FactorAt(price.Ratio, price.IsPromoted)))
             : sold;
     }
 
-    /// <summary>The same with days of events as their weekdays are around them.</summary>
+    /// <summary>
+    /// Replaces the event days of a history with the mean of the same weekday in the surrounding weeks.
+    /// </summary>
     public static DemandHistory WithoutEvents(DemandHistory listed, DateOnly[] days, EventCalendar events) =>
         listed with
         {
@@ -52,19 +57,19 @@ internal sealed record ShopKnowledge(PriceResponses Prices, DemandModel? Demand)
 }
 
 /// <summary>
-/// Learns from all products, from scratch on each new day and when sales up to the last whole day, prices, categories,
-/// or promotions and events have changed.
+/// Learns the shared models from all products. It learns from scratch on each new day and whenever past sales, prices,
+/// categories, promotions or events have changed.
 /// </summary>
 internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandForecaster forecaster)
 {
     private (DateOnly Origin, long Lines, long Prices, int Promotions, (int, DateTimeOffset?) Events) _learntFrom;
 
-    private ShopKnowledge _knowledge = ShopKnowledge.None;
+    private SharedModels _models = SharedModels.None;
 
-    /// <param name="origin">Last whole day.</param>
-    /// <param name="shop">The whole shop.</param>
-    /// <param name="cancellation">Stops queries and learning.</param>
-    public async Task<ShopKnowledge> LearnAsync(DateOnly origin, ShopDays shop, CancellationToken cancellation)
+    /// <param name="origin">The last complete day.</param>
+    /// <param name="shop">The shop's daily data.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    public async Task<SharedModels> LearnAsync(DateOnly origin, ShopDays shop, CancellationToken cancellation)
     {
         var state = (
             origin,
@@ -74,7 +79,7 @@ internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandFo
             shop.Events.Version);
         if (state != _learntFrom)
         {
-            var responses = new PriceLearning();
+            var responses = new PriceResponseTrainer();
             await foreach (var product in ReadAsync(origin, shop, cancellation))
             {
                 var past = shop.Calendar.PricesOn(product.Series.Days, product.Prices);
@@ -86,26 +91,26 @@ internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandFo
                     Array.ConvertAll(past, price => price.IsPromoted));
             }
 
-            // The second look sees what every product would have sold at its list price.
-            var known = new ShopKnowledge(responses.Fit(), null);
-            var learning = new DemandLearning();
+            // The second pass uses the demand that each product would have had at its list price.
+            var known = new SharedModels(responses.Fit(), null);
+            var learning = new DemandModelTrainer();
             var events = new EventLearning(shop.Events);
             await foreach (var product in ReadAsync(origin, shop, cancellation))
             {
                 var listed = known.AtListPrice(product, shop);
-                learning.Add(ShopKnowledge.WithoutEvents(listed, product.Series.Days, shop.Events));
+                learning.Add(SharedModels.WithoutEvents(listed, product.Series.Days, shop.Events));
                 events.Add(listed.Units, product.Series.Days, product.Prices.Category);
             }
 
-            _knowledge = known with
+            _models = known with
             {
-                Demand = learning.Fit(forecaster.JudgedDays, cancellation),
+                Demand = learning.Fit(forecaster.EvaluatedDays, cancellation),
                 Events = events.Fit(),
             };
             _learntFrom = state;
         }
 
-        return _knowledge;
+        return _models;
     }
 
     private IAsyncEnumerable<ProductHistory> ReadAsync(

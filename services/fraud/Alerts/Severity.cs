@@ -1,22 +1,22 @@
 using Ecom.Contracts.Fraud;
-using Ecom.ServiceDefaults.Tables;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>How urgent an alert is.</summary>
+/// <summary>Computes the severity of alerts.</summary>
 internal static class Severity
 {
     /// <summary>
-    /// Low for a review, medium for one with a high score, high for a block; a step more for many payments, and a step
-    /// more for much money.
+    /// Returns low for a review, medium for a review with a high score, and high for a block. Many payments and a large
+    /// amount each add one level.
     /// </summary>
-    /// <param name="decision">The hardest decision on a payment of the alert.</param>
+    /// <param name="decision">The strictest decision among the alert's payments.</param>
     /// <param name="score">The highest score.</param>
-    /// <param name="occurrences">Payments.</param>
-    /// <param name="amountAtRisk">Minor units of the base currency.</param>
+    /// <param name="occurrences">The number of payments.</param>
+    /// <param name="amountAtRisk">The amount in minor units of the base currency.</param>
     /// <param name="currency">The base currency.</param>
-    /// <param name="options">Where the steps are.</param>
-    public static FraudSeverity Of(
+    /// <param name="options">The severity thresholds.</param>
+    public static FraudSeverity Compute(
         FraudDecision decision,
         double score,
         int occurrences,
@@ -24,13 +24,13 @@ internal static class Severity
         string currency,
         AlertOptions options)
     {
-        var largeAmount = options.LargeAmount ?? 1_000 * Currencies.MinorUnitsOfEuro(currency);
+        var largeAmount = options.LargeAmount ?? 1_000 * Currencies.MinorUnitsPerEuro(currency);
         var steps = decision == FraudDecision.Block ? 2 : score >= options.MediumScore ? 1 : 0;
         steps += occurrences >= options.ManyOccurrences ? 1 : 0;
         steps += amountAtRisk >= largeAmount ? 1 : 0;
         return (FraudSeverity)Math.Min(steps, (int)FraudSeverity.Critical);
     }
 
-    /// <summary>As it stands in routing keys.</summary>
-    public static string Word(FraudSeverity severity) => severity.ToString().ToLowerInvariant();
+    /// <summary>Returns the severity as it is written in routing keys.</summary>
+    public static string Format(FraudSeverity severity) => severity.ToString().ToLowerInvariant();
 }

@@ -1,23 +1,26 @@
 using Ecom.Features;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Features;
 
 namespace Ecom.Fraud.Imports;
 
-/// <summary>Cuts an imported history into rounds that give what taking its steps one by one would give.</summary>
+/// <summary>
+/// Splits an imported history into rounds that give the same result as processing its steps one at a time.
+/// </summary>
 /// <remarks>
-/// A round counts its events and disputes first, then decides its payments together. So an event that follows a payment
-/// of its customer, device or address waits for the next round, and a payment starts a new round if it needs such an
-/// event or shares anything with an earlier payment. Not looked up are a customer's other browsers, and rings.
+/// A round first counts its events and disputes, then assesses its payments together. An event that follows a payment
+/// of the same customer, device or address is therefore deferred to the next round. A payment starts a new round if it
+/// depends on such an event or shares an entity with an earlier payment. A customer's other browsers and rings are not
+/// considered.
 /// </remarks>
 internal sealed class ImportRounds
 {
-    private const int MostPayments = 64;
-    private const int MostSteps = 2_000;
+    private const int MaxPayments = 64;
+    private const int MaxSteps = 2_000;
 
     private readonly List<IReadOnlyList<ImportStep>> _rounds = [];
     private readonly HashSet<string> _payments = [];
-    private readonly HashSet<EntityKey> _paying = [];
-    private readonly HashSet<EntityKey> _awaited = [];
+    private readonly HashSet<EntityKey> _paymentEntities = [];
+    private readonly HashSet<EntityKey> _deferredEntities = [];
     private List<ImportStep> _round = [];
     private List<ImportStep> _next = [];
 
@@ -25,47 +28,49 @@ internal sealed class ImportRounds
     {
     }
 
-    /// <param name="steps">In any order of time; those of one instant keep theirs, with payments first.</param>
-    /// <param name="set">What is counted.</param>
-    public static IReadOnlyList<IReadOnlyList<ImportStep>> Of(IEnumerable<ImportStep> steps, FeatureSet set)
+    /// <param name="steps">
+    /// The steps in any order. Steps with the same time keep their order, except that payments come first.
+    /// </param>
+    /// <param name="set">The features being counted.</param>
+    public static IReadOnlyList<IReadOnlyList<ImportStep>> Split(IEnumerable<ImportStep> steps, FeatureSet set)
     {
-        var cut = new ImportRounds();
+        var splitter = new ImportRounds();
         foreach (var step in steps.OrderBy(step => step.AtMs).ThenBy(step => step.Payment is null))
         {
-            cut.Add(step, set);
+            splitter.Add(step, set);
         }
 
-        return [.. cut._rounds.Append(cut._round).Append(cut._next).Where(round => round.Count > 0)];
+        return [.. splitter._rounds.Append(splitter._round).Append(splitter._next).Where(round => round.Count > 0)];
     }
 
     private void Add(ImportStep step, FeatureSet set)
     {
-        // A dispute changes what most payments share, such as the e-mail domain.
-        if (_round.Count + _next.Count >= MostSteps || (step.Dispute is not null && _payments.Count > 0))
+        // A dispute changes entities that most payments share, such as the e-mail domain.
+        if (_round.Count + _next.Count >= MaxSteps || (step.Dispute is not null && _payments.Count > 0))
         {
             EndRound();
         }
 
         if (step.Payment is { } pending)
         {
-            // A customer's state includes that of their browser.
+            // A customer's state includes the state of their browser.
             EntityKey[] own = pending.Event.Anonymous is { } browser
-                ? [.. PaymentVector.LockedOf(pending.Event), new EntityKey(EntityKind.Visitor, browser)]
-                : [.. PaymentVector.LockedOf(pending.Event)];
-            if (_payments.Count == MostPayments || _payments.Contains(pending.Payment.PaymentId)
-                || _paying.Overlaps(own) || _awaited.Overlaps(own))
+                ? [.. PaymentVector.GetLockKeys(pending.Event), new EntityKey(EntityKind.Visitor, browser)]
+                : [.. PaymentVector.GetLockKeys(pending.Event)];
+            if (_payments.Count == MaxPayments || _payments.Contains(pending.Payment.PaymentId)
+                || _paymentEntities.Overlaps(own) || _deferredEntities.Overlaps(own))
             {
                 EndRound();
             }
 
             _payments.Add(pending.Payment.PaymentId);
-            _paying.UnionWith(own);
+            _paymentEntities.UnionWith(own);
         }
 
-        EntityKey[] touched = [.. step.Events.SelectMany(set.Touched)];
-        if (_paying.Overlaps(touched))
+        EntityKey[] affected = [.. step.Events.SelectMany(set.GetAffectedEntities)];
+        if (_paymentEntities.Overlaps(affected))
         {
-            _awaited.UnionWith(touched);
+            _deferredEntities.UnionWith(affected);
             _next.Add(step);
         }
         else
@@ -79,7 +84,7 @@ internal sealed class ImportRounds
         _rounds.Add(_round);
         (_round, _next) = (_next, []);
         _payments.Clear();
-        _paying.Clear();
-        _awaited.Clear();
+        _paymentEntities.Clear();
+        _deferredEntities.Clear();
     }
 }

@@ -4,58 +4,60 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
 using Ecom.Features;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rules;
-using Ecom.Fraud.Scoring;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Hosting.Settings;
+using Ecom.Messaging;
 
 namespace Ecom.Fraud.Replay;
 
 /// <summary>
-/// The service as a filter, for <c>./ecom evaluate decisions</c>: messages as ingestion's log has them come in, one a
-/// line, and a decision goes out for each payment that is not imported. No bus, database or web server.
+/// Runs the service as a console filter for <c>./ecom evaluate decisions</c>. It reads ingestion log messages, one per
+/// line, and writes a decision for each payment that is not imported. It uses no bus, database or web server.
 /// </summary>
 /// <remarks>
-/// An empty line begins again with what was known at the first one: what the shop sold before is sent once.
+/// An empty line resets the state to what it was at the first empty line, so the shop's earlier history is sent only
+/// once.
 /// </remarks>
 internal static class ReplayProcess
 {
-    /// <summary>The first argument that starts it; a model's file may follow.</summary>
+    /// <summary>The first command-line argument that selects this mode. The path of a model file may follow.</summary>
     public const string Command = "replay";
 
     public static async Task<int> RunAsync(string? modelFile)
     {
         var options = new ConfigurationBuilder().AddEnvironmentVariables().Build()
-            .GetSection(FraudOptions.Section).Get<FraudOptions>() ?? new FraudOptions();
-        if (new FraudOptionsCheck().Validate(null, options) is { Failed: true } wrong)
+            .GetSettings<FraudOptions>(FraudOptions.Section).Get<FraudOptions>() ?? new FraudOptions();
+        if (new FraudOptionsValidator().Validate(null, options) is { Failed: true } invalid)
         {
-            await Console.Error.WriteLineAsync(wrong.FailureMessage);
+            await Console.Error.WriteLineAsync(invalid.FailureMessage);
             return 1;
         }
 
         using var input = new StreamReader(Console.OpenStandardInput());
         await using var output = new StreamWriter(Console.OpenStandardOutput());
-        await RunAsync(ReplayJudges.Of(options, Read(modelFile)), input, output);
+        await RunAsync(ReplayConfig.Create(options, Read(modelFile)), input, output);
         return 0;
     }
 
-    /// <summary>Answers lines with lines.</summary>
-    public static async Task RunAsync(ReplayJudges judges, TextReader input, TextWriter output)
+    /// <summary>Reads messages from the input and writes decisions to the output, one per line.</summary>
+    public static async Task RunAsync(ReplayConfig config, TextReader input, TextWriter output)
     {
-        var (replay, before) = (new PaymentReplay(judges), (FeatureMemory?)null);
+        var (replay, before) = (new PaymentReplay(config), (FeatureMemory?)null);
         while (await input.ReadLineAsync() is { } line)
         {
             if (line.Length == 0)
             {
                 before ??= replay.Memory;
-                replay = new PaymentReplay(judges, before);
+                replay = new PaymentReplay(config, before);
                 continue;
             }
 
             var message = Read(JsonSerializer.Deserialize<LogMessage>(line, JsonSerializerOptions.Web)!);
-            if (message is not null && replay.Take(message) is { } verdict)
+            if (message is not null && replay.Process(message) is { } result)
             {
                 await output.WriteLineAsync(JsonSerializer.Serialize(
-                    ReplayedDecision.Of(((PaymentAttempted)message).PaymentId, verdict), JsonSerializerOptions.Web));
+                    ReplayedDecision.From(((PaymentAttempted)message).PaymentId, result), JsonSerializerOptions.Web));
             }
         }
     }
@@ -82,16 +84,16 @@ internal static class ReplayProcess
     }
 }
 
-/// <summary>A decision as a line.</summary>
+/// <summary>A decision in the replay output.</summary>
 /// <param name="PaymentId">The payment.</param>
 /// <param name="Decision">Allow, Review or Block.</param>
-/// <param name="Score">Risk in [0, 1].</param>
-/// <param name="Reasons">Codes and sentences, strongest first.</param>
+/// <param name="Score">The risk score, from 0 to 1.</param>
+/// <param name="Reasons">The reason codes and texts, strongest first.</param>
 internal sealed record ReplayedDecision(string PaymentId, string Decision, double Score, IReadOnlyList<string> Reasons)
 {
-    public static ReplayedDecision Of(string paymentId, Verdict verdict) => new(
+    public static ReplayedDecision From(string paymentId, RiskResult result) => new(
         paymentId,
-        verdict.Decision.ToString(),
-        verdict.Score,
-        [.. ShownReasons.Of(verdict.Reasons).Select(reason => $"{reason.Code}: {reason.Text}")]);
+        result.Decision.ToString(),
+        result.Score,
+        [.. ShownReasons.Select(result.Reasons).Select(reason => $"{reason.Code}: {reason.Text}")]);
 }

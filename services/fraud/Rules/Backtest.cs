@@ -1,37 +1,37 @@
 using Ecom.Contracts.Fraud;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Scoring;
 using Ecom.Rules.Evaluation;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>A payment of the past, with what was known of it then and what is known now.</summary>
+/// <summary>A past payment with its label at the chosen time and its current label.</summary>
 internal sealed record PastPayment
 {
     public required string PaymentId { get; init; }
 
     public required DateTimeOffset AttemptedAt { get; init; }
 
-    /// <summary>Minor units of the base currency.</summary>
+    /// <summary>The amount in minor units of the base currency.</summary>
     public required long BaseAmount { get; init; }
 
     public required PaymentFacts Facts { get; init; }
 
-    /// <summary>What was decided.</summary>
+    /// <summary>The decision that was made.</summary>
     public required FraudDecision Decision { get; init; }
 
-    /// <summary>What a label said that had arrived by then; null if none had.</summary>
+    /// <summary>The label that had arrived by the chosen time, or null if there was none.</summary>
     public required bool? FraudThen { get; init; }
 
-    /// <summary>What the newest label says; null if there is none.</summary>
+    /// <summary>The latest label, or null if there is none.</summary>
     public required bool? FraudNow { get; init; }
 }
 
-/// <summary>Counts what a version of a rule would have done to payments of the past.</summary>
+/// <summary>Accumulates the results that a rule version would have had on past payments.</summary>
 internal sealed class Backtest(NamedRule rule)
 {
-    private const int MostSamples = 20;
-    private readonly CompiledRule _condition = ShadowRule.Of(rule).Rule;
+    private const int MaxSamples = 20;
+    private readonly CompiledRule _condition = ShadowRule.From(rule).Rule;
     private readonly Dictionary<RuleSet, RuleSet> _changed = [];
     private readonly Dictionary<(FraudDecision From, FraudDecision To), DecisionChange> _changes = [];
     private readonly List<BacktestSample> _samples = [];
@@ -39,27 +39,27 @@ internal sealed class Backtest(NamedRule rule)
     private LabelCounts _then = new();
     private LabelCounts _now = new();
     private long _payments;
-    private long _held;
-    private long _heldAmount;
+    private long _matched;
+    private long _matchedAmount;
     private long _withoutSet;
 
-    /// <summary>How many payments were looked at.</summary>
+    /// <summary>The number of payments evaluated.</summary>
     public long Payments => _payments;
 
-    /// <summary>Looks at a payment.</summary>
+    /// <summary>Evaluates a payment and adds it to the totals.</summary>
     /// <param name="payment">The payment.</param>
-    /// <param name="decidedBy">The rules that decided it; null if they were not kept.</param>
+    /// <param name="decidedBy">The rule set that made the decision, or null if it was not stored.</param>
     public void Add(PastPayment payment, RuleSet? decidedBy)
     {
-        var holds = _condition.Holds(RuleSchema.SlotsOf(payment.Facts).ViewFor(_condition));
+        var matches = _condition.Matches(RuleSchema.ToSlots(payment.Facts).ViewFor(_condition));
         _payments++;
         CountNotStored(payment.Facts);
-        _then = _then.With(payment.FraudThen, holds);
-        _now = _now.With(payment.FraudNow, holds);
-        if (holds)
+        _then = _then.With(payment.FraudThen, matches);
+        _now = _now.With(payment.FraudNow, matches);
+        if (matches)
         {
-            _held++;
-            _heldAmount += payment.BaseAmount;
+            _matched++;
+            _matchedAmount += payment.BaseAmount;
         }
 
         var decision = DecideBy(decidedBy, payment);
@@ -70,13 +70,13 @@ internal sealed class Backtest(NamedRule rule)
                 .With(payment);
         }
 
-        if (_samples.Count < MostSamples && (holds || (decision is not null && decision != payment.Decision)))
+        if (_samples.Count < MaxSamples && (matches || (decision is not null && decision != payment.Decision)))
         {
             _samples.Add(new BacktestSample
             {
                 PaymentId = payment.PaymentId,
                 AttemptedAt = payment.AttemptedAt,
-                Held = holds,
+                Held = matches,
                 Decision = payment.Decision,
                 WouldBe = decision,
                 FraudNow = payment.FraudNow,
@@ -84,12 +84,11 @@ internal sealed class Backtest(NamedRule rule)
         }
     }
 
-    /// <summary>What was counted.</summary>
     public BacktestResult ToResult() => new()
     {
         Payments = _payments,
-        Held = _held,
-        HeldAmount = _heldAmount,
+        Held = _matched,
+        HeldAmount = _matchedAmount,
         KnownThen = _then,
         KnownNow = _now,
         Changes = [.. _changes.Values.OrderBy(change => change.From).ThenBy(change => change.To)],
@@ -102,15 +101,14 @@ internal sealed class Backtest(NamedRule rule)
     {
         foreach (var name in _condition.Features)
         {
-            if (!facts.Vector.ContainsKey(name) && RuleSchema.IsOfVector(name))
+            if (!facts.Vector.ContainsKey(name) && RuleSchema.IsInVector(name))
             {
                 _notStored[name] = _notStored.GetValueOrDefault(name) + 1;
             }
         }
     }
 
-    // The rules of that time, with this version in place of the one that was active, or in addition; the model said
-    // what it said.
+    // Uses the rule set of that time with this version replacing or added to it. The stored model prediction is reused.
     private FraudDecision? DecideBy(RuleSet? decidedBy, PastPayment payment)
     {
         if (decidedBy is null)
@@ -124,25 +122,26 @@ internal sealed class Backtest(NamedRule rule)
             _changed[decidedBy] = changed = decidedBy.With(rule);
         }
 
-        return Judgement.DecisionOf(changed.Judge(payment.Facts), payment.Facts.Opinion);
+        return RiskCombiner.Decide(changed.Evaluate(payment.Facts), payment.Facts.Opinion);
     }
 }
 
-/// <summary>A payment to look at.</summary>
+/// <summary>An example payment from a back-test.</summary>
 internal sealed record BacktestSample
 {
     public required string PaymentId { get; init; }
 
     public required DateTimeOffset AttemptedAt { get; init; }
 
-    /// <summary>Whether the condition holds for it.</summary>
+    /// <summary>Whether the condition matches the payment.</summary>
     public required bool Held { get; init; }
 
-    /// <summary>What was decided.</summary>
+    /// <summary>The decision that was made.</summary>
     public required FraudDecision Decision { get; init; }
 
-    /// <summary>What would have been decided; null if the rules of that time were not kept.</summary>
+    /// <summary>The decision that would have been made, or null if the rule set of that time was not stored.</summary>
     public required FraudDecision? WouldBe { get; init; }
 
+    /// <summary>Whether it is known to be fraud today. Null if it has no label.</summary>
     public required bool? FraudNow { get; init; }
 }

@@ -1,49 +1,48 @@
 using Ecom.Features.Payments;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Lists;
-using Ecom.Fraud.Payments;
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Jobs;
+using Ecom.Hosting.Jobs;
+using Ecom.Shops;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Fraud.Rules;
 
 /// <summary>
-/// Rules and lists in the memory of each replica: looked for each second by their newest change, taken over as a whole,
-/// so that one payment never sees two versions.
+/// Caches the rules and lists on each replica and polls for changes every second. The snapshot is replaced atomically,
+/// so a payment never sees two versions.
 /// </summary>
 internal sealed partial class CurrentRules(
-    RuleChanges changes,
+    ChangeLogStore changes,
     RuleStore rules,
     RuleSetStore sets,
     ListStore lists,
     Shop shop,
     IOptions<FraudOptions> options,
     ILogger<CurrentRules> logger)
-    : Follower("the rules", TimeSpan.FromSeconds(1), logger)
+    : PollingCache("the rules", TimeSpan.FromSeconds(1), logger)
 {
-    private volatile RulesSnapshot? _now;
+    private volatile RulesSnapshot? _snapshot;
 
-    /// <summary>What holds now.</summary>
-    public RulesSnapshot Now => _now ?? throw new InvalidOperationException("The rules have not been read yet.");
+    /// <summary>The current snapshot.</summary>
+    public RulesSnapshot Now => _snapshot ?? throw new InvalidOperationException("The rules have not been loaded yet.");
 
-    /// <summary>Takes the configuration over and reads, before the first payment is judged.</summary>
+    /// <summary>Applies the configured rules and loads the snapshot before the first payment is assessed.</summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
-        await FollowAsync(cancellationToken);
+        await RefreshAsync(cancellationToken);
         await base.StartAsync(cancellationToken);
     }
 
-    protected override async Task FollowAsync(CancellationToken cancellation)
+    protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var currency = shop.BaseCurrency;
-        if (_now?.Active.Currency != currency)
+        if (_snapshot?.Active.Currency != currency)
         {
-            await rules.TakeOverAsync(DefaultRules.In(currency, options.Value.Rules), cancellation);
+            await rules.ApplyConfigurationAsync(DefaultRules.ForCurrency(currency, options.Value.Rules), cancellation);
         }
 
         var newest = await changes.ReadNewestAsync(cancellation);
-        if (newest == _now?.Change && _now.Active.Currency == currency)
+        if (newest == _snapshot?.Change && _snapshot.Active.Currency == currency)
         {
             return;
         }
@@ -58,27 +57,27 @@ internal sealed partial class CurrentRules(
             BlockAt = options.Value.BlockAt,
             Currency = currency,
             Evidence = DefaultRules.Evidence,
-            Rules = [.. live["active"], .. known.Where(list => list.Action is not null).Select(list => list.ToRule())],
+            Rules = [.. live["active"], .. known.Where(list => list.Action is not null).Select(NamedRule.FromList)],
         });
-        if (active.Version != _now?.Active.Version)
+        if (active.Version != _snapshot?.Active.Version)
         {
-            await sets.KeepAsync(active, cancellation);
+            await sets.SaveAsync(active, cancellation);
             LogInForce(active.Version, active.Rules.Count);
         }
 
-        _now = new RulesSnapshot
+        _snapshot = new RulesSnapshot
         {
             Change = newest,
             Active = active,
-            Shadows = [.. live["shadow"].Select(ShadowRule.Of)],
-            Lists = ListIndex.Of(await lists.ReadLiveAsync(cancellation)),
+            Shadows = [.. live["shadow"].Select(ShadowRule.From)],
+            Lists = ListIndex.Create(await lists.ReadLiveAsync(cancellation)),
         };
     }
 
-    // A rule can outlive a feature that it names: it must not stop the others.
+    // A rule may use a feature that no longer exists. It must not prevent the other rules from running.
     private bool IsUsable(StoredRule rule)
     {
-        var problems = rule.ToNamed().Rule.Problems(out _);
+        var problems = rule.ToNamed().Rule.Validate(out _);
         if (problems.Count > 0)
         {
             LogUnusable(rule.Code, rule.Version, string.Join(' ', problems.Values.SelectMany(problem => problem)));
@@ -87,39 +86,39 @@ internal sealed partial class CurrentRules(
         return problems.Count == 0;
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Version} is in force: {Count} rules")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Version} is active: {Count} rules")]
     private partial void LogInForce(string version, int count);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Rule {Code} version {Version} is left out: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "Rule {Code} version {Version} is skipped: {Reason}")]
     private partial void LogUnusable(string code, int version, string reason);
 }
 
-/// <summary>Rules and lists at one moment.</summary>
+/// <summary>A snapshot of the rules and lists.</summary>
 internal sealed record RulesSnapshot
 {
-    /// <summary>Number of the newest change that it holds.</summary>
+    /// <summary>The position of the latest change that the snapshot includes.</summary>
     public required long Change { get; init; }
 
-    /// <summary>The rules in force.</summary>
+    /// <summary>The active rules.</summary>
     public required RuleSet Active { get; init; }
 
-    /// <summary>The rules that are judged by without effect.</summary>
+    /// <summary>The shadow rules, which are evaluated but do not affect decisions.</summary>
     public required IReadOnlyList<ShadowRule> Shadows { get; init; }
 
     public required ListIndex Lists { get; init; }
 
-    /// <summary>The shadow rules that hold for a payment, as code@version.</summary>
-    public IReadOnlyList<string> ShadowsOf(PaymentFacts facts)
+    /// <summary>Returns the shadow rules that match a payment, as code@version.</summary>
+    public IReadOnlyList<string> MatchShadows(PaymentFacts facts)
     {
         if (Shadows.Count == 0)
         {
             return [];
         }
 
-        var slots = RuleSchema.SlotsOf(facts);
+        var slots = RuleSchema.ToSlots(facts);
         return
         [
-            .. Shadows.Where(shadow => shadow.Rule.Holds(slots.ViewFor(shadow.Rule))).Select(shadow => shadow.Name),
+            .. Shadows.Where(shadow => shadow.Rule.Matches(slots.ViewFor(shadow.Rule))).Select(shadow => shadow.Name),
         ];
     }
 }

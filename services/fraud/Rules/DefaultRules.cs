@@ -1,38 +1,41 @@
-using Ecom.Fraud.Payments;
-using Ecom.ServiceDefaults.Tables;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>The rules of a shop that configures none.</summary>
+/// <summary>The default fraud rules.</summary>
 /// <remarks>
-/// A device, connection, home or parcel locker that many share is no evidence by itself: offices, families and shops
-/// are like that. What tells is that strangers pay with few cards, from abroad, or faster than people do.
+/// A shared device, connection, home or parcel locker is not evidence in itself, because offices, families and stores
+/// share them too. The signals are unrelated customers who pay with few cards, from abroad, or faster than a person
+/// would.
 /// </remarks>
 internal static class DefaultRules
 {
-    // Euros.
-    public const long SmallAmount = 20;
-    private const long NotCheapAmount = 100;
-    private const long DearAmount = 200;
-    private const long VeryDearAmount = 300;
+    // Amounts in euros.
+    private const long MediumAmount = 100;
+    private const long LargeAmount = 200;
+    private const long VeryLargeAmount = 300;
 
-    // Of three customers two cards at most.
+    // At most two cards for every three customers.
     private const string FewCards = "ring_cards_with_this * 3 <= ring_customers_with_this * 2";
 
     private const string FewCardsOrAbroad = $"({FewCards} or {PaymentVector.CardCountryDiffers} >= 1)";
 
-    // People who live together have one address, and the bill goes there too.
+    // Members of a household share one address and also use it for billing.
     private const string NoHousehold =
         "(coalesce(address_customers_30d_with_this, 1) <= 1 or shipping_address_differs_from_billing >= 1)";
 
-    // Many shops send only the countries of bill and goods.
-    private const string GoodsElsewhere =
+    // Many shops send only the billing and shipping countries.
+    private const string ShipsElsewhere =
         $"coalesce(shipping_address_differs_from_billing, {PaymentVector.ShippingCountryDiffers}) >= 1";
 
-    // A new customer or a guest, with a card that was never used here.
-    private const string Stranger = $"{PaymentVector.NewCustomer} >= 1 and card_payments_30d <= 0";
+    // A new customer or guest with a card that has not been used in this shop.
+    private const string NewBuyer = $"{PaymentVector.NewCustomer} >= 1 and card_payments_30d <= 0";
 
-    /// <summary>What rules are evidence of: of those that say the same only the strongest counts.</summary>
+    /// <summary>
+    /// The evidence group of each rule. Within a group, only the strongest matching rule adds to the score.
+    /// </summary>
     public static IReadOnlyDictionary<string, string> Evidence { get; } = new (string Of, string[] Rules)[]
     {
         ("known frauds",
@@ -50,28 +53,27 @@ internal static class DefaultRules
         ("goods elsewhere", ["account_takeover", "card_abroad_goods_elsewhere", "dear_goods_elsewhere"]),
     }.SelectMany(group => group.Rules, (group, rule) => KeyValuePair.Create(rule, group.Of)).ToDictionary();
 
-    /// <param name="euro">What a euro is worth in the shop's currency, in minor units.</param>
-    public static Dictionary<string, RuleOptions> Make(long euro = 100) => new(
-        [.. OfKnownFrauds(), .. OfTries(euro), .. OfSharing(), .. OfPlaces(euro), .. OfThePayment(euro)],
+    /// <param name="euro">The value of one euro in minor units of the shop's currency.</param>
+    public static Dictionary<string, RuleOptions> Create(long euro = 100) => new(
+        [.. KnownFraudRules(), .. VelocityRules(euro), .. SharingRules(), .. LocationRules(euro), .. PaymentRules(euro)],
         StringComparer.Ordinal);
 
     /// <summary>
-    /// The configured rules of a shop: a default condition that the configuration left alone names amounts that are
-    /// worth as much in the shop's currency.
+    /// Returns the configured rules, with the amounts in unchanged default conditions converted to the shop's currency.
     /// </summary>
-    public static Dictionary<string, RuleOptions> In(
+    public static Dictionary<string, RuleOptions> ForCurrency(
         string currency, IReadOnlyDictionary<string, RuleOptions> configured)
     {
-        var (usual, own) = (Make(), Make(Currencies.MinorUnitsOfEuro(currency)));
+        var (defaults, converted) = (Create(), Create(Currencies.MinorUnitsPerEuro(currency)));
         return configured.ToDictionary(
             rule => rule.Key,
-            rule => usual.GetValueOrDefault(rule.Key)?.When == rule.Value.When
-                ? rule.Value with { When = own[rule.Key].When }
+            rule => defaults.GetValueOrDefault(rule.Key)?.When == rule.Value.When
+                ? rule.Value with { When = converted[rule.Key].When }
                 : rule.Value);
     }
 
-    // One fraud can be a mistake, and an account or a device that was misused goes back to its owner; a card does not.
-    private static Dictionary<string, RuleOptions> OfKnownFrauds() => new()
+    // A single fraud label can be wrong, and a misused account or device returns to its owner. A stolen card does not.
+    private static Dictionary<string, RuleOptions> KnownFraudRules() => new()
     {
         ["card_known_fraud"] = Rule("card_frauds_30d >= 1", 0.8,
             "Known frauds with this card in the last 30 days: {value}.", RuleAction.Review),
@@ -89,13 +91,13 @@ internal static class DefaultRules
             "Known frauds with this card in the last 30 days: {value}.", RuleAction.Block),
     };
 
-    private static Dictionary<string, RuleOptions> OfTries(long euro) => new()
+    private static Dictionary<string, RuleOptions> VelocityRules(long euro) => new()
     {
         ["card_velocity_1h"] = Rule("card_payments_1h >= 4", 0.5,
             "The card was tried {value} times within the last hour."),
         ["card_velocity_1d"] = Rule("card_payments_1d >= 8", 0.4,
             "The card was tried {value} times within the last day."),
-        // Three times a code is mistyped.
+        // Three failures can be a mistyped security code.
         ["card_failures_1h"] = Rule("card_failures_1h >= 4", 0.6,
             "The card was refused {value} times within the last hour."),
         ["customer_velocity_1d"] = Rule("customer_payments_1d >= 8", 0.3,
@@ -107,19 +109,19 @@ internal static class DefaultRules
         ["card_testing"] = Rule($"device_failures_1h >= 5 and device_mean_amount_1h <= {10 * euro}", 0.9,
             "{value} mostly small payments on the device were refused within the last hour.", RuleAction.Block),
         ["network_card_testing"] = Rule(
-            $"network_failures_1h >= 5 and network_failures_1h * 2 >= network_payments_1h and {Stranger}", 0.6,
+            $"network_failures_1h >= 5 and network_failures_1h * 2 >= network_payments_1h and {NewBuyer}", 0.6,
             "{value} payments from this internet network were refused by the banks within the last hour.",
             RuleAction.Review),
-        // If the banks refuse dear payments too, something is out of order.
+        // If large payments are declined too, the cause is an outage rather than card testing.
         ["shop_card_testing"] = Rule(
             "shop_small_failures_10m >= 8 and shop_small_failures_10m * 3 >= shop_small_payments_10m"
             + " and (shop_failures_10m - shop_small_failures_10m) * 4 <= shop_payments_10m - shop_small_payments_10m"
-            + $" and amount <= {SmallAmount * euro} and {Stranger}", 0.6,
+            + $" and amount <= {PaymentVector.SmallAmount * euro} and {NewBuyer}", 0.6,
             "{value} small payments in the shop were refused by the banks within 10 minutes: cards are being tested.",
             RuleAction.Review),
     };
 
-    private static Dictionary<string, RuleOptions> OfSharing() => new()
+    private static Dictionary<string, RuleOptions> SharingRules() => new()
     {
         ["card_shared"] = Rule($"card_customers_7d_with_this >= 3 and {NoHousehold}", 0.6,
             "{value} customers tried the card within 7 days."),
@@ -134,7 +136,7 @@ internal static class DefaultRules
             + $" and {FewCardsOrAbroad} and {NoHousehold}", 0.6,
             "{value} customers used the device within 7 days, and pay with few cards or, this time, from abroad.",
             RuleAction.Review),
-        // The tablet of a shop serves regular customers too.
+        // A store's tablet is also used by regular customers.
         ["device_accounts"] = Rule(
             "device_customers_7d_with_this >= 5 and ring_new_customers_7d_with_this >= ring_customers_with_this"
             + $" and {NoHousehold}", 0.5,
@@ -156,7 +158,7 @@ internal static class DefaultRules
             RuleAction.Block),
     };
 
-    private static Dictionary<string, RuleOptions> OfPlaces(long euro) => new()
+    private static Dictionary<string, RuleOptions> LocationRules(long euro) => new()
     {
         ["ip_cards_1h"] = Rule(
             "ip_cards_1h_with_this >= 5 and (ip_failures_1h * 3 >= ip_payments_1h"
@@ -164,41 +166,42 @@ internal static class DefaultRules
             "{value} cards were tried from this internet connection within an hour."),
         ["ip_customers_1d"] = Rule("ip_customers_1d_with_this >= 8", 0.25,
             "{value} customers came from this internet connection within a day."),
-        // Parcel lockers and offices take in parcels of many, but seldom dear ones for one stranger after the other.
+        // Parcel lockers and offices receive parcels for many people, but rarely expensive ones for a series of new
+        // customers.
         ["address_cards_7d"] = Rule(
-            $"address_cards_7d_with_this >= 3 and amount >= {DearAmount * euro}"
-            + $" and {GoodsElsewhere} and {Stranger}", 0.6,
+            $"address_cards_7d_with_this >= 3 and amount >= {LargeAmount * euro}"
+            + $" and {ShipsElsewhere} and {NewBuyer}", 0.6,
             "New customer: expensive goods go to one postal address for which {value} cards were tried in 7 days.",
             RuleAction.Review),
     };
 
-    private static Dictionary<string, RuleOptions> OfThePayment(long euro) => new()
+    private static Dictionary<string, RuleOptions> PaymentRules(long euro) => new()
     {
         ["amount_unusual"] = Rule($"{PaymentVector.AmountOverHabit} >= 5 and customer_payments_365d >= 3", 0.4,
             "The amount is {value} times what the customer usually pays."),
-        // People who buy clothes send half of them back.
+        // Clothing customers commonly return half of what they buy.
         ["refund_abuse"] = Rule("customer_refunds_365d >= 3 and customer_refund_share_365d >= 0.9", 0.5,
             "{value} refunds within a year: the customer returned nearly everything.", RuleAction.Review),
         ["account_takeover"] = Rule(
             $"{PaymentVector.AmountOverHabit} >= 3 and customer_payments_365d >= 3 and device_is_new_to_customer >= 1"
-            + $" and {GoodsElsewhere}", 0.6,
+            + $" and {ShipsElsewhere}", 0.6,
             "On a new device the account pays {value} times its usual amount, and the goods go to another address than "
             + "the bill.", RuleAction.Review),
         ["card_abroad_goods_elsewhere"] = Rule(
-            $"(amount >= {NotCheapAmount * euro} or {PaymentVector.ShippingCountryDiffers} >= 1)"
-            + $" and {PaymentVector.CardCountryDiffers} >= 1 and {GoodsElsewhere} and {Stranger}", 0.6,
+            $"(amount >= {MediumAmount * euro} or {PaymentVector.ShippingCountryDiffers} >= 1)"
+            + $" and {PaymentVector.CardCountryDiffers} >= 1 and {ShipsElsewhere} and {NewBuyer}", 0.6,
             "New customer: card from {card_country}, internet connection in {ip_country}, and the goods go to another "
             + "address than the bill.", RuleAction.Review),
-        ["dear_goods_elsewhere"] = Rule($"amount >= {VeryDearAmount * euro} and {GoodsElsewhere} and {Stranger}", 0.5,
+        ["dear_goods_elsewhere"] = Rule($"amount >= {VeryLargeAmount * euro} and {ShipsElsewhere} and {NewBuyer}", 0.5,
             "New customer: goods for {value} go to another address than the bill.", RuleAction.Review),
-        ["dear_at_night"] = Rule($"amount >= {DearAmount * euro} and is_night >= 1 and {Stranger}", 0.5,
+        ["dear_at_night"] = Rule($"amount >= {LargeAmount * euro} and is_night >= 1 and {NewBuyer}", 0.5,
             "New customer: {value} at night.", RuleAction.Review),
         ["card_abroad"] = Rule($"{PaymentVector.CardCountryDiffers} >= 1", 0.3,
             "Card from {card_country}, internet connection in {ip_country}."),
         ["card_abroad_new_customer"] = Rule(
             $"{PaymentVector.NewCustomer} >= 1 and {PaymentVector.ShippingCountryDiffers} >= 1", 0.35,
             "New customer; bill to {billing_country}, goods to {shipping_country}."),
-        ["anomaly"] = Rule($"{RuleSchema.ModelAnomaly} >= 0.999", 0.3,
+        ["anomaly"] = Rule($"{PaymentVector.ModelAnomaly} >= 0.999", 0.3,
             "Hardly any known payment is as unusual as this one."),
         ["impossible_travel"] = Rule("customer_travel_kmh_1d >= 1000 and customer_travel_km_1d >= 1500", 0.4,
             "The customer would have had to travel {customer_travel_km_1d} km at {value} km/h."),

@@ -1,29 +1,24 @@
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
 using Ecom.Rules;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Evaluation;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>The features of payments as the language of rules knows them.</summary>
+/// <summary>Exposes the payment features to the rule language.</summary>
 internal static class RuleSchema
 {
-    /// <summary>The probability of fraud that the model gives; missing while rules decide alone.</summary>
-    public const string ModelScore = "model_score";
-
-    /// <summary>The share of the known payments that are less odd; missing likewise.</summary>
-    public const string ModelAnomaly = "model_anomaly";
-
-    /// <summary>Reads and checks rules over payments.</summary>
+    /// <summary>The language that parses and checks payment rules.</summary>
     public static RuleLanguage Language { get; } = new(new FeatureSchema(
     [
-        .. PaymentVector.Names.Append(ModelScore).Append(ModelAnomaly)
+        .. PaymentVector.Names.Append(PaymentVector.ModelScore).Append(PaymentVector.ModelAnomaly)
             .Select(name => KeyValuePair.Create(name, RuleType.Number)),
         .. PaymentFacts.TextNames.Select(name => KeyValuePair.Create(name, RuleType.Text)),
     ]));
 
-    /// <summary>The same language with the counts of events that a rule names.</summary>
-    public static RuleLanguage LanguageOf(IEnumerable<Measure> named)
+    /// <summary>Returns the language extended with the event counts that a rule uses.</summary>
+    public static RuleLanguage GetLanguage(IEnumerable<Measure> named)
     {
         Measure[] counts = [.. named.Where(EventCounts.IsCount)];
         return counts.Length == 0 ? Language : new RuleLanguage(new FeatureSchema(
@@ -33,22 +28,24 @@ internal static class RuleSchema
         ]));
     }
 
-    /// <summary>Whether a feature is stored in a payment's vector; texts and the model's opinion are not.</summary>
-    public static bool IsOfVector(string name) =>
-        name is not (ModelScore or ModelAnomaly) && !PaymentFacts.TextNames.Contains(name);
+    /// <summary>
+    /// Returns whether a feature is stored in the payment's vector. Text features and model outputs are not.
+    /// </summary>
+    public static bool IsInVector(string name) =>
+        name is not (PaymentVector.ModelScore or PaymentVector.ModelAnomaly) && !PaymentFacts.TextNames.Contains(name);
 
-    /// <summary>Facts in the slots of the schema.</summary>
-    public static FactSlots SlotsOf(PaymentFacts facts) => SlotsOf(facts, Language.Schema);
+    /// <summary>Copies the facts into the slots of the default schema.</summary>
+    public static FactSlots ToSlots(PaymentFacts facts) => ToSlots(facts, Language.Schema);
 
-    /// <summary>Facts in the slots of a schema that begins as that of <see cref="Language"/>.</summary>
-    public static FactSlots SlotsOf(PaymentFacts facts, FeatureSchema schema)
+    /// <summary>Copies the facts into the slots of a schema that extends that of <see cref="Language"/>.</summary>
+    public static FactSlots ToSlots(PaymentFacts facts, FeatureSchema schema)
     {
         var slots = new FactSlots(
-            new double[schema.NumberCount], new string?[schema.TextCount], LookupOf(facts), facts);
+            new double[schema.NumberCount], new string?[schema.TextCount], CreateLookup(facts), facts);
         var known = 0;
         if (facts.Vector is NamedVector vector && vector.Names.Start == PaymentVector.Shape)
         {
-            // Its names are the first features of the schema, in their order.
+            // The vector's names are the first features of the schema, in the same order.
             known = PaymentVector.Shape.All.Count;
             vector.Values[..known].CopyTo(slots.Numbers);
         }
@@ -61,31 +58,31 @@ internal static class RuleSchema
             }
             else
             {
-                slots.Numbers[feature.Slot] = NumberOf(facts, feature.Name) ?? double.NaN;
+                slots.Numbers[feature.Slot] = GetNumber(facts, feature.Name) ?? double.NaN;
             }
         }
 
         return slots;
     }
 
-    private static double? NumberOf(PaymentFacts facts, string name) => name switch
+    private static double? GetNumber(PaymentFacts facts, string name) => name switch
     {
-        ModelScore => facts.Opinion?.Score,
-        ModelAnomaly => facts.Opinion?.Anomaly,
+        PaymentVector.ModelScore => facts.Opinion?.Score,
+        PaymentVector.ModelAnomaly => facts.Opinion?.Anomaly,
         _ => facts.Vector.GetValueOrDefault(name),
     };
 
-    private static ListLookup? LookupOf(PaymentFacts facts) => facts.Listed.Count == 0
+    private static ListLookup? CreateLookup(PaymentFacts facts) => facts.Listed.Count == 0
         ? null
         : (list, value) => facts.Listed.Contains(new ListHit(list, value));
 }
 
-/// <summary>Facts where compiled rules look for them.</summary>
+/// <summary>Payment facts in the slot layout that compiled rules read.</summary>
 internal sealed record FactSlots(double[] Numbers, string?[] Texts, ListLookup? Lists, PaymentFacts Facts)
 {
     private FeatureVector View => new(Numbers, Texts, Lists);
 
-    /// <summary>The facts as a rule looks for them: one that counts events has slots of its own.</summary>
+    /// <summary>Returns the feature vector for a rule. A rule that counts events has its own slot layout.</summary>
     public FeatureVector ViewFor(CompiledRule rule) =>
-        rule.Schema == RuleSchema.Language.Schema ? View : RuleSchema.SlotsOf(Facts, rule.Schema).View;
+        rule.Schema == RuleSchema.Language.Schema ? View : RuleSchema.ToSlots(Facts, rule.Schema).View;
 }

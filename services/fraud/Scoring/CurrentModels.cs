@@ -1,12 +1,12 @@
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Jobs;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Algorithms.Fraud;
+using Ecom.Hosting.Jobs;
+using Ecom.Shops;
+using Ecom.Storage.Artefacts;
 
 namespace Ecom.Fraud.Scoring;
 
 /// <summary>
-/// Champion, challenger and policy in the memory of each replica, looked for each second and taken over as a whole.
+/// Caches the champion, challenger and cost policy on each replica as one snapshot, and polls for changes every second.
 /// </summary>
 internal sealed partial class CurrentModels(
     ModelStore models,
@@ -14,29 +14,29 @@ internal sealed partial class CurrentModels(
     ArtefactCache artefacts,
     Shop shop,
     ILogger<CurrentModels> logger)
-    : Follower("the models", TimeSpan.FromSeconds(1), logger)
+    : PollingCache("the models", TimeSpan.FromSeconds(1), logger)
 {
-    /// <summary>Its name in training.</summary>
+    /// <summary>The model's name in the training service.</summary>
     public const string Name = "fraud";
 
     private readonly LoadedModels _loaded = new(artefacts, shop);
-    private volatile ModelsSnapshot? _now;
+    private volatile ModelsSnapshot? _snapshot;
     private string? _currency;
 
-    /// <summary>What holds now.</summary>
-    public ModelsSnapshot Now => _now ?? throw new InvalidOperationException("The models have not been read yet.");
+    /// <summary>The current snapshot.</summary>
+    public ModelsSnapshot Now => _snapshot ?? throw new InvalidOperationException("The models have not been loaded yet.");
 
     /// <summary>
-    /// Takes the configured costs over and reads, before the first payment is judged. A model that cannot be loaded
-    /// keeps nobody waiting: rules decide alone until it can.
+    /// Applies the configured costs and loads the models before the first payment is assessed. A model that cannot be
+    /// loaded does not delay startup: only rules are used until it loads.
     /// </summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
-        await TakeCostsOverAsync(cancellationToken);
-        _now = new ModelsSnapshot { Policy = await policies.ReadCurrentAsync(cancellationToken) };
+        await ApplyCostsAsync(cancellationToken);
+        _snapshot = new ModelsSnapshot { Policy = await policies.ReadCurrentAsync(cancellationToken) };
         try
         {
-            await FollowAsync(cancellationToken);
+            await RefreshAsync(cancellationToken);
         }
         catch (Exception error) when (error is HttpRequestException or InvalidDataException or IOException)
         {
@@ -46,9 +46,9 @@ internal sealed partial class CurrentModels(
         await base.StartAsync(cancellationToken);
     }
 
-    /// <summary>A version that was ever served.</summary>
+    /// <summary>Loads a version that is or was served.</summary>
     /// <returns>
-    /// Null if it never was, or if its file is not to be had: neither on this machine nor from training.
+    /// Null if the version was never served, or if its file is available neither locally nor from the training service.
     /// </returns>
     public async Task<ServedModel?> FindAsync(int version, CancellationToken cancellation)
     {
@@ -71,44 +71,44 @@ internal sealed partial class CurrentModels(
         base.Dispose();
     }
 
-    // A version serves until the next one is loaded.
-    protected override async Task FollowAsync(CancellationToken cancellation)
+    // A version keeps serving until the next one is loaded.
+    protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         if (_currency != shop.BaseCurrency)
         {
-            await TakeCostsOverAsync(cancellation);
+            await ApplyCostsAsync(cancellation);
         }
 
         var policy = await policies.ReadCurrentAsync(cancellation);
         var roles = (await models.ReadRolesAsync(cancellation)).ToDictionary(role => role.Role, StringComparer.Ordinal);
         var champion = roles.GetValueOrDefault("champion");
         var challenger = roles.GetValueOrDefault("challenger");
-        _now = Now with { Policy = policy, Fallback = champion?.SuspendedBecause ?? FallbackWithout(champion) };
+        _snapshot = Now with { Policy = policy, Fallback = champion?.SuspendedBecause ?? GetLoadingFallback(champion) };
         if (champion?.Version != Now.Champion?.Version)
         {
             var served = champion is null ? null : await _loaded.LoadAsync(champion.Model, cancellation);
-            _now = Now with { Champion = served, Fallback = champion?.SuspendedBecause };
+            _snapshot = Now with { Champion = served, Fallback = champion?.SuspendedBecause };
             LogServing("champion", served?.Version);
         }
 
         if (challenger?.Version != Now.Challenger?.Version)
         {
             var served = challenger is null ? null : await _loaded.LoadAsync(challenger.Model, cancellation);
-            _now = Now with { Challenger = served };
+            _snapshot = Now with { Challenger = served };
             LogServing("challenger", challenger?.Version);
         }
     }
 
-    // What nobody configured depends on what the shop's currency is worth.
-    private async Task TakeCostsOverAsync(CancellationToken cancellation)
+    // The default costs depend on the value of the shop's currency.
+    private async Task ApplyCostsAsync(CancellationToken cancellation)
     {
         var currency = shop.BaseCurrency;
-        await policies.TakeOverAsync(cancellation);
+        await policies.ApplyConfigurationAsync(cancellation);
         _currency = currency;
     }
 
-    // What another version was suspended for holds until this one is loaded.
-    private string? FallbackWithout(ModelRole? champion) =>
+    // The previous version's suspension stays in effect until this version is loaded.
+    private string? GetLoadingFallback(ModelRole? champion) =>
         champion is null || champion.Version == Now.Champion?.Version ? null
         : Now.Champion is null ? $"Version {champion.Version} of the model is not loaded."
         : Now.Fallback;
@@ -119,6 +119,60 @@ internal sealed partial class CurrentModels(
     [LoggerMessage(Level = LogLevel.Warning, Message = "Version {Version} of the model is not available: {Reason}")]
     private partial void LogLost(int version, string reason);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "No model yet, rules decide alone: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "No model is loaded yet, so only rules are used: {Reason}")]
     private partial void LogMissing(string reason);
+}
+
+/// <summary>Loads model versions from their files, one at a time, and caches them.</summary>
+internal sealed class LoadedModels(ArtefactCache artefacts, Shop shop) : IDisposable
+{
+    private const int MaxLoaded = 16;
+    private readonly SemaphoreSlim _loading = new(1, 1);
+    private readonly Dictionary<int, ServedModel> _loaded = [];
+
+    /// <summary>Returns a version from the cache, or loads it from its file.</summary>
+    public async Task<ServedModel> LoadAsync(StoredModel stored, CancellationToken cancellation)
+    {
+        await _loading.WaitAsync(cancellation);
+        try
+        {
+            if (!_loaded.TryGetValue(stored.Version, out var served))
+            {
+                if (_loaded.Count >= MaxLoaded)
+                {
+                    _loaded.Clear();
+                }
+
+                await using var stream = await artefacts.OpenAsync(
+                    stored.ArtefactPath, stored.ArtefactSha256, cancellation);
+                served = new ServedModel(stored.Version, FraudModel.Read(stream), shop.BaseCurrency);
+                _loaded[stored.Version] = served;
+            }
+
+            return served;
+        }
+        finally
+        {
+            _loading.Release();
+        }
+    }
+
+    public void Dispose() => _loading.Dispose();
+}
+
+/// <summary>A snapshot of the models and the cost policy.</summary>
+internal sealed record ModelsSnapshot
+{
+    /// <summary>
+    /// The model used together with the rules unless there is a <see cref="Fallback"/>. Null if there is none.
+    /// </summary>
+    public ServedModel? Champion { get; init; }
+
+    /// <summary>The model that is scored without affecting decisions. Null if there is none.</summary>
+    public ServedModel? Challenger { get; init; }
+
+    /// <summary>The reason why only rules are used although there is a model. Null if there is no fallback.</summary>
+    public string? Fallback { get; init; }
+
+    public required CostPolicy Policy { get; init; }
 }

@@ -1,23 +1,23 @@
 namespace Ecom.Fraud.Scoring;
 
-/// <summary>Finds the price of a look at which a team has as many looks as it can do.</summary>
+/// <summary>Finds the review price at which the number of reviews matches the team's capacity.</summary>
 internal static class ReviewBudget
 {
-    /// <summary>The least gain that a look must exceed.</summary>
-    /// <param name="gains">What a look at each payment of the time would have gained.</param>
-    /// <param name="looks">How many looks there were, not negative.</param>
-    /// <returns>0 if there are looks for all that gain anything.</returns>
-    public static double PriceOf(IEnumerable<double> gains, long looks)
+    /// <summary>Returns the gain that a review must exceed.</summary>
+    /// <param name="gains">The expected gain of reviewing each payment in the period.</param>
+    /// <param name="capacity">The non-negative number of reviews available in the period.</param>
+    /// <returns>0 if all payments with a positive gain can be reviewed.</returns>
+    public static double ComputePrice(IEnumerable<double> gains, long capacity)
     {
-        // The greatest ones, the least of them first.
-        var kept = new PriorityQueue<double, double>();
+        // A min-heap of the largest gains.
+        var largest = new PriorityQueue<double, double>();
         var price = 0.0;
         foreach (var gain in gains.Where(gain => gain > 0))
         {
-            kept.Enqueue(gain, gain);
-            if (kept.Count > looks)
+            largest.Enqueue(gain, gain);
+            if (largest.Count > capacity)
             {
-                price = Math.Max(price, kept.Dequeue());
+                price = Math.Max(price, largest.Dequeue());
             }
         }
 

@@ -1,21 +1,24 @@
 using Ecom.Algorithms.Fraud;
 using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
 
 namespace Ecom.Fraud.Scoring;
 
-/// <summary>A version of the model, ready to be asked.</summary>
-/// <param name="version">Its number.</param>
-/// <param name="model">What was learnt.</param>
-/// <param name="currency">The shop's base currency, in which reasons name amounts.</param>
+/// <summary>A loaded model version that scores payments.</summary>
+/// <param name="version">The version number.</param>
+/// <param name="model">The trained model.</param>
+/// <param name="currency">The shop's base currency, used for amounts in reasons.</param>
 internal sealed class ServedModel(int version, FraudModel model, string currency)
 {
-    private const int MostReasons = 4;
-    private const double LeastContribution = 0.05;
+    private const int MaxReasons = 4;
+    private const double MinContribution = 0.05;
 
-    // For each feature of an entity, where its payments are counted: nothing is, if a payment names no such entity.
+    // For each entity feature, the index of that entity's payment count. The count is missing if the payment has no
+    // such entity.
     private readonly int[] _counts =
     [
-        .. model.Names.Select(FeatureWords.EntityOf).Select(entity => entity is null ? -1
+        .. model.Names.Select(FeatureDescriptions.FindEntity).Select(entity => entity is null ? -1
             : model.Names.ToList().FindIndex(name => name.StartsWith($"{entity}_payments_", StringComparison.Ordinal))),
     ];
 
@@ -23,17 +26,19 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
 
     public FraudModel Model => model;
 
-    /// <summary>What it says of a payment, with what made it say so, in one walk.</summary>
-    /// <param name="vector">Numbers by name; what the model knows and the vector lacks is missing.</param>
-    /// <param name="policy">Decides by the score.</param>
-    /// <param name="amount">Minor units of the base currency.</param>
+    /// <summary>Scores a payment and computes the feature contributions in one pass.</summary>
+    /// <param name="vector">
+    /// The features by name. Model inputs that are not in the vector are treated as missing.
+    /// </param>
+    /// <param name="policy">The policy that turns the score into a decision.</param>
+    /// <param name="amount">The amount in minor units of the base currency.</param>
     public Assessment Assess(IReadOnlyDictionary<string, double?> vector, CostPolicy policy, long amount)
     {
-        var row = RowOf(vector);
+        var row = ToRow(vector);
         var contributions = new double[row.Length];
         var score = model.Explain(row, contributions);
         return new Assessment(
-            new ModelOpinion
+            new ModelPrediction
             {
                 Version = version,
                 Score = score,
@@ -45,8 +50,8 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
             contributions);
     }
 
-    /// <summary>The values of a vector in the order in which the model was taught.</summary>
-    public float[] RowOf(IReadOnlyDictionary<string, double?> vector)
+    /// <summary>Returns the vector's values in the order of the model's inputs.</summary>
+    public float[] ToRow(IReadOnlyDictionary<string, double?> vector)
     {
         var row = new float[model.Names.Count];
         for (var at = 0; at < row.Length; at++)
@@ -57,50 +62,43 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
         return row;
     }
 
-    /// <summary>What an assessment rests on most, the greatest part first; only what speaks for fraud.</summary>
-    internal IReadOnlyList<FraudReason> ReasonsOf(float[] row, double[] contributions) =>
+    /// <summary>Returns the features that raise the score most, largest contribution first.</summary>
+    internal IReadOnlyList<FraudReason> GetReasons(float[] row, double[] contributions) =>
     [
         .. Enumerable.Range(0, row.Length)
-            .Where(at => contributions[at] >= LeastContribution)
+            .Where(at => contributions[at] >= MinContribution)
             .OrderByDescending(at => contributions[at])
-            .Select(at => ReasonOf(at, row, contributions[at]))
+            .Select(at => CreateReason(at, row, contributions[at]))
             .DistinctBy(reason => reason.Text)
-            .Take(MostReasons),
+            .Take(MaxReasons),
     ];
 
-    private FraudReason ReasonOf(int at, float[] row, double contribution)
+    private FraudReason CreateReason(int at, float[] row, double contribution)
     {
         var (name, value) = (model.Names[at], (double)row[at]);
-        var isNamed = _counts[at] < 0 || !float.IsNaN(row[_counts[at]]);
+        var hasEntity = _counts[at] < 0 || !float.IsNaN(row[_counts[at]]);
         var typical = model.Reference.Features[at].Quantile(0.5);
         return new FraudReason
         {
             Code = ModelReasons.Prefix + name,
-            Text = isNamed
-                ? FeatureWords.Sentence(name, value, typical, currency)
-                : FeatureWords.Unnamed(FeatureWords.EntityOf(name)!),
+            Text = hasEntity
+                ? FeatureDescriptions.Sentence(name, value, typical, currency)
+                : FeatureDescriptions.DescribeMissing(FeatureDescriptions.FindEntity(name)!),
             Value = Finite(value),
             Threshold = Finite(typical),
             Contribution = contribution,
         };
     }
 
-    // JSON has no NaN: what is missing says 0, and the text says that it is unknown.
+    // JSON has no NaN, so a missing value is reported as 0 and the text says that it is unknown.
     private static double Finite(double value) => double.IsFinite(value) ? value : 0;
 }
 
-/// <summary>What a model says of a payment, and why.</summary>
-internal sealed class Assessment(ModelOpinion opinion, ServedModel model, float[] row, double[] contributions)
+/// <summary>A model's prediction for a payment, with its explanation.</summary>
+internal sealed class Assessment(ModelPrediction prediction, ServedModel model, float[] row, double[] contributions)
 {
-    public ModelOpinion Opinion => opinion;
+    public ModelPrediction Prediction => prediction;
 
-    /// <summary>Reasons, strongest first.</summary>
-    public IReadOnlyList<FraudReason> Reasons() => model.ReasonsOf(row, contributions);
-}
-
-/// <summary>How reasons of a model are named.</summary>
-internal static class ModelReasons
-{
-    /// <summary>Start of the code of a model's reason; the name of the feature follows.</summary>
-    public const string Prefix = "model:";
+    /// <summary>Returns the reasons, strongest first.</summary>
+    public IReadOnlyList<FraudReason> Reasons() => model.GetReasons(row, contributions);
 }

@@ -1,45 +1,47 @@
 using Ecom.Contracts;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Tables;
+using Ecom.Shops;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Ingestion.Cleaning;
 
 /// <summary>
-/// Amounts in major units → <see cref="Money"/> in minor units of the stated and of the base currency.
+/// Converts amounts in major units to <see cref="Money"/> in minor units of their own currency and of the base
+/// currency.
 /// </summary>
 internal sealed class MoneyConverter
 {
-    // Beyond this an amount is a mistake, and sums of amounts could leave 64 bits.
-    private const decimal LargestMinorAmount = 1e13m;
+    // A larger amount is an error, and sums of such amounts could overflow 64 bits.
+    private const decimal MaxMinorAmount = 1e13m;
 
     private static readonly decimal[] _powers = [1m, 10m, 100m, 1_000m, 10_000m];
 
-    private volatile Table _now;
+    private volatile Table _table;
 
     public MoneyConverter(string baseCurrency, IEnumerable<CurrencyRate> rates) =>
-        _now = new Table(baseCurrency, rates);
+        _table = new Table(baseCurrency, rates);
 
     /// <summary>The shop's base currency.</summary>
-    public string BaseCurrency => _now.BaseCurrency;
+    public string BaseCurrency => _table.BaseCurrency;
 
     /// <summary>Whether any other currency can be converted.</summary>
-    public bool HasRates => _now.Rates.Count > 0;
+    public bool HasRates => _table.Rates.Count > 0;
 
-    /// <summary>Goes over to other rates.</summary>
-    public void Change(string baseCurrency, IEnumerable<CurrencyRate> rates) => _now = new Table(baseCurrency, rates);
+    /// <summary>Replaces the base currency and the rates.</summary>
+    public void Change(string baseCurrency, IEnumerable<CurrencyRate> rates) => _table = new Table(baseCurrency, rates);
 
     /// <summary>
-    /// Units of the base currency for one unit of <paramref name="currency"/> on a day; null if not configured.
+    /// Returns the units of the base currency per unit of <paramref name="currency"/> on a day, or null if no rate is
+    /// configured.
     /// </summary>
     public decimal? Rate(string currency, DateTimeOffset at)
     {
-        var now = _now;
-        if (currency == now.BaseCurrency)
+        var table = _table;
+        if (currency == table.BaseCurrency)
         {
             return 1m;
         }
 
-        if (!now.Rates.TryGetValue(currency, out var rates))
+        if (!table.Rates.TryGetValue(currency, out var rates))
         {
             return null;
         }
@@ -56,32 +58,35 @@ internal sealed class MoneyConverter
         return null;
     }
 
-    /// <summary>An amount in minor units, rounded half to even; null when it is absurdly large.</summary>
+    /// <summary>
+    /// Converts an amount to minor units, rounding half to even. Returns null if it is implausibly large.
+    /// </summary>
     public static long? ToMinor(decimal major, string currency)
     {
-        if (Math.Abs(major) > LargestMinorAmount)
+        if (Math.Abs(major) > MaxMinorAmount)
         {
             return null;
         }
 
         var minor = decimal.Round(major * _powers[Currencies.MinorDigits(currency) ?? 2], MidpointRounding.ToEven);
-        return Math.Abs(minor) > LargestMinorAmount ? null : (long)minor;
+        return Math.Abs(minor) > MaxMinorAmount ? null : (long)minor;
     }
 
     /// <summary>
-    /// The amount with its value in the base currency. The caller has checked the currency and the rate.
+    /// Combines an amount with its value in the base currency. The caller must have validated the currency and the
+    /// rate.
     /// </summary>
     public Money ToMoney(long minor, string currency, decimal rate)
     {
-        var now = _now;
+        var table = _table;
         var digits = Currencies.MinorDigits(currency) ?? 2;
-        var inBase = minor * rate * _powers[now.BaseDigits] / _powers[digits];
+        var inBase = minor * rate * _powers[table.BaseDigits] / _powers[digits];
         return new Money
         {
             Amount = minor,
             Currency = currency,
             BaseAmount = (long)decimal.Round(inBase, MidpointRounding.ToEven),
-            BaseCurrency = now.BaseCurrency,
+            BaseCurrency = table.BaseCurrency,
         };
     }
 

@@ -4,21 +4,22 @@ using System.Text.RegularExpressions;
 namespace Ecom.Ingestion.Cleaning;
 
 /// <summary>
-/// Times in the forms of ISO 8601 (with or without separators, by month, week or day of the year), and as what the
-/// clocks of programs count since 1970.
+/// Parses ISO 8601 times (calendar, week or ordinal dates, with or without separators) and Unix timestamps.
 /// </summary>
 internal static partial class TimeText
 {
     private const int DaysInWeek = 7;
 
-    /// <summary>The instant that a clean text states, in UTC also without an offset; null if it states none.</summary>
+    /// <summary>
+    /// Parses a cleaned text as an instant, assuming UTC if it has no offset. Returns null if it is not a time.
+    /// </summary>
     public static DateTimeOffset? Parse(string? text)
     {
-        if (text is not null && Count().Match(text) is { Success: true } count)
+        if (text is not null && UnixTimePattern().Match(text) is { Success: true } unix)
         {
             var ticks = decimal.Parse(text, CultureInfo.InvariantCulture) * (
-                count.Groups["seconds"].Success ? TimeSpan.TicksPerSecond
-                : count.Groups["milliseconds"].Success ? TimeSpan.TicksPerMillisecond
+                unix.Groups["seconds"].Success ? TimeSpan.TicksPerSecond
+                : unix.Groups["milliseconds"].Success ? TimeSpan.TicksPerMillisecond
                 : TimeSpan.TicksPerMicrosecond);
             return DateTimeOffset.UnixEpoch.AddTicks((long)ticks);
         }
@@ -28,7 +29,7 @@ internal static partial class TimeText
 
     private static DateTimeOffset? ParseIso(string? text)
     {
-        if (text is null || Form().Match(text) is not { Success: true } found || DayOf(found) is not { } day)
+        if (text is null || IsoPattern().Match(text) is not { Success: true } found || ParseDate(found) is not { } day)
         {
             return null;
         }
@@ -42,7 +43,7 @@ internal static partial class TimeText
             : 0;
         var sinceMidnight = new TimeSpan(hour, minute, second).Ticks + (long)(fraction * unit);
 
-        // A day ends with 24:00, and some minutes with a leap second.
+        // ISO 8601 allows 24:00 for the end of a day and second 60 for a leap second.
         if (minute > 59 || second > 60 || sinceMidnight > TimeSpan.TicksPerDay)
         {
             return null;
@@ -53,7 +54,7 @@ internal static partial class TimeText
         return ticks >= 0 && ticks <= DateTime.MaxValue.Ticks ? new DateTimeOffset(ticks, TimeSpan.Zero) : null;
     }
 
-    private static DateTime? DayOf(Match found)
+    private static DateTime? ParseDate(Match found)
     {
         var year = Number(found, "year");
         if (year is < 1 or > 9998)
@@ -71,8 +72,8 @@ internal static partial class TimeText
 
         if (found.Groups["dayOfYear"].Success)
         {
-            var (dayOfYear, most) = (Number(found, "dayOfYear"), DateTime.IsLeapYear(year) ? 366 : 365);
-            return dayOfYear >= 1 && dayOfYear <= most ? new DateTime(year, 1, 1).AddDays(dayOfYear - 1) : null;
+            var (dayOfYear, max) = (Number(found, "dayOfYear"), DateTime.IsLeapYear(year) ? 366 : 365);
+            return dayOfYear >= 1 && dayOfYear <= max ? new DateTime(year, 1, 1).AddDays(dayOfYear - 1) : null;
         }
 
         var (month, day) = (Number(found, "month"), Number(found, "day"));
@@ -85,16 +86,16 @@ internal static partial class TimeText
         ? int.Parse(digits, CultureInfo.InvariantCulture)
         : 0;
 
-    // From 1973 on these have more digits than any form of ISO 8601.
+    // From 1973 on, Unix timestamps have more digits than any ISO 8601 date.
     [GeneratedRegex(
         @"^((?<seconds>[0-9]{9,10}(\.[0-9]{1,9})?)|(?<milliseconds>[0-9]{12,13}(\.[0-9]{1,6})?)|[0-9]{15,16})\z",
         RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
-    private static partial Regex Count();
+    private static partial Regex UnixTimePattern();
 
     [GeneratedRegex(
         @"^(?<year>[0-9]{4})(-?(?<month>[0-9]{2})-?(?<day>[0-9]{2})|-?W(?<week>[0-9]{2})-?(?<weekday>[1-7])"
         + @"|-?(?<dayOfYear>[0-9]{3}))([T ](?<hour>[0-9]{2})(:?(?<minute>[0-9]{2})(:?(?<second>[0-9]{2}))?)?"
         + @"([.,](?<fraction>[0-9]+))? ?(Z|(?<sign>[+-])(?<ahead>[0-9]{2})(:?(?<aheadMinutes>[0-9]{2}))?)?)?\z",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
-    private static partial Regex Form();
+    private static partial Regex IsoPattern();
 }

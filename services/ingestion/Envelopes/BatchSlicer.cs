@@ -5,17 +5,18 @@ using Ecom.Ingestion.Cleaning;
 namespace Ecom.Ingestion.Envelopes;
 
 /// <summary>
-/// Cuts a batch into its events without reading them, so that a bad event does not harm its neighbours.
+/// Splits a batch into its events without parsing them, so that one invalid event does not affect the others.
 /// </summary>
 internal static class BatchSlicer
 {
     /// <summary>
-    /// The events' places in <paramref name="body"/>, and what the batch states for all of them.
+    /// Returns the events as slices of <paramref name="body"/>, with the values that the batch provides for all of
+    /// them.
     /// </summary>
     /// <exception cref="JsonException">The body is not JSON, or not an object with an array <c>batch</c>.</exception>
     public static Batch Slice(ReadOnlyMemory<byte> body, string arrayName = "batch")
     {
-        var reader = ReaderOf(body);
+        var reader = CreateReader(body);
         Read(ref reader);
         if (reader.TokenType != JsonTokenType.StartObject)
         {
@@ -59,22 +60,22 @@ internal static class BatchSlicer
         return new Batch(events ?? throw new JsonException($"The array \"{arrayName}\" is missing."), sentAt, context);
     }
 
-    /// <summary>The values of a body that is an array.</summary>
-    /// <exception cref="JsonException">The body is none.</exception>
+    /// <summary>Splits a body that is a JSON array into its elements.</summary>
+    /// <exception cref="JsonException">The body is not a JSON array.</exception>
     public static Batch SliceArray(ReadOnlyMemory<byte> body)
     {
-        var reader = ReaderOf(body);
+        var reader = CreateReader(body);
         var events = SliceArray(ref reader, body, "The body");
         return reader.Read()
             ? throw new JsonException("Something follows the JSON array.")
             : new Batch(events, null, null);
     }
 
-    /// <summary>The <c>writeKey</c> that a body states next to its events; null if it states none.</summary>
+    /// <summary>Returns the top-level <c>writeKey</c> of a body, or null if there is none.</summary>
     /// <exception cref="JsonException">The body is not JSON.</exception>
     public static string? FindKey(ReadOnlyMemory<byte> body)
     {
-        var reader = ReaderOf(body);
+        var reader = CreateReader(body);
         Read(ref reader);
         if (reader.TokenType != JsonTokenType.StartObject)
         {
@@ -100,10 +101,10 @@ internal static class BatchSlicer
     }
 
     /// <summary>Checks that a body is one well-formed JSON value.</summary>
-    /// <exception cref="JsonException">It is not.</exception>
+    /// <exception cref="JsonException">The body is not well-formed.</exception>
     public static void Check(ReadOnlyMemory<byte> body)
     {
-        var reader = ReaderOf(body);
+        var reader = CreateReader(body);
         Read(ref reader);
         reader.Skip();
         if (reader.Read())
@@ -112,8 +113,8 @@ internal static class BatchSlicer
         }
     }
 
-    // Depth is limited for each event; the reader keeps one bit per level, so that deep nonsense is only scanned.
-    private static Utf8JsonReader ReaderOf(ReadOnlyMemory<byte> body) =>
+    // Depth is limited per event, not here. The reader needs one bit per level, so deeply nested input is only scanned.
+    private static Utf8JsonReader CreateReader(ReadOnlyMemory<byte> body) =>
         new(body.Span, new JsonReaderOptions { MaxDepth = int.MaxValue });
 
     private static List<ReadOnlyMemory<byte>> SliceArray(
@@ -143,7 +144,7 @@ internal static class BatchSlicer
         return body[start..(int)reader.BytesConsumed];
     }
 
-    // A time of sending that cannot be read corrects no clock, and costs no event.
+    // An unreadable time of sending is ignored. It disables clock correction but rejects no event.
     private static DateTimeOffset? ReadTime(ref Utf8JsonReader reader)
     {
         if (reader.TokenType is not (JsonTokenType.String or JsonTokenType.Number))
@@ -152,7 +153,7 @@ internal static class BatchSlicer
             return null;
         }
 
-        return TimeText.Parse(Fields.TextIn(JsonElement.ParseValue(ref reader)));
+        return TimeText.Parse(Fields.ToText(JsonElement.ParseValue(ref reader)));
     }
 
     private static void Read(ref Utf8JsonReader reader)
@@ -166,11 +167,11 @@ internal static class BatchSlicer
 
 /// <summary>A batch before its events are read.</summary>
 /// <param name="Events">Each event as sent.</param>
-/// <param name="SentAt">Time of sending, for events that state none.</param>
-/// <param name="Context">The context of all events as sent; null if none is stated.</param>
+/// <param name="SentAt">The time of sending, for events without their own.</param>
+/// <param name="Context">The raw context for all events, or null if there is none.</param>
 internal sealed record Batch(
     IReadOnlyList<ReadOnlyMemory<byte>> Events, DateTimeOffset? SentAt, ReadOnlyMemory<byte>? Context)
 {
-    /// <inheritdoc cref="Receipt.LeftOut"/>
-    public IReadOnlyList<Rejection> LeftOut { get; init; } = [];
+    /// <inheritdoc cref="Receipt.Ignored"/>
+    public IReadOnlyList<Rejection> Ignored { get; init; } = [];
 }

@@ -1,10 +1,10 @@
 using Ecom.Contracts;
 using Ecom.Ingestion.Cleaning;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Envelopes;
 
-/// <summary>What every event states about itself, read and cleaned; the vocabulary maps the rest.</summary>
+/// <summary>The cleaned fields that all events share. The vocabulary maps the remaining fields.</summary>
 internal sealed record Envelope
 {
     public required Guid EventId { get; init; }
@@ -13,10 +13,10 @@ internal sealed record Envelope
 
     public required Receipt Receipt { get; init; }
 
-    /// <summary>Event time, UTC; the time of receipt while the stated one is faulty.</summary>
+    /// <summary>The event time in UTC, or the time of receipt if the provided time is invalid.</summary>
     public required DateTimeOffset OccurredAt { get; init; }
 
-    /// <summary>When the sender says that it sent it; null if not stated.</summary>
+    /// <summary>The time of sending reported by the sender, or null if not provided.</summary>
     public DateTimeOffset? SentAt { get; init; }
 
     public string? CustomerId { get; init; }
@@ -27,7 +27,7 @@ internal sealed record Envelope
 
     public required Source Source { get; init; }
 
-    /// <summary>The event as a whole.</summary>
+    /// <summary>The event's root object.</summary>
     public required Fields Root { get; init; }
 
     public required Fields Properties { get; init; }
@@ -38,7 +38,7 @@ internal sealed record Envelope
 
     public IReadOnlyList<ConsentStatement> Consents { get; init; } = [];
 
-    /// <summary>Customer id, else anonymous id, else what the contract names.</summary>
+    /// <summary>Returns the customer id, or else the anonymous id, the given fallback or the message id.</summary>
     public string PartitionKey(string? otherwise = null) => CustomerId ?? AnonymousId ?? otherwise ?? MessageId;
 
     public static Envelope Read(Fields root, Guid eventId, Receipt receipt, PersonalData personal, bool isCustom)
@@ -55,47 +55,48 @@ internal sealed record Envelope
             OccurredAt = ReadTime(root, receipt, backfill),
             SentAt = root.Time("sentAt") ?? receipt.SentAt,
             CustomerId = receipt.IsPublic
-                ? Unproven(root)
-                : root.Person("userId", isNamedTwice: anonymousId is not null),
-            AnonymousId = anonymousId ?? (root.Lacks("userId") ? receipt.AnonymousId : null),
+                ? IgnoreUserId(root)
+                : root.Person("userId", hasOtherId: anonymousId is not null),
+            AnonymousId = anonymousId ?? (root.IsMissing("userId") ? receipt.AnonymousId : null),
             Backfill = backfill,
-            Source = ReadSource(context.Describing, properties.Describing, personal, isCustom),
+            Source = ReadSource(context.Lenient, properties.Lenient, personal, isCustom),
             Root = root,
             Properties = properties,
-            Traits = root.Lacks("traits") ? context.Object("traits") : root.Object("traits"),
-            Context = context.Describing,
+            Traits = root.IsMissing("traits") ? context.Object("traits") : root.Object("traits"),
+            Context = context.Lenient,
         };
     }
 
-    // Whoever reads the key in a page could claim to be any customer, and would see and spoil what is kept of them.
-    private static string? Unproven(Fields root)
+    // Anyone who reads the key from a page could claim to be any customer, and could then see and corrupt that
+    // customer's data.
+    private static string? IgnoreUserId(Fields root)
     {
-        if (!root.Lacks("userId"))
+        if (!root.IsMissing("userId"))
         {
-            root.Describing.Fail(Reasons.PublicKey, "userId", "a public key cannot name a customer");
+            root.Lenient.Fail(Reasons.PublicKey, "userId", "a public key cannot name a customer");
         }
 
         return null;
     }
 
-    // The one place that knows which of an event's times is meant: see "Time" in docs/reference/events.md.
+    // This is the only place that chooses among an event's timestamps. The event reference describes the rules.
     private static DateTimeOffset ReadTime(Fields root, Receipt receipt, bool backfill)
     {
         var original = root.Time("originalTimestamp");
         var timestamp = root.Time("timestamp");
 
-        // An earlier receiver has already corrected `timestamp`, by the clock that `sentAt` was meant for.
+        // An upstream receiver has already corrected `timestamp`, so `sentAt` must not be applied again.
         var isCorrected = timestamp is not null
-            && (!root.Lacks("receivedAt") || (original is not null && original != timestamp));
+            && (!root.IsMissing("receivedAt") || (original is not null && original != timestamp));
         var sentAt = isCorrected ? null : root.Time("sentAt") ?? receipt.SentAt;
-        var (at, fault) = EventClock.Resolve(
+        var (at, error) = EventClock.Resolve(
             isCorrected ? timestamp : original ?? timestamp, sentAt, receipt.ReceivedAt, backfill);
-        if (fault is null)
+        if (error is null)
         {
             return at;
         }
 
-        root.Fail(fault, isCorrected || original is null ? "timestamp" : "originalTimestamp");
+        root.Fail(error, isCorrected || original is null ? "timestamp" : "originalTimestamp");
         return receipt.ReceivedAt;
     }
 
@@ -112,8 +113,8 @@ internal sealed record Envelope
             IpHash = ip?.Hash,
             IpNetworkHash = ip?.Derived,
             IpCountry = context.Country("country"),
-            DeviceKind = device.Known("category", Devices.Named(device.Text("category")), Reasons.ValueUnknown)
-                ?? Devices.KindOf(context.Text("userAgent")),
+            DeviceKind = device.Known("category", Devices.Parse(device.Text("category")), Reasons.ValueUnknown)
+                ?? Devices.FromUserAgent(context.Text("userAgent")),
             Campaign = campaign,
             ReferrerHost = referrerHost,
             IsBot = Robots.IsRobot(context.Text("userAgent")),

@@ -1,48 +1,52 @@
 using System.Text.Json;
 using Ecom.Ingestion.Cleaning;
-using Ecom.ServiceDefaults.Cleaning;
-using Ecom.ServiceDefaults.Tables;
+using Ecom.Shops.Cleaning;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Ingestion.Envelopes;
 
 /// <summary>
-/// A JSON object of an event, read as typed and cleaned values. The first thing that is wrong in the event (or in the
-/// line, which has a fault of its own) is remembered and the reading goes on, so that a mapping reads straight through
-/// and asks once at its end.
+/// Reads typed, cleaned values from a JSON object in an event. The first error in the event, or in a line with its own
+/// errors, is recorded and reading continues, so a mapping checks for errors only once at the end.
 /// </summary>
-/// <param name="element">The object; undefined if there is none.</param>
+/// <param name="element">The object, or undefined if it is absent.</param>
 /// <param name="path">JSON path of the object inside the event.</param>
-/// <param name="fault">Takes what is found wrong.</param>
-/// <param name="describes">
-/// The values only describe the event: one that cannot be read is null and named in the verdict, and costs no event.
+/// <param name="errors">Collects the errors.</param>
+/// <param name="lenient">
+/// Whether the values are only descriptive. An unreadable one is then returned as null and reported as ignored instead
+/// of rejecting the event.
 /// </param>
-/// <param name="unsigned">Numbers count without their sign.</param>
+/// <param name="unsigned">Whether numbers are read as absolute values.</param>
 internal sealed class Fields(
-    JsonElement element, string path, Fault fault, bool describes = false, bool unsigned = false)
+    JsonElement element, string path, EventErrors errors, bool lenient = false, bool unsigned = false)
 {
     public string Path => path;
 
-    public Fault Fault => fault;
+    public EventErrors Errors => errors;
 
-    /// <summary>The object as it was stated.</summary>
+    /// <summary>The raw JSON object.</summary>
     public JsonElement Element => element;
 
-    /// <summary>The same object, whose values only describe.</summary>
-    public Fields Describing => describes ? this : new Fields(element, path, fault, describes: true, unsigned);
+    /// <summary>
+    /// A view of the same object in which unreadable values are ignored instead of rejecting the event.
+    /// </summary>
+    public Fields Lenient => lenient ? this : new Fields(element, path, errors, lenient: true, unsigned);
 
-    /// <summary>The same object, whose numbers count without their sign.</summary>
-    public Fields Unsigned => new(element, path, fault, describes, unsigned: true);
+    /// <summary>A view of the same object that reads numbers as absolute values.</summary>
+    public Fields Unsigned => new(element, path, errors, lenient, unsigned: true);
 
     public bool IsUnsigned => unsigned;
 
-    /// <summary>True if nothing was stated under this name: absent, null, or empty text.</summary>
-    public bool Lacks(string name) => Find(name).ValueKind == JsonValueKind.Undefined;
+    /// <summary>Returns whether the field is absent, null or an empty string.</summary>
+    public bool IsMissing(string name) => Find(name).ValueKind == JsonValueKind.Undefined;
 
-    /// <summary>True if an object is stated under this name.</summary>
+    /// <summary>Returns whether the field is an object.</summary>
     public bool IsObject(string name) => Find(name).ValueKind == JsonValueKind.Object;
 
-    /// <summary>The names under which something is stated; one that is not text is named in the verdict.</summary>
-    /// <param name="withNulls">Whether those count whose value is null.</param>
+    /// <summary>
+    /// Returns the names of the fields that have a value. A name that is not valid text is reported as ignored.
+    /// </summary>
+    /// <param name="withNulls">Whether to include fields whose value is null.</param>
     public IEnumerable<string> Names(bool withNulls = false)
     {
         if (element.ValueKind != JsonValueKind.Object)
@@ -51,23 +55,23 @@ internal sealed class Fields(
         }
 
         foreach (var property in element.EnumerateObject().Where(
-            property => IsStated(property.Value) || (withNulls && property.Value.ValueKind == JsonValueKind.Null)))
+            property => HasValue(property.Value) || (withNulls && property.Value.ValueKind == JsonValueKind.Null)))
         {
-            if (NameOf(property) is { } name)
+            if (ReadName(property) is { } name)
             {
                 yield return name;
             }
             else
             {
-                fault.LeaveOut(new Rejection(Reasons.InvalidText, path, "the name of a field"));
+                errors.Ignore(new Rejection(Reasons.InvalidText, path, "the name of a field"));
             }
         }
     }
 
-    /// <summary>True if true or false is stated under this name.</summary>
+    /// <summary>Returns whether the field is a JSON Boolean.</summary>
     public bool IsFlag(string name) => Find(name).ValueKind is JsonValueKind.True or JsonValueKind.False;
 
-    /// <summary>An object inside this one; an empty one if absent.</summary>
+    /// <summary>Returns a nested object, or an empty one if it is absent.</summary>
     public Fields Object(string name)
     {
         var value = Find(name);
@@ -77,10 +81,10 @@ internal sealed class Fields(
             value = default;
         }
 
-        return new Fields(value, $"{path}.{name}", fault, describes, unsigned);
+        return new Fields(value, $"{path}.{name}", errors, lenient, unsigned);
     }
 
-    /// <summary>An array inside this one; null if absent.</summary>
+    /// <summary>Returns a nested array, or null if it is absent.</summary>
     public JsonElement? Array(string name)
     {
         var value = Find(name);
@@ -93,7 +97,8 @@ internal sealed class Fields(
     }
 
     /// <summary>
-    /// Clean text of any length; numbers count as text, because shops send numeric ids. Null if absent.
+    /// Returns cleaned text of any length, or null if it is absent. Numbers are accepted because shops send numeric
+    /// ids.
     /// </summary>
     public string? Text(string name)
     {
@@ -107,13 +112,13 @@ internal sealed class Fields(
                 }
                 catch (InvalidOperationException)
                 {
-                    // Bytes that are no UTF-8, or half of a surrogate pair: only reading the text shows it.
+                    // Invalid UTF-8 and lone surrogates are only detected when the text is read.
                     Fail(Reasons.InvalidText, name);
                     return null;
                 }
 
             case JsonValueKind.Number:
-                return CleanText.Number(value);
+                return CleanText.FormatNumber(value);
             case JsonValueKind.Undefined:
                 return null;
             default:
@@ -122,62 +127,62 @@ internal sealed class Fields(
         }
     }
 
-    /// <summary>Text that describes: cut to 500 characters. Null if absent.</summary>
+    /// <summary>Returns descriptive text truncated to 500 characters, or null if it is absent.</summary>
     public string? Description(string name) =>
-        Text(name) is { } text ? CleanText.Cut(text, CleanText.LongestDescription) : null;
+        Text(name) is { } text ? CleanText.Truncate(text, CleanText.MaxDescriptionLength) : null;
 
     /// <summary>Text of 1–100 characters; null if absent.</summary>
     public string? ShortText(string name)
     {
         var text = Text(name);
-        if (text is { Length: > CleanText.LongestId })
+        if (text is { Length: > CleanText.MaxIdLength })
         {
-            Fail(Reasons.IdTooLong, name, $"{text.Length} characters, at most {CleanText.LongestId}");
-            return describes ? null : text;
+            Fail(Reasons.IdTooLong, name, $"{text.Length} characters, at most {CleanText.MaxIdLength}");
+            return lenient ? null : text;
         }
 
         return text;
     }
 
     /// <summary>
-    /// An id of 1–100 characters; null if absent, or if it is a placeholder, which the verdict names.
+    /// Returns an id of 1–100 characters. Returns null if it is absent or a placeholder, which is reported as ignored.
     /// </summary>
     public string? Id(string name)
     {
         var id = ShortText(name);
-        return id is null ? Lacks(name) ? null : LeaveOut(name)
-            : id.Length > CleanText.LongestId ? id
+        return id is null ? IsMissing(name) ? null : Ignore(name)
+            : id.Length > CleanText.MaxIdLength ? id
             : Identifying(name, id);
     }
 
     /// <summary>
-    /// The id of somebody; null if absent, or if it stands for everybody who is not signed in, which the verdict names.
+    /// Returns a person's id. Returns null if it is absent or a generic guest id, which is reported as ignored.
     /// </summary>
     /// <param name="name">Name of the field.</param>
-    /// <param name="isNamedTwice">
-    /// Another id names them too, so that 0 is no customer but what many shops have for a guest.
+    /// <param name="hasOtherId">
+    /// Whether another id also identifies the person. In that case 0 is treated as a guest id.
     /// </param>
-    public string? Person(string name, bool isNamedTwice = false) =>
+    public string? Person(string name, bool hasOtherId = false) =>
         Id(name) is not { } id ? null
-        : Placeholders.IsGuest(id) || (isNamedTwice && Placeholders.IsNumberOfGuest(id)) ? LeaveOut(name)
+        : Placeholders.IsGuest(id) || (hasOtherId && Placeholders.IsGuestNumber(id)) ? Ignore(name)
         : id;
 
     /// <summary>
-    /// Text of any length that identifies somebody, such as an address; null if absent, or if it is a
-    /// placeholder, which the verdict names.
+    /// Returns identifying text of any length, such as an address. Returns null if it is absent or a placeholder, which
+    /// is reported as ignored.
     /// </summary>
     public string? Identifying(string name) => Text(name) is { } text ? Identifying(name, text) : null;
 
     private string? Identifying(string name, string text) =>
-        text.Length <= CleanText.LongestId && Placeholders.Contains(text) ? LeaveOut(name) : text;
+        text.Length <= CleanText.MaxIdLength && Placeholders.Contains(text) ? Ignore(name) : text;
 
-    private string? LeaveOut(string name)
+    private string? Ignore(string name)
     {
-        fault.LeaveOut(new Rejection(Reasons.PlaceholderId, $"{path}.{name}", Reasons.PlaceholderDetail));
+        errors.Ignore(new Rejection(Reasons.PlaceholderId, $"{path}.{name}", Reasons.PlaceholderDetail));
         return null;
     }
 
-    /// <summary>An id that must be there.</summary>
+    /// <summary>Returns a required id, or records an error and returns an empty string.</summary>
     public string RequiredId(string name, string reasonIfMissing)
     {
         var id = Id(name);
@@ -193,7 +198,7 @@ internal sealed class Fields(
         return id ?? "";
     }
 
-    /// <summary>A number, also when it is written as text ("12.50"); null if absent.</summary>
+    /// <summary>Returns a number, which may be written as text ("12.50"), or null if it is absent.</summary>
     public decimal? Number(string name)
     {
         var value = Find(name);
@@ -211,8 +216,8 @@ internal sealed class Fields(
         }
     }
 
-    /// <summary>A whole number that fits 32 bits; null if absent.</summary>
-    public int? Whole(string name)
+    /// <summary>Returns a 32-bit integer, or null if it is absent.</summary>
+    public int? Integer(string name)
     {
         if (Number(name) is not { } number)
         {
@@ -234,7 +239,7 @@ internal sealed class Fields(
         return (int)number;
     }
 
-    /// <summary>True or false, also as text, 1 or 0; null if absent.</summary>
+    /// <summary>Returns a Boolean, which may be written as text, 1 or 0, or null if it is absent.</summary>
     public bool? Flag(string name)
     {
         var value = Find(name);
@@ -243,7 +248,7 @@ internal sealed class Fields(
             return null;
         }
 
-        switch (TextIn(value)?.ToLowerInvariant())
+        switch (ToText(value)?.ToLowerInvariant())
         {
             case "true" or "1":
                 return true;
@@ -266,7 +271,7 @@ internal sealed class Fields(
 
         if (value.ValueKind != JsonValueKind.String || !value.TryGetDateTime(out var time))
         {
-            if (TimeText.Parse(TextIn(value)) is { } other)
+            if (TimeText.Parse(ToText(value)) is { } other)
             {
                 return other;
             }
@@ -280,49 +285,55 @@ internal sealed class Fields(
             : new DateTimeOffset(time.ToUniversalTime());
     }
 
-    /// <summary>The two-letter code of a country, which only describes; null if absent or unknown.</summary>
+    /// <summary>
+    /// Returns a two-letter country code, or null if it is absent or unknown. An unknown country never rejects the
+    /// event.
+    /// </summary>
     public string? Country(string name) => Known(name, Countries.Code(Text(name)), Reasons.CountryUnknown);
 
-    /// <summary>Remembers that the value under <paramref name="name"/> cannot be used.</summary>
+    /// <summary>Records that the field <paramref name="name"/> is invalid.</summary>
     public void Fail(string reason, string name, string? detail = null)
     {
         var rejection = new Rejection(reason, $"{path}.{name}", detail);
-        if (describes)
+        if (lenient)
         {
-            fault.LeaveOut(rejection);
+            errors.Ignore(rejection);
         }
         else
         {
-            fault.Set(rejection);
+            errors.Reject(rejection);
         }
     }
 
-    /// <summary>What was made of the value under <paramref name="name"/>; if nothing, the verdict says so.</summary>
-    public T? Known<T>(string name, T? made, string reason)
+    /// <summary>
+    /// Returns the value parsed from the field <paramref name="name"/>. If the field is present but could not be
+    /// parsed, it is reported as ignored.
+    /// </summary>
+    public T? Known<T>(string name, T? parsed, string reason)
         where T : class
     {
-        if (made is null && !Lacks(name))
+        if (parsed is null && !IsMissing(name))
         {
-            fault.LeaveOut(new Rejection(reason, $"{path}.{name}"));
+            errors.Ignore(new Rejection(reason, $"{path}.{name}"));
         }
 
-        return made;
+        return parsed;
     }
 
-    /// <summary>What is stated under a name, unread; undefined if nothing is.</summary>
+    /// <summary>Returns a field's raw value, or undefined if it is missing.</summary>
     public JsonElement Value(string name) => Find(name);
 
     /// <summary>
-    /// A text, number, true or false as clean text; null if it is none of these, cannot be read, or is empty.
+    /// Converts a string, number or Boolean to cleaned text. Returns null for other, unreadable or empty values.
     /// </summary>
-    public static string? TextIn(JsonElement value)
+    public static string? ToText(JsonElement value)
     {
         try
         {
             return value.ValueKind switch
             {
                 JsonValueKind.String => CleanText.Clean(value.GetString()),
-                JsonValueKind.Number => CleanText.Number(value),
+                JsonValueKind.Number => CleanText.FormatNumber(value),
                 JsonValueKind.True => "true",
                 JsonValueKind.False => "false",
                 _ => null,
@@ -334,12 +345,12 @@ internal sealed class Fields(
         }
     }
 
-    /// <summary>False for null and empty text, which say as little as nothing.</summary>
-    public static bool IsStated(JsonElement value) =>
+    /// <summary>Returns false for null and the empty string, which count as missing.</summary>
+    public static bool HasValue(JsonElement value) =>
         value.ValueKind != JsonValueKind.Null
         && (value.ValueKind != JsonValueKind.String || !value.ValueEquals(ReadOnlySpan<byte>.Empty));
 
-    private static string? NameOf(JsonProperty property)
+    private static string? ReadName(JsonProperty property)
     {
         try
         {
@@ -351,11 +362,11 @@ internal sealed class Fields(
         }
     }
 
-    // "order_id" is "orderId" to programs that write all names so.
+    // Also finds the camel case form of a name, such as "orderId" for "order_id".
     private JsonElement Find(string name) =>
         element.ValueKind != JsonValueKind.Object ? default
-        : element.TryGetProperty(name, out var value) && IsStated(value) ? value
-        : name.Contains('_', StringComparison.Ordinal) && element.TryGetProperty(CamelCase.Of(name), out value)
-            && IsStated(value) ? value
+        : element.TryGetProperty(name, out var value) && HasValue(value) ? value
+        : name.Contains('_', StringComparison.Ordinal) && element.TryGetProperty(CamelCase.From(name), out value)
+            && HasValue(value) ? value
         : default;
 }

@@ -1,12 +1,12 @@
 using System.Text.RegularExpressions;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Envelopes;
 
-/// <summary>Tells personal values from others, by the name of their field or by their look.</summary>
+/// <summary>Detects personal values by their field name or their format.</summary>
 internal static partial class PersonalValues
 {
-    private const int FewestCardDigits = 14;
+    private const int MinCardDigits = 14;
 
     private static readonly HashSet<string> _masked = new(StringComparer.OrdinalIgnoreCase)
     {
@@ -19,10 +19,10 @@ internal static partial class PersonalValues
     /// <summary>Whether a field of this name is personal in every event.</summary>
     public static bool IsPersonal(string name) => _masked.Contains(name);
 
-    /// <summary>Whether the values of a field are only ever kept as keyed hashes, by its name.</summary>
-    /// <param name="name">The field.</param>
+    /// <summary>Returns whether a field with this name is stored only as a keyed hash.</summary>
+    /// <param name="name">The field's name.</param>
     /// <param name="clean">The value as clean text.</param>
-    /// <param name="personal">Makes the hash.</param>
+    /// <param name="personal">Computes the hash.</param>
     /// <param name="hashed">The hash; null if the value cannot be read.</param>
     public static bool IsHashed(string name, string? clean, PersonalData personal, out HashedValue? hashed)
     {
@@ -35,12 +35,12 @@ internal static partial class PersonalValues
             "CARD_NUMBER" or "CARDNUMBER" => personal.CardNumber(clean),
             "CARD_FINGERPRINT" => personal.Card(clean),
             "BILLING_ADDRESS" or "SHIPPING_ADDRESS" => personal.Address(clean),
-            _ => Otherwise(out isPersonal),
+            _ => NotPersonal(out isPersonal),
         };
         return isPersonal;
     }
 
-    /// <summary>A text without clear addresses of e-mail, numbers of cards and of phones.</summary>
+    /// <summary>Hides e-mail addresses, card numbers and phone numbers in a text.</summary>
     public static string Masked(string text, PersonalData personal)
     {
         if (Phone().IsMatch(text) || IsCard(text, personal))
@@ -53,12 +53,12 @@ internal static partial class PersonalValues
             : text;
     }
 
-    // Barcodes have 13 digits at most, and no card in use has so few.
+    // Barcodes have at most 13 digits, and no card in use has so few.
     private static bool IsCard(string text, PersonalData personal) =>
-        text.Length >= FewestCardDigits && text.Count(char.IsAsciiDigit) >= FewestCardDigits
+        text.Length >= MinCardDigits && text.Count(char.IsAsciiDigit) >= MinCardDigits
         && PersonalData.IsCardNumber(text) && personal.CardNumber(text)?.Derived is not null;
 
-    private static HashedValue? Otherwise(out bool isPersonal)
+    private static HashedValue? NotPersonal(out bool isPersonal)
     {
         isPersonal = false;
         return null;

@@ -7,21 +7,23 @@ using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Formats;
 
-/// <summary>Requests of Google Analytics 4 (Measurement Protocol) → events in Segment's format.</summary>
+/// <summary>Translates Google Analytics 4 Measurement Protocol requests to events in Segment's format.</summary>
 internal static class GoogleAnalytics
 {
     private const string PageView = "page_view";
     private const long LastMicrosecond = 253_402_300_799_999_999;
 
-    /// <summary>The events of a request.</summary>
+    /// <summary>Translates the events of a request.</summary>
     /// <param name="body">The request.</param>
-    /// <param name="most">Events that are wanted; one more shows that there are more.</param>
+    /// <param name="max">
+    /// The maximum number of events. One more is returned to show that the limit is exceeded.
+    /// </param>
     /// <exception cref="JsonException">The body is not such a request.</exception>
-    public static Batch Translate(ReadOnlyMemory<byte> body, int most)
+    public static Batch Translate(ReadOnlyMemory<byte> body, int max)
     {
         try
         {
-            return TranslateAll(body, most);
+            return TranslateAll(body, max);
         }
         catch (InvalidOperationException error)
         {
@@ -29,7 +31,7 @@ internal static class GoogleAnalytics
         }
     }
 
-    private static Batch TranslateAll(ReadOnlyMemory<byte> body, int most)
+    private static Batch TranslateAll(ReadOnlyMemory<byte> body, int max)
     {
         using var document = JsonDocument.Parse(body);
         var root = document.RootElement;
@@ -38,22 +40,22 @@ internal static class GoogleAnalytics
             throw new JsonException("The array \"events\" is missing.");
         }
 
-        // Google gives its events no ids. A request that states its times and comes again is the same one.
+        // Google's events have no ids. A repeated request that has timestamps is recognized by its hash.
         var isTimed = HasTime(root) || (root.Find("events") is var all && all.GetArrayLength() > 0
             && all.EnumerateArray().All(HasTime));
         var request = isTimed ? Convert.ToHexStringLower(SHA256.HashData(body.Span))[..32] : null;
         var events = root.Find("events").EnumerateArray()
-            .SelectMany(one => GoogleParameters.ProductsOf(one).Select(product => (one, product)))
-            .Take(most + 1)
+            .SelectMany(one => GoogleParameters.GetProducts(one).Select(product => (one, product)))
+            .Take(max + 1)
             .Select((pair, i) => RawJson.Write(to => WriteEvent(
                 to, root, pair.one, pair.product, request is null ? null : $"{request}-{i}")));
-        if (GoogleUser.IsDescribed(root))
+        if (GoogleUser.HasUserData(root))
         {
             events = events.Append(
                 RawJson.Write(to => WriteIdentify(to, root, request is null ? null : $"{request}-user")));
         }
 
-        return new Batch([.. events], null, null) { LeftOut = GoogleContext.NotKept(root) };
+        return new Batch([.. events], null, null) { Ignored = GoogleContext.FindIgnored(root) };
     }
 
     private static bool HasTime(JsonElement part) => part.Find("timestamp_micros").ValueKind != JsonValueKind.Undefined;
@@ -115,12 +117,12 @@ internal static class GoogleAnalytics
             return;
         }
 
-        // What is not a time is passed on as it is, for the reader to reject.
+        // An invalid time is passed on unchanged for the reader to reject.
         var digits = JsonMarshal.GetRawUtf8Value(microseconds).Trim((byte)'"');
-        if (long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var stated)
-            && stated <= LastMicrosecond)
+        if (long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var micros)
+            && micros <= LastMicrosecond)
         {
-            to.WriteString("timestamp", DateTimeOffset.UnixEpoch.AddTicks(stated * TimeSpan.TicksPerMicrosecond));
+            to.WriteString("timestamp", DateTimeOffset.UnixEpoch.AddTicks(micros * TimeSpan.TicksPerMicrosecond));
         }
         else
         {

@@ -1,15 +1,16 @@
 using System.Text.RegularExpressions;
-using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>Dates a <see cref="ConsentStatement"/>, by the rules in docs/connect/consent.md.</summary>
+/// <summary>
+/// Determines the time of a <see cref="ConsentStatement"/> according to the documented consent rules.
+/// </summary>
 internal static partial class ConsentTime
 {
     private static readonly TimeSpan _maxZoneOffset = TimeSpan.FromHours(14);
 
-    // Senders cut off seconds, and their clocks differ a little.
+    // Senders truncate seconds, and their clocks differ slightly.
     private static readonly TimeSpan _tolerance = TimeSpan.FromMinutes(1);
 
     /// <param name="entry">The object that may have the field <c>at</c>.</param>
@@ -18,16 +19,16 @@ internal static partial class ConsentTime
     public static (DateTimeOffset At, DateTimeOffset Bound) Read(Fields entry, bool granted, Envelope envelope)
     {
         var receipt = EventClock.ToMicrosecond(envelope.Receipt.ReceivedAt);
-        if (entry.Lacks("at"))
+        if (entry.IsMissing("at"))
         {
             // A live event with an old timestamp may be late, or come from a clock that is behind.
             var occurred = Min(envelope.OccurredAt, receipt);
             return (occurred, granted || envelope.Backfill ? occurred : receipt);
         }
 
-        var stated = entry.Time("at");
-        var (at, reason) = EventClock.Resolve(stated, envelope.SentAt, receipt, envelope.Backfill);
-        if (stated is null || reason is not null)
+        var provided = entry.Time("at");
+        var (at, reason) = EventClock.Resolve(provided, envelope.SentAt, receipt, envelope.Backfill);
+        if (provided is null || reason is not null)
         {
             entry.Fail(reason ?? Reasons.TimestampInvalid, "at");
             return (receipt, granted ? DateTimeOffset.UnixEpoch : receipt);

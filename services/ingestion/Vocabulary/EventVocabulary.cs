@@ -6,18 +6,18 @@ using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
-using Ecom.ServiceDefaults.Cleaning;
-using Ecom.ServiceDefaults.Privacy;
+using Ecom.Shops.Cleaning;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>
-/// The event names that have a message of their own (Segment's e-commerce vocabulary and ours) and their mapping; every
-/// other name is an event of the shop's own.
+/// Maps the standard event names (Segment's e-commerce specification and Ecom's additions) to their messages. Every
+/// other name is a custom event.
 /// </summary>
 internal sealed class EventVocabulary
 {
-    private static readonly string[] _ofOrders =
+    private static readonly string[] _orderFields =
         ["products", "total", "subtotal", "revenue", "discount", "shipping", "tax"];
 
     private readonly FrozenDictionary<string, VocabularyEntry> _tracked;
@@ -27,11 +27,11 @@ internal sealed class EventVocabulary
     private readonly CustomEventMapping _custom;
 
     public EventVocabulary(
-        MoneyConverter converter, PersonalData personal, int mostOrderLines, IReadOnlyCollection<string> keptTraits)
+        MoneyConverter converter, PersonalData personal, int maxOrderLines, IReadOnlyCollection<string> keptTraits)
     {
         var money = new MoneyReader(converter);
         var interactions = new InteractionMapping(money);
-        var lines = new OrderLines(money, personal, mostOrderLines);
+        var lines = new OrderLines(money, personal, maxOrderLines);
         var orders = new OrderMapping(money, lines);
         var refunds = new RefundMapping(money, lines);
         var payments = new PaymentMapping(money, lines, personal);
@@ -49,21 +49,21 @@ internal sealed class EventVocabulary
                 .Concat(StandardEvents.Interactions.Select(one => KeyValuePair.Create(one.Name, Behaviour(one.Kind)))),
             StandardEvents.NameComparer)
         {
-            // Names that plug-ins send besides, some from Segment's first vocabulary.
+            // Additional names that plug-ins send, some from the first version of Segment's specification.
             ["Product Added To Cart"] =
-                Unless("product_id", "Product Added To Cart", Behaviour(InteractionKind.ProductAdded)),
+                IfPresent("product_id", "Product Added To Cart", Behaviour(InteractionKind.ProductAdded)),
             ["Product Removed From Cart"] =
-                Unless("product_id", "Product Removed From Cart", Behaviour(InteractionKind.ProductRemoved)),
+                IfPresent("product_id", "Product Removed From Cart", Behaviour(InteractionKind.ProductRemoved)),
             ["Completed Order"] = new(nameof(OrderPlaced), orders.Placed) { HasLines = true },
             ["Order Completed"] = new(nameof(OrderPlaced), orders.Placed) { HasLines = true },
             ["Order Refunded"] =
                 new(nameof(OrderRefunded), envelope => refunds.Refunded(envelope)) { HasLines = true },
-            ["Order Partially Refunded"] = Unless("order_id", "Order Partially Refunded",
-                new(nameof(OrderRefunded), envelope => refunds.Refunded(envelope, isPart: true)) { HasLines = true }),
+            ["Order Partially Refunded"] = IfPresent("order_id", "Order Partially Refunded",
+                new(nameof(OrderRefunded), envelope => refunds.Refunded(envelope, isPartial: true)) { HasLines = true }),
             ["Order Cancelled"] = new(nameof(OrderCancelled), OrderMapping.Cancelled),
             ["Order Canceled"] =
-                Unless("order_id", "Order Canceled", new(nameof(OrderCancelled), OrderMapping.Cancelled)),
-            // Some shops tell of a cancelled order by its new status alone.
+                IfPresent("order_id", "Order Canceled", new(nameof(OrderCancelled), OrderMapping.Cancelled)),
+            // Some shops report a cancellation only as a new order status.
             ["Order Updated"] = new(nameof(CustomEvent), envelope => OrderMapping.IsCancelled(envelope)
                 ? OrderMapping.Cancelled(envelope) : Updated(envelope)),
             ["Payment Attempted"] = new(nameof(PaymentAttempted), payments.Attempted),
@@ -71,15 +71,19 @@ internal sealed class EventVocabulary
         }.ToFrozenDictionary(StandardEvents.NameComparer);
     }
 
-    /// <summary>How the log has an event: its kind, and its name if it is of the kind of custom ones.</summary>
-    public (string Kind, string Name) InLog(string name) => (
+    /// <summary>
+    /// Returns how an event name is stored in the log: its kind and, for custom events, its canonical name.
+    /// </summary>
+    public (string Kind, string Name) GetLogKind(string name) => (
         _tracked.TryGetValue(name, out var entry) ? entry.Kind : nameof(CustomEvent),
         StandardEvents.Custom.FirstOrDefault(plain => StandardEvents.NameComparer.Equals(plain, name)) ?? name);
 
-    /// <summary>Whether a name has a meaning here.</summary>
+    /// <summary>Returns whether a name is a standard event name.</summary>
     public bool Knows(string name) => _tracked.ContainsKey(name);
 
-    /// <summary>The entry for an event; null, with the fault set, if its type or name is missing.</summary>
+    /// <summary>
+    /// Returns the entry for an event. If its type or name is missing or invalid, records an error and returns null.
+    /// </summary>
     public VocabularyEntry? Find(Fields root, string? type, string? name)
     {
         switch (type)
@@ -101,34 +105,34 @@ internal sealed class EventVocabulary
         }
     }
 
-    // What was sold stays as it was: the verdict says so of new lines and amounts.
+    // An update cannot change what was sold, so new lines and amounts are reported as ignored.
     private Mapped Updated(Envelope envelope)
     {
-        foreach (var stated in _ofOrders.Where(name => !envelope.Properties.Lacks(name)))
+        foreach (var field in _orderFields.Where(name => !envelope.Properties.IsMissing(name)))
         {
-            envelope.Properties.Describing.Fail(Reasons.PropertyNotKept, stated,
+            envelope.Properties.Lenient.Fail(Reasons.PropertyNotKept, field,
                 "an order stays as Order Completed said; send Order Refunded or Order Cancelled for what changed");
         }
 
         return _custom.Tracked(envelope, "Order Updated");
     }
 
-    // "Order Placed" with lines is kept, but sells nothing: its sender should know.
+    // An event such as "Order Placed" with lines is stored but creates no order, so the sender is warned.
     private VocabularyEntry Unknown(string name) => new(nameof(CustomEvent), envelope =>
     {
-        if (!envelope.Properties.Lacks("order_id") && !envelope.Properties.Lacks("products"))
+        if (!envelope.Properties.IsMissing("order_id") && !envelope.Properties.IsMissing("products"))
         {
-            envelope.Root.Describing.Fail(
+            envelope.Root.Lenient.Fail(
                 Reasons.ValueUnknown, "event", "kept as a custom event; only Order Completed makes an order");
         }
 
         return _custom.Tracked(envelope, name);
     });
 
-    // A common name that isn't in the specification: without what it needs, it is an event of the shop's own.
-    private VocabularyEntry Unless(string needed, string name, VocabularyEntry entry) => entry with
+    // For common names outside the specification: without the required field, the event is treated as a custom event.
+    private VocabularyEntry IfPresent(string required, string name, VocabularyEntry entry) => entry with
     {
-        Map = envelope => envelope.Properties.Lacks(needed) ? _custom.Tracked(envelope, name) : entry.Map(envelope),
+        Map = envelope => envelope.Properties.IsMissing(required) ? _custom.Tracked(envelope, name) : entry.Map(envelope),
     };
 
     private VocabularyEntry Custom(string name) =>
@@ -136,11 +140,11 @@ internal sealed class EventVocabulary
 
     private static bool IsName(Fields root, string name)
     {
-        if (name.Length > CleanText.LongestId)
+        if (name.Length > CleanText.MaxIdLength)
         {
             root.Fail(
-                Reasons.IdTooLong, "event", $"{name.Length} characters, at most {CleanText.LongestId}: what changes "
-                    + "from event to event belongs into the properties");
+                Reasons.IdTooLong, "event", $"{name.Length} characters, at most {CleanText.MaxIdLength}: what changes "
+                    + "from event to event belongs in the properties");
             return false;
         }
 
@@ -155,11 +159,11 @@ internal sealed class EventVocabulary
 }
 
 /// <summary>How one kind of event is mapped.</summary>
-/// <param name="Kind">What the log calls it.</param>
-/// <param name="Map">Makes the message.</param>
+/// <param name="Kind">The event's kind in the log.</param>
+/// <param name="Map">Creates the message.</param>
 internal sealed record VocabularyEntry(string Kind, Func<Envelope, Mapped> Map)
 {
-    /// <summary>Whether it must name a customer or a browser.</summary>
+    /// <summary>Whether the event requires a customer id or a browser id.</summary>
     public bool NeedsUser { get; init; } = true;
 
     /// <summary>Whether its <c>products</c> are lines that are counted.</summary>

@@ -3,7 +3,7 @@ using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>Orders placed and cancelled.</summary>
+/// <summary>Maps placed and cancelled orders.</summary>
 internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
 {
     private readonly OrderTotal _total = new(money);
@@ -17,10 +17,10 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
             return new Mapped(nameof(OrderPlaced), null);
         }
 
-        // Whoever takes orders for others may send their own id, with the customer's among the traits.
-        if (envelope.Traits.Describing.Text("id") is { } other && other != envelope.CustomerId)
+        // A sender that takes orders for others may send its own user id, with the customer's id among the traits.
+        if (envelope.Traits.Lenient.Text("id") is { } other && other != envelope.CustomerId)
         {
-            envelope.Traits.Describing.Fail(
+            envelope.Traits.Lenient.Fail(
                 Reasons.TraitNotKept, "id", "the order belongs to userId: send the customer's id there");
         }
 
@@ -35,8 +35,8 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
             Total = _total.Read(properties, lines, currency),
             Tax = money.Optional(properties, "tax", currency),
             Shipping = money.Optional(properties, "shipping", currency),
-            Affiliation = properties.Describing.Description("affiliation"),
-            Country = properties.Describing.Country("country"),
+            Affiliation = properties.Lenient.Description("affiliation"),
+            Country = properties.Lenient.Country("country"),
             Coupons = Coupons(properties),
             Source = envelope.Source,
             PlacedAt = envelope.OccurredAt,
@@ -53,12 +53,12 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
         };
     }
 
-    /// <summary>Whether the update of an order says that it was cancelled; a page may not say that.</summary>
+    /// <summary>Returns whether an order update reports a cancellation. A public key cannot cancel orders.</summary>
     public static bool IsCancelled(Envelope envelope)
     {
-        var properties = envelope.Properties.Describing;
+        var properties = envelope.Properties.Lenient;
         var status = properties.ShortText("status") ?? properties.ShortText("order_status");
-        return !envelope.Receipt.IsPublic && !properties.Lacks("order_id")
+        return !envelope.Receipt.IsPublic && !properties.IsMissing("order_id")
             && status?.ToLowerInvariant() is "cancelled" or "canceled" or "voided";
     }
 
@@ -70,7 +70,7 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
             EventId = envelope.EventId,
             OrderId = orderId,
             CustomerId = envelope.CustomerId,
-            Reason = envelope.Properties.Describing.Description("reason"),
+            Reason = envelope.Properties.Lenient.Description("reason"),
             CancelledAt = envelope.OccurredAt,
             ReceivedAt = envelope.Receipt.ReceivedAt,
             Backfill = envelope.Backfill,
@@ -82,8 +82,8 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
         };
     }
 
-    // Segment knows one coupon; shops that grant several send "A,B".
+    // Segment has one coupon field, so shops with several coupons send "A,B".
     private static string[] Coupons(Fields properties) =>
-        properties.Describing.Description("coupon")
+        properties.Lenient.Description("coupon")
             ?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
 }

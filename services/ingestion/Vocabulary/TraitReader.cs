@@ -4,19 +4,19 @@ using Ecom.Ingestion.Envelopes;
 namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>
-/// What an identify event says of a person: year of birth, gender, place, and the shop's own traits as far as settings
-/// keep them. Whatever else is stated is left out and named.
+/// Reads the year of birth, gender, location and configured custom traits from an identify event. All other traits are
+/// reported as ignored.
 /// </summary>
-/// <param name="kept">Names of own traits to keep.</param>
-internal sealed class TraitReader(IReadOnlyCollection<string> kept)
+/// <param name="allowed">The names of the custom traits to store.</param>
+internal sealed class TraitReader(IReadOnlyCollection<string> allowed)
 {
-    private const int OldestAge = 120;
-    private const int MostNamed = 50;
+    private const int MaxAge = 120;
+    private const int MaxReported = 50;
 
-    private static readonly string[] _births =
+    private static readonly string[] _birthFields =
         ["birthYear", "birth_year", "birthday", "birthdate", "birth_date", "dateOfBirth", "date_of_birth"];
 
-    private static readonly HashSet<string> _read = new(_births, StringComparer.Ordinal)
+    private static readonly HashSet<string> _builtIn = new(_birthFields, StringComparer.Ordinal)
     {
         "email", "phone", "createdAt", "created_at", "gender", "consents", "address", "country", "region", "state",
         "city",
@@ -34,29 +34,33 @@ internal sealed class TraitReader(IReadOnlyCollection<string> kept)
         ["other"] = "other", ["x"] = "other", ["diverse"] = "other", ["non-binary"] = "other",
     };
 
-    /// <summary>Whether settings may keep a trait of this name: what is personal, or read anyway, may not.</summary>
-    public static bool MayKeep(string name) => !_read.Contains(name) && !PersonalValues.IsPersonal(name);
+    /// <summary>
+    /// Returns whether the settings may list this trait. Personal and built-in traits are not allowed.
+    /// </summary>
+    public static bool MayKeep(string name) => !_builtIn.Contains(name) && !PersonalValues.IsPersonal(name);
 
-    /// <summary>The year of birth, also from a birthday, of which nothing else is kept; null if unknown.</summary>
+    /// <summary>
+    /// Reads the year of birth, or null if it is unknown. From a full birthday, only the year is stored.
+    /// </summary>
     public static int? BirthYear(Fields traits, DateTimeOffset now)
     {
-        var name = Array.Find(_births, name => !traits.Lacks(name));
+        var name = Array.Find(_birthFields, name => !traits.IsMissing(name));
         if (name is null || Text(traits, name) is not { } text)
         {
             return null;
         }
 
         var today = DateOnly.FromDateTime(now.UtcDateTime);
-        var fault = EarliestBirth(text) switch
+        var error = EarliestBirth(text) switch
         {
             null => "neither a year such as 1985 nor a date such as 1985-03-31",
             { } birth when birth > today => "is in the future",
-            { } birth when birth.Year < today.Year - OldestAge => $"is more than {OldestAge} years ago",
+            { } birth when birth.Year < today.Year - MaxAge => $"is more than {MaxAge} years ago",
             _ => null,
         };
-        if (fault is not null)
+        if (error is not null)
         {
-            traits.Fail(Reasons.BirthYearInvalid, name, fault);
+            traits.Fail(Reasons.BirthYearInvalid, name, error);
             return null;
         }
 
@@ -79,56 +83,56 @@ internal sealed class TraitReader(IReadOnlyCollection<string> kept)
         return gender;
     }
 
-    /// <summary>Region and city as stated, in the address or next to it.</summary>
+    /// <summary>Reads the region and city from the traits or their address.</summary>
     public static (string? Region, string? City) Place(Fields traits, Fields? address)
     {
         string? Read(string name) => Text(traits, name) ?? (address is null ? null : Text(address, name));
         return (Read("region") ?? Read("state"), Read("city"));
     }
 
-    /// <summary>The shop's own traits that settings keep; everything that nobody reads is named.</summary>
-    public Dictionary<string, string> Own(Fields traits, Fields? address)
+    /// <summary>Reads the configured custom traits and reports all unused traits as ignored.</summary>
+    public Dictionary<string, string> Custom(Fields traits, Fields? address)
     {
-        var own = new Dictionary<string, string>(StringComparer.Ordinal);
+        var custom = new Dictionary<string, string>(StringComparer.Ordinal);
         var dropped = new List<(Fields Where, string Name)>();
-        foreach (var name in traits.Names().Where(name => !_read.Contains(name)))
+        foreach (var name in traits.Names().Where(name => !_builtIn.Contains(name)))
         {
-            if (!kept.Contains(name))
+            if (!allowed.Contains(name))
             {
                 dropped.Add((traits, name));
             }
             else if (Value(traits, name) is { } value)
             {
-                own[name] = value;
+                custom[name] = value;
             }
         }
 
-        if (address is null && !traits.Lacks("address"))
+        if (address is null && !traits.IsMissing("address"))
         {
             traits.Fail(Reasons.TraitNotKept, "address", "of an object, only country, region and city are kept");
         }
 
         dropped.AddRange(address?.Names().Where(name => !_places.Contains(name)).Select(name => (address, name)) ?? []);
-        foreach (var (where, name) in dropped.Take(MostNamed))
+        foreach (var (where, name) in dropped.Take(MaxReported))
         {
             where.Fail(Reasons.TraitNotKept, name, ReferenceEquals(where, traits) && MayKeep(name)
                 ? "only traits that the setting Ingestion:Traits names are kept"
                 : "never kept");
         }
 
-        if (dropped.Count > MostNamed)
+        if (dropped.Count > MaxReported)
         {
-            traits.Fault.LeaveOut(new Rejection(
-                Reasons.TraitNotKept, traits.Path, $"and {dropped.Count - MostNamed} more that are not kept"));
+            traits.Errors.Ignore(new Rejection(
+                Reasons.TraitNotKept, traits.Path, $"and {dropped.Count - MaxReported} more that are not kept"));
         }
 
-        return own;
+        return custom;
     }
 
     private static string? Value(Fields traits, string name) =>
         traits.IsFlag(name) ? (traits.Flag(name) == true ? "true" : "false") : Text(traits, name);
 
-    // What was masked when the event was refused cannot be read again, and must not be taken for a city.
+    // A value that was masked when the event was rejected is lost, and the mask must not be stored in its place.
     private static string? Text(Fields fields, string name)
     {
         var text = fields.Description(name);
@@ -137,11 +141,11 @@ internal sealed class TraitReader(IReadOnlyCollection<string> kept)
             return text;
         }
 
-        fields.Fail(Reasons.TraitNotKept, name, "not kept of a rejected event: send it again");
+        fields.Fail(Reasons.TraitNotKept, name, "not stored with a rejected event: send it again");
         return null;
     }
 
-    // A year alone may begin with its first day.
+    // A year without a date is treated as 1 January.
     private static DateOnly? EarliestBirth(string text)
     {
         var day = text.Length == 4 ? $"{text}-01-01" : text.Split('T', ' ')[0];

@@ -1,11 +1,13 @@
+using Ecom.Algorithms.Segmentation;
 using Ecom.Contracts.Orders;
 using Ecom.Features;
 using Ecom.Rules;
 using Ecom.Rules.Checking;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Profiling.Audiences;
 
-/// <summary>All fields that conditions can name.</summary>
+/// <summary>All fields that audience conditions can use.</summary>
 internal sealed class CustomerFields
 {
     public const string DaysSinceOrder = "days_since_order";
@@ -13,17 +15,79 @@ internal sealed class CustomerFields
     public const string Orders = "orders";
     public const string Interest = "interest";
 
-    /// <summary>The windows that events are counted over, in days, the longest last.</summary>
+    private static readonly string[] _genders = ["female", "male", "other"];
+    private static readonly string[] _devices = ["mobile", "tablet", "desktop"];
+    private static readonly string[] _levels = ["low", "middle", "high"];
+
+    /// <summary>The fields that every shop has.</summary>
+    private static readonly CustomerField[] _standard =
+    [
+        Count(Orders, "orders that were not cancelled", "p.orders"),
+        Count("spent", "minor units of the base currency, after refunds", "p.spent - p.refunded") with
+        {
+            Min = double.NegativeInfinity,
+        },
+        Count("refunded", "minor units refunded", "p.refunded"),
+        Count("views", "product views", "p.views"),
+        Count("carts", "products put into the cart", "p.carts"),
+        Days(DaysSinceOrder, "the last order", "p.last_order_at"),
+        Days(DaysSinceFirstOrder, "the first order", "p.first_order_at"),
+        Days("days_since_visit", "the last visit", "p.last_seen_at"),
+        Days(
+            "days_inactive", "the last visit or order, whichever is later",
+            "greatest(p.last_order_at, p.last_seen_at)"),
+        Days("days_since_registration", "the account was created", "p.registered_at"),
+        new()
+        {
+            Name = "birth_year",
+            Text = "year of birth",
+            Form = FieldForm.Number,
+            Sql = "p.birth_year",
+            Min = 1850,
+            Max = 2150,
+        },
+        TextField("gender", "female, male or other", "p.gender") with { Allows = _genders.Contains },
+        TextField("country", "ISO 3166 code, such as \"FR\"", "p.country") with { Allows = IsCountry },
+        TextField("region", "as provided", "p.region"),
+        TextField("city", "as provided", "p.city"),
+        TextField("segment", $"one of {string.Join(", ", SegmentNames.All)}", "g.segment") with
+        {
+            Allows = SegmentNames.All.Contains,
+        },
+        TextField("price_level", "low, middle or high: their preferred third of prices", "p.interests ->> 'priceLevel'")
+            with { Allows = _levels.Contains },
+        Share("discount_share", "share of orders with a discount, 0 to 1", "(p.interests ->> 'discounts')::float8"),
+        Number("usual_hour", "hour of the day at which they usually visit, 0 to 23", "(p.interests ->> 'hour')::int")
+            with { Max = 23 },
+        Share("buys_30_days", "probability of an order within 30 days, 0 to 1", "s.buys_30_days"),
+        Share("buys_90_days", "the same within 90 days", "s.buys_90_days"),
+        Share("leaves", "probability that no order comes within 90 days", "1 - s.buys_90_days"),
+        Number("expected_spend", "minor units that such customers spend in 90 days", "s.expected_spend"),
+        Share("active", "probability that they have not left for good", "s.active"),
+        Number("expected_orders", "days with an order that are expected in a year", "s.expected_orders") with
+        {
+            IsInteger = false,
+        },
+        Number("lifetime_value", "value of those orders, in minor units", "s.lifetime_value"),
+        TextField("device", "mobile, tablet or desktop: what they use most", "p.interests ->> 'device'") with
+        {
+            Allows = _devices.Contains,
+        },
+    ];
+
+    /// <summary>The windows over which events are counted, in days, in ascending order.</summary>
     public static readonly int[] EventDays = [1, 7, 30, 90, 365];
 
     private readonly CustomerField[] _fields;
 
-    /// <param name="traits">Names of the shop's own traits.</param>
-    /// <param name="conditions">Those that are to be read: what they measure is a field of its own.</param>
+    /// <param name="traits">The names of the shop's custom traits.</param>
+    /// <param name="conditions">
+    /// The conditions to compile. Each interest or event count that they use becomes a field.
+    /// </param>
     public CustomerFields(IEnumerable<string> traits, params IEnumerable<string> conditions)
     {
-        var measured = conditions.SelectMany(Measure.In).Distinct().Select(Measured).OfType<CustomerField>();
-        _fields = [.. ProfileFields.Always, .. traits.SelectMany(ProfileFields.OfTrait), .. measured];
+        var measured = conditions.SelectMany(Measure.FindAll).Distinct().Select(ForMeasure).OfType<CustomerField>();
+        _fields = [.. _standard, .. traits.SelectMany(ForTrait), .. measured];
         Language = new RuleLanguage(new FeatureSchema(
             _fields.Select(field => KeyValuePair.Create(field.Name, field.Type))));
     }
@@ -32,28 +96,28 @@ internal sealed class CustomerFields
 
     public RuleLanguage Language { get; }
 
-    /// <summary>An interest as a field; what conditions can measure.</summary>
-    public static CustomerField InterestIn(string name) => new()
+    /// <summary>Creates the field for the interest in a category or brand.</summary>
+    public static CustomerField ForInterest(string name) => new()
     {
         Name = new Measure(Interest, name).Feature,
-        Text = "share of what they like that goes to a category or brand: 0 to 1, below 0 for dislike",
+        Text = "share of their interest that goes to a category or brand: 0 to 1, below 0 for dislike",
         Form = FieldForm.Number,
         Sql = "coalesce(p.interests -> 'categories' ->> {0}, p.interests -> 'brands' ->> {0}, '0')::float8",
-        Of = name,
-        Lowest = -1,
-        Highest = 1,
-        IsWhole = false,
+        Argument = name,
+        Min = -1,
+        Max = 1,
+        IsInteger = false,
         IsAlwaysKnown = true,
     };
 
-    /// <summary>How often an event happened; what conditions can measure.</summary>
-    public static CustomerField EventsOf(int days, string name) => new()
+    /// <summary>Creates the field that counts an event over a number of days.</summary>
+    public static CustomerField ForEvents(int days, string name) => new()
     {
-        Name = new Measure(EventsIn(days), name).Feature,
+        Name = new Measure(EventsName(days), name).Feature,
         Text = $"how often a standard or custom event happened; also over {string.Join(", ", EventDays)} days",
         Form = FieldForm.Number,
         Sql = CountEventsSql(days, name),
-        Of = name,
+        Argument = name,
         IsAlwaysKnown = true,
     };
 
@@ -82,11 +146,44 @@ internal sealed class CustomerFields
             : counted;
     }
 
-    private static CustomerField? Measured(Measure measure) =>
-        measure.Name == Interest ? InterestIn(measure.Of)
-        : Array.Find(EventDays, days => EventsIn(days) == measure.Name) is > 0 and var days
-            ? EventsOf(days, measure.Of)
+    private static CustomerField? ForMeasure(Measure measure) =>
+        measure.Name == Interest ? ForInterest(measure.Argument)
+        : Array.Find(EventDays, days => EventsName(days) == measure.Name) is > 0 and var days
+            ? ForEvents(days, measure.Argument)
             : null;
 
-    private static string EventsIn(int days) => $"events_{days}d";
+    private static string EventsName(int days) => $"events_{days}d";
+
+    /// <summary>Returns the text and number fields for one of the shop's custom traits.</summary>
+    private static CustomerField[] ForTrait(string trait) =>
+    [
+        TextField($"trait_{trait}", "custom trait, as text", "p.traits ->> {0}") with { Argument = trait },
+        new()
+        {
+            Name = $"number_{trait}",
+            Text = "the same as a number, where it is one",
+            Form = FieldForm.NumberInText,
+            Sql = "p.traits ->> {0}",
+            Argument = trait,
+            Min = double.NegativeInfinity,
+            IsInteger = false,
+        },
+    ];
+
+    private static CustomerField Number(string name, string text, string sql) =>
+        new() { Name = name, Text = text, Form = FieldForm.Number, Sql = sql };
+
+    private static CustomerField Count(string name, string text, string sql) =>
+        Number(name, text, sql) with { IsAlwaysKnown = true };
+
+    private static CustomerField Share(string name, string text, string sql) =>
+        Number(name, text, sql) with { Max = 1, IsInteger = false };
+
+    private static CustomerField TextField(string name, string text, string sql) =>
+        new() { Name = name, Text = text, Form = FieldForm.Text, Sql = sql };
+
+    private static CustomerField Days(string name, string since, string sql) =>
+        new() { Name = name, Text = $"full days since {since}", Form = FieldForm.DaysSince, Sql = sql };
+
+    private static bool IsCountry(string text) => Countries.Code(text) == text;
 }

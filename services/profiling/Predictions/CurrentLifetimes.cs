@@ -1,32 +1,31 @@
-using Ecom.Profiling.Storage;
-using Ecom.ServiceDefaults.Jobs;
+using Ecom.Hosting.Jobs;
 
 namespace Ecom.Profiling.Predictions;
 
-/// <summary>The lifetime models of the last scoring in memory, followed by each replica.</summary>
-internal sealed class CurrentLifetimes(ScoredCustomers scored, ILogger<CurrentLifetimes> logger)
-    : Follower("the lifetime models", TimeSpan.FromSeconds(1), logger)
+/// <summary>Caches the lifetime models of the latest scoring run on each replica.</summary>
+internal sealed class CurrentLifetimes(ScoredCustomerStore scored, ILogger<CurrentLifetimes> logger)
+    : PollingCache("the lifetime models", TimeSpan.FromSeconds(1), logger)
 {
     private volatile Scoring? _last;
     private volatile LifetimeModels? _models;
 
-    /// <summary>The last scoring of all customers; null before the first.</summary>
+    /// <summary>The latest scoring run over all customers, or null before the first.</summary>
     public Scoring? Last => _last;
 
-    /// <summary>Null where there is too little to learn from, and before the first scoring.</summary>
+    /// <summary>The models, or null before the first scoring run and when there is too little data.</summary>
     public LifetimeModels? Models => _models;
 
-    /// <summary>Takes over what was fitted or found.</summary>
-    public void Take(Scoring? scoring)
+    /// <summary>Replaces the cached models with those of a scoring run.</summary>
+    public void Update(Scoring? scoring)
     {
         if (scoring?.ScoredAt != _last?.ScoredAt)
         {
-            _models = scoring?.Lifetime is { } parameters ? LifetimeModels.Of(parameters) : null;
+            _models = scoring?.Lifetime is { } parameters ? LifetimeModels.FromParameters(parameters) : null;
         }
 
         _last = scoring;
     }
 
-    protected override async Task FollowAsync(CancellationToken cancellation) =>
-        Take(await scored.ReadLastAsync(cancellation));
+    protected override async Task RefreshAsync(CancellationToken cancellation) =>
+        Update(await scored.ReadLastAsync(cancellation));
 }

@@ -2,32 +2,35 @@ using Ecom.Algorithms.Segmentation;
 
 namespace Ecom.Profiling.Reports;
 
-/// <summary>Counts in which segment customers were at several times, and in which the next time.</summary>
-/// <param name="model">The segmentation that serves: it judges the past too, or a new one would look like a move.
+/// <summary>Counts how customers moved between segments from each point in time to the next.</summary>
+/// <param name="model">
+/// The current segmentation. It is applied to the past too, so that a new model does not look like a move.
 /// </param>
-/// <param name="newest">The shop's newest order at each time, ascending; null before the first.</param>
+/// <param name="newest">
+/// The time of the shop's newest order at each point, in ascending order. Null before the first order.
+/// </param>
 internal sealed class SegmentMoves(SegmentModel model, IReadOnlyList<DateTimeOffset?> newest)
 {
     private readonly Dictionary<(int Period, string? From, string To), int> _moves = [];
 
     /// <summary>Adds a customer.</summary>
     /// <param name="orders">
-    /// What they ordered before each of the times and after the one before it; times without orders may be missing.
+    /// The customer's orders between each point in time and the previous one. Intervals without orders may be omitted.
     /// </param>
     public void Add(IEnumerable<OrdersBetween> orders)
     {
         var steps = orders.ToDictionary(step => step.Time);
-        var (count, kept, first, last) = (0, 0L, default(DateTimeOffset?), default(DateTimeOffset?));
+        var (count, spent, first, last) = (0, 0L, default(DateTimeOffset?), default(DateTimeOffset?));
         string? before = null;
         for (var time = 0; time < newest.Count; time++)
         {
             if (steps.TryGetValue(time, out var step))
             {
-                (count, kept) = (count + step.Orders, kept + step.Kept);
+                (count, spent) = (count + step.Orders, spent + step.Kept);
                 (first, last) = (first ?? step.First, step.Last ?? last);
             }
 
-            var now = count == 0 ? null : model.Assign(new RfmValues(0, DaysTo(last), count, kept)
+            var now = count == 0 ? null : model.Assign(new RfmValues(0, DaysTo(last), count, spent)
             {
                 AgeDays = DaysTo(first),
             }).Name;
@@ -43,22 +46,22 @@ internal sealed class SegmentMoves(SegmentModel model, IReadOnlyList<DateTimeOff
         }
     }
 
-    /// <summary>Customers by period, from 0, and by their segments at its start and end.</summary>
-    public IEnumerable<(int Period, string? From, string To, int Customers)> Counted()
+    /// <summary>Returns the customer counts by zero-based period and by segment at its start and end.</summary>
+    public IEnumerable<(int Period, string? From, string To, int Customers)> GetCounts()
     {
-        var places = model.Segments.Index().ToDictionary(one => one.Item.Name, one => one.Index);
+        var indexes = model.Segments.Index().ToDictionary(one => one.Item.Name, one => one.Index);
         return _moves
             .OrderBy(move => move.Key.Period)
-            .ThenBy(move => move.Key.From is { } from ? places[from] : -1)
-            .ThenBy(move => places[move.Key.To])
+            .ThenBy(move => move.Key.From is { } from ? indexes[from] : -1)
+            .ThenBy(move => indexes[move.Key.To])
             .Select(move => (move.Key.Period, move.Key.From, move.Key.To, move.Value));
     }
 }
 
-/// <summary>Orders of a customer between two times. Money is in minor units of the base currency.</summary>
-/// <param name="Time">The later one, from 0.</param>
-/// <param name="Orders">How many; 0 if only refunds of older orders count.</param>
-/// <param name="Kept">What they cost, without what was sent back of them until today.</param>
-/// <param name="First">The first of them.</param>
-/// <param name="Last">The last of them.</param>
+/// <summary>A customer's orders between two points in time. Amounts are in minor units of the base currency.</summary>
+/// <param name="Time">The zero-based index of the later point.</param>
+/// <param name="Orders">The number of orders. It is 0 if there are only refunds of older orders.</param>
+/// <param name="Kept">The amount of the orders, minus all refunds to date.</param>
+/// <param name="First">The time of the first order.</param>
+/// <param name="Last">The time of the last order.</param>
 internal sealed record OrdersBetween(int Time, int Orders, long Kept, DateTimeOffset? First, DateTimeOffset? Last);

@@ -1,20 +1,20 @@
 using Ecom.Algorithms.Association;
-using Ecom.Profiling.Storage;
+using Ecom.Shops.Cleaning;
 
 namespace Ecom.Profiling.Rules;
 
 /// <summary>
-/// Which categories are bought together, each level for itself: so no rule joins a category with one that holds it.
+/// Mines rules between categories. Each level is mined separately, so no rule links a category to its own ancestor.
 /// </summary>
 internal sealed class CategoryRules
 {
-    private const int MostRules = 50_000;
-    private const int MostPerCategory = 20;
+    private const int MaxRules = 50_000;
+    private const int MaxPerCategory = 20;
 
     private readonly RuleBaskets[] _levels;
 
     /// <param name="bought">The products of all orders.</param>
-    /// <param name="products">What is known of them, by id.</param>
+    /// <param name="products">The product details by id.</param>
     public CategoryRules(RuleBaskets bought, IReadOnlyDictionary<string, RuleProduct> products)
     {
         var paths = products.ToDictionary(
@@ -27,24 +27,24 @@ internal sealed class CategoryRules
         ];
     }
 
-    /// <summary>The strongest rules of each category, best first.</summary>
-    /// <param name="segments">Segments whose baskets are counted; null for all baskets.</param>
-    /// <param name="least">Baskets that two categories must be in.</param>
-    /// <param name="confidence">Confidence that a rule must have.</param>
+    /// <summary>Returns the strongest rules of each category, best first.</summary>
+    /// <param name="segments">The segments whose baskets are counted. A null entry means all baskets.</param>
+    /// <param name="minCount">The minimum number of baskets that contain both categories.</param>
+    /// <param name="confidence">The minimum confidence of a rule.</param>
     /// <param name="cancellation">Stops the search.</param>
     public IEnumerable<MinedRule> Mine(
-        IReadOnlyCollection<string?> segments, int least, double confidence, CancellationToken cancellation)
+        IReadOnlyCollection<string?> segments, int minCount, double confidence, CancellationToken cancellation)
     {
-        var most = MostRules / segments.Count / Math.Max(1, _levels.Sum(level => level.ItemCount));
-        var options = new PairRuleOptions { MinimumCount = least, PerItem = Math.Clamp(most, 1, MostPerCategory) };
+        var max = MaxRules / segments.Count / Math.Max(1, _levels.Sum(level => level.ItemCount));
+        var options = new PairRuleOptions { MinimumCount = minCount, PerItem = Math.Clamp(max, 1, MaxPerCategory) };
         return segments.SelectMany(segment =>
         {
             var found = Array.ConvertAll(_levels, level => PairRules.Find(
-                level.Of(segment).Select(basket => new PairCase(basket, basket)), options, cancellation));
+                level.ForSegment(segment).Select(basket => new PairCase(basket, basket)), options, cancellation));
             var tried = found.Sum(level => level.Tried);
             return _levels.Zip(found)
                 .SelectMany(level => level.Second.Rules.Where(rule => rule.Confidence >= confidence)
-                    .Select(rule => level.First.Name(rule, RuleSource.Exact, tried, segment)))
+                    .Select(rule => level.First.ToRule(rule, RuleSource.Exact, tried, segment)))
                 .OrderByDescending(rule => rule.Confidence)
                 .ThenByDescending(rule => rule.Lift);
         });

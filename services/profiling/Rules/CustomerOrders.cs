@@ -1,9 +1,8 @@
 using Ecom.Algorithms.Association;
-using Ecom.Profiling.Storage;
 
 namespace Ecom.Profiling.Rules;
 
-/// <summary>Orders by customer, in the order of time; those of guests are nobody's.</summary>
+/// <summary>Orders grouped by customer, in chronological order. Guest orders are excluded.</summary>
 internal sealed class CustomerOrders
 {
     private const int Days = 30;
@@ -13,8 +12,8 @@ internal sealed class CustomerOrders
     private CustomerOrders((DateTimeOffset At, int[] Products)[][] customers) => _customers = customers;
 
     /// <param name="orders">The orders.</param>
-    /// <param name="baskets">The products of each by number.</param>
-    public static CustomerOrders Of(IReadOnlyList<PlacedOrder> orders, int[][] baskets) => new(
+    /// <param name="baskets">The product indexes of each order.</param>
+    public static CustomerOrders Create(IReadOnlyList<PlacedOrder> orders, int[][] baskets) => new(
     [
         .. orders.Zip(baskets).Where(order => order.First.CustomerId is not null)
             .GroupBy(
@@ -23,14 +22,14 @@ internal sealed class CustomerOrders
             .Select(customer => customer.OrderBy(order => order.At).ToArray()),
     ]);
 
-    /// <summary>Everything that each customer bought.</summary>
-    public IEnumerable<PairCase> OfCustomers() => _customers
+    /// <summary>Returns all products that each customer bought.</summary>
+    public IEnumerable<PairCase> ByCustomer() => _customers
         .Select(orders => orders.SelectMany(order => order.Products).Distinct().ToArray())
         .Select(products => new PairCase(products, products));
 
     /// <summary>
-    /// Each order with what its customer bought in the 30 days after it. Orders whose 30 days are not over yet would
-    /// make it look less than it is, and are left out.
+    /// Returns each order with the products that its customer bought in the next 30 days. Orders less than 30 days old
+    /// are excluded, because they would bias the counts downwards.
     /// </summary>
     public IEnumerable<PairCase> Later()
     {
@@ -39,8 +38,8 @@ internal sealed class CustomerOrders
             return [];
         }
 
-        var over = _customers.Max(orders => orders[^1].At).AddDays(-Days);
-        return _customers.SelectMany(orders => orders.Where(order => order.At <= over).Select(order => new PairCase(
+        var cutoff = _customers.Max(orders => orders[^1].At).AddDays(-Days);
+        return _customers.SelectMany(orders => orders.Where(order => order.At <= cutoff).Select(order => new PairCase(
             order.Products,
             [
                 .. orders.SkipWhile(next => next.At <= order.At)

@@ -1,55 +1,54 @@
 using Ecom.Algorithms.Association;
-using Ecom.Profiling.Storage;
 
 namespace Ecom.Profiling.Rules;
 
-/// <summary>What each order holds, products or categories, as numbers in the order of the ids.</summary>
+/// <summary>The products or categories of each order, as indexes into the sorted ids.</summary>
 internal sealed class RuleBaskets
 {
     private readonly IReadOnlyList<PlacedOrder> _orders;
     private readonly string _between;
     private readonly string[] _ids;
 
-    /// <summary>The products of orders.</summary>
+    /// <summary>Creates baskets from the products of orders.</summary>
     public RuleBaskets(IReadOnlyList<PlacedOrder> orders)
     {
         (_orders, _between) = (orders, RuleItems.Products);
         _ids = [.. orders.SelectMany(order => order.Products).Distinct().Order(StringComparer.Ordinal)];
-        var numbers = NumbersOf(_ids);
+        var numbers = IndexIds(_ids);
         All = [.. orders.Select(order => Array.ConvertAll(order.Products, id => numbers[id]))];
     }
 
-    private RuleBaskets(RuleBaskets products, Func<string, string?> categoryOf)
+    private RuleBaskets(RuleBaskets products, Func<string, string?> getCategory)
     {
         (_orders, _between) = (products._orders, RuleItems.Categories);
-        var categories = Array.ConvertAll(products._ids, id => categoryOf(id));
+        var categories = Array.ConvertAll(products._ids, id => getCategory(id));
         _ids = [.. categories.OfType<string>().Distinct().Order(StringComparer.Ordinal)];
-        var numbers = NumbersOf(_ids);
-        var numberOf = Array.ConvertAll(categories, category => category is null ? -1 : numbers[category]);
+        var numbers = IndexIds(_ids);
+        var categoryNumbers = Array.ConvertAll(categories, category => category is null ? -1 : numbers[category]);
         All = Array.ConvertAll(products.All, basket => basket
-            .Select(product => numberOf[product]).Where(number => number >= 0).ToArray());
+            .Select(product => categoryNumbers[product]).Where(number => number >= 0).ToArray());
     }
 
-    /// <summary>One for each order, in their order; an item may be repeated.</summary>
+    /// <summary>One basket per order, in the same order. A basket may repeat an item.</summary>
     public int[][] All { get; }
 
-    /// <summary>How many different items there are.</summary>
+    /// <summary>The number of distinct items.</summary>
     public int ItemCount => _ids.Length;
 
-    /// <summary>The categories of the products instead.</summary>
-    /// <param name="categoryOf">By product; products of none are left out.</param>
-    public RuleBaskets ToCategories(Func<string, string?> categoryOf) => new(this, categoryOf);
+    /// <summary>Returns the baskets with products replaced by their categories.</summary>
+    /// <param name="getCategory">Gets a product's category. Products without one are omitted.</param>
+    public RuleBaskets ToCategories(Func<string, string?> getCategory) => new(this, getCategory);
 
-    /// <summary>Those of a segment's customers; all for null.</summary>
-    public int[][] Of(string? segment) =>
+    /// <summary>Returns the baskets of a segment's customers, or all baskets for null.</summary>
+    public int[][] ForSegment(string? segment) =>
         segment is null ? All : [.. All.Where((_, at) => _orders[at].Segments.Contains(segment))];
 
-    /// <summary>A rule with ids.</summary>
+    /// <summary>Converts a rule from item indexes to ids.</summary>
     /// <param name="rule">The rule.</param>
     /// <param name="source">One of <see cref="RuleSource"/>.</param>
-    /// <param name="tried">Rules that were tried with it.</param>
-    /// <param name="segment">The segment whose baskets were counted; null for all.</param>
-    public MinedRule Name(AssociationRule rule, string source, long tried, string? segment = null) => new()
+    /// <param name="tried">The number of rules tested, used to correct the p-value.</param>
+    /// <param name="segment">The segment whose baskets were counted, or null for all baskets.</param>
+    public MinedRule ToRule(AssociationRule rule, string source, long tried, string? segment = null) => new()
     {
         Between = _between,
         Segment = segment,
@@ -64,6 +63,6 @@ internal sealed class RuleBaskets
         PValue = Math.Min(1, rule.PValue() * tried),
     };
 
-    private static Dictionary<string, int> NumbersOf(string[] ids) =>
+    private static Dictionary<string, int> IndexIds(string[] ids) =>
         ids.Index().ToDictionary(id => id.Item, id => id.Index);
 }

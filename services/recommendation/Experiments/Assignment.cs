@@ -1,28 +1,29 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
-using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Rules;
+using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Experiments;
 
-/// <summary>A running experiment, made ready for requests.</summary>
+/// <summary>A running experiment, prepared for assigning visitors to arms.</summary>
 internal sealed class RunningExperiment
 {
     private readonly Arm[] _arms;
-    private readonly double[] _ends;
+    private readonly double[] _upperBounds;
     private readonly double _share;
 
     /// <param name="experiment">The experiment.</param>
-    /// <param name="placement">The placement as it is set.</param>
-    /// <param name="rules">The rules that arms name.</param>
-    /// <param name="shelf">All products.</param>
+    /// <param name="placement">The placement's current settings.</param>
+    /// <param name="rules">The rules that the arms refer to.</param>
+    /// <param name="products">All products.</param>
     public RunningExperiment(
         Experiment experiment,
         Placement placement,
         IReadOnlyCollection<Rule> rules,
-        IReadOnlyList<Product>? shelf = null)
+        IReadOnlyList<Product>? products = null)
     {
         Number = experiment.Number;
         Name = experiment.Name;
@@ -39,27 +40,27 @@ internal sealed class RunningExperiment
                 Propensity = arm.Weight / weight,
                 IsStopped = experiment.StoppedArms.Contains(arm.Name),
                 Placement = arm.Settings?.ToPlacement(placement.Name, placement.Version) ?? placement,
-                Rules = arm.Rules is null ? null : RuleSet.Of(
+                Rules = arm.Rules is null ? null : RuleSet.Compile(
                     rules.Where(rule => rule.State != "retired" && arm.Rules.Contains(rule.Number)),
                     placement.Name,
-                    shelf),
+                    products),
             }),
         ];
-        _ends = [.. _arms.Select((_, index) => _arms.Take(index + 1).Sum(arm => arm.Propensity))];
+        _upperBounds = [.. _arms.Select((_, index) => _arms.Take(index + 1).Sum(arm => arm.Propensity))];
     }
 
-    /// <summary>Whether an arm's rules bring what they find in the catalogue.</summary>
+    /// <summary>Whether an arm has rules that select products from the catalogue.</summary>
     public bool LooksForProducts => Array.Exists(_arms, arm => arm.Rules?.LooksForProducts == true);
 
     public int Number { get; }
 
     public string Name { get; }
 
-    /// <summary>The arm of a visitor, always the same; null when the visitor does not take part.</summary>
-    /// <param name="unit">The unit of the visitor.</param>
-    public Arm? ArmOf(long unit)
+    /// <summary>Returns the visitor's arm, which is deterministic, or null if the visitor does not take part.</summary>
+    /// <param name="unit">The visitor's randomisation unit.</param>
+    public Arm? FindArm(long unit)
     {
-        // Two draws of their own, so that a larger share adds visitors and moves none to another arm.
+        // Two independent draws, so that raising the share adds visitors without moving any to another arm.
         if (Draw(unit, (2 * (ulong)Number) + 1) >= _share)
         {
             return null;
@@ -67,7 +68,7 @@ internal sealed class RunningExperiment
 
         var draw = Draw(unit, 2 * (ulong)Number);
         var index = 0;
-        while (index < _ends.Length - 1 && draw >= _ends[index])
+        while (index < _upperBounds.Length - 1 && draw >= _upperBounds[index])
         {
             index++;
         }
@@ -75,18 +76,20 @@ internal sealed class RunningExperiment
         return _arms[index].IsStopped ? null : _arms[index];
     }
 
-    /// <summary>The arm that is compared with.</summary>
+    /// <summary>The arm that the others are compared with.</summary>
     public Arm Control => _arms[0];
 
     /// <summary>
-    /// Whom experiments count: the browser when it is named, so that signing in changes no arm; else the customer. Null
-    /// when nobody is named.
+    /// Returns the randomisation unit: the browser if provided, so that signing in does not change the arm, otherwise
+    /// the customer. Returns null if neither is provided.
     /// </summary>
-    public static long? UnitOf(string? customerId, string? anonymousId) =>
-        Visitor.Of(anonymousId is null ? customerId : null, anonymousId) is { } visitor ? UnitOf(visitor) : null;
+    public static long? GetUnit(string? customerId, string? anonymousId) =>
+        Visitor.From(anonymousId is null ? customerId : null, anonymousId) is { } visitor ? GetUnit(visitor) : null;
 
-    /// <summary>The unit of a visitor as <see cref="Visitor"/> names it: the first 64 bits of its SHA-256.</summary>
-    public static long UnitOf(string visitor)
+    /// <summary>
+    /// Returns the randomisation unit of a <see cref="Visitor"/> key: the first 64 bits of its SHA-256.
+    /// </summary>
+    public static long GetUnit(string visitor)
     {
         Span<byte> text = stackalloc byte[Encoding.UTF8.GetMaxByteCount(visitor.Length)];
         var length = Encoding.UTF8.GetBytes(visitor, text);
@@ -118,14 +121,14 @@ internal sealed record Arm
 
     public required int Index { get; init; }
 
-    /// <summary>Probability of this arm for a visitor who takes part.</summary>
+    /// <summary>The probability that a participating visitor is assigned to this arm.</summary>
     public required double Propensity { get; init; }
 
     public required bool IsStopped { get; init; }
 
-    /// <summary>The placement as this arm fills it.</summary>
+    /// <summary>The placement with this arm's settings.</summary>
     public required Placement Placement { get; init; }
 
-    /// <summary>The rules of this arm; null: those that are active at the placement.</summary>
+    /// <summary>The rules of this arm, or null to use the placement's active rules.</summary>
     public required RuleSet? Rules { get; init; }
 }

@@ -2,7 +2,7 @@ using Ecom.Algorithms.Evaluation;
 
 namespace Ecom.Recommendation.Experiments;
 
-/// <summary>What an experiment shows so far; it may be looked at as often as wanted.</summary>
+/// <summary>The results of an experiment so far. They remain valid however often they are checked.</summary>
 internal sealed record ExperimentResults
 {
     private const double MismatchLevel = 0.001;
@@ -15,35 +15,39 @@ internal sealed record ExperimentResults
 
     public required string StoppingRule { get; init; }
 
-    /// <summary>Probability of these numbers of visitors when assignment and logging are right.</summary>
+    /// <summary>
+    /// The probability of visitor counts at least this uneven if assignment and logging work correctly.
+    /// </summary>
     public required double SampleRatioPValue { get; init; }
 
-    /// <summary>Whether the arms are not comparable: find the fault, do not read the differences.</summary>
+    /// <summary>Whether the arms are not comparable. If true, find the cause and ignore the differences.</summary>
     public required bool SampleRatioMismatch { get; init; }
 
     public required IReadOnlyList<ArmResult> Arms { get; init; }
 
-    /// <summary>Arms for which a guard-rail is broken.</summary>
-    public required IReadOnlyList<BrokenRail> BrokenGuardRails { get; init; }
+    /// <summary>The guard-rail violations, by arm and metric.</summary>
+    public required IReadOnlyList<GuardRailViolation> BrokenGuardRails { get; init; }
 
-    /// <summary>running, mismatch, or the arm that is better: what the numbers say, for a person to decide.</summary>
+    /// <summary>
+    /// The conclusion from the data: running, mismatch, or the name of the better arm. It does not stop the experiment.
+    /// </summary>
     public required string Verdict { get; init; }
 
-    /// <summary>Analyses counts.</summary>
+    /// <summary>Computes the results from the arms' counters.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="counts">One entry per arm, in order.</param>
-    public static ExperimentResults Of(Experiment experiment, IReadOnlyList<ArmCounts> counts)
+    public static ExperimentResults Compute(Experiment experiment, IReadOnlyList<ArmCounts> counts)
     {
         var plan = experiment.Plan;
 
-        // Each arm beyond the control is a chance of its own to err.
+        // Bonferroni correction: each arm other than the control is a separate comparison.
         var alpha = plan.Alpha / (plan.Arms.Count - 1);
         var ratio = SampleRatio.PValue(
             [.. counts.Select(arm => arm.Visitors)], [.. plan.Arms.Select(arm => arm.Weight)]);
 
-        // An arm that was stopped gets no more visitors: its share says nothing.
+        // A stopped arm receives no more visitors, so its share is meaningless.
         var isMismatch = experiment.StoppedArms.Count == 0 && ratio < MismatchLevel;
-        var arms = counts.Select(arm => ArmResult.Of(plan, arm, counts[0], alpha)).ToArray();
+        var arms = counts.Select(arm => ArmResult.Create(plan, arm, counts[0], alpha)).ToArray();
         var best = arms.Skip(1)
             .Where(arm => arm.Differences[plan.Metric].Low > 0 && !experiment.StoppedArms.Contains(arm.Arm))
             .MaxBy(arm => arm.Differences[plan.Metric].Difference);
@@ -58,13 +62,15 @@ internal sealed record ExperimentResults
             SampleRatioPValue = ratio,
             SampleRatioMismatch = isMismatch,
             Arms = arms,
-            BrokenGuardRails = [.. Broken(experiment, counts)],
+            BrokenGuardRails = [.. FindViolations(experiment, counts)],
             Verdict = isMismatch ? "mismatch" : best?.Arm ?? (controlWins ? arms[0].Arm : "running"),
         };
     }
 
-    /// <summary>Guard-rails for which an arm is certainly worse than the control by more than is borne.</summary>
-    private static IEnumerable<BrokenRail> Broken(Experiment experiment, IReadOnlyList<ArmCounts> counts)
+    /// <summary>
+    /// Returns the guard-rails on which an arm is significantly worse than the control by more than the tolerance.
+    /// </summary>
+    private static IEnumerable<GuardRailViolation> FindViolations(Experiment experiment, IReadOnlyList<ArmCounts> counts)
     {
         var plan = experiment.Plan;
         var alpha = plan.Alpha / Math.Max(1, plan.GuardRails.Count * (plan.Arms.Count - 1));
@@ -72,11 +78,11 @@ internal sealed record ExperimentResults
         {
             foreach (var (index, arm) in counts.Index().Skip(1))
             {
-                var found = SequentialTest.OfDifference(
+                var found = SequentialTest.DifferenceInterval(
                     counts[0].Sample(rail.Metric), arm.Sample(rail.Metric), alpha, plan.PlannedVisitors);
-                if (rail.MoreIsWorse ? found.Low > rail.Tolerance : found.High < -rail.Tolerance)
+                if (rail.HigherIsWorse ? found.Low > rail.Tolerance : found.High < -rail.Tolerance)
                 {
-                    yield return new BrokenRail
+                    yield return new GuardRailViolation
                     {
                         Arm = plan.Arms[index].Name,
                         Metric = rail.Metric,
@@ -89,16 +95,19 @@ internal sealed record ExperimentResults
     }
 }
 
-/// <summary>A mean; no ends while there are too few visitors.</summary>
+/// <summary>A mean with its confidence interval. The bounds are null while there are too few visitors.</summary>
 internal sealed record MetricInterval
 {
+    /// <summary>The mean per visitor: a share from 0 to 1, or revenue in minor units of the base currency.</summary>
     public required double Mean { get; init; }
 
+    /// <summary>The lower bound of the confidence interval.</summary>
     public double? Low { get; init; }
 
+    /// <summary>The upper bound of the confidence interval.</summary>
     public double? High { get; init; }
 
-    public static MetricInterval Of(ConfidenceInterval interval) => new()
+    public static MetricInterval From(ConfidenceInterval interval) => new()
     {
         Mean = interval.Mean,
         Low = double.IsFinite(interval.Low) ? interval.Low : null,
@@ -106,19 +115,24 @@ internal sealed record MetricInterval
     };
 }
 
-/// <summary>A difference of two means; no ends while there are too few visitors.</summary>
+/// <summary>
+/// The difference of two means with its confidence interval. The bounds are null while there are too few visitors.
+/// </summary>
 internal sealed record MetricDifference
 {
+    /// <summary>The arm's mean minus the control's, in the metric's unit.</summary>
     public required double Difference { get; init; }
 
+    /// <summary>The lower bound of the confidence interval.</summary>
     public double? Low { get; init; }
 
+    /// <summary>The upper bound of the confidence interval.</summary>
     public double? High { get; init; }
 
-    /// <summary>Always-valid.</summary>
+    /// <summary>The always-valid p-value.</summary>
     public required double PValue { get; init; }
 
-    public static MetricDifference Of(SequentialDifference found) => new()
+    public static MetricDifference From(SequentialDifference found) => new()
     {
         Difference = found.Difference,
         Low = double.IsFinite(found.Low) ? found.Low : null,
@@ -127,15 +141,101 @@ internal sealed record MetricDifference
     };
 }
 
-/// <summary>A guard-rail that an arm broke.</summary>
-internal sealed record BrokenRail
+/// <summary>A guard-rail that an arm violated.</summary>
+internal sealed record GuardRailViolation
 {
     public required string Arm { get; init; }
 
     public required string Metric { get; init; }
 
-    /// <summary>To the control.</summary>
+    /// <summary>The difference from the control.</summary>
     public required double Difference { get; init; }
 
+    /// <summary>The deterioration that was allowed, in the metric's unit.</summary>
     public required double Tolerance { get; init; }
+}
+
+/// <summary>The results of one arm.</summary>
+internal sealed record ArmResult
+{
+    public required string Arm { get; init; }
+
+    /// <summary>The number of visitors assigned to the arm.</summary>
+    public required long Visitors { get; init; }
+
+    /// <summary>The number of visitors whose window has ended. Means and differences are computed over them.</summary>
+    public required long MeasuredVisitors { get; init; }
+
+    /// <summary>The number of recommendation responses served.</summary>
+    public required long Answers { get; init; }
+
+    /// <summary>The mean of each metric, with its confidence interval.</summary>
+    public required IReadOnlyDictionary<string, MetricInterval> Means { get; init; }
+
+    /// <summary>The difference from the control for each metric. It is zero for the control itself.</summary>
+    public required IReadOnlyDictionary<string, MetricDifference> Differences { get; init; }
+
+    public static ArmResult Create(ExperimentPlan plan, ArmCounts arm, ArmCounts control, double alpha) => new()
+    {
+        Arm = plan.Arms[arm.Arm].Name,
+        Visitors = arm.Visitors,
+        MeasuredVisitors = arm.Measured,
+        Answers = arm.Answers,
+        Means = VisitorMetrics.Names.ToDictionary(
+            metric => metric,
+            metric => MetricInterval.From(
+                SequentialTest.MeanInterval(arm.Sample(metric), alpha, Math.Max(1, plan.PlannedVisitors / 2.0)))),
+        Differences = VisitorMetrics.Names.ToDictionary(
+            metric => metric,
+            metric => arm.Arm == control.Arm
+                ? new MetricDifference { Difference = 0, Low = 0, High = 0, PValue = 1 }
+                : MetricDifference.From(SequentialTest.DifferenceInterval(
+                    control.Sample(metric), arm.Sample(metric), alpha, plan.PlannedVisitors))),
+    };
+}
+
+/// <summary>The counters of an experiment arm.</summary>
+internal sealed record ArmCounts
+{
+    public required int Arm { get; init; }
+
+    /// <summary>The number of visitors who received a response.</summary>
+    public required long Visitors { get; init; }
+
+    /// <summary>
+    /// The number of visitors whose window has ended. Only they are compared, because their outcomes are final.
+    /// </summary>
+    public required long Measured { get; init; }
+
+    public required long Clicked { get; init; }
+
+    public required long Carted { get; init; }
+
+    public required long Bought { get; init; }
+
+    /// <summary>The revenue in minor units of the base currency.</summary>
+    public required double Revenue { get; init; }
+
+    public required double RevenueSquared { get; init; }
+
+    public required long Answers { get; init; }
+
+    public required long Empty { get; init; }
+
+    public required long Slow { get; init; }
+
+    public required long Degraded { get; init; }
+
+    /// <summary>Returns the sample for a per-visitor metric or a share of responses.</summary>
+    public ArmSample Sample(string metric) => metric switch
+    {
+        "click" => ArmSample.FromSums(Measured, Clicked, Clicked),
+        "cart" => ArmSample.FromSums(Measured, Carted, Carted),
+        "buy" => ArmSample.FromSums(Measured, Bought, Bought),
+        "revenue" => ArmSample.FromSums(Measured, Revenue, RevenueSquared),
+        "emptyShare" => ArmSample.FromSums(Answers, Empty, Empty),
+        "slowShare" => ArmSample.FromSums(Answers, Slow, Slow),
+        "degradedShare" => ArmSample.FromSums(Answers, Degraded, Degraded),
+        _ => throw new ArgumentOutOfRangeException(nameof(metric), metric, "No such metric."),
+    };
 }

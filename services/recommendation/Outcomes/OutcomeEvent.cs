@@ -3,20 +3,22 @@ using Ecom.Contracts.Orders;
 
 namespace Ecom.Recommendation.Outcomes;
 
-/// <summary>Something a visitor did that may be an outcome of an answer.</summary>
+/// <summary>A visitor action that may be an outcome of a response.</summary>
 internal sealed record OutcomeEvent
 {
     public required Guid EventId { get; init; }
 
     public required string ProductId { get; init; }
 
-    /// <summary>click, cart, buy, or cancel, which takes a buy back.</summary>
+    /// <summary>The kind: click, cart, buy, or cancel, which reverses a buy.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>The answer that led here; null: the visitor's last reaction to the product tells.</summary>
+    /// <summary>
+    /// The response that led to the action. If null, the visitor's last reaction to the product determines it.
+    /// </summary>
     public string? AnswerId { get; init; }
 
-    /// <summary>The order of a buy.</summary>
+    /// <summary>The order ID of a purchase.</summary>
     public string? OrderId { get; init; }
 
     public string? CustomerId { get; init; }
@@ -28,11 +30,13 @@ internal sealed record OutcomeEvent
 
     public required DateTimeOffset OccurredAt { get; init; }
 
-    /// <summary>Clicks on an answer's products and all carts. Imported history and robots are none.</summary>
-    public static IReadOnlyList<OutcomeEvent> Of(InteractionsRecorded message) =>
+    /// <summary>
+    /// Returns the clicks on recommended products and all cart additions, excluding imported history and bots.
+    /// </summary>
+    public static IReadOnlyList<OutcomeEvent> From(InteractionsRecorded message) =>
         [.. message.Interactions
             .Where(item => !item.Backfill && !item.Source.IsBot && item.ProductId is not null)
-            .Select(item => (Item: item, Kind: KindOf(item)))
+            .Select(item => (Item: item, Kind: GetKind(item)))
             .Where(found => found.Kind is not null)
             .Select(found => new OutcomeEvent
             {
@@ -45,8 +49,8 @@ internal sealed record OutcomeEvent
                 OccurredAt = found.Item.OccurredAt,
             })];
 
-    /// <summary>Each line of an order.</summary>
-    public static IReadOnlyList<OutcomeEvent> Of(OrderPlaced order) =>
+    /// <summary>Returns one event for each order line.</summary>
+    public static IReadOnlyList<OutcomeEvent> From(OrderPlaced order) =>
         order.Backfill || order.Source.IsBot
             ? []
             : [.. order.Lines.Select(line => new OutcomeEvent
@@ -61,8 +65,8 @@ internal sealed record OutcomeEvent
                 OccurredAt = order.PlacedAt,
             })];
 
-    // A storefront may tell the click, or only the page that it led to: per answer and product they count once.
-    private static string? KindOf(Interaction item) => item.Kind switch
+    // A storefront may report the click or only the resulting page view. They count once per response and product.
+    private static string? GetKind(Interaction item) => item.Kind switch
     {
         InteractionKind.ProductAdded => "cart",
         InteractionKind.RecommendationClicked or InteractionKind.ProductClicked or InteractionKind.ProductViewed

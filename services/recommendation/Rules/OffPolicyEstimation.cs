@@ -1,61 +1,70 @@
 using Ecom.Algorithms.Evaluation;
-using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Placements;
-using Ecom.Recommendation.Storage;
+using Ecom.Recommendation.Products;
 
 namespace Ecom.Recommendation.Rules;
 
-/// <summary>What other settings or rules would have earned on answers that were given.</summary>
+/// <summary>An estimate of how other settings or rules would have performed on logged responses.</summary>
 /// <remarks>
-/// Each position of an answer is a decision of its own, as in the item-position click model of Li, Abbasi-Yadkori,
+/// Each position of a response is a separate decision, as in the item-position click model of Li, Abbasi-Yadkori,
 /// Kveton, Muthukrishnan, Vinay, Wen, "Offline evaluation of ranking policies with click models", KDD 2018: a click
 /// depends on the product and its position, not on its neighbours.
 /// </remarks>
 internal sealed record OffPolicyEstimation
 {
-    private const double FewestEffective = 100;
-    private const double LeastSupport = 0.7;
-    private const double LargestWeight = 1_000;
+    private const double MinEffectiveSize = 100;
+    private const double MinSupport = 0.7;
+    private const double MaxWeight = 1_000;
     private const double NormalQuantile = 1.96;
 
-    /// <summary>Answers that it rests on.</summary>
+    /// <summary>The number of responses that the estimate is based on.</summary>
     public required int Answers { get; init; }
 
-    /// <summary>Positions that it rests on.</summary>
+    /// <summary>The number of positions that the estimate is based on.</summary>
     public required int Decisions { get; init; }
 
-    /// <summary>Clicks by product shown, as it was.</summary>
+    /// <summary>The observed clicks per impression.</summary>
     public required double LoggedClickRate { get; init; }
 
-    /// <summary>Clicks by product shown, as it would have been; self-normalised.</summary>
+    /// <summary>The estimated clicks per impression (self-normalised).</summary>
     public required double ClickRate { get; init; }
 
-    /// <summary>95 % interval of it; for one look, not for peeking.</summary>
+    /// <summary>
+    /// The lower bound of the estimate's 95 % confidence interval. It is valid for a single check, not for repeated
+    /// ones.
+    /// </summary>
     public required double Low { get; init; }
 
+    /// <summary>The upper bound of the 95% interval of the click rate.</summary>
     public required double High { get; init; }
 
-    /// <summary>The same by plain inverse propensities: far from it means that the log is thin.</summary>
+    /// <summary>
+    /// The plain inverse propensity estimate. A large gap to the self-normalised one indicates too little data.
+    /// </summary>
     public required double UnnormalisedClickRate { get; init; }
 
-    /// <summary>Decisions that the estimate is worth.</summary>
+    /// <summary>The effective sample size, in decisions.</summary>
     public required double EffectiveSize { get; init; }
 
-    /// <summary>About 1 when the log holds what the judged settings would show; less when it does not.</summary>
+    /// <summary>
+    /// The mean importance weight. It is about 1 if the log covers what the evaluated settings would show, and lower
+    /// otherwise.
+    /// </summary>
     public required double Support { get; init; }
 
-    /// <summary>Why there is no estimate; null when there is one.</summary>
+    /// <summary>Why no estimate is possible, or null if there is one.</summary>
     public string? Refusal { get; init; }
 
-    /// <summary>Estimates, or says why not.</summary>
-    /// <param name="samples">Answers of the placement.</param>
-    /// <param name="current">The placement as it is set.</param>
-    /// <param name="target">The placement as it is to be judged.</param>
-    /// <param name="rules">Rules as they are to be judged.</param>
-    /// <param name="catalogue">Products as they are now.</param>
-    /// <param name="now">For rules that expire.</param>
-    public static OffPolicyEstimation Of(
-        IReadOnlyList<AnswerSample> samples,
+    /// <summary>Computes the estimate, or the reason why there is none.</summary>
+    /// <param name="samples">The placement's sampled responses.</param>
+    /// <param name="current">The placement's current settings.</param>
+    /// <param name="target">The placement settings to evaluate.</param>
+    /// <param name="rules">The rules to evaluate.</param>
+    /// <param name="catalogue">The current products.</param>
+    /// <param name="now">The time used to check rule expiry.</param>
+    public static OffPolicyEstimation Compute(
+        IReadOnlyList<ResponseSample> samples,
         Placement current,
         Placement target,
         RuleSet rules,
@@ -64,9 +73,9 @@ internal sealed record OffPolicyEstimation
     {
         var usable = samples.Where(sample => sample.Propensities?.Length == sample.Shown.Length).ToArray();
         var decisions = usable
-            .SelectMany(sample => DecisionsOf(sample, Reranked(sample, target), rules, catalogue, now))
+            .SelectMany(sample => GetDecisions(sample, Reranked(sample, target), rules, catalogue, now))
             .ToArray();
-        var found = OffPolicy.Estimate(decisions, LargestWeight);
+        var found = OffPolicy.Estimate(decisions, MaxWeight);
         return new OffPolicyEstimation
         {
             Answers = usable.Length,
@@ -78,42 +87,42 @@ internal sealed record OffPolicyEstimation
             UnnormalisedClickRate = found.Ips,
             EffectiveSize = found.EffectiveSize,
             Support = found.MeanWeight,
-            Refusal = RefusalOf(samples, usable.Length, target.Sources.Except(current.Chain), found),
+            Refusal = FindProblem(samples, usable.Length, target.Sources.Except(current.Chain), found),
         };
     }
 
-    private static string? RefusalOf(
-        IReadOnlyList<AnswerSample> samples, int usable, IEnumerable<ListSource> unknown, OffPolicyEstimate found)
+    private static string? FindProblem(
+        IReadOnlyList<ResponseSample> samples, int usable, IEnumerable<ListSource> unknown, OffPolicyEstimate found)
     {
         var logged = samples.SelectMany(sample => sample.Sources).ToHashSet();
-        var missing = unknown.Select(PlacementSources.NameOf).Where(name => !logged.Contains(name)).ToArray();
+        var missing = unknown.Select(PlacementSources.GetName).Where(name => !logged.Contains(name)).ToArray();
         if (usable == 0)
         {
-            return "Last week's answers had no exploration, so nothing can be estimated from them. "
+            return "Last week's responses had no exploration, so nothing can be estimated from them. "
                 + "Set the placement's exploration to 0.05 and try again in a few days.";
         }
 
         if (missing.Length > 0)
         {
-            return $"There are no data for {string.Join(", ", missing)}: only an experiment can tell.";
+            return $"There are no data for {string.Join(", ", missing)}: run an experiment instead.";
         }
 
-        if (found.EffectiveSize < FewestEffective)
+        if (found.EffectiveSize < MinEffectiveSize)
         {
             return FormattableString.Invariant(
-                $"The data are worth only {found.EffectiveSize:0} positions; {FewestEffective} are needed.");
+                $"The effective sample size is {found.EffectiveSize:0} positions; {MinEffectiveSize} are needed.");
         }
 
-        return found.MeanWeight is < LeastSupport or > (1 / LeastSupport)
+        return found.MeanWeight is < MinSupport or > (1 / MinSupport)
             ? FormattableString.Invariant(
                 $"The data cover only {found.MeanWeight:0.00} of it: most of these products were never shown.")
             : null;
     }
 
-    private static IEnumerable<LoggedDecision> DecisionsOf(
-        AnswerSample sample, AnswerSample reranked, RuleSet rules, Catalogue catalogue, DateTimeOffset now)
+    private static IEnumerable<LoggedDecision> GetDecisions(
+        ResponseSample sample, ResponseSample reranked, RuleSet rules, Catalogue catalogue, DateTimeOffset now)
     {
-        var target = RuleSimulation.Remake(rules, reranked, catalogue, now);
+        var target = RuleSimulation.Replay(rules, reranked, catalogue, now);
         for (var position = 0; position < sample.Shown.Length; position++)
         {
             var product = sample.Shown[position];
@@ -124,10 +133,10 @@ internal sealed record OffPolicyEstimation
         }
     }
 
-    // Candidates in the order of the judged placement's lists; those of other lists fall away.
-    private static AnswerSample Reranked(AnswerSample sample, Placement target)
+    // Orders the candidates by the evaluated placement's lists and drops those from other lists.
+    private static ResponseSample Reranked(ResponseSample sample, Placement target)
     {
-        var order = target.Chain.Append(ListSource.Catalogue).Select(PlacementSources.NameOf).Distinct().ToList();
+        var order = target.Chain.Append(ListSource.Catalogue).Select(PlacementSources.GetName).Distinct().ToList();
         return sample with
         {
             Candidates =

@@ -1,55 +1,65 @@
+using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using Ecom.Recommendation.Settings;
+using Ecom.Recommendation.Placements;
 
 namespace Ecom.Recommendation.Rules;
 
-/// <summary>A business rule as it is sent and stored. Exactly one of the four effects is stated.</summary>
+/// <summary>The definition of a business rule. Exactly one of the four effects must be provided.</summary>
+/// <example>
+/// {"title": "Promote lamps", "owner": "merchandising", "expiresAt": "2030-12-31T00:00:00Z",
+///  "when": {"categories": ["Home / Lights"], "stockFrom": 5}, "promote": 0.3}
+/// </example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record RulePlan
 {
-    private const int MostValues = 200;
+    private const int MaxValues = 200;
 
-    /// <summary>What it is for, in a few words.</summary>
+    /// <summary>A short description of the rule's purpose.</summary>
+    [Required]
     public string Title { get; init; } = string.Empty;
 
-    /// <summary>Who is responsible for it.</summary>
+    /// <summary>The person or team responsible for the rule.</summary>
+    [Required]
     public string Owner { get; init; } = string.Empty;
 
-    /// <summary>When it stops by itself.</summary>
+    /// <summary>When the rule expires.</summary>
+    [Required]
     public DateTimeOffset? ExpiresAt { get; init; }
 
-    /// <summary>Higher wins where two rules want the same position, or one product twice. Default 0.</summary>
+    /// <summary>The higher priority wins if two rules claim the same position or product. The default is 0.</summary>
     public int Priority { get; init; }
 
-    /// <summary>Placements that it holds at; empty: all.</summary>
+    /// <summary>The placements that the rule applies to. An empty list means all placements.</summary>
     public IReadOnlyList<string> Placements { get; init => field = value ?? []; } = [];
 
-    /// <summary>Products that it is about.</summary>
+    /// <summary>The condition that selects the products.</summary>
+    [Required]
     public RuleCondition When { get; init => field = value ?? new(); } = new();
 
-    /// <summary>Position, from 1, that the first matching product takes.</summary>
+    /// <summary>The position, starting at 1, at which the best matching product is pinned.</summary>
     public int? Pin { get; init; }
 
     /// <summary>
-    /// Divides a product's place: 2 brings the tenth to about the fifth, 0.5 the other way. 0.01 to 100.
+    /// The factor that a product's rank is divided by, from 0.01 to 100. A value of 2 moves the tenth product to about
+    /// fifth, and 0.5 does the opposite.
     /// </summary>
     public double? Boost { get; init; }
 
-    /// <summary>Whether matching products are not shown.</summary>
+    /// <summary>Set to true to hide matching products.</summary>
     public bool? Exclude { get; init; }
 
-    /// <summary>Share of the list, above 0 to 1, that matching products get if there are enough.</summary>
+    /// <summary>The share of the list that matching products get if there are enough, from 0.01 to 1.</summary>
     public double? Promote { get; init; }
 
-    /// <summary>The effect by name.</summary>
+    /// <summary>The name of the effect.</summary>
     [JsonIgnore]
     public string Effect =>
         Pin is not null ? "pin" : Boost is not null ? "boost" : Exclude is true ? "exclude" : "promote";
 
-    /// <summary>What is wrong, by JSON path; empty when nothing is.</summary>
-    /// <param name="now">The rule must end after it.</param>
-    /// <param name="placements">Names that there are.</param>
-    public Dictionary<string, string[]> Check(DateTimeOffset now, IReadOnlyCollection<string> placements)
+    /// <summary>Returns the validation errors by JSON path.</summary>
+    /// <param name="now">The current time. The rule must expire after it.</param>
+    /// <param name="placements">The names of the existing placements.</param>
+    public Dictionary<string, string[]> Validate(DateTimeOffset now, IReadOnlyCollection<string> placements)
     {
         var errors = new Dictionary<string, string[]>();
         errors.CheckText("title", Title);
@@ -71,21 +81,21 @@ internal sealed record RulePlan
         var effects = new object?[] { Pin, Boost, Exclude, Promote }.Count(effect => effect is not null);
         if (effects != 1 || Exclude is false)
         {
-            errors["$"] = ["State exactly one of pin, boost, exclude (true), promote."];
+            errors["$"] = ["Provide exactly one of pin, boost, exclude (true), promote."];
         }
 
         errors.CheckRange("pin", Pin, 1, 200);
         errors.CheckRange("boost", Boost, 0.01, 100);
         errors.CheckRange("promote", Promote, 0.01, 1);
-        CheckCondition(errors);
+        ValidateCondition(errors);
         return errors;
     }
 
-    private void CheckCondition(Dictionary<string, string[]> errors)
+    private void ValidateCondition(Dictionary<string, string[]> errors)
     {
-        CheckValues(errors, "when.products", When.Products);
-        CheckValues(errors, "when.brands", When.Brands);
-        CheckValues(errors, "when.categories", When.Categories);
+        ValidateValues(errors, "when.products", When.Products);
+        ValidateValues(errors, "when.brands", When.Brands);
+        ValidateValues(errors, "when.categories", When.Categories);
         if (When.PriceFrom > When.PriceTo)
         {
             errors["when.priceFrom"] = ["Must not be above when.priceTo."];
@@ -103,15 +113,15 @@ internal sealed record RulePlan
 
         if (When.IsEmpty)
         {
-            errors["when"] = ["State which products: products, brands, categories, price or stock."];
+            errors["when"] = ["Provide a condition: products, brands, categories, price or stock."];
         }
     }
 
-    private static void CheckValues(Dictionary<string, string[]> errors, string path, IReadOnlyList<string>? values)
+    private static void ValidateValues(Dictionary<string, string[]> errors, string path, IReadOnlyList<string>? values)
     {
-        if (values is { Count: > MostValues })
+        if (values is { Count: > MaxValues })
         {
-            errors[path] = [$"At most {MostValues}."];
+            errors[path] = [$"At most {MaxValues}."];
         }
 
         foreach (var (index, value) in (values ?? []).Index())
@@ -124,11 +134,13 @@ internal sealed record RulePlan
 /// <summary>A rule with its state.</summary>
 internal sealed record Rule
 {
+    /// <summary>The rule's id.</summary>
     public required long Number { get; init; }
 
+    /// <summary>The version, which increases with every change.</summary>
     public required int Version { get; init; }
 
-    /// <summary>draft, active or retired.</summary>
+    /// <summary>The state: draft, active or retired.</summary>
     public required string State { get; init; }
 
     public required RulePlan Plan { get; init; }
@@ -137,6 +149,43 @@ internal sealed record Rule
 
     public required DateTimeOffset ChangedAt { get; init; }
 
-    /// <summary>Whether it holds at a moment: expired rules stop by themselves.</summary>
-    public bool HoldsAt(DateTimeOffset now) => State == "active" && Plan.ExpiresAt > now;
+    /// <summary>Returns whether the rule is active and has not expired at the given time.</summary>
+    public bool IsActiveAt(DateTimeOffset now) => State == "active" && Plan.ExpiresAt > now;
+}
+
+/// <summary>
+/// Selects products. Every provided condition must match, and a condition matches if any of its values does.
+/// </summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record RuleCondition
+{
+    public IReadOnlyList<string> Products { get; init => field = value ?? []; } = [];
+
+    public IReadOnlyList<string> Brands { get; init => field = value ?? []; } = [];
+
+    /// <summary>The categories to match, including their subcategories. "Home" contains "Home / Lights".</summary>
+    public IReadOnlyList<string> Categories { get; init => field = value ?? []; } = [];
+
+    /// <summary>The minimum price (inclusive), in minor units of the base currency.</summary>
+    public long? PriceFrom { get; init; }
+
+    /// <summary>The highest price, inclusive, in minor units of the base currency.</summary>
+    public long? PriceTo { get; init; }
+
+    /// <summary>
+    /// The minimum number of units in stock (inclusive). A product with unknown stock matches no stock limit.
+    /// </summary>
+    public int? StockFrom { get; init; }
+
+    /// <summary>The highest number of units in stock, inclusive.</summary>
+    public int? StockTo { get; init; }
+
+    /// <summary>The visitors that the rule applies to: known, anonymous, or null for all.</summary>
+    public string? Visitor { get; init; }
+
+    /// <summary>Whether there is no condition on products.</summary>
+    [JsonIgnore]
+    public bool IsEmpty =>
+        Products is not { Count: > 0 } && Brands is not { Count: > 0 } && Categories is not { Count: > 0 }
+        && PriceFrom is null && PriceTo is null && StockFrom is null && StockTo is null;
 }

@@ -1,45 +1,43 @@
 using System.Collections.Frozen;
 using System.Numerics;
-using Ecom.Recommendation.Lists;
-using Ecom.Recommendation.Storage;
-using Ecom.ServiceDefaults.Cleaning;
+using Ecom.Recommendation.Products;
+using Ecom.Shops.Cleaning;
 
 namespace Ecom.Recommendation.Rules;
 
 /// <summary>
-/// The rules of one placement, compiled: sets instead of lists, highest priority first. Which of them a product matches
-/// is kept until its master data change: a request looks only at rules that match.
+/// The compiled rules of one placement, highest priority first. The rules that match a product are cached until its
+/// master data changes, so a request only evaluates matching rules.
 /// </summary>
 internal sealed class RuleSet
 {
-    /// <summary>Rules that one placement may have at once: what bounds a request.</summary>
-    public const int MostRules = 50;
+    /// <summary>The maximum number of rules per placement, which limits the work per request.</summary>
+    public const int MaxRules = 50;
 
-    // For one rule: a page holds few more.
-    private const int MostFound = 10;
+    // The maximum number of products selected for one rule. A page rarely shows more.
+    private const int MaxSelected = 10;
 
     private readonly CompiledRule[] _rules;
-    private readonly (int Number, CompiledRule Rule)[] _bringing;
-    private readonly Lock _growth = new();
+    private readonly (int Number, CompiledRule Rule)[] _injecting;
+    private readonly Lock _cacheLock = new();
     private volatile Matched?[] _matched = [];
 
     private RuleSet(CompiledRule[] rules)
     {
         _rules = rules;
-        _bringing = [.. rules.Index().Where(one => one.Item.BringsProducts && one.Item.Products.Count > 0)];
-        LooksForProducts = rules.Any(rule => rule.LooksForProducts);
+        _injecting = [.. rules.Index().Where(one => one.Item.InjectsProducts && one.Item.Products.Count > 0)];
+        LooksForProducts = rules.Any(rule => rule.SelectsProducts);
     }
 
     public static RuleSet None { get; } = new([]);
 
-    /// <summary>Compiles the rules that hold at a placement.</summary>
-    /// <param name="rules">All rules; those beyond <see cref="MostRules"/> with the lowest priority are left
-    /// out.</param>
+    /// <summary>Compiles the rules that apply to a placement.</summary>
+    /// <param name="rules">All rules. Only the <see cref="MaxRules"/> with the highest priority are used.</param>
     /// <param name="placement">The placement.</param>
-    /// <param name="shelf">
-    /// All products: what a rule gives a place of its own by category, brand or price is looked for among them.
+    /// <param name="products">
+    /// All products. Rules that pin by category, brand or price select their products from these.
     /// </param>
-    public static RuleSet Of(IEnumerable<Rule> rules, string placement, IReadOnlyList<Product>? shelf = null)
+    public static RuleSet Compile(IEnumerable<Rule> rules, string placement, IReadOnlyList<Product>? products = null)
     {
         CompiledRule[] compiled =
         [
@@ -47,13 +45,13 @@ internal sealed class RuleSet
                 .Where(rule => rule.Plan.Placements.Count == 0 || rule.Plan.Placements.Contains(placement))
                 .OrderByDescending(rule => rule.Plan.Priority)
                 .ThenBy(rule => rule.Number)
-                .Take(MostRules)
+                .Take(MaxRules)
                 .Select(rule => new CompiledRule(rule)),
         ];
-        var looking = compiled.Where(rule => rule.LooksForProducts).ToArray();
-        foreach (var rule in looking)
+        var selecting = compiled.Where(rule => rule.SelectsProducts).ToArray();
+        foreach (var rule in selecting)
         {
-            rule.Find(shelf ?? [], Math.Max(1, Math.Min(MostFound, MostRules / looking.Length)));
+            rule.Find(products ?? [], Math.Max(1, Math.Min(MaxSelected, MaxRules / selecting.Length)));
         }
 
         return compiled.Length == 0 ? None : new RuleSet(compiled);
@@ -61,19 +59,23 @@ internal sealed class RuleSet
 
     public bool IsEmpty => _rules.Length == 0;
 
-    /// <summary>Whether what it brings depends on the catalogue, and so on the time of its making.</summary>
+    /// <summary>Whether the products that the rules add depend on the catalogue at the time of compilation.</summary>
     public bool LooksForProducts { get; }
 
-    /// <summary>Products that rules want at a place of their own: candidates though no list may hold them.</summary>
+    /// <summary>
+    /// Returns the products that rules pin or promote. They become candidates even if no list contains them.
+    /// </summary>
     /// <param name="isKnown">Whether the visitor is a known customer.</param>
-    /// <param name="now">Rules that expired before it want nothing.</param>
-    /// <param name="served">Rules that need none of what was found for them: bit r for rule r.</param>
-    public IEnumerable<string> Wanted(bool isKnown, DateTimeOffset now, ulong served = 0)
+    /// <param name="now">The current time. Expired rules add no products.</param>
+    /// <param name="satisfied">
+    /// The rules that do not need their selected products, as a bit mask (bit r for rule r).
+    /// </param>
+    public IEnumerable<string> GetInjected(bool isKnown, DateTimeOffset now, ulong satisfied = 0)
     {
-        var left = MostRules;
-        foreach (var (number, rule) in _bringing)
+        var left = MaxRules;
+        foreach (var (number, rule) in _injecting)
         {
-            if (!rule.HoldsFor(isKnown, now) || (rule.LooksForProducts && (served & (1ul << number)) != 0))
+            if (!rule.AppliesTo(isKnown, now) || (rule.SelectsProducts && (satisfied & (1ul << number)) != 0))
             {
                 continue;
             }
@@ -85,23 +87,27 @@ internal sealed class RuleSet
         }
     }
 
-    /// <summary>Rules that find a product of theirs among the ranked ones: bit r for rule r.</summary>
-    public ulong ServedBy(ReadOnlySpan<ulong> ranked)
+    /// <summary>
+    /// Returns the rules that already match one of the ranked products, as a bit mask (bit r for rule r).
+    /// </summary>
+    public ulong GetSatisfied(ReadOnlySpan<ulong> ranked)
     {
-        var served = 0ul;
-        foreach (var (number, _) in LooksForProducts ? _bringing : [])
+        var satisfied = 0ul;
+        foreach (var (number, _) in LooksForProducts ? _injecting : [])
         {
             foreach (var matches in ranked)
             {
-                served |= matches & (1ul << number);
+                satisfied |= matches & (1ul << number);
             }
         }
 
-        return served;
+        return satisfied;
     }
 
-    /// <summary>Which rules match a product: bit r for rule r, whoever asks and whenever.</summary>
-    public ulong MatchesOf(RuleCandidate candidate)
+    /// <summary>
+    /// Returns the rules that match a product, regardless of visitor and time, as a bit mask (bit r for rule r).
+    /// </summary>
+    public ulong GetMatches(RuleCandidate candidate)
     {
         var matches = 0ul;
         for (var rule = 0; rule < _rules.Length; rule++)
@@ -112,8 +118,10 @@ internal sealed class RuleSet
         return matches;
     }
 
-    /// <summary>The same, kept for as long as the product's master data stay what they are.</summary>
-    public ulong MatchesOf(Product product, ProductFacts facts)
+    /// <summary>
+    /// Returns the rules that match a product. The result is cached until the product's master data changes.
+    /// </summary>
+    public ulong GetMatches(Product product, ProductFacts facts)
     {
         var all = _matched;
         if (product.Number < all.Length && all[product.Number] is { } known && known.Facts == facts)
@@ -121,8 +129,8 @@ internal sealed class RuleSet
             return known.Rules;
         }
 
-        var matches = MatchesOf(new RuleCandidate(product.Id, facts.Master));
-        lock (_growth)
+        var matches = GetMatches(new RuleCandidate(product.Id, facts.Master));
+        lock (_cacheLock)
         {
             if (product.Number >= _matched.Length)
             {
@@ -148,57 +156,59 @@ internal sealed class RuleSet
         Span<ulong> matches = stackalloc ulong[ranked.Length];
         for (var at = 0; at < matches.Length; at++)
         {
-            matches[at] = MatchesOf(ranked[at]);
+            matches[at] = GetMatches(ranked[at]);
         }
 
         return Arrange(matches, isKnown, now, places, pinned);
     }
 
-    /// <summary>Puts the best candidates into an answer, following the rules.</summary>
-    /// <param name="ranked">Candidates, best first; of each the rules that match it.</param>
+    /// <summary>Selects and orders the candidates of a response according to the rules.</summary>
+    /// <param name="ranked">The mask of matching rules for each candidate, best candidate first.</param>
     /// <param name="isKnown">Whether the visitor is a known customer.</param>
-    /// <param name="now">Rules that expired before it do nothing.</param>
-    /// <param name="places">Filled with indexes into <paramref name="ranked"/>; as long as the answer may be.</param>
-    /// <param name="pinned">Set where a rule pins the position; empty, or as long as the places.</param>
-    /// <returns>Products placed.</returns>
+    /// <param name="now">The current time. Expired rules have no effect.</param>
+    /// <param name="places">
+    /// Receives indexes into <paramref name="ranked"/>. Its length is the maximum length of the response.
+    /// </param>
+    /// <param name="pinned">
+    /// Receives true for each pinned position. It is either empty or as long as the places.
+    /// </param>
+    /// <returns>The number of products placed.</returns>
     public int Arrange(
         ReadOnlySpan<ulong> ranked, bool isKnown, DateTimeOffset now, Span<int> places, Span<bool> pinned)
     {
         Span<double> keys = stackalloc double[ranked.Length];
         Span<bool> promoted = stackalloc bool[ranked.Length];
         var share = 0.0;
-        var (holding, pinning) = Holding(isKnown, now);
+        var (active, pinning) = GetActive(isKnown, now);
         for (var at = 0; at < ranked.Length; at++)
         {
             keys[at] = at + 1;
-            for (var left = ranked[at] & holding & ~pinning; left != 0; left &= left - 1)
+            for (var left = ranked[at] & active & ~pinning; left != 0; left &= left - 1)
             {
                 var plan = _rules[BitOperations.TrailingZeroCount(left)].Plan;
                 share = Math.Max(share, plan.Promote ?? 0);
-                Judge(plan, at, keys, promoted);
+                ApplyEffect(plan, at, keys, promoted);
             }
         }
 
         Span<bool> used = stackalloc bool[ranked.Length];
         Span<int> pins = stackalloc int[places.Length];
-        Pin(ranked, holding & pinning, keys, used, pins);
+        Pin(ranked, active & pinning, keys, used, pins);
         return Fill(keys, pins, promoted, share, used, places, pinned);
     }
 
-    /// <summary>
-    /// What each rule says of one product, for people: rule number and effect, highest priority first.
-    /// </summary>
-    public IEnumerable<RuleVerdict> Explain(RuleCandidate candidate, bool isKnown, DateTimeOffset now) =>
+    /// <summary>Returns the number and effect of each rule that applies to a product, highest priority first.</summary>
+    public IEnumerable<AppliedRule> Explain(RuleCandidate candidate, bool isKnown, DateTimeOffset now) =>
         _rules
-            .Where(rule => rule.HoldsFor(isKnown, now) && rule.Matches(candidate))
-            .Select(rule => new RuleVerdict
+            .Where(rule => rule.AppliesTo(isKnown, now) && rule.Matches(candidate))
+            .Select(rule => new AppliedRule
             {
                 Rule = rule.Number,
                 Title = rule.Plan.Title,
                 Effect = rule.Plan.Effect,
             });
 
-    private static void Judge(RulePlan plan, int at, Span<double> keys, Span<bool> promoted)
+    private static void ApplyEffect(RulePlan plan, int at, Span<double> keys, Span<bool> promoted)
     {
         if (plan.Exclude is true)
         {
@@ -214,19 +224,19 @@ internal sealed class RuleSet
         }
     }
 
-    private (ulong Holding, ulong Pinning) Holding(bool isKnown, DateTimeOffset now)
+    private (ulong Holding, ulong Pinning) GetActive(bool isKnown, DateTimeOffset now)
     {
-        var (holding, pinning) = (0ul, 0ul);
+        var (active, pinning) = (0ul, 0ul);
         for (var rule = 0; rule < _rules.Length; rule++)
         {
-            holding |= _rules[rule].HoldsFor(isKnown, now) ? 1ul << rule : 0;
+            active |= _rules[rule].AppliesTo(isKnown, now) ? 1ul << rule : 0;
             pinning |= _rules[rule].Plan.Pin is not null ? 1ul << rule : 0;
         }
 
-        return (holding, pinning);
+        return (active, pinning);
     }
 
-    // The best product of the rule with the highest priority; a product that is excluded is not pinned either.
+    // A position gets the best product of the rule with the highest priority. Excluded products are never pinned.
     private void Pin(
         ReadOnlySpan<ulong> ranked, ulong pinning, ReadOnlySpan<double> keys, Span<bool> used, Span<int> pins)
     {
@@ -268,7 +278,8 @@ internal sealed class RuleSet
             var chosen = pins[position];
             if (chosen < 0)
             {
-                // In every beginning of the list, so that the share holds for those who see only its top.
+                // Enforced for every prefix of the list, so that the share also applies to visitors who see only the
+                // top.
                 var isDue = promotedSoFar < (int)Math.Floor((share * (position + 1)) + 1e-9);
                 chosen = Next(order, keys, used, isDue ? promoted : default);
                 chosen = chosen < 0 && isDue ? Next(order, keys, used, default) : chosen;
@@ -292,7 +303,7 @@ internal sealed class RuleSet
         return placed;
     }
 
-    // By insertion: keys of boosted products apart, they lie in order. Equal keys keep theirs.
+    // A stable insertion sort, because only the keys of boosted products are out of order.
     private static void Order(ReadOnlySpan<double> keys, Span<int> order)
     {
         for (var at = 0; at < order.Length; at++)
@@ -307,7 +318,7 @@ internal sealed class RuleSet
         }
     }
 
-    // Of all, or of those marked in a span that is not empty.
+    // Returns the next unused candidate. A non-empty mask restricts the choice to the marked ones.
     private static int Next(
         ReadOnlySpan<int> order, ReadOnlySpan<double> keys, ReadOnlySpan<bool> used, ReadOnlySpan<bool> only)
     {
@@ -328,35 +339,35 @@ internal sealed class RuleSet
     {
         private readonly RuleCondition _when = rule.Plan.When with
         {
-            Categories = [.. rule.Plan.When.Categories.Select(one => Categories.Clean(one) ?? one)],
+            Categories = [.. rule.Plan.When.Categories.Select(one => CategoryPath.CleanFilter(one))],
         };
 
-        private readonly FrozenSet<string>? _products = SetOf(rule.Plan.When.Products, StringComparer.Ordinal);
-        private readonly FrozenSet<string>? _brands = SetOf(rule.Plan.When.Brands, StringComparer.OrdinalIgnoreCase);
-        private readonly bool _isOfAnyCategory = rule.Plan.When.Categories.Count == 0;
+        private readonly FrozenSet<string>? _products = ToSet(rule.Plan.When.Products, StringComparer.Ordinal);
+        private readonly FrozenSet<string>? _brands = ToSet(rule.Plan.When.Brands, StringComparer.OrdinalIgnoreCase);
+        private readonly bool _anyCategory = rule.Plan.When.Categories.Count == 0;
 
         public long Number => rule.Number;
 
         public RulePlan Plan => rule.Plan;
 
-        /// <summary>Those that it names; of one that names none, the best that were found.</summary>
+        /// <summary>The products that the rule names or, if it names none, the best matches in the catalogue.</summary>
         public IReadOnlyList<string> Products { get; private set; } = rule.Plan.When.Products;
 
-        public bool BringsProducts => rule.Plan.Pin is not null || rule.Plan.Promote is not null;
+        public bool InjectsProducts => rule.Plan.Pin is not null || rule.Plan.Promote is not null;
 
-        // A share of the list is taken from what is ranked: looking further would cost each request.
-        public bool LooksForProducts => rule.Plan.Pin is not null && rule.Plan.When.Products.Count == 0;
+        // A promoted share is filled from the ranked candidates, because searching further would slow every request.
+        public bool SelectsProducts => rule.Plan.Pin is not null && rule.Plan.When.Products.Count == 0;
 
-        /// <summary>Looks for the most popular products that match.</summary>
-        public void Find(IEnumerable<Product> shelf, int most) => Products =
+        /// <summary>Selects the most popular matching products.</summary>
+        public void Find(IEnumerable<Product> products, int max) => Products =
         [
-            .. shelf.Where(product => product.Facts is { CanBeSold: true, Master: { } master }
+            .. products.Where(product => product.Facts is { CanBeSold: true, Master: { } master }
                     && Matches(new RuleCandidate(product.Id, master)))
                 .OrderBy(product => product.Rank).ThenBy(product => product.Id, StringComparer.Ordinal)
-                .Take(most).Select(product => product.Id),
+                .Take(max).Select(product => product.Id),
         ];
 
-        public bool HoldsFor(bool isKnown, DateTimeOffset now) =>
+        public bool AppliesTo(bool isKnown, DateTimeOffset now) =>
             rule.Plan.ExpiresAt > now
             && (rule.Plan.When.Visitor is null || (rule.Plan.When.Visitor == "known") == isKnown);
 
@@ -365,12 +376,12 @@ internal sealed class RuleSet
             var master = candidate.Master;
             return (_products is null || _products.Contains(candidate.ProductId))
                 && (_brands is null || (master?.Brand is { } brand && _brands.Contains(brand)))
-                && (_isOfAnyCategory || CategoryPath.IsWithin(master?.Category, _when.Categories))
+                && (_anyCategory || CategoryPath.IsWithinAny(master?.Category, _when.Categories))
                 && IsWithin(master?.Price, _when.PriceFrom, _when.PriceTo)
                 && IsWithin(master?.Stock, _when.StockFrom, _when.StockTo);
         }
 
-        private static FrozenSet<string>? SetOf(IReadOnlyList<string> values, StringComparer comparer) =>
+        private static FrozenSet<string>? ToSet(IReadOnlyList<string> values, StringComparer comparer) =>
             values.Count == 0 ? null : values.ToFrozenSet(comparer);
 
         private static bool IsWithin(long? value, long? from, long? to) =>
@@ -378,18 +389,20 @@ internal sealed class RuleSet
     }
 }
 
-/// <summary>A product that rules judge.</summary>
+/// <summary>A product that rules are evaluated against.</summary>
 /// <param name="ProductId">The product.</param>
-/// <param name="Master">As the catalogue tells; null if it does not.</param>
+/// <param name="Master">The catalogue entry, or null if there is none.</param>
 internal readonly record struct RuleCandidate(string ProductId, CatalogueProduct? Master);
 
-/// <summary>What a rule does to a product.</summary>
-internal sealed record RuleVerdict
+/// <summary>The effect of a rule on a product.</summary>
+internal sealed record AppliedRule
 {
+    /// <summary>The rule's number.</summary>
     public required long Rule { get; init; }
 
+    /// <summary>The rule's title.</summary>
     public required string Title { get; init; }
 
-    /// <summary>pin, boost, exclude or promote.</summary>
+    /// <summary>The effect: pin, boost, exclude or promote.</summary>
     public required string Effect { get; init; }
 }

@@ -1,53 +1,58 @@
-using Ecom.Recommendation.Lists;
-using Ecom.Recommendation.Storage;
+using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Products;
 
 namespace Ecom.Recommendation.Rules;
 
-/// <summary>What a rule would have changed in answers that were given.</summary>
+/// <summary>The changes that a rule would have made to logged responses.</summary>
 internal sealed record RuleSimulation
 {
-    private const int MostProducts = 20;
-    private const int MostExamples = 5;
+    private const int MaxProducts = 20;
+    private const int MaxExamples = 5;
 
-    /// <summary>Answers of the last week that it was tried on.</summary>
+    /// <summary>The number of last week's responses that the rule was simulated on.</summary>
     public required int Answers { get; init; }
 
-    /// <summary>Answers in which it changes a product or its position.</summary>
+    /// <summary>The number of responses in which the rule changes a product or its position.</summary>
     public required int Changed { get; init; }
 
+    /// <summary>The share of responses that change, from 0 to 1.</summary>
     public double ChangedShare => Answers == 0 ? 0 : (double)Changed / Answers;
 
-    /// <summary>Products that come into answers, most often first.</summary>
+    /// <summary>The products that the rule adds to responses, most frequent first.</summary>
     public required IReadOnlyList<ProductCount> Gained { get; init; }
 
-    /// <summary>Products that fall out of answers, most often first.</summary>
+    /// <summary>The products that the rule removes from responses, most frequent first.</summary>
     public required IReadOnlyList<ProductCount> Lost { get; init; }
 
-    /// <summary>Clicks that were made on products that would not have been there.</summary>
+    /// <summary>The number of clicks on products that the rule would have removed.</summary>
     public required int ClicksLost { get; init; }
 
     public required IReadOnlyList<RuleExample> Examples { get; init; }
 
-    /// <summary>Active rules that want the same position, or treat products differently that both match.</summary>
+    /// <summary>
+    /// The active rules that claim the same position or have a different effect on the same products.
+    /// </summary>
     public required IReadOnlyList<string> Conflicts { get; init; }
 
-    /// <summary>Makes each answer with the active rules, then with one more, on the catalogue as it is now.</summary>
-    public static RuleSimulation Of(
+    /// <summary>
+    /// Replays each response on the current catalogue, first with the active rules and then with the given rule added.
+    /// </summary>
+    public static RuleSimulation Run(
         Rule rule,
         IReadOnlyList<Rule> active,
-        IReadOnlyList<AnswerSample> samples,
+        IReadOnlyList<ResponseSample> samples,
         Catalogue catalogue,
         DateTimeOffset now)
     {
-        var others = active.Where(one => one.Number != rule.Number && one.HoldsAt(now)).ToArray();
+        var others = active.Where(one => one.Number != rule.Number && one.IsActiveAt(now)).ToArray();
         var sets = SetsByPlacement(rule, others, samples, catalogue);
         var (gained, lost) = (new Dictionary<string, int>(), new Dictionary<string, int>());
         var examples = new List<RuleExample>();
         var (changed, clicksLost) = (0, 0);
         foreach (var sample in samples)
         {
-            var before = Remake(sets[sample.Placement].Without, sample, catalogue, now);
-            var after = Remake(sets[sample.Placement].With, sample, catalogue, now);
+            var before = Replay(sets[sample.Placement].Without, sample, catalogue, now);
+            var after = Replay(sets[sample.Placement].With, sample, catalogue, now);
             if (before.SequenceEqual(after))
             {
                 continue;
@@ -57,9 +62,9 @@ internal sealed record RuleSimulation
             Add(gained, after.Except(before));
             Add(lost, before.Except(after));
             clicksLost += sample.Clicked.Intersect(before).Except(after).Count();
-            if (examples.Count < MostExamples)
+            if (examples.Count < MaxExamples)
             {
-                examples.Add(ExampleOf(sample, before, after));
+                examples.Add(CreateExample(sample, before, after));
             }
         }
 
@@ -71,17 +76,17 @@ internal sealed record RuleSimulation
             Lost = Top(lost),
             ClicksLost = clicksLost,
             Examples = examples,
-            Conflicts = [.. others.SelectMany(other => RuleConflicts.Between(rule, other, samples, catalogue))],
+            Conflicts = [.. others.SelectMany(other => FindConflicts(rule, other, samples, catalogue))],
         };
     }
 
-    /// <summary>The answer as a set of rules would have made it.</summary>
-    public static string[] Remake(RuleSet rules, AnswerSample sample, Catalogue catalogue, DateTimeOffset now)
+    /// <summary>Returns the products that a response would have contained under a set of rules.</summary>
+    public static string[] Replay(RuleSet rules, ResponseSample sample, Catalogue catalogue, DateTimeOffset now)
     {
-        var wanted = rules.Wanted(sample.IsKnown, now).Where(catalogue.CanBeSold);
+        var injected = rules.GetInjected(sample.IsKnown, now).Where(catalogue.CanBeSold);
         RuleCandidate[] candidates =
         [
-            .. sample.Candidates.Union(wanted).Select(id => new RuleCandidate(id, catalogue.Find(id)?.Facts.Master)),
+            .. sample.Candidates.Union(injected).Select(id => new RuleCandidate(id, catalogue.Find(id)?.Facts.Master)),
         ];
         var places = new int[Math.Min(sample.Shown.Length, candidates.Length)];
         var placed = rules.Arrange(candidates, sample.IsKnown, now, places);
@@ -89,14 +94,14 @@ internal sealed record RuleSimulation
     }
 
     private static Dictionary<string, (RuleSet Without, RuleSet With)> SetsByPlacement(
-        Rule rule, Rule[] others, IReadOnlyList<AnswerSample> samples, Catalogue catalogue) =>
+        Rule rule, Rule[] others, IReadOnlyList<ResponseSample> samples, Catalogue catalogue) =>
         samples.Select(sample => sample.Placement).Distinct().ToDictionary(
             placement => placement,
             placement => (
-                Without: RuleSet.Of(others, placement, catalogue.Shelf),
-                With: RuleSet.Of([.. others, rule], placement, catalogue.Shelf)));
+                Without: RuleSet.Compile(others, placement, catalogue.Shelf),
+                With: RuleSet.Compile([.. others, rule], placement, catalogue.Shelf)));
 
-    private static RuleExample ExampleOf(AnswerSample sample, string[] before, string[] after) => new()
+    private static RuleExample CreateExample(ResponseSample sample, string[] before, string[] after) => new()
     {
         RecommendationId = sample.AnswerId,
         Placement = sample.Placement,
@@ -116,26 +121,67 @@ internal sealed record RuleSimulation
         [.. counts
             .OrderByDescending(pair => pair.Value)
             .ThenBy(pair => pair.Key, StringComparer.Ordinal)
-            .Take(MostProducts)
+            .Take(MaxProducts)
             .Select(pair => new ProductCount { ProductId = pair.Key, Answers = pair.Value })];
+
+    private static IEnumerable<string> FindConflicts(
+        Rule rule, Rule other, IReadOnlyList<ResponseSample> samples, Catalogue catalogue)
+    {
+        var (mine, theirs) = (rule.Plan, other.Plan);
+        if (mine.Placements.Count > 0 && theirs.Placements.Count > 0
+            && !mine.Placements.Intersect(theirs.Placements).Any())
+        {
+            yield break;
+        }
+
+        if (mine.Pin is { } position && position == theirs.Pin)
+        {
+            var wins = mine.Priority > theirs.Priority ? "this rule" : $"rule {other.Number}";
+            yield return $"Rule {other.Number} ({theirs.Title}) wants position {position} too: {wins} gets it.";
+        }
+
+        if (mine.Effect == theirs.Effect && (mine.Effect != "boost" || (mine.Boost > 1) == (theirs.Boost > 1)))
+        {
+            yield break;
+        }
+
+        var (first, second) = (RuleSet.Compile([rule], AnyPlacement(mine)), RuleSet.Compile([other], AnyPlacement(theirs)));
+        var both = samples.SelectMany(sample => sample.Candidates).Concat(mine.When.Products).Distinct()
+            .Select(id => new RuleCandidate(id, catalogue.Find(id)?.Facts.Master))
+            .FirstOrDefault(candidate =>
+                first.Explain(candidate, true, DateTimeOffset.MinValue).Any()
+                && second.Explain(candidate, true, DateTimeOffset.MinValue).Any());
+        if (both.ProductId is not null)
+        {
+            yield return $"Rule {other.Number} ({theirs.Title}) says {theirs.Effect} of {both.ProductId}, "
+                + $"this one {mine.Effect}.";
+        }
+    }
+
+    private static string AnyPlacement(RulePlan plan) => plan.Placements.Count > 0 ? plan.Placements[0] : string.Empty;
 }
 
-/// <summary>A product and in how many answers.</summary>
+/// <summary>A product and the number of responses that it was added to or removed from.</summary>
 internal sealed record ProductCount
 {
     public required string ProductId { get; init; }
 
+    /// <summary>The number of responses.</summary>
     public required int Answers { get; init; }
 }
 
-/// <summary>An answer before and after.</summary>
+/// <summary>The products of a response without and with the rule.</summary>
 internal sealed record RuleExample
 {
+    /// <summary>The id of the response.</summary>
     public required string RecommendationId { get; init; }
 
+    /// <summary>The placement's name.</summary>
     public required string Placement { get; init; }
 
+    /// <summary>The product ids without the rule.</summary>
     public required IReadOnlyList<string> Before { get; init; }
 
+    /// <summary>The product ids with the rule.</summary>
     public required IReadOnlyList<string> After { get; init; }
 }

@@ -1,14 +1,17 @@
+using System.Buffers.Binary;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
 using Ecom.Algorithms.Fraud;
-using Ecom.Training.Runs;
+using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Data;
 
-/// <summary>Payments with what became known of them and when, in an order that does not depend on their arrival.
-/// </summary>
+/// <summary>Payments with their timestamped labels, in an order that does not depend on their arrival.</summary>
 internal sealed class PaymentHistory
 {
+    private const int ReportInterval = 50_000;
+
     private readonly Payment[] _payments;
     private readonly float[] _values;
 
@@ -16,18 +19,18 @@ internal sealed class PaymentHistory
     {
         payments.Sort(Payment.Compare);
         _payments = [.. payments];
-        var checksum = ChecksumOf(names);
+        var checksum = StartChecksum(names);
         _values = new float[(long)names.Count * _payments.Length];
         for (var at = 0; at < _payments.Length; at++)
         {
             _payments[at].AppendTo(checksum);
             _payments[at].Values.CopyTo(_values, at * names.Count);
-            // From here on they are there twice.
+            // The values have been copied, so release the original.
             _payments[at].Values = [];
         }
 
         Names = names;
-        // The newest entry is what "now" means: the same rows, the same model.
+        // The newest entry defines "now", so that the same rows produce the same model.
         NowMs = 1 + _payments.Max(payment => Math.Max(payment.AtMs, payment.LastLabelMs));
         All = KnownAt(NowMs);
         DataSet = new DataSet
@@ -43,16 +46,18 @@ internal sealed class PaymentHistory
     /// <summary>Names of the features in the order of a vector.</summary>
     public IReadOnlyList<string> Names { get; }
 
-    /// <summary>Positions of those of them that no label enters.</summary>
+    /// <summary>The positions of the features that do not depend on labels.</summary>
     public required IReadOnlyList<int> Unlabelled { get; init; }
 
-    /// <summary>After how long a payment without a label counts as genuine, as the fraud service has it.</summary>
+    /// <summary>
+    /// The time after which an unlabelled payment counts as genuine, as configured in the fraud service.
+    /// </summary>
     public required TimeSpan LabelMaturity { get; init; }
 
     /// <summary>Just after the newest payment or label, milliseconds since 1970.</summary>
     public long NowMs { get; }
 
-    /// <summary>Every payment, as known now.</summary>
+    /// <summary>All payments with their current labels.</summary>
     public FraudTable All { get; }
 
     /// <summary>Scores of the rules, in the order of <see cref="All"/>.</summary>
@@ -63,13 +68,13 @@ internal sealed class PaymentHistory
 
     public DataSet DataSet { get; }
 
-    /// <summary>Reads a head and rows.</summary>
+    /// <summary>Reads the header and the rows.</summary>
     /// <param name="lines">The lines.</param>
-    /// <param name="source">Where they come from.</param>
-    /// <param name="historyDays">Days before the newest payment that are kept; null for all.</param>
+    /// <param name="source">The path that they are read from.</param>
+    /// <param name="historyDays">The number of days to retain before the newest payment, or null for all.</param>
     /// <param name="report">Reports how many were read so far.</param>
-    /// <param name="cancellation">Stops the reading.</param>
-    /// <exception cref="TrainingException">There are no payments, or a line is none.</exception>
+    /// <param name="cancellation">Cancels the operation.</param>
+    /// <exception cref="TrainingException">There are no payments, or a line is invalid.</exception>
     public static async Task<PaymentHistory> ReadAsync(
         IAsyncEnumerable<PaymentLine> lines,
         string source,
@@ -77,24 +82,24 @@ internal sealed class PaymentHistory
         Action<int> report,
         CancellationToken cancellation)
     {
-        var (head, payments) = await PaymentReader.ReadAsync(lines, source, report, cancellation);
+        var (header, payments) = await ReadLinesAsync(lines, source, report, cancellation);
         if (historyDays is { } days)
         {
             var first = payments.Max(payment => payment.At) - TimeSpan.FromDays(days);
             payments.RemoveAll(payment => payment.At < first);
         }
 
-        var names = head.Names!.ToList();
+        var names = header.Names!.ToList();
         return new PaymentHistory(names, payments, source)
         {
-            Unlabelled = [.. head.Unlabelled!.Select(name => names.IndexOf(name)).Where(at => at >= 0).Order()],
-            LabelMaturity = TimeSpan.FromDays(head.LabelMaturityDays),
+            Unlabelled = [.. header.Unlabelled!.Select(name => names.IndexOf(name)).Where(at => at >= 0).Order()],
+            LabelMaturity = TimeSpan.FromDays(header.LabelMaturityDays),
         };
     }
 
     /// <summary>
-    /// The payments before an instant with the labels that had arrived by then. What was refused is among them only if
-    /// somebody had said what it was.
+    /// Returns the payments before an instant with the labels that had arrived by then. Blocked payments are included
+    /// only if they had a label.
     /// </summary>
     public FraudTable KnownAt(long instantMs)
     {
@@ -105,13 +110,13 @@ internal sealed class PaymentHistory
         return new FraudTable
         {
             Names = Names,
-            Values = ValuesOf([.. kept.Select(row => row.Index)]),
+            Values = GetValues([.. kept.Select(row => row.Index)]),
             AtMs = Array.ConvertAll(kept, row => row.Item.AtMs),
             FraudKnownMs = Array.ConvertAll(kept, row => row.Item.FraudKnownMs(instantMs)),
         };
     }
 
-    private ReadOnlyMemory<float> ValuesOf(int[] rows)
+    private ReadOnlyMemory<float> GetValues(int[] rows)
     {
         var width = Names.Count;
         if (rows.Length == 0 || rows[^1] == rows.Length - 1)
@@ -128,10 +133,113 @@ internal sealed class PaymentHistory
         return values;
     }
 
-    private static IncrementalHash ChecksumOf(IEnumerable<string> names)
+    private static IncrementalHash StartChecksum(IEnumerable<string> names)
     {
         var checksum = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         checksum.AppendData(Encoding.UTF8.GetBytes(string.Join('\0', names)));
         return checksum;
+    }
+
+    /// <summary>Returns the header and the payments, excluding blocked payments without a label.</summary>
+    /// <exception cref="TrainingException">There are no payments, or a line is invalid.</exception>
+    private static async Task<(PaymentLine Head, List<Payment> Payments)> ReadLinesAsync(
+        IAsyncEnumerable<PaymentLine> lines, string source, Action<int> report, CancellationToken cancellation)
+    {
+        PaymentLine? header = null;
+        var payments = new List<Payment>();
+        await foreach (var line in lines.WithCancellation(cancellation))
+        {
+            if (header is null)
+            {
+                header = line is { Names.Count: > 0, Unlabelled: not null, LabelMaturityDays: > 0 }
+                    ? line
+                    : throw new TrainingException(
+                        $"{source} does not begin with the names of the features: update the fraud service.");
+            }
+            else if (line.Values?.Length != header.Names!.Count)
+            {
+                throw new TrainingException($"Row {payments.Count + 2} of {source} has {line.Values?.Length ?? 0} "
+                    + $"values for {header.Names.Count} names. Check the fraud service.");
+            }
+            else if (!line.Refused || line.Labels.Count > 0)
+            {
+                payments.Add(new Payment(line));
+                if (payments.Count % ReportInterval == 0)
+                {
+                    report(payments.Count);
+                }
+            }
+        }
+
+        if (payments.Count == 0)
+        {
+            throw new TrainingException(
+                $"There are no payments yet ({source}). Import a history that has payments, or send events first.");
+        }
+
+        return (header!, payments);
+    }
+}
+
+/// <summary>A payment of a <see cref="PaymentHistory"/>, with its labels.</summary>
+internal sealed class Payment(PaymentLine line)
+{
+    public DateTimeOffset At { get; } = line.At;
+
+    public long AtMs => At.ToUnixTimeMilliseconds();
+
+    // Converts the stored numbers to floats in the same way as the fraud service does.
+    public float[] Values { get; set; } =
+        Array.ConvertAll(line.Values!, value => value is { } number ? (float)number : float.NaN);
+
+    public double Score { get; } = line.Score;
+
+    public int Card { get; } = line.Card;
+
+    public bool Refused { get; } = line.Refused;
+
+    /// <summary>The labels, oldest first. Each is twice its Unix time in milliseconds, plus one for fraud.</summary>
+    public long[] Labels { get; } = line.Labels.Count == 0
+        ? []
+        : [.. line.Labels.Select(label => (2 * label.At.ToUnixTimeMilliseconds()) + (label.Fraud ? 1 : 0))];
+
+    public long LastLabelMs => Labels.Length == 0 ? 0 : Labels[^1] / 2;
+
+    public bool HasLabelAt(long instantMs) => Labels.Length > 0 && Labels[0] / 2 <= instantMs;
+
+    // Returns the time since which the labels received by the given instant have consistently indicated fraud.
+    public long FraudKnownMs(long instantMs)
+    {
+        var since = FraudTable.Never;
+        foreach (var label in Labels.TakeWhile(label => label / 2 <= instantMs))
+        {
+            since = label % 2 == 1 ? Math.Min(since, label / 2) : FraudTable.Never;
+        }
+
+        return since;
+    }
+
+    public void AppendTo(IncrementalHash hash)
+    {
+        Span<byte> row = stackalloc byte[25];
+        BinaryPrimitives.WriteInt64LittleEndian(row, At.UtcTicks);
+        BinaryPrimitives.WriteInt32LittleEndian(row[8..], Card);
+        BinaryPrimitives.WriteDoubleLittleEndian(row[12..], Score);
+        BinaryPrimitives.WriteInt32LittleEndian(row[20..], Labels.Length);
+        row[24] = Refused ? (byte)1 : (byte)0;
+        hash.AppendData(row);
+        hash.AppendData(MemoryMarshal.AsBytes(Values.AsSpan()));
+        hash.AppendData(MemoryMarshal.AsBytes(Labels.AsSpan()));
+    }
+
+    // Compares every field, so that only identical rows depend on arrival order.
+    public static int Compare(Payment x, Payment y)
+    {
+        var order = x.At.CompareTo(y.At);
+        order = order != 0 ? order : x.Card.CompareTo(y.Card);
+        order = order != 0 ? order : x.Score.CompareTo(y.Score);
+        order = order != 0 ? order : x.Values.AsSpan().SequenceCompareTo(y.Values);
+        order = order != 0 ? order : x.Refused.CompareTo(y.Refused);
+        return order != 0 ? order : x.Labels.AsSpan().SequenceCompareTo(y.Labels);
     }
 }

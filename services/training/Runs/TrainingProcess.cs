@@ -1,36 +1,40 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
-using Ecom.ServiceDefaults.Keys;
+using System.Text.Json;
+using Ecom.Hosting.Keys;
 using Ecom.Training.Data;
-using Ecom.Training.Trainers;
+using Ecom.Training.Tasks;
+using Ecom.Training.Trainers.Recommenders;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Training.Runs;
 
-/// <summary>What a training process left.</summary>
+/// <summary>The outcome of a training process.</summary>
 /// <param name="Result">Null when it failed.</param>
 /// <param name="Error">Why it failed.</param>
-internal sealed record TrainingProcessEnd(TrainingResult? Result, string? Error);
+internal sealed record ProcessOutcome(TrainingResult? Result, string? Error);
 
-/// <summary>Starts this service's own executable again for one run, listens to it, and kills it on request.</summary>
+/// <summary>
+/// Starts this service's executable as a child process for one run, monitors it, and kills it on request.
+/// </summary>
 internal sealed class TrainingProcess(
     IConfiguration configuration, IOptions<TrainingOptions> options, IOptions<ApiKeyOptions> keys)
 {
     /// <summary>Runs a task to its end.</summary>
-    /// <param name="task">What to do.</param>
-    /// <param name="onReport">Called with each report; on another thread.</param>
-    /// <param name="log">Takes what the process writes.</param>
-    /// <param name="cancellation">Kills the process and all that it started.</param>
+    /// <param name="task">The task to run.</param>
+    /// <param name="onReport">Called on another thread for each report.</param>
+    /// <param name="log">Receives the output of the process.</param>
+    /// <param name="cancellation">Kills the process and its children.</param>
     /// <exception cref="OperationCanceledException">It was killed.</exception>
-    public async Task<TrainingProcessEnd> RunAsync(
+    public async Task<ProcessOutcome> RunAsync(
         TrainingTask task, Action<TrainingReport> onReport, LogTail log, CancellationToken cancellation)
     {
         using var process = Process.Start(CreateStartInfo("train", "--run", task.RunId.ToString()))
             ?? throw new InvalidOperationException("The training process did not start.");
         try
         {
-            return await TrainingDialogue.ListenAsync(process, task, onReport, log, cancellation);
+            return await ListenAsync(process, task, onReport, log, cancellation);
         }
         finally
         {
@@ -45,7 +49,7 @@ internal sealed class TrainingProcess(
     /// <summary>Describes a child process of this service's program, without the servers' passwords.</summary>
     public ProcessStartInfo CreateStartInfo(params string[] arguments)
     {
-        // The host that runs this process, wherever it is installed; under a test this process is not the service.
+        // Use the host of this runtime, wherever it is installed. In a test, the current process is not the service.
         var dotnet = Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../../dotnet"));
         var start = new ProcessStartInfo(dotnet, [typeof(TrainingProcess).Assembly.Location, .. arguments])
         {
@@ -62,12 +66,12 @@ internal sealed class TrainingProcess(
 
         foreach (var service in DataFeed.Services)
         {
-            start.Environment[DataFeed.VariableOf(service)] = configuration[$"Services:{service}"];
+            start.Environment[DataFeed.GetVariableName(service)] = configuration[$"Services:{service}"];
         }
 
         start.Environment[TrainingChild.KeyVariable] = keys.Value.Own;
         start.Environment[DeepTrainer.TorchPathVariable] = options.Value.TorchPath;
-        // The threads of OpenMP would spin while they wait, and take the cores from everybody else.
+        // OpenMP threads would otherwise spin while waiting and take the cores from other processes.
         start.Environment.TryAdd("OMP_WAIT_POLICY", "passive");
         start.Environment["DOTNET_GCHeapHardLimit"] =
             (options.Value.MemoryLimit * 1_048_576L).ToString("X", CultureInfo.InvariantCulture);
@@ -77,4 +81,86 @@ internal sealed class TrainingProcess(
     private static bool IsForParentOnly(string variable) =>
         variable.StartsWith("ConnectionStrings__", StringComparison.OrdinalIgnoreCase)
         || variable.StartsWith("Privacy__", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Sends a process its task and reads its reports until it exits.</summary>
+    private static async Task<ProcessOutcome> ListenAsync(
+        Process process,
+        TrainingTask task,
+        Action<TrainingReport> onReport,
+        LogTail log,
+        CancellationToken cancellation)
+    {
+        var end = new ProcessOutcome(null, null);
+        var lastLine = string.Empty;
+        var errors = ReadLinesAsync(process.StandardError, log.Add, cancellation);
+        var reports = ReadLinesAsync(
+            process.StandardOutput,
+            line =>
+            {
+                if (Parse(line) is not { } report)
+                {
+                    lastLine = line;
+                    log.Add(line);
+                    return;
+                }
+
+                end = report switch
+                {
+                    { Result: { } result } => new(result, null),
+                    { Error: { } error } => new(null, error),
+                    _ => end,
+                };
+                onReport(report);
+            },
+            cancellation);
+        await SendAsync(process, task, cancellation);
+        await Task.WhenAll(errors, reports);
+        await process.WaitForExitAsync(cancellation);
+        return (end, process.ExitCode) switch
+        {
+            ({ Error: not null }, _) => end,
+            ({ Result: not null }, 0) => end,
+            var (_, code) => new(null, string.Create(
+                CultureInfo.InvariantCulture,
+                $"The training process ended with exit code {code} without a result (137 and 134: likely too little "
+                    + $"memory, see Training:MemoryLimitMegabytes). Read the run's log. {lastLine}").TrimEnd()),
+        };
+    }
+
+    private static async Task SendAsync(Process process, TrainingTask task, CancellationToken cancellation)
+    {
+        try
+        {
+            var line = JsonSerializer.Serialize(task, JsonSerializerOptions.Web);
+            await process.StandardInput.WriteLineAsync(line.AsMemory(), cancellation);
+            await process.StandardInput.FlushAsync(cancellation);
+        }
+        catch (IOException)
+        {
+            // The process exited before reading its task. Its exit code gives the reason.
+        }
+    }
+
+    private static async Task ReadLinesAsync(
+        StreamReader reader, Action<string> onLine, CancellationToken cancellation)
+    {
+        while (await reader.ReadLineAsync(cancellation) is { } line)
+        {
+            onLine(line);
+        }
+    }
+
+    private static TrainingReport? Parse(string line)
+    {
+        try
+        {
+            return line.StartsWith('{')
+                ? JsonSerializer.Deserialize<TrainingReport>(line, JsonSerializerOptions.Web)
+                : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
 }

@@ -1,17 +1,18 @@
+using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 using Ecom.Algorithms.Segmentation;
 using Ecom.Training.Data;
-using Ecom.Training.Runs;
+using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>Trainer of model "segments": k-means over recency, frequency and money of customers.</summary>
+/// <summary>Trains the model "segments" with k-means over customers' recency, frequency and monetary value.</summary>
 /// <remarks>
-/// Segments have no right answer to be compared with. What is measured is whether customers who were held out lie
-/// clearly in the segment they are given: the mean silhouette on log z-scores, centres learnt from the others. The
-/// baselines cut the customers into as many equal parts by one value alone, which is what a shop does by hand, and
-/// leave them in one segment, whose silhouette is 0 by definition. New customers are recognised by their first order,
-/// which is right by definition too: while it is measured, they are in the segment that they look like.
+/// Segments have no ground truth. The metric is the mean silhouette of held-out customers on log z-scores, with centres
+/// learnt from the other customers. One baseline splits customers into the same number of equal groups by spend alone,
+/// as a shop would do manually. The other uses a single segment, whose silhouette is 0 by definition. New customers are
+/// identified by their first order, which is correct by definition, so during measurement they are assigned to the
+/// nearest segment instead.
 /// </remarks>
 internal sealed class SegmentsTrainer : Trainer
 {
@@ -47,10 +48,10 @@ internal sealed class SegmentsTrainer : Trainer
         var model = SegmentModel.Train(known, ToSettings(options));
         var own = Measure(model, known, held, options);
         IReadOnlyDictionary<string, double>? champion = null;
-        if (task.Champion is { } recipe)
+        if (task.Champion is { } config)
         {
-            progress.Report(0.5, $"measuring champion {recipe.Version}");
-            var theirs = (SegmentsOptions)ReadOptions(recipe.Options);
+            progress.Report(0.5, $"measuring champion {config.Version}");
+            var theirs = (SegmentsOptions)ReadOptions(config.Options);
             champion = theirs == options
                 ? own
                 : Measure(SegmentModel.Train(known, ToSettings(theirs)), known, held, options);
@@ -114,7 +115,7 @@ internal sealed class SegmentsTrainer : Trainer
         return Result(labels, known, held, options);
     }
 
-    // The scale comes from the known customers, whatever model made the labels: one ruler for all.
+    // The scaling is always fitted on the training customers, so that all models are measured on the same scale.
     private static Dictionary<string, double> Result(
         int[] labels, RfmValues[] known, RfmValues[] held, SegmentsOptions options)
     {
@@ -128,5 +129,46 @@ internal sealed class SegmentsTrainer : Trainer
             ["smallestShare"] = (double)sizes.Min() / labels.Length,
             ["customers"] = labels.Length,
         };
+    }
+}
+
+internal sealed record SegmentsOptions : TrainerOptions, IValidatableObject
+{
+    /// <summary>The minimum number of segments to try. Default 3.</summary>
+    [Range(2, 10)]
+    public int Fewest { get; init; } = 3;
+
+    /// <summary>The maximum number of segments to try. Default 8.</summary>
+    [Range(2, 10)]
+    public int Most { get; init; } = 8;
+
+    /// <summary>
+    /// The number of days after the first order during which a customer is "New", regardless of behaviour. Default 30.
+    /// </summary>
+    [Range(0, 365)]
+    public int NewDays { get; init; } = 30;
+
+    /// <summary>Independent starts of k-means for each number of segments. Default 20.</summary>
+    [Range(1, 1_000)]
+    public int Restarts { get; init; } = 20;
+
+    /// <summary>The number of customers sampled to measure the silhouette. Default 2,000.</summary>
+    [Range(10, 20_000)]
+    public int SilhouetteSample { get; init; } = 2_000;
+
+    /// <summary>The share of customers that is held out for testing. Default 0.2.</summary>
+    [Range(0.01, 0.9)]
+    public double TestShare { get; init; } = 0.2;
+
+    /// <summary>The minimum number of customers. A run with fewer fails. Default 50.</summary>
+    [Range(10, int.MaxValue)]
+    public int MinimumCustomers { get; init; } = 50;
+
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
+    {
+        if (Most < Fewest)
+        {
+            yield return new ValidationResult($"Must be at least fewest ({Fewest}).", [nameof(Most)]);
+        }
     }
 }

@@ -9,7 +9,7 @@ public static class AssociationRules
 {
     private const int Unknown = -2;
 
-    /// <summary>Rules of at least a confidence: best first by confidence, then lift, then count, then items.</summary>
+    /// <summary>Returns the rules with a minimum confidence, ordered by confidence, lift, count and items.</summary>
     /// <param name="mined">Item sets with their counts.</param>
     /// <param name="minimumConfidence">In [0, 1].</param>
     public static IReadOnlyList<AssociationRule> Derive(FrequentItemSetResult mined, double minimumConfidence)
@@ -19,7 +19,7 @@ public static class AssociationRules
         return rules;
     }
 
-    /// <summary>Rules of at least a confidence as they are found, none of them kept.</summary>
+    /// <summary>Lazily enumerates the rules with a minimum confidence.</summary>
     /// <param name="mined">Item sets with their counts.</param>
     /// <param name="minimumConfidence">In [0, 1].</param>
     public static IEnumerable<AssociationRule> Enumerate(FrequentItemSetResult mined, double minimumConfidence)
@@ -30,8 +30,8 @@ public static class AssociationRules
         return Iterate(mined.Tree.Nodes, mined.BasketCount, minimumConfidence);
     }
 
-    /// <summary>How many rules there are whatever their confidence: as many were tried.</summary>
-    public static long CountTried(FrequentItemSetResult mined)
+    /// <summary>Returns the number of candidate rules, regardless of confidence.</summary>
+    public static long CountCandidates(FrequentItemSetResult mined)
     {
         ArgumentNullException.ThrowIfNull(mined);
         var (nodes, lengths, tried) = (mined.Tree.Nodes, new int[mined.Tree.Count], 0L);
@@ -70,7 +70,7 @@ public static class AssociationRules
                 if (own[without] >= 0 && (double)node.Count / nodes[own[without]].Count is var confidence
                     && confidence >= minimumConfidence)
                 {
-                    var items = ItemsOf(nodes, at, own.Length);
+                    var items = GetItems(nodes, at, own.Length);
                     var right = nodes[places[(-1, items[without])]].Count;
                     yield return new AssociationRule
                     {
@@ -87,8 +87,8 @@ public static class AssociationRules
         }
     }
 
-    // In the order of the search.
-    private static int[] ItemsOf(ItemSetNode[] nodes, int at, int length)
+    // Returns the items in search order.
+    private static int[] GetItems(ItemSetNode[] nodes, int at, int length)
     {
         var items = new int[length];
         for (; at >= 0; at = nodes[at].Parent)
@@ -113,5 +113,50 @@ public static class AssociationRules
         order = order != 0 ? order : y.Count.CompareTo(x.Count);
         order = order != 0 ? order : x.Consequent.CompareTo(y.Consequent);
         return order != 0 ? order : x.Antecedent.AsSpan().SequenceCompareTo(y.Antecedent);
+    }
+}
+
+/// <summary>
+/// A rule stating that baskets with the antecedent (left side) tend to contain the consequent (right side).
+/// </summary>
+public sealed record AssociationRule
+{
+    /// <summary>The left side: distinct items, ascending, at least one.</summary>
+    public required int[] Antecedent { get; init; }
+
+    /// <summary>The item on the right side.</summary>
+    public required int Consequent { get; init; }
+
+    /// <summary>Baskets that hold both sides.</summary>
+    public required int Count { get; init; }
+
+    /// <summary>Baskets that hold the left side: "in 212 of 480 baskets".</summary>
+    public required int AntecedentCount { get; init; }
+
+    /// <summary>Share of all baskets that hold both sides, in (0, 1].</summary>
+    public required double Support { get; init; }
+
+    /// <summary>Share of the baskets with the left side that hold the right side too, in (0, 1].</summary>
+    public required double Confidence { get; init; }
+
+    /// <summary>
+    /// The confidence divided by the share of all baskets that contain the right side; 1 means independence.
+    /// </summary>
+    public required double Lift { get; init; }
+
+    /// <summary>
+    /// How many times more often the rule would be wrong if its sides were independent; 1 means independence and
+    /// infinity means that it is never wrong.
+    /// </summary>
+    /// <remarks>Source: Brin et al., "Dynamic itemset counting", SIGMOD 1997.</remarks>
+    public double Conviction =>
+        Confidence < 1 ? (1 - (Confidence / Lift)) / (1 - Confidence) : double.PositiveInfinity;
+
+    /// <summary>Returns the probability of at least this many shared baskets if the sides were independent.</summary>
+    /// <remarks>One-sided Fisher's exact test. Apply a multiple-testing correction when testing many rules.</remarks>
+    public double PValue()
+    {
+        var baskets = (int)Math.Round(Count / Support);
+        return ExactTest.AtLeast(Count, AntecedentCount, (int)Math.Round(Confidence / Lift * baskets), baskets);
     }
 }

@@ -3,46 +3,47 @@ namespace Ecom.Algorithms.Association;
 /// <summary>Settings of <see cref="BasketRules.Learn"/>.</summary>
 public sealed record BasketRuleOptions
 {
-    /// <summary>Baskets that a set must be in, at least 1; raised until there are not too many sets. Default
-    /// 5.</summary>
+    /// <summary>
+    /// The minimum number of baskets per item set, at least 1. It is raised until the limits are met. Default 5.
+    /// </summary>
     public int MinimumCount { get; init; } = 5;
 
     /// <summary>Confidence that an exact rule must have. Default 0.2.</summary>
     public double MinimumConfidence { get; init; } = 0.2;
 
-    /// <summary>Items of both sides together. Default any number.</summary>
+    /// <summary>The maximum number of items on both sides together. Default unlimited.</summary>
     public int MaximumLength { get; init; } = int.MaxValue;
 
-    /// <summary>Most item sets. Default 200,000.</summary>
+    /// <summary>The maximum number of item sets. Default 200,000.</summary>
     public int MaximumItemSets { get; init; } = 200_000;
 
-    /// <summary>Most exact rules: nobody reads more, and each costs time when a basket is completed. Default
-    /// 50,000.</summary>
+    /// <summary>The maximum number of exact rules, each of which slows basket completion. Default 50,000.</summary>
     public int MaximumRules { get; init; } = 50_000;
 
-    /// <summary>Most pairs in addition to the exact rules, shared evenly by the items; for 0 none are looked for.
-    /// Default 100,000.</summary>
+    /// <summary>
+    /// The maximum number of additional pair rules, divided evenly among the items; 0 disables them. Default 100,000.
+    /// </summary>
     public int MaximumPairs { get; init; } = 100_000;
 }
 
-/// <summary>What a shop's baskets teach.</summary>
+/// <summary>The association rules mined from a shop's baskets.</summary>
 public sealed record BasketRules
 {
-    private const int MostPerItem = 20;
+    private const int MaxPerItem = 20;
 
     /// <summary>Rules of frequent sets, best first.</summary>
     public required IReadOnlyList<AssociationRule> Exact { get; init; }
 
-    /// <summary>Pairs that are too rare or too loose for an exact rule; they speak for products that few buy.</summary>
+    /// <summary>The pairs that are too rare or too weak for an exact rule. They cover rarely bought products.</summary>
     public required IReadOnlyList<AssociationRule> Pairs { get; init; }
 
-    /// <summary>Exact rules that were looked at: a p value times this number holds for all of them at once.</summary>
+    /// <summary>The number of exact rules tested, which is the Bonferroni factor for their p-values.</summary>
     public required long Tried { get; init; }
 
-    /// <summary>The same for <see cref="Pairs"/>.</summary>
+    /// <summary>The Bonferroni factor for <see cref="Pairs"/>.</summary>
     public required long PairsTried { get; init; }
 
-    /// <summary>Baskets that a set had to be in.</summary>
+    /// <summary>The minimum basket count that was used.</summary>
     public required int MinimumCount { get; init; }
 
     /// <summary>Learns rules with thresholds that fit the shop.</summary>
@@ -61,11 +62,11 @@ public sealed record BasketRules
             MaximumItemSets = options.MaximumItemSets,
         };
         var mined = FrequentItemSets.Mine(baskets, settings, cancellation);
-        while (settings.MinimumCount < baskets.Count && IsTooMuch(mined, options))
+        while (settings.MinimumCount < baskets.Count && ExceedsLimits(mined, options))
         {
-            // By leaps while it is less than a thousandth of the baskets: a large shop must not wait for many passes.
-            var (least, leap) = (settings.MinimumCount, settings.MinimumCount < baskets.Count / 1_000);
-            settings = settings with { MinimumCount = leap ? 2 * least : least + ((least + 3) / 4) };
+            // Double the count while it is below a thousandth of the baskets, so that large shops need few passes.
+            var (minCount, leap) = (settings.MinimumCount, settings.MinimumCount < baskets.Count / 1_000);
+            settings = settings with { MinimumCount = leap ? 2 * minCount : minCount + ((minCount + 3) / 4) };
             mined = FrequentItemSets.Mine(baskets, settings, cancellation);
         }
 
@@ -76,22 +77,22 @@ public sealed record BasketRules
             ? new PairRuleResult([], 0)
             : PairRules.Find(
                 baskets.Select(basket => new PairCase(basket, basket)),
-                new PairRuleOptions { PerItem = ShareOf(options.MaximumPairs, baskets) },
+                new PairRuleOptions { PerItem = PairsPerItem(options.MaximumPairs, baskets) },
                 cancellation);
         return new BasketRules
         {
             Exact = exact,
             Pairs = [.. pairs.Rules.Where(rule => !known.Contains((rule.Antecedent[0], rule.Consequent)))],
-            Tried = AssociationRules.CountTried(mined),
+            Tried = AssociationRules.CountCandidates(mined),
             PairsTried = pairs.Tried,
             MinimumCount = settings.MinimumCount,
         };
     }
 
-    private static bool IsTooMuch(FrequentItemSetResult mined, BasketRuleOptions options) =>
+    private static bool ExceedsLimits(FrequentItemSetResult mined, BasketRuleOptions options) =>
         mined.LimitReached
         || AssociationRules.Enumerate(mined, options.MinimumConfidence).Skip(options.MaximumRules).Any();
 
-    private static int ShareOf(int most, IReadOnlyList<int[]> baskets) => Math.Clamp(
-        most / Math.Max(1, baskets.SelectMany(basket => basket).Distinct().Count()), 1, MostPerItem);
+    private static int PairsPerItem(int max, IReadOnlyList<int[]> baskets) => Math.Clamp(
+        max / Math.Max(1, baskets.SelectMany(basket => basket).Distinct().Count()), 1, MaxPerItem);
 }

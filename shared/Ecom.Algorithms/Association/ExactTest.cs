@@ -1,10 +1,10 @@
 namespace Ecom.Algorithms.Association;
 
-/// <summary>Fisher's exact test of two things that happen together.</summary>
+/// <summary>Fisher's exact test for the co-occurrence of two events.</summary>
 /// <remarks>Fisher, "The design of experiments", 1935. O(smaller count) at worst, a few steps as a rule.</remarks>
 internal static class ExactTest
 {
-    /// <summary>Chance that at least so many cases have both, if neither depends on the other.</summary>
+    /// <summary>Returns the probability of at least this many co-occurrences if the events are independent.</summary>
     /// <param name="both">Cases with both.</param>
     /// <param name="one">Cases with the first.</param>
     /// <param name="other">Cases with the second.</param>
@@ -17,7 +17,7 @@ internal static class ExactTest
         }
 
         var term = Math.Exp(
-            LogChoices(one, both) + LogChoices(all - one, other - both) - LogChoices(all, other));
+            LogBinomial(one, both) + LogBinomial(all - one, other - both) - LogBinomial(all, other));
         var sum = term;
         for (var count = both; count < Math.Min(one, other) && (term > sum * 1e-16 || sum == 0); count++)
         {
@@ -28,7 +28,7 @@ internal static class ExactTest
         return Math.Min(1, sum);
     }
 
-    private static double LogChoices(int from, int count) =>
+    private static double LogBinomial(int from, int count) =>
         LogFactorial(from) - LogFactorial(count) - LogFactorial(from - count);
 
     // Stirling's series, whose three terms are exact to 1e-13 from 30 on; below by the recurrence.

@@ -1,14 +1,18 @@
 namespace Ecom.Algorithms.Association;
 
-/// <summary>One case of things that may go together: a basket twice, or a basket and what came after it.</summary>
-/// <param name="Left">Items that are the reason, numbered from 0; a repetition counts once.</param>
+/// <summary>
+/// One observation for pair mining: the same basket on both sides, or a basket and the purchases that followed.
+/// </summary>
+/// <param name="Left">The antecedent items, numbered from 0. Duplicates count once.</param>
 /// <param name="Right">Items that may follow.</param>
 public readonly record struct PairCase(int[] Left, int[] Right);
 
 /// <summary>Settings of <see cref="PairRules.Find"/>.</summary>
 public sealed record PairRuleOptions
 {
-    /// <summary>Cases that a pair must be in, at least 1. Default 2: once may be chance.</summary>
+    /// <summary>
+    /// The minimum number of cases per pair, at least 1. Default 2, because one may be a coincidence.
+    /// </summary>
     public int MinimumCount { get; init; } = 2;
 
     /// <summary>Rules kept for each item on the left, at least 1. Default 20.</summary>
@@ -18,23 +22,22 @@ public sealed record PairRuleOptions
     public bool WithItself { get; init; }
 }
 
-/// <summary>What <see cref="PairRules.Find"/> found.</summary>
+/// <summary>The result of <see cref="PairRules.Find"/>.</summary>
 /// <param name="Rules">By ascending left item, each item's strongest first.</param>
-/// <param name="Tried">Pairs that were met: a p value times this number holds for all of them at once.</param>
+/// <param name="Tried">The number of pairs tested, which is the Bonferroni factor for their p-values.</param>
 public sealed record PairRuleResult(IReadOnlyList<AssociationRule> Rules, long Tried);
 
-/// <summary>The best rules of one item on either side for every item, however rarely it is bought.</summary>
+/// <summary>Finds the best single-item rules for every item, including rarely bought ones.</summary>
 /// <remarks>
-/// <see cref="FrequentItemSets"/> says nothing of most products of a shop, which few buy. Cost: Σ left · right of the
-/// cases. A case of more than 1,000 items on a side is a stock list rather than a choice, and counts for nothing.
-/// Deterministic.
+/// This complements <see cref="FrequentItemSets"/>, which misses the long tail of products. Cost: Σ left · right over
+/// the cases. Cases with more than 1,000 items on a side are ignored as bulk lists. Deterministic.
 /// </remarks>
 public static class PairRules
 {
-    private const int LongestCase = 1_000;
+    private const int MaxCaseLength = 1_000;
 
     /// <summary>Counts pairs and keeps the strongest.</summary>
-    /// <param name="cases">What is counted.</param>
+    /// <param name="cases">The cases to count.</param>
     /// <param name="options">Thresholds.</param>
     /// <param name="cancellation">Stops the search.</param>
     public static PairRuleResult Find(
@@ -47,7 +50,7 @@ public static class PairRules
 
         PairCase[] counted =
         [
-            .. cases.Where(one => one.Left.Length <= LongestCase && one.Right.Length <= LongestCase)
+            .. cases.Where(one => one.Left.Length <= MaxCaseLength && one.Right.Length <= MaxCaseLength)
                 .Select(Distinct),
         ];
         var items = 1 + counted.SelectMany(one => one.Left.Concat(one.Right)).DefaultIfEmpty(-1).Max();
@@ -58,15 +61,15 @@ public static class PairRules
         {
             cancellation.ThrowIfCancellationRequested();
             var own = byItem[item] ?? [];
-            var met = CountRight(counted, own, together);
-            tried += met.Count;
-            rules.AddRange(met
+            var seen = CountRight(counted, own, together);
+            tried += seen.Count;
+            rules.AddRange(seen
                 .Where(other => together[other] >= options.MinimumCount && (other != item || options.WithItself))
-                .Select(other => RuleOf(item, other, together[other], own.Count, right[other], counted.Length))
-                .OrderByDescending(BasketCompletion.StrengthOf)
+                .Select(other => CreateRule(item, other, together[other], own.Count, right[other], counted.Length))
+                .OrderByDescending(BasketCompletion.ComputeStrength)
                 .ThenBy(rule => rule.Consequent)
                 .Take(options.PerItem));
-            met.ForEach(other => together[other] = 0);
+            seen.ForEach(other => together[other] = 0);
         }
 
         return new PairRuleResult(rules, tried);
@@ -100,22 +103,22 @@ public static class PairRules
 
     private static List<int> CountRight(PairCase[] cases, List<int> own, int[] together)
     {
-        var met = new List<int>();
+        var seen = new List<int>();
         foreach (var at in own)
         {
             foreach (var other in cases[at].Right)
             {
                 if (together[other]++ == 0)
                 {
-                    met.Add(other);
+                    seen.Add(other);
                 }
             }
         }
 
-        return met;
+        return seen;
     }
 
-    private static AssociationRule RuleOf(int item, int other, int both, int left, int right, int cases) => new()
+    private static AssociationRule CreateRule(int item, int other, int both, int left, int right, int cases) => new()
     {
         Antecedent = [item],
         Consequent = other,

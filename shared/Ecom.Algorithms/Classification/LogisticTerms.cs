@@ -1,30 +1,33 @@
+using System.Runtime.InteropServices;
+
 namespace Ecom.Algorithms.Classification;
 
-/// <summary>A logistic regression as it is served: a term for each feature, against the mean of what was learnt from.
+/// <summary>
+/// A logistic regression in its serving form, with one term per feature relative to the training mean.
 /// </summary>
 /// <remarks>
-/// A value becomes its deviation from the mean in standard deviations, at most <see cref="Reach"/> of them, so that
-/// one odd value does not decide alone. A missing value counts as the mean; that it is missing has a weight of its own
-/// where it happened in training. Fitted by <see cref="LogisticRegression"/>. Cost: features. Deterministic.
+/// Each value is standardised and clipped to <see cref="MaxDeviations"/> standard deviations, so that one outlier
+/// cannot dominate. A missing value is imputed with the mean, and has its own weight if the feature had missing values
+/// in training. Fitted by <see cref="LogisticRegression"/>. Cost: O(features). Deterministic.
 /// </remarks>
 public sealed class LogisticTerms : IMarginModel
 {
-    /// <summary>Most deviations from the mean that a value counts.</summary>
-    public const float Reach = 5;
+    /// <summary>The number of standard deviations at which values are clipped.</summary>
+    public const float MaxDeviations = 5;
 
     private readonly LogisticTerm[] _terms;
 
-    /// <summary>Takes terms.</summary>
+    /// <summary>Creates the model from its terms.</summary>
     /// <param name="intercept">Log-odds of the mean row.</param>
     /// <param name="terms">One for each feature; all numbers finite, scales not negative.</param>
-    /// <exception cref="ArgumentException">A number is not sound.</exception>
+    /// <exception cref="ArgumentException">A number is not finite, or a scale is negative.</exception>
     public LogisticTerms(double intercept, IReadOnlyList<LogisticTerm> terms)
     {
         ArgumentNullException.ThrowIfNull(terms);
         ArgumentOutOfRangeException.ThrowIfZero(terms.Count, nameof(terms));
-        if (!double.IsFinite(intercept) || !terms.All(term => term.IsSound))
+        if (!double.IsFinite(intercept) || !terms.All(term => term.IsValid))
         {
-            throw new ArgumentException("The terms are not sound.", nameof(terms));
+            throw new ArgumentException("The terms are invalid.", nameof(terms));
         }
 
         (Intercept, _terms) = (intercept, [.. terms]);
@@ -39,11 +42,11 @@ public sealed class LogisticTerms : IMarginModel
     /// <summary>The terms, one for each feature.</summary>
     public IReadOnlyList<LogisticTerm> Terms => _terms;
 
-    /// <summary>Fits.</summary>
-    /// <param name="rows">Row by row, as many values as features; NaN is missing.</param>
-    /// <param name="features">Values of a row, at least 1.</param>
+    /// <summary>Fits the model.</summary>
+    /// <param name="rows">The features in row-major order; NaN means missing.</param>
+    /// <param name="features">The number of features, at least 1.</param>
     /// <param name="labels">Whether each row is positive; both classes must occur.</param>
-    /// <param name="penalty">Of squared weights, not negative. Default 1.</param>
+    /// <param name="penalty">The L2 penalty, not negative. Default 1.</param>
     /// <exception cref="ArgumentException">Sizes differ, or a class is missing.</exception>
     public static LogisticTerms Fit(
         ReadOnlySpan<float> rows, int features, bool[] labels, double penalty = 1)
@@ -58,12 +61,12 @@ public sealed class LogisticTerms : IMarginModel
         var scales = new (double Mean, double Scale, double Missing)[features];
         for (var feature = 0; feature < features; feature++)
         {
-            scales[feature] = ScaleOf(rows, features, feature);
+            scales[feature] = ComputeScale(rows, features, feature);
         }
 
         int[] gaps = [.. Enumerable.Range(0, features).Where(feature => scales[feature].Missing is > 0 and < 1)];
         var width = features + gaps.Length;
-        var table = TableOf(rows, labels.Length, scales, gaps);
+        var table = BuildDesignMatrix(rows, labels.Length, scales, gaps);
         var model = LogisticRegression.Fit(table, width, labels, penalty);
         var terms = new LogisticTerm[features];
         var intercept = model.Margin(new float[width]);
@@ -87,7 +90,7 @@ public sealed class LogisticTerms : IMarginModel
         var margin = Intercept;
         for (var feature = 0; feature < row.Length; feature++)
         {
-            margin += TermOf(_terms[feature], row[feature]);
+            margin += Contribution(_terms[feature], row[feature]);
         }
 
         return margin;
@@ -101,7 +104,7 @@ public sealed class LogisticTerms : IMarginModel
         var margin = Intercept;
         for (var feature = 0; feature < row.Length; feature++)
         {
-            contributions[feature] = TermOf(_terms[feature], row[feature]);
+            contributions[feature] = Contribution(_terms[feature], row[feature]);
             margin += contributions[feature];
         }
 
@@ -125,14 +128,14 @@ public sealed class LogisticTerms : IMarginModel
     }
 
     /// <summary>Restores what <see cref="Write"/> wrote.</summary>
-    /// <exception cref="InvalidDataException">It is something else.</exception>
+    /// <exception cref="InvalidDataException">The data has a different format.</exception>
     public static LogisticTerms Read(BinaryReader reader)
     {
         ArgumentNullException.ThrowIfNull(reader);
         var count = reader.ReadInt32();
         if (count is < 1 or > 100_000)
         {
-            throw new InvalidDataException("These are not terms.");
+            throw new InvalidDataException("The number of terms is invalid.");
         }
 
         var intercept = reader.ReadDouble();
@@ -148,21 +151,21 @@ public sealed class LogisticTerms : IMarginModel
         {
             return new LogisticTerms(intercept, terms);
         }
-        catch (ArgumentException wrong)
+        catch (ArgumentException error)
         {
-            throw new InvalidDataException(wrong.Message, wrong);
+            throw new InvalidDataException(error.Message, error);
         }
     }
 
-    private static double TermOf(in LogisticTerm term, float value) => float.IsNaN(value)
+    private static double Contribution(in LogisticTerm term, float value) => float.IsNaN(value)
         ? term.Missing
         : term.Known + (term.Weight * Deviation(value, term.Mean, term.Scale));
 
     private static double Deviation(float value, double mean, double scale) =>
-        float.IsNaN(value) || scale <= 0 ? 0 : Math.Clamp((value - mean) / scale, -Reach, Reach);
+        float.IsNaN(value) || scale <= 0 ? 0 : Math.Clamp((value - mean) / scale, -MaxDeviations, MaxDeviations);
 
-    // What the regression is fitted on: the deviation of each value, then whether each feature with gaps is missing.
-    private static float[] TableOf(
+    // The standardised values, followed by a missing-value indicator for each feature that has gaps.
+    private static float[] BuildDesignMatrix(
         ReadOnlySpan<float> rows, int count, (double Mean, double Scale, double Missing)[] scales, int[] gaps)
     {
         var (features, width) = (scales.Length, scales.Length + gaps.Length);
@@ -185,7 +188,7 @@ public sealed class LogisticTerms : IMarginModel
         return table;
     }
 
-    private static (double Mean, double Scale, double Missing) ScaleOf(
+    private static (double Mean, double Scale, double Missing) ComputeScale(
         ReadOnlySpan<float> rows, int features, int feature)
     {
         var (count, known, mean, squares) = (0, 0, 0.0, 0.0);
@@ -202,4 +205,17 @@ public sealed class LogisticTerms : IMarginModel
 
         return (mean, known == 0 ? 0 : Math.Sqrt(squares / known), 1 - (known / (double)Math.Max(1, count)));
     }
+}
+
+/// <summary>One feature's term in a logistic regression.</summary>
+/// <param name="Mean">The mean of the training values.</param>
+/// <param name="Scale">Their standard deviation; 0 for a constant feature, which has no effect.</param>
+/// <param name="Weight">The change in log-odds per standard deviation above the mean.</param>
+/// <param name="Known">The log-odds offset when the value is present.</param>
+/// <param name="Missing">The log-odds offset when the value is missing.</param>
+[StructLayout(LayoutKind.Auto)]
+public readonly record struct LogisticTerm(double Mean, double Scale, double Weight, double Known, double Missing)
+{
+    internal bool IsValid => double.IsFinite(Mean) && double.IsFinite(Scale) && Scale >= 0
+        && double.IsFinite(Weight) && double.IsFinite(Known) && double.IsFinite(Missing);
 }

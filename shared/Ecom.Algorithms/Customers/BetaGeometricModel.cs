@@ -1,24 +1,25 @@
 using Ecom.Algorithms.Numerics;
+using static MathNet.Numerics.SpecialFunctions;
 
 namespace Ecom.Algorithms.Customers;
 
 /// <summary>BG/NBD and MBG/NBD: after each purchase a customer may leave.</summary>
 /// <remarks>
-/// Fader, Hardie and Lee, "Counting your customers the easy way", 2005; by Batislam, Denizel and Filiztekin, 2007, they
-/// may leave after the first purchase too. BG/NBD calls everybody alive who bought once: take its expected purchases,
-/// never its probability to be alive, to find those who leave. Cost of a fit: about 1,000 passes over the different
-/// histories.
+/// Fader, Hardie and Lee, "Counting your customers the easy way", 2005. In the variant of Batislam, Denizel and
+/// Filiztekin, 2007, customers may also drop out after the first purchase. BG/NBD treats every one-time buyer as alive,
+/// so use its expected purchases, not its probability of being alive, to detect churn. A fit takes about 1,000 passes
+/// over the distinct histories.
 /// </remarks>
 public sealed class BetaGeometricModel : ILifetimeModel
 {
-    private const double FewestLeavers = 1e-3;
+    private const double MinDropoutRate = 1e-3;
 
     private readonly double _r;
     private readonly double _alpha;
     private readonly double _a;
     private readonly double _b;
 
-    // Times that a customer could have left, beyond their repeats.
+    // The number of dropout opportunities in addition to the repeat purchases.
     private readonly int _first;
 
     internal BetaGeometricModel(double[] parameters, int first, double logLikelihood)
@@ -29,8 +30,8 @@ public sealed class BetaGeometricModel : ILifetimeModel
 
     /// <summary>Restores a fitted model.</summary>
     /// <param name="parameters">Its <see cref="Parameters"/>.</param>
-    /// <param name="leavesAfterFirst">As it was fitted.</param>
-    public static BetaGeometricModel Of(IReadOnlyDictionary<string, double> parameters, bool leavesAfterFirst)
+    /// <param name="leavesAfterFirst">The value that was used for fitting.</param>
+    public static BetaGeometricModel FromParameters(IReadOnlyDictionary<string, double> parameters, bool leavesAfterFirst)
     {
         ArgumentNullException.ThrowIfNull(parameters);
         return new BetaGeometricModel(
@@ -51,14 +52,14 @@ public sealed class BetaGeometricModel : ILifetimeModel
     public double LogLikelihood { get; }
 
     /// <inheritdoc/>
-    public string? Fault => _a / (_a + _b) is var leaving && leaving < FewestLeavers
+    public string? Fault => _a / (_a + _b) is var leaving && leaving < MinDropoutRate
         ? "degenerate: by this fit no customer ever leaves"
-        : leaving > 1 - FewestLeavers ? "degenerate: by this fit every customer leaves at once" : null;
+        : leaving > 1 - MinDropoutRate ? "degenerate: by this fit every customer leaves at once" : null;
 
     /// <summary>Fits by maximum likelihood.</summary>
-    /// <param name="histories">One a customer.</param>
+    /// <param name="histories">One history per customer.</param>
     /// <param name="leavesAfterFirst">Whether a customer may leave after their first purchase: MBG/NBD.</param>
-    /// <exception cref="ArgumentException">Nobody came back, or a history cannot be.</exception>
+    /// <exception cref="ArgumentException">There are no repeat purchases, or a history is invalid.</exception>
     public static BetaGeometricModel Fit(IReadOnlyList<PurchaseHistory> histories, bool leavesAfterFirst)
     {
         var groups = PurchaseHistory.Group(histories);
@@ -69,31 +70,31 @@ public sealed class BetaGeometricModel : ILifetimeModel
 
         var first = leavesAfterFirst ? 1 : 0;
         var (parameters, logLikelihood) = MaximumLikelihood.Fit(
-            tried => new BetaGeometricModel(tried, first, 0).LikelihoodOf(groups),
+            tried => new BetaGeometricModel(tried, first, 0).ComputeLogLikelihood(groups),
             [1, histories.Average(history => history.Age) / 2, 1, 2]);
         return new BetaGeometricModel(parameters, first, logLikelihood);
     }
 
     /// <inheritdoc/>
-    public double ProbabilityAlive(PurchaseHistory history) => 1 / (1 + Math.Exp(LogOddsOfLeft(history)));
+    public double ProbabilityAlive(PurchaseHistory history) => 1 / (1 + Math.Exp(DropoutLogOdds(history)));
 
     /// <inheritdoc/>
     public double ExpectedPurchases(PurchaseHistory history, double time)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(time);
-        // The formula has a gap at a = 1, which its limit fills.
+        // The formula is singular at a = 1, so its limit is approximated.
         var a = Math.Abs(_a - 1) < 1e-7 ? 1 + 1e-7 : _a;
         var (rate, stays) = (_r + history.Repeats, _b + history.Repeats + _first);
         var all = a + stays - 1;
         var z = time / (_alpha + history.Age + time);
-        // Of Euler's two forms of the same function, the one that stays small.
+        // Use whichever of Euler's two equivalent forms avoids overflow.
         var without = a < rate
             ? Math.Pow(1 - z, a - 1) * Hypergeometric.Value(all - rate, a - 1, all, z)
             : Math.Pow(1 - z, rate) * Hypergeometric.Value(rate, stays, all, z);
         return all / (a - 1) * (1 - without) * ProbabilityAlive(history);
     }
 
-    private double LogOddsOfLeft(PurchaseHistory history)
+    private double DropoutLogOdds(PurchaseHistory history)
     {
         var chances = history.Repeats + _first;
         return chances == 0 ? double.NegativeInfinity
@@ -101,21 +102,21 @@ public sealed class BetaGeometricModel : ILifetimeModel
                 + ((_r + history.Repeats) * Math.Log((_alpha + history.Age) / (_alpha + history.Last)));
     }
 
-    private double LikelihoodOf((PurchaseHistory History, int Customers)[] groups)
+    private double ComputeLogLikelihood((PurchaseHistory History, int Customers)[] groups)
     {
-        var start = (_r * Math.Log(_alpha)) - GammaFunction.Log(_r)
-            + GammaFunction.Log(_a + _b) - GammaFunction.Log(_b);
+        var start = (_r * Math.Log(_alpha)) - GammaLn(_r)
+            + GammaLn(_a + _b) - GammaLn(_b);
         var (sum, repeats, ofRepeats) = (0.0, -1, 0.0);
         foreach (var (history, customers) in groups)
         {
             if (history.Repeats != repeats)
             {
                 repeats = history.Repeats;
-                ofRepeats = start + GammaFunction.Log(_r + repeats)
-                    + GammaFunction.Log(_b + repeats + _first) - GammaFunction.Log(_a + _b + repeats + _first);
+                ofRepeats = start + GammaLn(_r + repeats)
+                    + GammaLn(_b + repeats + _first) - GammaLn(_a + _b + repeats + _first);
             }
 
-            var left = LogOddsOfLeft(history);
+            var left = DropoutLogOdds(history);
             sum += customers * (ofRepeats - ((_r + repeats) * Math.Log(_alpha + history.Age))
                 + Math.Max(left, 0) + Math.Log(1 + Math.Exp(-Math.Abs(left))));
         }

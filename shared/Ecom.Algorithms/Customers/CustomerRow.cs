@@ -1,18 +1,18 @@
 namespace Ecom.Algorithms.Customers;
 
-/// <summary>What a customer's orders and visits tell at an instant, as a row to learn from and to score.</summary>
-/// <remarks>One class for both, so that they cannot differ. Values are ln(1 + x), NaN where there is none.</remarks>
+/// <summary>Computes a customer's features from their orders and visits at a point in time.</summary>
+/// <remarks>Training and scoring share this class to avoid skew. Values are ln(1 + x), or NaN if missing.</remarks>
 public static class CustomerRow
 {
     private const double Day = 86_400_000;
 
-    /// <summary>Days that visits are looked back upon.</summary>
+    /// <summary>The lookback window for visits, in days.</summary>
     public const int VisitDays = 90;
 
     private static readonly int[] _windows = [30, 60, 90, 180];
     private static readonly int[] _recent = [7, 30, VisitDays];
 
-    /// <summary>What each value is, in words.</summary>
+    /// <summary>The display name of each feature.</summary>
     public static IReadOnlyList<string> Names { get; } =
     [
         "days since the last order", "days since the first order", "orders", "days with an order", "spent in all",
@@ -28,11 +28,13 @@ public static class CustomerRow
         .. _recent.Select(days => $"searches in {days} days"),
     ];
 
-    /// <summary>How many of the first values orders alone give: a shop without visits learns from these.</summary>
-    public static int OfOrders => 14 + (2 * _windows.Length);
+    /// <summary>
+    /// The number of leading features derived from orders alone. A shop without visits uses only these.
+    /// </summary>
+    public static int OrderFeatureCount => 14 + (2 * _windows.Length);
 
-    // For each value the one that a person reads instead: several say nearly the same.
-    internal static ReadOnlySpan<int> ReasonOf =>
+    // Maps each feature to the one shown in explanations, because several are closely related.
+    internal static ReadOnlySpan<int> ReasonIndices =>
         
     [
         0, 1, 2, 2, 4, 5, 5, 5, 8, 8, 2, 0, 0, 2, 16, 16, 16, 16, 20, 20, 20, 20,
@@ -40,21 +42,23 @@ public static class CustomerRow
     ];
 
     /// <summary>Fills a row.</summary>
-    /// <param name="row">Takes as many values as there are <see cref="Names"/>, or <see cref="OfOrders"/>.</param>
-    /// <param name="orders">The customer's orders in the order of time.</param>
+    /// <param name="row">
+    /// Receives one value per entry of <see cref="Names"/>, or only the first <see cref="OrderFeatureCount"/>.
+    /// </param>
+    /// <param name="orders">The customer's orders, in chronological order.</param>
     /// <param name="visits">Their visits, in any order.</param>
-    /// <param name="nowMs">The instant; what is not earlier has no part.</param>
+    /// <param name="nowMs">The cutoff time. Only earlier data is used.</param>
     /// <returns>Whether there was an order before.</returns>
     public static bool Fill(
         Span<float> row, ReadOnlySpan<CustomerOrder> orders, ReadOnlySpan<CustomerVisit> visits, long nowMs)
     {
         if (row.Length == Names.Count)
         {
-            FillVisits(row[OfOrders..], visits, nowMs);
-            row = row[..OfOrders];
+            FillVisits(row[OrderFeatureCount..], visits, nowMs);
+            row = row[..OrderFeatureCount];
         }
 
-        ArgumentOutOfRangeException.ThrowIfNotEqual(row.Length, OfOrders);
+        ArgumentOutOfRangeException.ThrowIfNotEqual(row.Length, OrderFeatureCount);
         var count = orders.Length;
         while (count > 0 && orders[count - 1].AtMs >= nowMs)
         {
@@ -90,7 +94,7 @@ public static class CustomerRow
         var gap = sums.Days > 1 ? (first - last) / (sums.Days - 1) : double.NaN;
         ReadOnlySpan<double> values =
         [
-            last, first, count, sums.Days, sums.Value, sums.Value / count, sums.Greatest, known[^1].Value,
+            last, first, count, sums.Days, sums.Value, sums.Value / count, sums.MaxValue, known[^1].Value,
             sums.Lines / count, sums.Units / count, gap, last / Math.Max(gap, 1),
             count > 1 ? (nowMs - known[^2].AtMs) / Day : double.NaN, 100 * sums.Days / (first + 60),
         ];
@@ -130,5 +134,34 @@ public static class CustomerRow
         {
             row[2 + at] = (float)Math.Log(1 + counts[at]);
         }
+    }
+}
+
+/// <summary>Running totals of a customer's orders, which must be added chronologically.</summary>
+internal struct OrderSums
+{
+    private const double Day = 86_400_000;
+
+    private long _lastDay;
+
+    public double Value { get; private set; }
+
+    public double MaxValue { get; private set; }
+
+    public double Lines { get; private set; }
+
+    public double Units { get; private set; }
+
+    public int Days { get; private set; }
+
+    public void Add(in CustomerOrder order)
+    {
+        var day = (long)(order.AtMs / Day) + 1;
+        Days += day == _lastDay ? 0 : 1;
+        _lastDay = day;
+        Value += order.Value;
+        MaxValue = Math.Max(MaxValue, order.Value);
+        Lines += order.Lines;
+        Units += order.Units;
     }
 }

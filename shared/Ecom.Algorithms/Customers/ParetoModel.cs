@@ -1,27 +1,28 @@
 using Ecom.Algorithms.Numerics;
+using static MathNet.Numerics.SpecialFunctions;
 
 namespace Ecom.Algorithms.Customers;
 
 /// <summary>Pareto/NBD: a customer may leave at any time.</summary>
 /// <remarks>
-/// Schmittlein, Morrison and Colombo, "Counting your customers", 1987; the likelihood as Fader and Hardie wrote it in
-/// 2005, turned by Euler's transformation so that no term grows with the number of purchases. Cost of a fit: about
-/// 1,000 passes over the different histories.
+/// Schmittlein, Morrison and Colombo, "Counting your customers", 1987. The likelihood is Fader and Hardie's (2005),
+/// with Euler's transformation so that no term grows with the number of purchases. A fit takes about 1,000 passes over
+/// the distinct histories.
 /// </remarks>
 public sealed class ParetoModel : ILifetimeModel
 {
-    private const double SlowestLoss = 1e-3;
+    private const double MinDropoutRate = 1e-3;
 
     private readonly double _r;
     private readonly double _alpha;
     private readonly double _s;
     private readonly double _beta;
-    private readonly double _longest;
+    private readonly double _maxAge;
 
     internal ParetoModel(double[] parameters, double longest, double logLikelihood)
     {
         (_r, _alpha, _s, _beta) = (parameters[0], parameters[1], parameters[2], parameters[3]);
-        (_longest, LogLikelihood) = (longest, logLikelihood);
+        (_maxAge, LogLikelihood) = (longest, logLikelihood);
     }
 
     /// <inheritdoc/>
@@ -37,12 +38,12 @@ public sealed class ParetoModel : ILifetimeModel
     public double LogLikelihood { get; }
 
     /// <inheritdoc/>
-    public string? Fault => 1 - Math.Pow(_beta / (_beta + _longest), _s) < SlowestLoss
+    public string? Fault => 1 - Math.Pow(_beta / (_beta + _maxAge), _s) < MinDropoutRate
         ? "degenerate: by this fit no customer ever leaves" : null;
 
     /// <summary>Fits by maximum likelihood.</summary>
-    /// <param name="histories">One a customer.</param>
-    /// <exception cref="ArgumentException">Nobody came back, or a history cannot be.</exception>
+    /// <param name="histories">One history per customer.</param>
+    /// <exception cref="ArgumentException">There are no repeat purchases, or a history is invalid.</exception>
     public static ParetoModel Fit(IReadOnlyList<PurchaseHistory> histories)
     {
         var groups = PurchaseHistory.Group(histories);
@@ -54,7 +55,7 @@ public sealed class ParetoModel : ILifetimeModel
         var age = histories.Average(history => history.Age) / 2;
         var longest = histories.Max(history => history.Age);
         var (parameters, logLikelihood) = MaximumLikelihood.Fit(
-            tried => new ParetoModel(tried, longest, 0).LikelihoodOf(groups), [1, age, 1, age]);
+            tried => new ParetoModel(tried, longest, 0).ComputeLogLikelihood(groups), [1, age, 1, age]);
         return new ParetoModel(parameters, longest, logLikelihood);
     }
 
@@ -65,14 +66,14 @@ public sealed class ParetoModel : ILifetimeModel
     public double ExpectedPurchases(PurchaseHistory history, double time)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(time);
-        // The formula has a gap at s = 1, which its limit fills.
+        // The formula is singular at s = 1, so its limit is approximated.
         var s = Math.Abs(_s - 1) < 1e-7 ? 1 + 1e-7 : _s;
         var stay = _beta + history.Age;
         return (_r + history.Repeats) * stay / ((_alpha + history.Age) * (s - 1))
             * (1 - Math.Pow(stay / (stay + time), s - 1)) * ProbabilityAlive(history);
     }
 
-    // ln(1 / P(alive)): all that may have happened, against what happens if the customer is still there.
+    // ln(1 / P(alive)): the total likelihood divided by the likelihood of the customer still being active.
     private double LogInverseOfAlive(PurchaseHistory history)
     {
         var all = _r + _s + history.Repeats;
@@ -83,27 +84,27 @@ public sealed class ParetoModel : ILifetimeModel
         return then > 0 ? then + Math.Log(1 + (now * Math.Exp(-then))) : Math.Log(now + Math.Exp(then));
     }
 
-    // For customers who were active at a time: that they leave after it, by the integral over all later times.
+    // The term for a customer who is active at a time and drops out later, integrated over all later times.
     private double LogLeftAfter(double time, PurchaseHistory history)
     {
         var all = _r + _s + history.Repeats + 1;
         return _alpha >= _beta
-            ? Math.Log(Hypergeometric.ValueOfOne(
+            ? Math.Log(Hypergeometric.ContinuedFraction(
                 _r + history.Repeats, all, (_alpha - _beta) / (_alpha + time)))
-            : Math.Log((_alpha + time) / (_beta + time) * Hypergeometric.ValueOfOne(
+            : Math.Log((_alpha + time) / (_beta + time) * Hypergeometric.ContinuedFraction(
                 _s + 1, all, (_beta - _alpha) / (_beta + time)));
     }
 
-    private double LikelihoodOf((PurchaseHistory History, int Customers)[] groups)
+    private double ComputeLogLikelihood((PurchaseHistory History, int Customers)[] groups)
     {
-        var start = (_r * Math.Log(_alpha)) + (_s * Math.Log(_beta)) - GammaFunction.Log(_r);
+        var start = (_r * Math.Log(_alpha)) + (_s * Math.Log(_beta)) - GammaLn(_r);
         var (sum, repeats, ofRepeats) = (0.0, -1, 0.0);
         foreach (var (history, customers) in groups)
         {
             if (history.Repeats != repeats)
             {
                 repeats = history.Repeats;
-                ofRepeats = start + GammaFunction.Log(_r + repeats);
+                ofRepeats = start + GammaLn(_r + repeats);
             }
 
             sum += customers * (ofRepeats + LogInverseOfAlive(history)

@@ -1,11 +1,13 @@
-using Ecom.Algorithms.Numerics;
+using static MathNet.Numerics.SpecialFunctions;
 
 namespace Ecom.Algorithms.Customers;
 
-/// <summary>Gamma-Gamma: what a customer's purchases are worth, by their own and by all others'.</summary>
+/// <summary>
+/// The Gamma-Gamma model, which estimates a customer's purchase value from their own and all other purchases.
+/// </summary>
 /// <remarks>
-/// Fader and Hardie, "The Gamma-Gamma model of monetary value", 2013. It assumes that frequent buyers do not
-/// therefore buy for more or less. Immutable and thread-safe.
+/// Fader and Hardie, "The Gamma-Gamma model of monetary value", 2013. It assumes that purchase value is independent of
+/// frequency. Immutable and thread-safe.
 /// </remarks>
 public sealed class SpendModel
 {
@@ -25,24 +27,25 @@ public sealed class SpendModel
         ["p"] = _p, ["q"] = _q, ["gamma"] = _gamma,
     };
 
-    /// <summary>Of the purchases that it was fitted on.</summary>
+    /// <summary>The log-likelihood of the training purchases.</summary>
     public double LogLikelihood { get; }
 
-    /// <summary>Why the fit must not be used; null if it is sound.</summary>
+    /// <summary>The reason why the fit is unusable; null if it is valid.</summary>
     public string? Fault => _q <= 1 ? "degenerate: by this fit the mean purchase is infinite" : null;
 
     /// <summary>Restores a fitted model.</summary>
     /// <param name="parameters">Its <see cref="Parameters"/>.</param>
-    public static SpendModel Of(IReadOnlyDictionary<string, double> parameters)
+    public static SpendModel FromParameters(IReadOnlyDictionary<string, double> parameters)
     {
         ArgumentNullException.ThrowIfNull(parameters);
         return new SpendModel([parameters["p"], parameters["q"], parameters["gamma"]], double.NaN);
     }
 
     /// <summary>Fits by maximum likelihood.</summary>
-    /// <param name="customers">Of each how many purchases, and their mean value; those without either do not count.
+    /// <param name="customers">
+    /// Each customer's purchase count and mean value. Customers for whom either is not positive are ignored.
     /// </param>
-    /// <exception cref="ArgumentException">Fewer than two count.</exception>
+    /// <exception cref="ArgumentException">Fewer than two customers are usable.</exception>
     public static SpendModel Fit(IEnumerable<(int Purchases, double Mean)> customers)
     {
         var known = customers.Where(one => one is { Purchases: > 0, Mean: > 0 } && double.IsFinite(one.Mean)).ToArray();
@@ -52,13 +55,13 @@ public sealed class SpendModel
         }
 
         var (parameters, logLikelihood) = MaximumLikelihood.Fit(
-            tried => LikelihoodOf(known, tried[0], tried[1], tried[2]),
+            tried => ComputeLogLikelihood(known, tried[0], tried[1], tried[2]),
             [3, 3, known.Average(one => one.Mean)]);
         return new SpendModel(parameters, logLikelihood);
     }
 
-    /// <summary>What a purchase of a customer is worth, in the mean.</summary>
-    /// <param name="purchases">How many are known, not negative.</param>
+    /// <summary>Returns a customer's expected value per purchase.</summary>
+    /// <param name="purchases">The number of observed purchases, not negative.</param>
     /// <param name="mean">Their mean value.</param>
     public double ExpectedValue(int purchases, double mean)
     {
@@ -66,13 +69,13 @@ public sealed class SpendModel
         return _p * (_gamma + (purchases * mean)) / ((_p * purchases) + _q - 1);
     }
 
-    private static double LikelihoodOf((int Purchases, double Mean)[] customers, double p, double q, double gamma)
+    private static double ComputeLogLikelihood((int Purchases, double Mean)[] customers, double p, double q, double gamma)
     {
-        var sum = customers.Length * ((q * Math.Log(gamma)) - GammaFunction.Log(q));
+        var sum = customers.Length * ((q * Math.Log(gamma)) - GammaLn(q));
         foreach (var (purchases, mean) in customers)
         {
             var shape = p * purchases;
-            sum += GammaFunction.Log(shape + q) - GammaFunction.Log(shape) + ((shape - 1) * Math.Log(mean))
+            sum += GammaLn(shape + q) - GammaLn(shape) + ((shape - 1) * Math.Log(mean))
                 + (shape * Math.Log(purchases)) - ((shape + q) * Math.Log((purchases * mean) + gamma));
         }
 

@@ -1,20 +1,24 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>The median of methods that err in different ways: no single one can spoil it.</summary>
+/// <summary>The median of several diverse methods, which is robust to any one of them failing.</summary>
 /// <remarks>
-/// <para>Source: Petropoulos and Svetunkov, "A simple combination of univariate models", Int. J. of Forecasting 2020,
-/// with other methods: exponential smoothing, both forms of Theta and ARIMA.</para>
-/// <para>A season of more than two dozen periods, such as the weeks of a year, is too long to be smoothed: there the
-/// median is that of smoothing without a season, of <see cref="SeveralSeasons"/> and of ARIMA, all by the last six
-/// seasons. A long series that is said to have none is taken as one of weeks.</para>
+/// <para>
+/// Source: Petropoulos and Svetunkov, "A simple combination of univariate models", Int. J. of Forecasting 2020, with
+/// other methods: exponential smoothing, both forms of Theta and ARIMA.
+/// </para>
+/// <para>
+/// Seasons longer than 24 periods are too long for smoothing. They use the median of non-seasonal smoothing,
+/// <see cref="SeveralSeasons"/> and ARIMA on the last six seasons. A long series without a stated season is assumed to
+/// be weekly.
+/// </para>
 /// </remarks>
 /// <param name="season">Periods of a season, at least 1 (1: none is known).</param>
 public sealed class CombinedMethods(int season) : IForecaster
 {
-    private const int LongestSmoothed = 24;
+    private const int MaxSmoothedSeason = 24;
     private const int WeeksOfYear = 52;
-    private const int FewestYears = 3;
-    private const int MostSeasons = 6;
+    private const int MinYears = 3;
+    private const int MaxSeasons = 6;
 
     /// <inheritdoc/>
     public string Name => "combined";
@@ -22,8 +26,8 @@ public sealed class CombinedMethods(int season) : IForecaster
     /// <inheritdoc/>
     public double[] Forecast(ReadOnlySpan<double> history, int horizon)
     {
-        var length = season == 1 && history.Length >= FewestYears * WeeksOfYear ? WeeksOfYear : season;
-        if (length <= LongestSmoothed)
+        var length = season == 1 && history.Length >= MinYears * WeeksOfYear ? WeeksOfYear : season;
+        if (length <= MaxSmoothedSeason)
         {
             return Median(
                 history,
@@ -35,7 +39,7 @@ public sealed class CombinedMethods(int season) : IForecaster
         }
 
         return Median(
-            history[Math.Max(0, history.Length - (MostSeasons * length))..],
+            history[Math.Max(0, history.Length - (MaxSeasons * length))..],
             horizon,
             new AutomaticSmoothing(1),
             new SeveralSeasons(length),

@@ -1,58 +1,58 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>A series without the trend and the season that steps take out of it, and the way back.</summary>
+/// <summary>Differences a series to remove trend and seasonality, and reverses that for forecasts.</summary>
 /// <remarks>
-/// A seasonal step where the season explains most of what the trend leaves (Wang, Smith and Hyndman,
-/// "Characteristic-based clustering for time series data", 2006); then single ones, at most two, until the series keeps
-/// to a level by the test of Kwiatkowski, Phillips, Schmidt and Shin, "Testing the null hypothesis of stationarity
+/// Takes a seasonal difference if the season explains most of the detrended variance (Wang, Smith and Hyndman,
+/// "Characteristic-based clustering for time series data", 2006). Then takes up to two first differences until the
+/// series passes the test of Kwiatkowski, Phillips, Schmidt and Shin, "Testing the null hypothesis of stationarity
 /// against the alternative of a unit root", J. of Econometrics 1992.
 /// </remarks>
 internal sealed class Differences
 {
-    private const int ShortestSeries = 8;
-    private const int MostSingle = 2;
+    private const int MinSeriesLength = 8;
+    private const int MaxFirstDifferences = 2;
     private const double StrongSeason = 0.64;
 
-    // At 5 %.
+    // The KPSS critical value at the 5% level.
     private const double UnitRoot = 0.463;
 
     private readonly List<(double[] Before, int Lag)> _steps = [];
 
-    /// <summary>Finds the steps that a series needs.</summary>
+    /// <summary>Finds and applies the differences that a series needs.</summary>
     /// <param name="series">At least one value.</param>
-    /// <param name="season">Periods of a season of which the series has more than two; 1 is none.</param>
+    /// <param name="season">The season length, or 1 for none. The series must cover more than two seasons.</param>
     public Differences(double[] series, int season)
     {
         Series = series;
         if (season > 1 && SeasonStrength(series, season) > StrongSeason)
         {
-            Take(season);
+            Apply(season);
         }
 
-        for (var single = 0; single < MostSingle && Series.Length > ShortestSeries && HasUnitRoot(Series); single++)
+        for (var single = 0; single < MaxFirstDifferences && Series.Length > MinSeriesLength && HasUnitRoot(Series); single++)
         {
-            Take(1);
+            Apply(1);
         }
     }
 
-    /// <summary>What is left.</summary>
+    /// <summary>The differenced series.</summary>
     public double[] Series { get; private set; }
 
-    /// <summary>Steps that were taken.</summary>
+    /// <summary>The number of differences taken.</summary>
     public int Count => _steps.Count;
 
-    /// <summary>Steps over a number of periods.</summary>
-    public static double[] Of(double[] series, int lag) =>
+    /// <summary>Returns the differences at a lag.</summary>
+    public static double[] Compute(double[] series, int lag) =>
         [.. series.Skip(lag).Zip(series, (value, before) => value - before)];
 
-    /// <summary>Mean squared distance from the mean.</summary>
+    /// <summary>Returns the population variance.</summary>
     public static double Variance(double[] values)
     {
         var mean = values.Average();
         return values.Average(value => (value - mean) * (value - mean));
     }
 
-    /// <summary>Makes a forecast of what is left one of the series.</summary>
+    /// <summary>Converts a forecast of the differenced series to the original scale, in place.</summary>
     public void Restore(double[] forecast)
     {
         foreach (var (before, lag) in Enumerable.Reverse(_steps))
@@ -64,19 +64,19 @@ internal sealed class Differences
         }
     }
 
-    private void Take(int lag)
+    private void Apply(int lag)
     {
         _steps.Add((Series, lag));
-        Series = Of(Series, lag);
+        Series = Compute(Series, lag);
     }
 
-    // Share of what the trend leaves that the season explains.
+    // The share of the detrended variance that the season explains.
     private static double SeasonStrength(double[] series, int season)
     {
-        var parts = SeasonalTrend.Of(series, season);
+        var parts = SeasonalTrend.Decompose(series, season);
         double[] seasonal = [.. series.Zip(parts.Trend, (value, trend) => value - trend)];
         double[] rest = [.. seasonal.Zip(parts.Seasons[0].Values, (value, part) => value - part)];
-        return Variance(seasonal) is > 0 and var whole ? 1 - (Variance(rest) / whole) : 0;
+        return Variance(seasonal) is > 0 and var detrendedVariance ? 1 - (Variance(rest) / detrendedVariance) : 0;
     }
 
     private static bool HasUnitRoot(double[] series)

@@ -1,31 +1,30 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>Exponential smoothing that was fitted once and takes each new value as it comes.</summary>
+/// <summary>Exponential smoothing that is fitted once and then updated online.</summary>
 /// <remarks>
-/// A new value moves levels, trends and seasons, and how much each form counts, as if the same weights had been run
-/// over the longer series. Only the weights stay: fit again when the series has changed its ways. Not safe for
-/// concurrent use.
+/// Each new value updates the levels, trends, seasons and model weights. The smoothing parameters stay fixed, so refit
+/// when the series changes its behaviour. Not thread-safe.
 /// </remarks>
 public sealed class FittedSmoothing
 {
-    /// <summary>Fewer values cannot be fitted.</summary>
-    public const int ShortestSeries = 5;
+    /// <summary>The minimum number of values for a fit.</summary>
+    public const int MinSeriesLength = 5;
 
     private readonly List<SmoothingModel> _models;
 
     private FittedSmoothing(List<SmoothingModel> models) => _models = models;
 
     /// <summary>Fits every form that suits a series.</summary>
-    /// <param name="history">Oldest first, finite, at least <see cref="ShortestSeries"/> values.</param>
+    /// <param name="history">Oldest first, finite, at least <see cref="MinSeriesLength"/> values.</param>
     /// <param name="season">Periods of a season, at least 1 (1: none).</param>
     public static FittedSmoothing Fit(ReadOnlySpan<double> history, int season)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(history.Length, ShortestSeries, nameof(history));
+        ArgumentOutOfRangeException.ThrowIfLessThan(history.Length, MinSeriesLength, nameof(history));
         ArgumentOutOfRangeException.ThrowIfLessThan(season, 1);
         return new FittedSmoothing([.. SmoothingModel.FitAll([.. history], season)]);
     }
 
-    /// <summary>Takes the next values of the series: a few operations each, however long the series is.</summary>
+    /// <summary>Updates the model with the next values, in constant time per value.</summary>
     /// <param name="values">Oldest first, finite.</param>
     public void Observe(params ReadOnlySpan<double> values)
     {
@@ -37,7 +36,7 @@ public sealed class FittedSmoothing
             }
         }
 
-        // Forms with a relative error end where they expect nothing; those with an error that is added never do.
+        // Multiplicative-error models are dropped once they predict zero or less; additive-error models never are.
         for (var at = _models.Count - 1; at >= 0; at--)
         {
             if (!_models[at].Observe(values))
@@ -52,11 +51,11 @@ public sealed class FittedSmoothing
     public double[] Forecast(int horizon)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(horizon);
-        var least = _models.Min(model => model.Criterion);
+        var best = _models.Min(model => model.Criterion);
         var (forecast, weights) = (new double[horizon], 0.0);
         foreach (var model in _models)
         {
-            var weight = double.IsFinite(least) ? Math.Exp((least - model.Criterion) / 2) : 1;
+            var weight = double.IsFinite(best) ? Math.Exp((best - model.Criterion) / 2) : 1;
             if (weight > 0.01)
             {
                 weights += weight;

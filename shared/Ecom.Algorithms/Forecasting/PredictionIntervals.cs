@@ -3,36 +3,40 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>Intervals from how wrong the method was before: no distribution is assumed.</summary>
+/// <summary>Computes distribution-free prediction intervals from a method's past errors.</summary>
 /// <remarks>
-/// <para>Source: normalised conformal prediction (Papadopoulos, Gammerman and Vovk, 2008) on the errors of a
-/// rolling-origin back-test.</para>
-/// <para>Errors grow as a power of the distance, which is fitted. Divided by that, those of all distances are one pool.
-/// Margins follow the level: a product that sells twice as much as in the back-test errs by more.</para>
+/// <para>
+/// Source: normalised conformal prediction (Papadopoulos, Gammerman and Vovk, 2008) on the errors of a rolling-origin
+/// back-test.
+/// </para>
+/// <para>
+/// Errors are modelled as growing with a fitted power of the horizon, then normalised and pooled across horizons.
+/// Margins scale with the level, so they widen for a product that sells more than it did in the back-test.
+/// </para>
 /// </remarks>
 public static class PredictionIntervals
 {
     private const double Inner = 0.80;
     private const double Outer = 0.95;
 
-    // A lower end that is cut at zero misses no period without demand, so the more of those, the lower the rank. The
-    // largest errors are seldom in a short past, so the outer rank is a little higher.
+    // A lower bound clipped at zero covers every period without demand, so the quantile is lowered as those become more
+    // frequent. A short history rarely contains the largest errors, so the outer quantile is slightly higher.
     private const double InnerWithZeros = 0.77;
     private const double OuterRank = 0.96;
 
-    // Neighbouring origins share most of their periods. Margins of ten or fewer are widened by so much, those of twice
-    // as many by a quarter of it.
+    // Adjacent origins overlap. With ten or fewer origins, margins are widened by these fractions; with twenty, by a
+    // quarter of them.
     private const double FewOrigins = 10;
     private const double InnerWidening = 0.1;
     private const double OuterWidening = 0.35;
 
-    // With few origins, errors are taken to grow as in a random walk. A small power is chance.
+    // With few origins, errors are assumed to grow as in a random walk. A small power is treated as noise.
     private const double UsualPower = 0.5;
     private const double WeightOfUsualPower = 20;
-    private const double LeastPower = 0.15;
+    private const double MinPower = 0.15;
 
-    private const double MostChange = 2;
-    private const double LeastLevel = 0.02;
+    private const double MaxChange = 2;
+    private const double MinLevel = 0.02;
 
     /// <summary>Puts 80 % and 95 % intervals around a forecast.</summary>
     /// <param name="point">Expected values; as many as the back-test had periods ahead.</param>
@@ -62,12 +66,12 @@ public static class PredictionIntervals
 
     /// <summary>Half widths of the 80 % and the 95 % intervals, never shrinking with distance.</summary>
     /// <param name="errors">One row per origin, at least one.</param>
-    /// <param name="history">The series, up to the last period that the errors tell of.</param>
-    /// <param name="change">Today's forecast over those of the back-test.</param>
+    /// <param name="history">The series, up to the last period that the errors cover.</param>
+    /// <param name="change">The ratio of the current forecast to the back-test forecasts.</param>
     internal static (double[] Inner, double[] Outer) Margins(
         double[][] errors, ReadOnlySpan<double> history, double change = 1)
     {
-        var growth = GrowthOf(errors);
+        var growth = FitErrorGrowth(errors);
         var pool = new double[errors.Length * growth.Length];
         foreach (var (origin, row) in errors.Index())
         {
@@ -76,8 +80,8 @@ public static class PredictionIntervals
 
         TensorPrimitives.Abs(pool, pool);
         Array.Sort(pool);
-        var judged = history[^(errors.Length + growth.Length - 1)..];
-        var rank = double.Lerp(Inner, InnerWithZeros, (double)judged.Count(0) / judged.Length);
+        var evaluated = history[^(errors.Length + growth.Length - 1)..];
+        var rank = double.Lerp(Inner, InnerWithZeros, (double)evaluated.Count(0) / evaluated.Length);
         var few = Math.Min(1, Math.Pow(FewOrigins / errors.Length, 2));
         var inner = Margin(pool, rank) * (1 + (InnerWidening * few)) * change;
 
@@ -86,8 +90,8 @@ public static class PredictionIntervals
         return ([.. growth.Select(step => step * inner)], [.. growth.Select(step => step * outer)]);
     }
 
-    // Usual error at each distance over that of the first: a line through the logarithms.
-    private static double[] GrowthOf(double[][] errors)
+    // The typical error at each horizon relative to the first, from a log-log regression.
+    private static double[] FitErrorGrowth(double[][] errors)
     {
         double[] distances = [.. errors[0].Select((_, step) => Math.Log(step + 1))];
         var (centre, weight) = (distances.Average(), WeightOfUsualPower / errors.Length);
@@ -98,7 +102,7 @@ public static class PredictionIntervals
             apart += (distance - centre) * (distance - centre);
         }
 
-        var power = together / apart < LeastPower ? 0 : Math.Min(1, together / apart);
+        var power = together / apart < MinPower ? 0 : Math.Min(1, together / apart);
         return [.. distances.Select(distance => Math.Exp(power * distance))];
     }
 
@@ -107,12 +111,12 @@ public static class PredictionIntervals
         var forecast = 0.0;
         foreach (var (origin, row) in errors.Index())
         {
-            var came = history.Slice(history.Length - row.Length - (errors.Length - 1 - origin), row.Length);
-            forecast += (TensorPrimitives.Sum(came) - row.Sum()) / (errors.Length * row.Length);
+            var actual = history.Slice(history.Length - row.Length - (errors.Length - 1 - origin), row.Length);
+            forecast += (TensorPrimitives.Sum(actual) - row.Sum()) / (errors.Length * row.Length);
         }
 
         return Math.Clamp(
-            (point.Average() + LeastLevel) / (Math.Max(0, forecast) + LeastLevel), 1 / MostChange, MostChange);
+            (point.Average() + MinLevel) / (Math.Max(0, forecast) + MinLevel), 1 / MaxChange, MaxChange);
     }
 
     // With too few errors for a level, the normal quantile of their size is taken if it is wider.

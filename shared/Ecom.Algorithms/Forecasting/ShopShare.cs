@@ -6,32 +6,32 @@ namespace Ecom.Algorithms.Forecasting;
 /// Forecasts a product as its share of the shop's order lines × the shop's lines a day × its usual units per order.
 /// </summary>
 /// <remarks>
-/// Each of the three is known better than their product. A share can look back for months, since busy and quiet weeks
-/// don't move it. The shop's lines are many, so that a few weeks tell their level. And a bulk order counts as one
+/// Each factor can be estimated better than their product. The share can use months of data, because busy and quiet
+/// weeks do not affect it. The shop has many lines, so a few weeks determine their level. A bulk order counts as one
 /// order.
 /// </remarks>
 /// <param name="product">The product. A forecast from an earlier day uses nothing that came later.</param>
 /// <param name="sizes">Units per order in the whole shop.</param>
-/// <param name="memory">How far the share looks back.</param>
-public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, FadingMemory memory) : IForecaster
+/// <param name="memory">The decay used for the share.</param>
+public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, ExponentialDecay memory) : IForecaster
 {
-    // A day counts with at most so many times the usual units per order.
-    private const double LargestSize = 3;
+    // A day's units per order are capped at this multiple of the usual size.
+    private const double MaxSizeRatio = 3;
 
-    // A day of the shop counts with at most so many times the lines that three in four of its days stay below.
-    private const double BusiestDay = 1.5;
+    // The shop's daily lines are capped at this multiple of their 75th percentile.
+    private const double MaxDayRatio = 1.5;
 
     private const int FewDays = 14;
     private const int ManyDays = 56;
 
-    private static readonly FadingMemory _ofSize = new(halfLife: 56);
+    private static readonly ExponentialDecay _sizeDecay = new(halfLife: 56);
 
     /// <inheritdoc/>
     public string Name => "shop-share";
 
     /// <inheritdoc/>
     public double[] Forecast(ReadOnlySpan<double> history, int horizon) =>
-        DemandRecipe.Mean.InShape(Level(history.Length), history, horizon);
+        DemandPlanner.Mean.ApplySeason(Level(history.Length), history, horizon);
 
     /// <summary>Expected units of a coming day, whatever its weekday.</summary>
     /// <param name="days">Days of the history that are known.</param>
@@ -39,8 +39,8 @@ public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, Fading
 
     /// <summary>The product's share of the shop's order lines.</summary>
     /// <param name="days">Days of the history that are known.</param>
-    /// <param name="within">How far it looks back.</param>
-    public double ShareOn(int days, FadingMemory within)
+    /// <param name="within">The decay to apply.</param>
+    public double ShareOn(int days, ExponentialDecay within)
     {
         ArgumentNullException.ThrowIfNull(within);
         var all = within.Sum(Last(product.Shop, days));
@@ -51,21 +51,21 @@ public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, Fading
     /// <param name="days">Days of the history that are known.</param>
     public double SizeOn(int days)
     {
-        var (units, orders) = (_ofSize.Sum(Last(product.Units, days)), _ofSize.Sum(Last(product.Orders, days)));
+        var (units, orders) = (_sizeDecay.Sum(Last(product.Units, days)), _sizeDecay.Sum(Last(product.Orders, days)));
         if (units <= 0 || orders <= 0)
         {
             return 0;
         }
 
-        Span<double> cut = stackalloc double[Math.Min(days, FadingMemory.Days)];
-        TensorPrimitives.Multiply(Last(product.Orders, days), LargestSize * units / orders, cut);
+        Span<double> cut = stackalloc double[Math.Min(days, ExponentialDecay.Days)];
+        TensorPrimitives.Multiply(Last(product.Orders, days), MaxSizeRatio * units / orders, cut);
         TensorPrimitives.Min(cut, Last(product.Units, days), cut);
-        return _ofSize.Sum(cut) is > 0 and var usual
+        return _sizeDecay.Sum(cut) is > 0 and var usual
             ? sizes.Pool(usual / orders, TensorPrimitives.Sum(Last(product.Orders, days)))
             : 0;
     }
 
-    // Days without any order are counted apart, so that a week of holidays doesn't halve the forecast.
+    // Days without orders are handled separately, so that a week's closure does not halve the forecast.
     private double LinesOn(int days)
     {
         var shop = Last(product.Shop, days);
@@ -80,23 +80,23 @@ public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, Fading
         }
 
         return count == 0 ? 0
-            : (UsualOf(open[..Math.Min(count, FewDays)]) + UsualOf(open[..count])) / 2
+            : (CappedMean(open[..Math.Min(count, FewDays)]) + CappedMean(open[..count])) / 2
                 * (1 - ((double)shop.Count(0) / shop.Length));
     }
 
-    // Sorts the days.
-    private static double UsualOf(Span<double> lines)
+    // Sorts its argument in place.
+    private static double CappedMean(Span<double> lines)
     {
         lines.Sort();
-        var (most, sum) = (BusiestDay * lines[(lines.Length - 1) * 3 / 4], 0.0);
+        var (max, sum) = (MaxDayRatio * lines[(lines.Length - 1) * 3 / 4], 0.0);
         foreach (var day in lines)
         {
-            sum += Math.Min(day, most);
+            sum += Math.Min(day, max);
         }
 
         return sum / lines.Length;
     }
 
     private static ReadOnlySpan<double> Last(ReadOnlySpan<double> values, int days) =>
-        values[Math.Max(0, days - FadingMemory.Days)..days];
+        values[Math.Max(0, days - ExponentialDecay.Days)..days];
 }

@@ -1,9 +1,9 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>Demand without the days on which there was nothing to buy: they tell of the stock, not of demand.</summary>
+/// <summary>Removes stockout days from a sales series, because they do not reflect demand.</summary>
 /// <remarks>
-/// Of a time without stock whole weeks are left out, so that weekdays keep their distance; the days that remain get
-/// what was sold on that weekday before.
+/// Full weeks of a stockout are dropped to keep weekdays aligned. The remaining days are imputed from earlier sales on
+/// the same weekday.
 /// </remarks>
 public static class StockedDays
 {
@@ -11,28 +11,29 @@ public static class StockedDays
     private const int WeeksBefore = 4;
 
     /// <param name="units">Units sold on each day, oldest first.</param>
-    /// <param name="hadNone">Whether there was no stock on that day; as long as the units.</param>
-    /// <returns>The series, and which day each of its values stands for.</returns>
-    public static (double[] Units, int[] Days) Of(ReadOnlySpan<double> units, ReadOnlySpan<bool> hadNone)
+    /// <param name="outOfStock">Whether there was no stock on that day; as long as the units.</param>
+    /// <returns>The series, and the original day index of each value.</returns>
+    public static (double[] Units, int[] Days) Filter(ReadOnlySpan<double> units, ReadOnlySpan<bool> outOfStock)
     {
-        ArgumentOutOfRangeException.ThrowIfNotEqual(hadNone.Length, units.Length);
+        ArgumentOutOfRangeException.ThrowIfNotEqual(outOfStock.Length, units.Length);
         var (series, days) = (new List<double>(units.Length), new List<int>(units.Length));
         for (var day = 0; day < units.Length; day++)
         {
-            if (!hadNone[day])
+            if (!outOfStock[day])
             {
                 series.Add(units[day]);
                 days.Add(day);
                 continue;
             }
 
-            var back = hadNone[day..].IndexOf(false);
+            var back = outOfStock[day..].IndexOf(false);
             var missing = back < 0 ? units.Length - day : back;
 
-            // Before a first whole week there is no weekday to keep, and what is filled in would pass for demand.
+            // Before the first full week there is no weekday pattern to preserve, and imputed values would be mistaken
+            // for demand.
             for (var filled = 0; series.Count >= Week && filled < missing % Week; filled++)
             {
-                series.Add(UsualOn(series));
+                series.Add(WeekdayMean(series));
                 days.Add(day + filled);
             }
 
@@ -42,8 +43,8 @@ public static class StockedDays
         return ([.. series], [.. days]);
     }
 
-    // What the weekday of the next day sold in the weeks before.
-    private static double UsualOn(List<double> series)
+    // The mean sales on the next day's weekday in the preceding weeks.
+    private static double WeekdayMean(List<double> series)
     {
         var (sum, count) = (0.0, 0);
         for (var day = series.Count - Week; day >= 0 && count < WeeksBefore; day -= Week)

@@ -1,12 +1,12 @@
 namespace Ecom.Algorithms.Fraud;
 
-/// <summary>An anomaly score without labels: how few random cuts set a row apart.</summary>
+/// <summary>An unsupervised anomaly detector that scores a row by how few random splits isolate it.</summary>
 /// <remarks>
-/// F. T. Liu, K. M. Ting, Z.-H. Zhou, "Isolation Forest", 2008. Each tree cuts a sample of rows at random values of
-/// random features until each is alone, or to the depth of the sample's binary logarithm; the score is
-/// 2^(−mean path length / expected length): near 1 is an anomaly, 0.5 and less is ordinary. Missing values are marked
-/// by −1, below any feature that counts or measures. Cost of a fit trees × sample × log₂ sample, of a score
-/// trees × log₂ sample. Same rows, same seed: same forest. Immutable and thread-safe.
+/// F. T. Liu, K. M. Ting, Z.-H. Zhou, "Isolation Forest", 2008. Each tree splits a sample at random values of random
+/// features until every row is isolated or the depth reaches log₂ sample. The score is 2^(−mean path length / expected
+/// length): near 1 is anomalous, and 0.5 or less is normal. Missing values are encoded as −1, below any count or
+/// measurement. Fitting costs trees × sample × log₂ sample, and scoring trees × log₂ sample. Deterministic for a seed,
+/// immutable and thread-safe.
 /// </remarks>
 public sealed class IsolationForest
 {
@@ -19,15 +19,15 @@ public sealed class IsolationForest
         (_nodes, _roots, Features, _expected) = (nodes, roots, features, expected);
     }
 
-    /// <summary>How many values a row has.</summary>
+    /// <summary>The number of features.</summary>
     public int Features { get; }
 
     /// <summary>Grows a forest.</summary>
-    /// <param name="rows">Row by row, as many values as features; NaN is missing.</param>
-    /// <param name="features">Values of a row, at least 1.</param>
+    /// <param name="rows">The features in row-major order; NaN means missing.</param>
+    /// <param name="features">The number of features, at least 1.</param>
     /// <param name="trees">Number of trees, at least 1. Default 200.</param>
-    /// <param name="sample">Rows of a tree, at least 2. Default 256.</param>
-    /// <param name="seed">Of samples and cuts. Default 1.</param>
+    /// <param name="sample">The number of rows sampled per tree, at least 2. Default 256.</param>
+    /// <param name="seed">The seed for samples and splits. Default 1.</param>
     public static IsolationForest Fit(
         ReadOnlySpan<float> rows, int features, int trees = 200, int sample = 256, int seed = 1)
     {
@@ -39,7 +39,7 @@ public sealed class IsolationForest
         var size = Math.Min(sample, count);
         var (nodes, roots, random) = (new List<IsolationNode>(), new int[trees], new Random(seed));
         var table = new float[size * features];
-        var most = (int)Math.Ceiling(Math.Log2(size));
+        var maxDepth = (int)Math.Ceiling(Math.Log2(size));
         for (var tree = 0; tree < trees; tree++)
         {
             for (var row = 0; row < size; row++)
@@ -47,16 +47,16 @@ public sealed class IsolationForest
                 var chosen = random.Next(count);
                 for (var feature = 0; feature < features; feature++)
                 {
-                    table[(row * features) + feature] = Known(rows[(chosen * features) + feature]);
+                    table[(row * features) + feature] = ImputeMissing(rows[(chosen * features) + feature]);
                 }
             }
 
             roots[tree] = nodes.Count;
             nodes.Add(default);
-            IsolationTree.Grow(nodes, roots[tree], table, features, [.. Enumerable.Range(0, size)], 0, most, random);
+            GrowTree(nodes, roots[tree], table, features, [.. Enumerable.Range(0, size)], 0, maxDepth, random);
         }
 
-        return new IsolationForest([.. nodes], roots, features, IsolationTree.ExpectedPath(size));
+        return new IsolationForest([.. nodes], roots, features, ExpectedPath(size));
     }
 
     /// <summary>The anomaly score of a row, above 0 to 1.</summary>
@@ -70,7 +70,7 @@ public sealed class IsolationForest
             ref readonly var node = ref _nodes[root];
             while (node.Feature >= 0)
             {
-                node = ref _nodes[Known(row[node.Feature]) < node.Cut ? node.Left : node.Left + 1];
+                node = ref _nodes[ImputeMissing(row[node.Feature]) < node.Cut ? node.Left : node.Left + 1];
             }
 
             length += node.Path;
@@ -99,7 +99,7 @@ public sealed class IsolationForest
         }
     }
 
-    // Of a sound forest each child comes after its parent, so that every walk ends.
+    // In a valid forest each child follows its parent, so every traversal terminates.
     internal static IsolationForest Read(BinaryReader reader)
     {
         var (features, expected) = (reader.ReadInt32(), reader.ReadDouble());
@@ -123,13 +123,62 @@ public sealed class IsolationForest
                 reader.ReadInt32(), reader.ReadSingle(), reader.ReadInt32(), reader.ReadDouble());
             nodes.Add(!double.IsFinite(node.Path) || node.Feature >= features
                 || (node.Feature >= 0 && (node.Left <= at || node.Left >= nodeCount - 1))
-                ? throw new InvalidDataException($"Node {at} of the isolation forest is not sound.") : node);
+                ? throw new InvalidDataException($"Node {at} of the isolation forest is invalid.") : node);
         }
 
         return Array.TrueForAll(roots, root => root >= 0 && root < nodeCount)
             ? new IsolationForest([.. nodes], roots, features, expected)
-            : throw new InvalidDataException("A root of the isolation forest is not there.");
+            : throw new InvalidDataException("A root of the isolation forest is out of range.");
     }
 
-    private static float Known(float value) => float.IsNaN(value) ? -1 : value;
+    private static float ImputeMissing(float value) => float.IsNaN(value) ? -1 : value;
+
+    // The mean path length of an unsuccessful search in a binary tree of this size.
+    private static double ExpectedPath(int count) => count switch
+    {
+        <= 1 => 0,
+        2 => 1,
+        _ => (2 * (Math.Log(count - 1) + 0.5772156649015329)) - (2.0 * (count - 1) / count),
+    };
+
+    /// <summary>Turns the node at an index into a leaf, or into a split whose children are appended.</summary>
+    private static void GrowTree(
+        List<IsolationNode> nodes, int at, float[] table, int features, int[] rows, int depth, int maxDepth, Random random)
+    {
+        var feature = depth < maxDepth && rows.Length > 1 ? Choose(table, features, rows, random) : -1;
+        if (feature < 0)
+        {
+            nodes[at] = new IsolationNode(-1, 0, 0, depth + ExpectedPath(rows.Length));
+            return;
+        }
+
+        var values = Array.ConvertAll(rows, row => table[(row * features) + feature]);
+        var (min, max) = (values.Min(), values.Max());
+        var cut = min + ((max - min) * (1 - random.NextSingle()));
+        cut = cut > min ? cut : max;
+        var left = nodes.Count;
+        nodes[at] = new IsolationNode(feature, cut, left, 0);
+        nodes.Add(default);
+        nodes.Add(default);
+        var below = Array.FindAll(rows, row => table[(row * features) + feature] < cut);
+        var above = Array.FindAll(rows, row => table[(row * features) + feature] >= cut);
+        GrowTree(nodes, left, table, features, below, depth + 1, maxDepth, random);
+        GrowTree(nodes, left + 1, table, features, above, depth + 1, maxDepth, random);
+    }
+
+    // Picks a random feature that is not constant.
+    private static int Choose(float[] table, int features, int[] rows, Random random)
+    {
+        var order = Enumerable.Range(0, features).ToArray();
+        random.Shuffle(order);
+        return order.FirstOrDefault(
+            feature => rows.Any(row => table[(row * features) + feature] != table[(rows[0] * features) + feature]), -1);
+    }
 }
+
+/// <summary>A cut or a leaf of a tree in an <see cref="IsolationForest"/>.</summary>
+/// <param name="Feature">The index of the split feature; negative for a leaf.</param>
+/// <param name="Cut">Values below it go left.</param>
+/// <param name="Left">The index of the left child. The right child follows it.</param>
+/// <param name="Path">For a leaf, its depth plus the expected path length among its rows.</param>
+internal readonly record struct IsolationNode(int Feature, float Cut, int Left, double Path);

@@ -1,15 +1,15 @@
 namespace Ecom.Algorithms.Numerics;
 
-/// <summary>Counts that vary more than those of a Poisson distribution, as the demand for most products does.</summary>
+/// <summary>The negative binomial distribution, for overdispersed counts such as product demand.</summary>
 public static class NegativeBinomial
 {
-    // Of so many the single piece does not matter, and the first probabilities would be 0 in floating point.
-    private const double MostCounted = 500;
+    // Above this mean, discreteness is negligible and the first probabilities would underflow.
+    private const double MaxExactMean = 500;
 
     /// <summary>The least number that a count exceeds with a probability of at most 1 − p.</summary>
     /// <remarks>
-    /// Counts that vary no more than a Poisson variable, or are very many, are taken as normal: then it need not be a
-    /// whole number.
+    /// Uses a normal approximation, which need not be an integer, if the counts are not overdispersed or the mean is
+    /// large.
     /// </remarks>
     /// <param name="mean">Expected count, at least 0.</param>
     /// <param name="variance">Its variance, at least 0.</param>
@@ -18,7 +18,7 @@ public static class NegativeBinomial
     {
         ArgumentOutOfRangeException.ThrowIfNegative(mean);
         ArgumentOutOfRangeException.ThrowIfNegative(variance);
-        if (variance <= mean || mean > MostCounted)
+        if (variance <= mean || mean > MaxExactMean)
         {
             return Math.Max(0, mean + (NormalDistribution.Quantile(p) * Math.Sqrt(variance)));
         }

@@ -4,18 +4,17 @@ namespace Ecom.Algorithms.Pricing;
 
 /// <summary>Estimates the effect of prices and promotions on sales that many series have in common.</summary>
 /// <remarks>
-/// Least squares with a level for each series and one for each period, so that neither the usual sales of a series nor
-/// events that hit all of them are mistaken for an effect of a plan (Wooldridge, "Econometric analysis of cross section
-/// and panel data", 2010, chapter 10). The levels are removed in turn until nothing changes; a round costs observations
-/// times columns.
+/// Two-way fixed-effects least squares, so that neither a series' usual sales nor events that affect all series are
+/// attributed to a plan (Wooldridge, "Econometric analysis of cross section and panel data", 2010, chapter 10). The
+/// fixed effects are removed by alternating demeaning until convergence; a round costs observations × columns.
 /// </remarks>
 public static class PlanEffects
 {
-    private const int MostRounds = 200;
-    private const double Still = 1e-9;
+    private const int MaxRounds = 200;
+    private const double Tolerance = 1e-9;
 
-    // Share of a column's spread that is added to it, so that a column explained by the levels gets no effect.
-    private const double Doubt = 1e-6;
+    // The ridge, relative to a column's sum of squares, so that a column explained by the fixed effects gets no effect.
+    private const double Ridge = 1e-6;
 
     /// <summary>The effect of each column on the value.</summary>
     /// <param name="observations">At least one, all with the same columns.</param>
@@ -31,15 +30,15 @@ public static class PlanEffects
             [.. observations.Select(one => one.Series)], [.. observations.Select(one => one.Period)],
         ];
         var (round, moved) = (0, double.MaxValue);
-        while (moved > Still && round++ < MostRounds)
+        while (moved > Tolerance && round++ < MaxRounds)
         {
-            moved = levels.Max(level => TakeOut(level, rows));
+            moved = levels.Max(level => Demean(level, rows));
         }
 
         var (squares, products) = (Squares(rows, columns), new double[columns]);
         for (var column = 0; column < columns; column++)
         {
-            squares[column, column] += (Doubt * spread[column, column]) + double.Epsilon;
+            squares[column, column] += (Ridge * spread[column, column]) + double.Epsilon;
             products[column] = rows.Sum(row => row[column] * row[columns]);
         }
 
@@ -47,7 +46,7 @@ public static class PlanEffects
     }
 
     // Returns the largest mean removed.
-    private static double TakeOut(int[] level, double[][] rows)
+    private static double Demean(int[] level, double[][] rows)
     {
         var width = rows[0].Length;
         var (sums, counts) = (new double[(level.Max() + 1) * width], new int[level.Max() + 1]);

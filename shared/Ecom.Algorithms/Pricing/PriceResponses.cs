@@ -1,10 +1,10 @@
 namespace Ecom.Algorithms.Pricing;
 
-/// <summary>What <see cref="PriceLearning"/> found out about the products of a shop.</summary>
+/// <summary>The price responses that <see cref="PriceResponseTrainer"/> estimated for a shop's products.</summary>
 public sealed class PriceResponses
 {
-    // Beyond this an answer could be anything between a luxury and a bargain.
-    private const double MostDeviation = 1;
+    // An estimate with a larger standard deviation is too uncertain to use.
+    private const double MaxDeviation = 1;
 
     private readonly Dictionary<string, PriceResponse> _products;
     private readonly Dictionary<string, PriceResponse> _categories;
@@ -16,18 +16,18 @@ public sealed class PriceResponses
         (_products, _categories, _shop) = (products, categories, shop);
     }
 
-    /// <summary>Nothing is known.</summary>
+    /// <summary>An instance without estimates.</summary>
     public static PriceResponses None { get; } = new([], [], null);
 
     /// <summary>
-    /// The estimate for a product; for one whose price never moved that of its category, or of the shop.
+    /// Returns a product's estimate, falling back to its category or the shop if its price never changed.
     /// </summary>
-    /// <returns>Null where prices moved too seldom to tell.</returns>
-    public PriceResponse? For(string productId, string? category)
+    /// <returns>Null if prices changed too rarely for a reliable estimate.</returns>
+    public PriceResponse? Find(string productId, string? category)
     {
         var found = _products.GetValueOrDefault(productId)
             ?? (category is null ? null : _categories.GetValueOrDefault(category))
             ?? _shop;
-        return found?.Deviation <= MostDeviation ? found : null;
+        return found?.Deviation <= MaxDeviation ? found : null;
     }
 }

@@ -1,24 +1,24 @@
 namespace Ecom.Algorithms.Pricing;
 
-/// <summary>How many would have bought on each day had everything been at its usual price.</summary>
+/// <summary>Estimates each day's traffic as the units that would have sold at usual prices.</summary>
 /// <remarks>
-/// The sales of the whole shop tell how many came. But a promotion lifts them too, and would pass for a good day on
-/// which the promoted products sold little more than their share. So every sale counts by what the price did to it.
-/// A category's own season is that of the weeks around a day, of its other products and without promoted days.
+/// Total sales measure traffic, but promotions raise them too, which would hide the promotions' effect. Each sale is
+/// therefore divided by its estimated price effect. A category's seasonality is estimated from its other products in
+/// the surrounding weeks, excluding promoted days.
 /// </remarks>
 internal sealed class ShopTraffic
 {
     private const int DaysAround = 21;
 
-    // A category that sells little has the season of the shop: so many units of it are added at that.
-    private const double Pseudo = 20;
+    // Pseudo-units that shrink a small category towards the shop's seasonality.
+    private const double PriorUnits = 20;
 
     private readonly double[] _atUsual;
     private readonly Dictionary<string, double[]> _categories = [];
     private readonly PriceResponses _known;
 
     /// <param name="all">All products.</param>
-    /// <param name="known">What is known of their prices so far.</param>
+    /// <param name="known">The current estimates of their price responses.</param>
     public ShopTraffic(IReadOnlyList<PricedSales> all, PriceResponses known)
     {
         _known = known;
@@ -29,7 +29,7 @@ internal sealed class ShopTraffic
             var category = one.Category is null ? null
                 : _categories.TryGetValue(one.Category, out var found) ? found
                 : _categories[one.Category] = new double[longest];
-            var response = known.For(one.ProductId, one.Category);
+            var response = known.Find(one.ProductId, one.Category);
             for (var day = 0; day < one.Units.Length; day++)
             {
                 if (one.Units[day] > 0)
@@ -47,7 +47,7 @@ internal sealed class ShopTraffic
     }
 
     /// <summary>Traffic for one product on each of its days, in any unit.</summary>
-    public double[] For(PricedSales one)
+    public double[] GetTraffic(PricedSales one)
     {
         var days = one.Units.Length;
         var traffic = new double[days];
@@ -56,7 +56,7 @@ internal sealed class ShopTraffic
             traffic[day] = _atUsual[days - 1 - day];
         }
 
-        // Before prices are known, a promotion would pass for a season.
+        // Without price estimates, a promotion would be mistaken for seasonality.
         if (one.Category is null || _known == PriceResponses.None)
         {
             return traffic;
@@ -64,7 +64,7 @@ internal sealed class ShopTraffic
 
         // Running sums of what the rest of the category and the shop sold without promotions.
         var (others, shop) = (new double[days + 1], new double[days + 1]);
-        var response = _known.For(one.ProductId, one.Category);
+        var response = _known.Find(one.ProductId, one.Category);
         for (var day = 0; day < days; day++)
         {
             var counts = !one.Promoted[day];
@@ -79,7 +79,7 @@ internal sealed class ShopTraffic
             for (var day = 0; day < days; day++)
             {
                 var (from, to) = (Math.Max(0, day - DaysAround), Math.Min(days, day + DaysAround + 1));
-                traffic[day] *= (others[to] - others[from] + Pseudo) / (((shop[to] - shop[from]) * share) + Pseudo);
+                traffic[day] *= (others[to] - others[from] + PriorUnits) / (((shop[to] - shop[from]) * share) + PriorUnits);
             }
         }
 

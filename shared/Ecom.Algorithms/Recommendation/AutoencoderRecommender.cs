@@ -2,7 +2,7 @@ using System.Numerics.Tensors;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>A variational autoencoder at work: a history is encoded, and its reconstruction scores all items.</summary>
+/// <summary>Serves a variational autoencoder, which scores all items by reconstructing a history.</summary>
 /// <remarks>
 /// <para>Source: Liang et al., "Variational autoencoders for collaborative filtering", WWW 2018; encoder of Shenbin et
 /// al., "RecVAE", WSDM 2020. It is trained elsewhere (Ecom.Algorithms.Deep); this is the forward pass over its weights
@@ -23,13 +23,13 @@ public sealed class AutoencoderRecommender : IRecommender
     private readonly AutoencoderWeights _net;
 
     /// <param name="itemIds">Id of each item.</param>
-    /// <param name="weights">What was trained.</param>
+    /// <param name="weights">The trained weights.</param>
     /// <exception cref="ArgumentException">The shapes do not fit.</exception>
     public AutoencoderRecommender(IReadOnlyList<string> itemIds, AutoencoderWeights weights)
     {
         ArgumentNullException.ThrowIfNull(itemIds);
         ArgumentNullException.ThrowIfNull(weights);
-        weights.Check(itemIds.Count);
+        weights.Validate(itemIds.Count);
         _itemIds = [.. itemIds];
         _net = weights;
     }
@@ -41,13 +41,13 @@ public sealed class AutoencoderRecommender : IRecommender
     public IReadOnlyList<string> ItemIds => _itemIds;
 
     /// <summary>
-    /// The log of how many times likelier each item is than one drawn at random: above 0 when the history speaks for
+    /// Scores each item by its log-likelihood ratio against a uniformly random item; positive if the history favours
     /// it.
     /// </summary>
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         if (history.Length == 0)
         {
             scores.Clear();
@@ -58,18 +58,18 @@ public sealed class AutoencoderRecommender : IRecommender
     }
 
     /// <summary>
-    /// Integrated gradients (Sundararajan, Taly and Yan, ICML 2017) of the decoder's output on the way from no history
-    /// to this one, in four steps: nearly adds up to what the history adds to that output. What all items have in
-    /// common, the mean likelihood, is left out.
+    /// Computes integrated gradients (Sundararajan, Taly and Yan, ICML 2017) of the decoder output from the empty
+    /// history, in four steps. They approximately sum to the history's effect on that output. The normalisation shared
+    /// by all items is excluded.
     /// </summary>
     /// <inheritdoc/>
     public void Contributions(History history, int item, Span<float> contributions) =>
-        ContributionsOfMany(history, [item], contributions);
+        BatchContributions(history, [item], contributions);
 
     /// <inheritdoc/>
-    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         contributions.Clear();
         var weights = history.Weights;
         var unit = InverseLength(weights);
@@ -117,7 +117,7 @@ public sealed class AutoencoderRecommender : IRecommender
 
     private ReadOnlySpan<float> Input(int item) => _net.Inputs.AsSpan(item * _net.Hidden, _net.Hidden);
 
-    // In ascending order of the items, so that the order of a history changes no bit of a sum.
+    // Items are sorted, so that the result is bit-identical for any order of the history.
     private AutoencoderPass Encode(History history)
     {
         var items = history.Items.ToArray();
@@ -140,4 +140,107 @@ public sealed class AutoencoderRecommender : IRecommender
 
         TensorPrimitives.Subtract(scores, highest + (float)Math.Log(sum / scores.Length), scores);
     }
+}
+
+/// <summary>One forward pass of the encoder, with each layer's input and output and the latent mean.</summary>
+internal sealed class AutoencoderPass(AutoencoderWeights net)
+{
+    private readonly int _hidden = net.Hidden;
+
+    // Before the swish, and after the norm, layer by layer.
+    private readonly float[] _before = new float[net.NormScales.Count * net.Hidden];
+    private readonly float[] _after = new float[net.NormScales.Count * net.Hidden];
+    private readonly float[] _sum = new float[net.Hidden];
+
+    public float[] Mean { get; } = new float[net.Mean.Outputs];
+
+    public void Run(ReadOnlySpan<int> items, ReadOnlySpan<float> weights, float scale)
+    {
+        var first = Before(0);
+        net.InputBias.CopyTo(first);
+        for (var at = 0; at < items.Length; at++)
+        {
+            TensorPrimitives.MultiplyAdd(
+                net.Inputs.AsSpan(items[at] * _hidden, _hidden), weights[at] * scale, first, first);
+        }
+
+        _sum.AsSpan().Clear();
+        for (var layer = 0; layer < net.NormScales.Count; layer++)
+        {
+            if (layer > 0)
+            {
+                net.Deeper[layer - 1].Apply(After(layer - 1), Before(layer));
+                TensorPrimitives.Add(Before(layer), _sum, Before(layer));
+            }
+
+            Activate(layer);
+            TensorPrimitives.Add(_sum, After(layer), _sum);
+        }
+
+        net.Mean.Apply(After(net.NormScales.Count - 1), Mean);
+    }
+
+    /// <summary>
+    /// Returns the gradient of a linear function of the mean with respect to the first layer's pre-activation.
+    /// </summary>
+    public float[] BackToFirst(ReadOnlySpan<float> byMean)
+    {
+        var byAfter = new float[_hidden];
+        var byBefore = new float[_hidden];
+        var byAllLater = new float[_hidden];
+        net.Mean.AddTransposed(byMean, byAfter);
+        for (var layer = net.NormScales.Count - 1; ; layer--)
+        {
+            BackThroughActivation(layer, byAfter, byBefore);
+            if (layer == 0)
+            {
+                return byBefore;
+            }
+
+            // Each layer's output is part of the input of every later layer.
+            TensorPrimitives.Add(byAllLater, byBefore, byAllLater);
+            byAllLater.CopyTo(byAfter, 0);
+            net.Deeper[layer - 1].AddTransposed(byBefore, byAfter);
+        }
+    }
+
+    private Span<float> Before(int layer) => _before.AsSpan(layer * _hidden, _hidden);
+
+    private Span<float> After(int layer) => _after.AsSpan(layer * _hidden, _hidden);
+
+    private void Activate(int layer)
+    {
+        var y = After(layer);
+        TensorPrimitives.Sigmoid(Before(layer), y);
+        TensorPrimitives.Multiply(y, Before(layer), y);
+        TensorPrimitives.Subtract(y, Average(y), y);
+        TensorPrimitives.Multiply(y, 1 / MathF.Sqrt(Variance(y) + net.NormEpsilon), y);
+        TensorPrimitives.MultiplyAdd(y, net.NormScales[layer], net.NormShifts[layer], y);
+    }
+
+    // y = scale · (s − mean) / deviation + shift, s = swish(x).
+    private void BackThroughActivation(int layer, ReadOnlySpan<float> byAfter, Span<float> byBefore)
+    {
+        var x = Before(layer);
+        var centred = new float[_hidden];
+        TensorPrimitives.Sigmoid(x, centred);
+        TensorPrimitives.Multiply(centred, x, centred);
+        TensorPrimitives.Subtract(centred, Average(centred), centred);
+        var inverse = 1 / MathF.Sqrt(Variance(centred) + net.NormEpsilon);
+        TensorPrimitives.Multiply(centred, inverse, centred);
+        TensorPrimitives.Multiply(byAfter, net.NormScales[layer], byBefore);
+        var (mean, along) = (Average(byBefore), TensorPrimitives.Dot(byBefore, centred) / _hidden);
+        for (var at = 0; at < _hidden; at++)
+        {
+            var bySwish = inverse * (byBefore[at] - mean - (centred[at] * along));
+            var sigmoid = 1 / (1 + MathF.Exp(-x[at]));
+            byBefore[at] = bySwish * sigmoid * (1 + (x[at] * (1 - sigmoid)));
+        }
+    }
+
+    private static float Average(ReadOnlySpan<float> values) => TensorPrimitives.Sum(values) / values.Length;
+
+    // The values must have mean 0.
+    private static float Variance(ReadOnlySpan<float> values) =>
+        TensorPrimitives.SumOfSquares(values) / values.Length;
 }

@@ -2,15 +2,18 @@ using System.Runtime.InteropServices;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>A model that reads histories of several kinds of behaviour: what was bought, what was only looked
-/// at.</summary>
+/// <summary>A recommender for histories with several kinds of behaviour, such as purchases and views.</summary>
 /// <remarks>
-/// <para>Entry <c>kind · items + item</c> of a history is that item in that kind of behaviour; items of the first kind
-/// are what is recommended. Each kind has a weight, 0 for one that is not read. The model within knows either one
-/// column an item, in which an item's kinds add up, or one for each kind, as in collective factorisation (Singh and
-/// Gordon, "Relational learning via collective matrix factorization", KDD 2008) and cross-occurrence: then it has
-/// learnt what a view predicts apart from what a purchase does, that of the same item included.</para>
-/// <para>Cost: that of the model within, O(history) on top. Deterministic.</para>
+/// <para>
+/// History entry <c>kind · items + item</c> denotes that item in that kind of behaviour; items of the first kind are
+/// recommended. Each kind has a weight, and 0 ignores it. The inner model has either one column per item, in which the
+/// kinds are summed, or one per item and kind, as in collective factorisation (Singh and Gordon, "Relational learning
+/// via collective matrix factorization", KDD 2008) and cross-occurrence. The latter learns separately what views and
+/// purchases predict, including for the same item.
+/// </para>
+/// <para>
+/// Cost: that of the inner model plus O(history). Deterministic.
+/// </para>
 /// </remarks>
 public sealed class BehaviourModel : IRecommender
 {
@@ -21,9 +24,9 @@ public sealed class BehaviourModel : IRecommender
     private readonly float[] _weights;
 
     /// <summary>Wraps a model.</summary>
-    /// <param name="inner">Knows the items once, or once for each kind.</param>
+    /// <param name="inner">A model with one column per item, or one per item and kind.</param>
     /// <param name="itemIds">Id of each item.</param>
-    /// <param name="weights">What one event of each kind counts in a history; at least 0.</param>
+    /// <param name="weights">The weight of one event of each kind, at least 0.</param>
     /// <exception cref="ArgumentException">The model knows another number of items, or a weight is below 0.</exception>
     public BehaviourModel(IRecommender inner, IReadOnlyList<string> itemIds, IReadOnlyList<float> weights)
     {
@@ -53,14 +56,14 @@ public sealed class BehaviourModel : IRecommender
     /// <inheritdoc/>
     public IReadOnlyList<string> ItemIds => _itemIds;
 
-    private bool IsApart => _inner.ItemIds.Count > _itemIds.Length;
+    private bool HasSeparateColumns => _inner.ItemIds.Count > _itemIds.Length;
 
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
         var read = Read(history);
-        var own = History.OfDistinct(CollectionsMarshal.AsSpan(read.Items), CollectionsMarshal.AsSpan(read.Weights));
-        if (!IsApart)
+        var own = History.FromDistinct(CollectionsMarshal.AsSpan(read.Items), CollectionsMarshal.AsSpan(read.Weights));
+        if (!HasSeparateColumns)
         {
             _inner.Score(own, scores);
             return;
@@ -84,9 +87,9 @@ public sealed class BehaviourModel : IRecommender
             starts[at + 1] = items.Count;
         }
 
-        var own = HistorySet.OfRows(starts, [.. items], [.. weights]);
+        var own = HistorySet.FromRows(starts, [.. items], [.. weights]);
         int[] rows = [.. Enumerable.Range(0, users.Length)];
-        if (!IsApart)
+        if (!HasSeparateColumns)
         {
             _inner.ScoreMany(own, rows, scores);
             return;
@@ -102,18 +105,17 @@ public sealed class BehaviourModel : IRecommender
     }
 
     /// <inheritdoc/>
-    /// <remarks>Kinds of the same item share its part by their weights where the model within adds them
-    /// up.</remarks>
+    /// <remarks>If the inner model sums the kinds, an item's contribution is split among them by weight.</remarks>
     public void Contributions(History history, int item, Span<float> contributions) =>
-        ContributionsOfMany(history, [item], contributions);
+        BatchContributions(history, [item], contributions);
 
     /// <inheritdoc/>
-    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         var read = Read(history);
         var parts = new float[items.Length * read.Items.Count];
-        _inner.ContributionsOfMany(
-            History.OfDistinct(CollectionsMarshal.AsSpan(read.Items), CollectionsMarshal.AsSpan(read.Weights)),
+        _inner.BatchContributions(
+            History.FromDistinct(CollectionsMarshal.AsSpan(read.Items), CollectionsMarshal.AsSpan(read.Weights)),
             items,
             parts);
         for (var row = 0; row < items.Length; row++)
@@ -142,7 +144,7 @@ public sealed class BehaviourModel : IRecommender
     {
         ArgumentNullException.ThrowIfNull(writer);
         RecommenderFormat.WriteArray<float>(writer, _weights);
-        writer.Write(IsApart);
+        writer.Write(HasSeparateColumns);
         writer.Write(_inner.Kind);
         _inner.WriteBody(writer);
     }
@@ -169,10 +171,10 @@ public sealed class BehaviourModel : IRecommender
     internal static string[] ColumnIds(IReadOnlyList<string> itemIds, int kinds) =>
         [.. Enumerable.Repeat(itemIds, kinds).SelectMany(ids => ids)];
 
-    // What the model within reads, and at which of its places each entry stands: -1 for a kind without weight.
+    // Builds the inner model's history and maps each entry to its position there, or to -1 if its kind has no weight.
     private (List<int> Items, List<float> Weights, int[] Places) Read(History history)
     {
-        history.Check(_itemIds.Length * _weights.Length);
+        history.Validate(_itemIds.Length * _weights.Length);
         var (items, weights, places) = (new List<int>(), new List<float>(), new int[history.Length]);
         var known = new Dictionary<int, int>(history.Length);
         for (var at = 0; at < history.Length; at++)
@@ -185,11 +187,11 @@ public sealed class BehaviourModel : IRecommender
             }
 
             ref var place = ref CollectionsMarshal.GetValueRefOrAddDefault(
-                known, IsApart ? history.Items[at] : item, out var isKnown);
+                known, HasSeparateColumns ? history.Items[at] : item, out var isKnown);
             if (!isKnown)
             {
                 place = items.Count;
-                items.Add(IsApart ? history.Items[at] : item);
+                items.Add(HasSeparateColumns ? history.Items[at] : item);
                 weights.Add(0);
             }
 

@@ -3,14 +3,20 @@ using System.Numerics.Tensors;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>Several models that speak with one voice: the weighted sum of their standardised scores.</summary>
+/// <summary>An ensemble that scores items by the weighted sum of its members' standardised scores.</summary>
 /// <remarks>
-/// <para>Each member's scores of a visitor are divided by their standard deviation over all items, so that members of
-/// different scale can be added; a mean would move all items alike and is left where it is. The weights are learnt on
-/// held-out data by <see cref="Tuning.BlendWeights"/>.</para>
-/// <para>A history that has an order fades: an item counts <c>recency</c> times as much as the next newer one. Whoever
-/// has no history gets what the members say to everybody.</para>
-/// <para>Contributions are the members' own, so reasons are exact where theirs are.</para>
+/// <para>
+/// Each member's scores for a visitor are divided by their standard deviation over all items, so that different scales
+/// can be added. They are not centred, which would not change the ranking. The weights are learned on held-out data by
+/// <see cref="Tuning.BlendWeights"/>.
+/// </para>
+/// <para>
+/// Ordered histories decay: an item counts <c>recency</c> times as much as the next newer one. Visitors without a
+/// history get the members' non-personalised scores.
+/// </para>
+/// <para>
+/// Contributions come from the members, so they are exact where the members' are.
+/// </para>
 /// </remarks>
 public sealed class Blend : IRecommender
 {
@@ -54,7 +60,7 @@ public sealed class Blend : IRecommender
     /// <inheritdoc/>
     public IReadOnlyList<string> ItemIds => _itemIds;
 
-    /// <summary>The members, by their weight's place.</summary>
+    /// <summary>The members, in the order of their weights.</summary>
     public IReadOnlyList<IRecommender> Members => _members;
 
     /// <summary>Weight of each member.</summary>
@@ -63,7 +69,7 @@ public sealed class Blend : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        var faded = history.Fade(_recency);
+        var faded = history.Decay(_recency);
         var own = new float[_itemIds.Length];
         scores.Clear();
         for (var member = 0; member < _members.Length; member++)
@@ -78,8 +84,8 @@ public sealed class Blend : IRecommender
     public void ScoreMany(HistorySet histories, ReadOnlySpan<int> users, Span<float> scores)
     {
         ArgumentNullException.ThrowIfNull(histories);
-        var (items, faded) = (_itemIds.Length, histories.Fade(_recency));
-        // Megabytes for large catalogues, thousands of times: rented, or the collector lags behind by gigabytes.
+        var (items, faded) = (_itemIds.Length, histories.Decay(_recency));
+        // This buffer can be megabytes and is needed thousands of times, so it is pooled to limit garbage.
         var rented = ArrayPool<float>.Shared.Rent(users.Length * items);
         var own = rented.AsSpan(0, users.Length * items);
         scores.Clear();
@@ -99,19 +105,19 @@ public sealed class Blend : IRecommender
 
     /// <inheritdoc/>
     public void Contributions(History history, int item, Span<float> contributions) =>
-        ContributionsOfMany(history, [item], contributions);
+        BatchContributions(history, [item], contributions);
 
     /// <inheritdoc/>
-    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
-        var faded = history.Fade(_recency);
+        var faded = history.Decay(_recency);
         var own = new float[_itemIds.Length];
         var parts = new float[items.Length * history.Length];
         contributions.Clear();
         for (var member = 0; member < _members.Length; member++)
         {
             _members[member].Score(faded, own);
-            _members[member].ContributionsOfMany(faded, items, parts);
+            _members[member].BatchContributions(faded, items, parts);
             var scale = _weights[member] * InverseDeviation(own);
             TensorPrimitives.MultiplyAdd(parts, scale, contributions, contributions);
         }

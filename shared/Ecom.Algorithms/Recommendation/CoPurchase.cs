@@ -1,14 +1,18 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>"Also bought": items that are taken together more often than by chance, with the counts as
-/// evidence.</summary>
+/// <summary>Recommends items that are bought together more often than by chance, with the counts as evidence.</summary>
 /// <remarks>
-/// <para>Sources: Linden, Smith and York, "Amazon.com recommendations", IEEE Internet Computing 2003; log-likelihood
-/// ratio after Dunning 1993. Only pairs with a lift above 1 count.</para>
-/// <para>Score of an item: Σ over the history of weight · measure. Cost: fit O(Σ d²) for baskets of d items; memory
-/// items · neighbours · 12 bytes; score O(history · neighbours). Deterministic.</para>
-/// <para>Degenerate cases: baskets of one item teach nothing beyond counts; an item without partners says
-/// nothing.</para>
+/// <para>
+/// Sources: Linden, Smith and York, "Amazon.com recommendations", IEEE Internet Computing 2003; log-likelihood ratio
+/// after Dunning 1993. Only pairs with a lift above 1 count.
+/// </para>
+/// <para>
+/// Score of an item: Σ over the history of weight · measure. Cost: fit O(Σ d²) for baskets of d items; memory items ·
+/// neighbours · 12 bytes; score O(history · neighbours). Deterministic.
+/// </para>
+/// <para>
+/// Single-item baskets affect only the item counts, and an item without partners contributes no scores.
+/// </para>
 /// </remarks>
 public sealed class CoPurchase : IRecommender
 {
@@ -38,7 +42,7 @@ public sealed class CoPurchase : IRecommender
     /// <inheritdoc/>
     public IReadOnlyList<string> ItemIds => _itemIds;
 
-    /// <summary>What the counts are of.</summary>
+    /// <summary>The unit in which pairs are counted.</summary>
     public PurchaseUnit Unit { get; }
 
     /// <summary>Counts pairs.</summary>
@@ -61,16 +65,16 @@ public sealed class CoPurchase : IRecommender
         var counts = new int[ids.Length];
         for (var item = 0; item < counts.Length; item++)
         {
-            counts[item] = byItem.ItemsOf(item).Length;
+            counts[item] = byItem.GetItems(item).Length;
         }
 
-        var (partners, together) = CoPurchaseCounting.Partners(units, byItem, counts, options, cancellation);
+        var (partners, together) = Partners(units, byItem, counts, options, cancellation);
         return new CoPurchase(ids, options.Unit, partners, together, counts, units.UserCount);
     }
 
     /// <summary>The counts of a pair, or null when the second is not a partner of the first.</summary>
-    /// <param name="item">The item that is the reason.</param>
-    /// <param name="other">The item that is proposed.</param>
+    /// <param name="item">The source item.</param>
+    /// <param name="other">The recommended item.</param>
     public PairEvidence? Evidence(int item, int other)
     {
         var together = (int)_together.Value(item, other);
@@ -78,11 +82,11 @@ public sealed class CoPurchase : IRecommender
     }
 
     /// <summary>The partners of an item, best first, with the counts.</summary>
-    public IReadOnlyList<CoPurchasePartner> PartnersOf(int item)
+    public IReadOnlyList<CoPurchasePartner> GetPartners(int item)
     {
-        var items = _partners.ItemsOf(item);
-        var scores = _partners.ValuesOf(item);
-        var counts = _together.ValuesOf(item);
+        var items = _partners.GetItems(item);
+        var scores = _partners.GetValues(item);
+        var counts = _together.GetValues(item);
         var list = new CoPurchasePartner[items.Length];
         for (var at = 0; at < list.Length; at++)
         {
@@ -98,7 +102,7 @@ public sealed class CoPurchase : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         scores.Clear();
         for (var at = 0; at < history.Length; at++)
         {
@@ -138,4 +142,108 @@ public sealed class CoPurchase : IRecommender
         return new CoPurchase(
             itemIds, unit, partners, NeighbourRows.Read(reader, itemIds.Length), counts, total);
     }
+
+    /// <summary>The partners of each item with their measure, and the same rows with the counts as values.</summary>
+    /// <param name="units">Baskets × items, or customers × items.</param>
+    /// <param name="byItem">The same, transposed.</param>
+    /// <param name="counts">In how many units each item is.</param>
+    /// <param name="options">Settings.</param>
+    /// <param name="cancellation">Stops the count.</param>
+    private static (NeighbourRows Partners, NeighbourRows Together) Partners(
+        Interactions units,
+        Interactions byItem,
+        int[] counts,
+        CoPurchaseOptions options,
+        CancellationToken cancellation)
+    {
+        var partners = new ScoredItem[counts.Length][];
+        var together = new ScoredItem[counts.Length][];
+        var pairs = new int[counts.Length];
+        for (var item = 0; item < counts.Length; item++)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            var others = CountPairs(item, units, byItem, pairs);
+            var values = others.ConvertAll(other => Value(
+                new PairEvidence(pairs[other], counts[item], counts[other], units.UserCount), options));
+            var best = TopItems.Select([.. values], options.Neighbours, floor: 0, exclude: []);
+            partners[item] = Array.ConvertAll(best, one => one with { Item = others[one.Item] });
+            together[item] = Array.ConvertAll(partners[item], one => one with { Score = pairs[one.Item] });
+            others.ForEach(other => pairs[other] = 0);
+        }
+
+        return (NeighbourRows.Create(partners), NeighbourRows.Create(together));
+    }
+
+    // Fills in the co-occurrence counts of an item's partners and returns the partners in ascending order.
+    private static List<int> CountPairs(int item, Interactions units, Interactions byItem, int[] pairs)
+    {
+        var others = new List<int>();
+        foreach (var unit in byItem.GetItems(item))
+        {
+            foreach (var other in units.GetItems(unit))
+            {
+                if (other != item && pairs[other]++ == 0)
+                {
+                    others.Add(other);
+                }
+            }
+        }
+
+        others.Sort();
+        return others;
+    }
+
+    private static float Value(PairEvidence pair, CoPurchaseOptions options)
+    {
+        if (pair.Together < options.LeastTogether || pair.Lift <= 1)
+        {
+            return 0;
+        }
+
+        return (float)(options.Measure switch
+        {
+            CoPurchaseMeasure.Confidence => pair.Confidence,
+            CoPurchaseMeasure.Cosine => pair.Together / Math.Sqrt((double)pair.WithItem * pair.WithOther),
+            _ => pair.LogLikelihoodRatio,
+        });
+    }
+}
+
+/// <summary>Settings of <see cref="CoPurchase"/>.</summary>
+public sealed record CoPurchaseOptions
+{
+    /// <summary>The unit that each row represents. Default: baskets.</summary>
+    public PurchaseUnit Unit { get; init; } = PurchaseUnit.Basket;
+
+    /// <summary>How partners are ranked. Default cosine.</summary>
+    public CoPurchaseMeasure Measure { get; init; } = CoPurchaseMeasure.Cosine;
+
+    /// <summary>The minimum number of co-purchases per pair, at least 1. Default 2.</summary>
+    public int LeastTogether { get; init; } = 2;
+
+    /// <summary>Partners kept for each item, at least 1. Default 100.</summary>
+    public int Neighbours { get; init; } = 100;
+}
+
+/// <summary>The measure that ranks an item's partners.</summary>
+public enum CoPurchaseMeasure
+{
+    /// <summary>The share of the item's baskets that contain the other item, which favours best sellers.</summary>
+    Confidence,
+
+    /// <summary>The cosine, which discounts confidence by the square root of the other item's popularity.</summary>
+    Cosine,
+
+    /// <summary>The log-likelihood ratio, which measures the significance of the association.</summary>
+    LogLikelihood,
+}
+
+/// <summary>The scope within which items count as bought together.</summary>
+public enum PurchaseUnit
+{
+    /// <summary>Strict: in the same basket.</summary>
+    Basket,
+
+    /// <summary>Relaxed: by the same customer, at whatever time.</summary>
+    Customer,
 }

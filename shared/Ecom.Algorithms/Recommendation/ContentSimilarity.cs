@@ -1,15 +1,23 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>Items alike by what they are: brand, category, price band, words of the name. Knows items that nobody has
-/// touched.</summary>
+/// <summary>
+/// Recommends items with a similar brand, category, price band and name. It also covers items without interactions.
+/// </summary>
 /// <remarks>
-/// <para>Source: Salton and Buckley, "Term-weighting approaches in automatic text retrieval", 1988; content-based
-/// profiles after Pazzani and Billsus, 2007.</para>
-/// <para>An item is the vector of its attributes, weight · idf, of length 1. Score of item j: Σ over the history of
-/// weight · cosine(h, j), so that the parts are exact reasons.</para>
-/// <para>Cost: fit O(entries); memory 16 bytes per entry; score O(history attributes · items that share one).
-/// Deterministic.</para>
-/// <para>Degenerate cases: an item without attributes is like none; an attribute of every item says nothing.</para>
+/// <para>
+/// Source: Salton and Buckley, "Term-weighting approaches in automatic text retrieval", 1988; content-based profiles
+/// after Pazzani and Billsus, 2007.
+/// </para>
+/// <para>
+/// An item is the unit-length vector of its attributes' weight · idf. The score of item j is Σ weight · cosine(h, j)
+/// over the history, so contributions are exact.
+/// </para>
+/// <para>
+/// Cost: fit O(entries); memory 16 bytes per entry; score O(history attributes · items that share one). Deterministic.
+/// </para>
+/// <para>
+/// An item without attributes is similar to none, and an attribute shared by all items has no effect.
+/// </para>
 /// </remarks>
 public sealed class ContentSimilarity : IRecommender
 {
@@ -34,26 +42,26 @@ public sealed class ContentSimilarity : IRecommender
     /// <inheritdoc/>
     public IReadOnlyList<string> ItemIds => _itemIds;
 
-    /// <summary>Weighs the attributes.</summary>
-    /// <param name="attributes">Items × attributes: how much an item has of each.</param>
+    /// <summary>Builds the IDF-weighted attribute vectors.</summary>
+    /// <param name="attributes">The attribute weights, items × attributes.</param>
     /// <param name="itemIds">Id of each item.</param>
     public static ContentSimilarity Fit(Interactions attributes, IReadOnlyList<string> itemIds)
     {
         ArgumentNullException.ThrowIfNull(attributes);
         var ids = Popularity.CheckedIds(itemIds, attributes.UserCount);
         var holders = attributes.Transpose();
-        var rarity = new float[attributes.ItemCount];
-        for (var attribute = 0; attribute < rarity.Length; attribute++)
+        var idf = new float[attributes.ItemCount];
+        for (var attribute = 0; attribute < idf.Length; attribute++)
         {
-            rarity[attribute] = MathF.Log((float)ids.Length / Math.Max(1, holders.ItemsOf(attribute).Length));
+            idf[attribute] = MathF.Log((float)ids.Length / Math.Max(1, holders.GetItems(attribute).Length));
         }
 
-        var weighed = attributes.Reweigh((_, attribute, weight) => weight * rarity[attribute]);
+        var weighed = attributes.Reweigh((_, attribute, weight) => weight * idf[attribute]);
         var lengths = new float[ids.Length];
         for (var item = 0; item < ids.Length; item++)
         {
             var sum = 0.0;
-            foreach (var weight in weighed.WeightsOf(item))
+            foreach (var weight in weighed.GetWeights(item))
             {
                 sum += (double)weight * weight;
             }
@@ -68,11 +76,11 @@ public sealed class ContentSimilarity : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         scores.Clear();
         for (var at = 0; at < history.Length; at++)
         {
-            AddLikeness(history.Items[at], history.Weights[at], scores);
+            AddSimilarity(history.Items[at], history.Weights[at], scores);
         }
     }
 
@@ -89,7 +97,7 @@ public sealed class ContentSimilarity : IRecommender
     public void Similar(int item, Span<float> scores)
     {
         scores.Clear();
-        AddLikeness(item, 1, scores);
+        AddSimilarity(item, 1, scores);
     }
 
     /// <inheritdoc/>
@@ -118,7 +126,7 @@ public sealed class ContentSimilarity : IRecommender
             itemIds, Interactions.Create(itemIds.Length, attributes, rows, columns, weights));
     }
 
-    private void AddLikeness(int item, float weight, Span<float> scores)
+    private void AddSimilarity(int item, float weight, Span<float> scores)
     {
         var (first, next) = (_vectors.Starts[item], _vectors.Starts[item + 1]);
         for (var entry = first; entry < next; entry++)
@@ -132,7 +140,7 @@ public sealed class ContentSimilarity : IRecommender
         }
     }
 
-    // Both rows ascend: one pass over the two.
+    // Both rows are sorted, so one merge pass is enough.
     private float Cosine(int one, int other)
     {
         var (left, right) = (_vectors.Starts[one], _vectors.Starts[other]);

@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>The histories of many users: what a model may know of each.</summary>
+/// <summary>The histories of many users.</summary>
 public sealed class HistorySet
 {
     private readonly int[] _starts;
@@ -21,10 +21,10 @@ public sealed class HistorySet
     /// <summary>Number of users.</summary>
     public int Count => _starts.Length - 1;
 
-    /// <summary>Whether the items of a history stand in time order, the newest last.</summary>
+    /// <summary>Whether each history is in chronological order, newest last.</summary>
     public bool IsOrdered { get; }
 
-    /// <summary>Histories without order, one a row.</summary>
+    /// <summary>Creates unordered histories, one per matrix row.</summary>
     public static HistorySet Of(Interactions interactions)
     {
         ArgumentNullException.ThrowIfNull(interactions);
@@ -32,10 +32,12 @@ public sealed class HistorySet
     }
 
     /// <summary>Histories without order from rows of distinct items with weights above 0.</summary>
-    internal static HistorySet OfRows(int[] starts, int[] items, float[] weights) =>
+    internal static HistorySet FromRows(int[] starts, int[] items, float[] weights) =>
         new(starts, items, weights, isOrdered: false);
 
-    /// <summary>Histories in time order; of a repeated item the newest stays, with the sum of its weights.</summary>
+    /// <summary>
+    /// Creates chronological histories. A repeated item gets its newest position and the sum of its weights.
+    /// </summary>
     /// <param name="users">Number of users.</param>
     /// <param name="events">User, item and weight of each event by ascending time.</param>
     public static HistorySet InOrder(int users, IReadOnlyList<(int User, int Item, float Weight)> events)
@@ -78,10 +80,10 @@ public sealed class HistorySet
 
     /// <summary>The same histories, where an item counts <paramref name="recency"/> times as much as the next newer
     /// one.</summary>
-    public HistorySet Fade(float recency) => new(_starts, _items, _weights, IsOrdered, _recency * recency);
+    public HistorySet Decay(float recency) => new(_starts, _items, _weights, IsOrdered, _recency * recency);
 
     /// <summary>One user's history.</summary>
-    public History Of(int user) => History.OfDistinct(
+    public History Of(int user) => History.FromDistinct(
         _items.AsSpan(_starts[user], _starts[user + 1] - _starts[user]),
-        _weights.AsSpan(_starts[user], _starts[user + 1] - _starts[user])).Fade(_recency);
+        _weights.AsSpan(_starts[user], _starts[user + 1] - _starts[user])).Decay(_recency);
 }

@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>A sparse matrix, users × items, of non-negative weights: who did how much with what.</summary>
+/// <summary>A sparse users × items matrix of non-negative interaction weights.</summary>
 /// <remarks>
 /// Compressed sparse rows: the items of user u lie in <c>Items[Starts[u]..Starts[u + 1]]</c>, ascending and distinct,
 /// with their weights in <see cref="Weights"/>. 8 bytes per entry.
@@ -48,7 +48,7 @@ public sealed class Interactions
         ReadOnlySpan<int> items,
         ReadOnlySpan<float> weights = default)
     {
-        Check(userCount, itemCount, users, items, weights);
+        Validate(userCount, itemCount, users, items, weights);
         var starts = new int[userCount + 1];
         foreach (var user in users)
         {
@@ -74,12 +74,12 @@ public sealed class Interactions
     }
 
     /// <summary>The items of one user, ascending.</summary>
-    public ReadOnlySpan<int> ItemsOf(int user) => Items.AsSpan(Starts[user], Starts[user + 1] - Starts[user]);
+    public ReadOnlySpan<int> GetItems(int user) => Items.AsSpan(Starts[user], Starts[user + 1] - Starts[user]);
 
-    /// <summary>The weights of one user, in the order of <see cref="ItemsOf"/>.</summary>
-    public ReadOnlySpan<float> WeightsOf(int user) => Weights.AsSpan(Starts[user], Starts[user + 1] - Starts[user]);
+    /// <summary>The weights of one user, in the order of <see cref="GetItems"/>.</summary>
+    public ReadOnlySpan<float> GetWeights(int user) => Weights.AsSpan(Starts[user], Starts[user + 1] - Starts[user]);
 
-    /// <summary>The same entries as items × users. O(entries).</summary>
+    /// <summary>Returns the items × users transpose. O(entries).</summary>
     public Interactions Transpose()
     {
         var starts = new int[ItemCount + 1];
@@ -115,7 +115,7 @@ public sealed class Interactions
         var sums = new double[UserCount];
         for (var user = 0; user < sums.Length; user++)
         {
-            foreach (var weight in WeightsOf(user))
+            foreach (var weight in GetWeights(user))
             {
                 sums[user] += weight;
             }
@@ -124,8 +124,10 @@ public sealed class Interactions
         return sums;
     }
 
-    /// <summary>The same entries with other weights.</summary>
-    /// <param name="weight">From row, column and weight to the new weight, finite and not negative.</param>
+    /// <summary>Returns a matrix with the same entries and new weights.</summary>
+    /// <param name="weight">
+    /// Maps a row, column and weight to the new weight, which must be finite and not negative.
+    /// </param>
     public Interactions Reweigh(Func<int, int, float, float> weight)
     {
         ArgumentNullException.ThrowIfNull(weight);
@@ -172,7 +174,7 @@ public sealed class Interactions
         return new Interactions(itemCount, starts, columns[..kept], values[..kept]);
     }
 
-    private static void Check(
+    private static void Validate(
         int userCount,
         int itemCount,
         ReadOnlySpan<int> users,

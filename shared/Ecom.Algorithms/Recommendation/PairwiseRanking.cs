@@ -3,7 +3,9 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>BPR: vectors that rank what a user took up before what the user did not.</summary>
+/// <summary>
+/// BPR: learns embeddings that rank a user's items above the items that the user did not interact with.
+/// </summary>
 /// <remarks>
 /// <para>Source: Rendle, Freudenthaler, Gantner and Schmidt-Thieme, "BPR: Bayesian personalized ranking from implicit
 /// feedback", UAI 2009. A visitor's vector is the mean of a history's item vectors (as in Koren's asymmetric SVD, KDD
@@ -20,7 +22,7 @@ public sealed class PairwiseRanking : IRecommender
     private readonly float[] _items;
     private readonly float[] _biases;
 
-    // history: what an item adds to a visitor; items and biases: what scores one. Padded vectors.
+    // history holds the input embeddings that form a visitor; items and biases score a target. Vectors are padded.
     private PairwiseRanking(string[] itemIds, int length, float[] history, float[] items, float[] biases)
     {
         _itemIds = itemIds;
@@ -57,25 +59,25 @@ public sealed class PairwiseRanking : IRecommender
         var length = Vectors.Padded(options.Factors);
         var random = new Random(options.Seed);
         var model = new PairwiseRanking(
-            ids, length, Start(random, ids.Length, length, options.Factors),
-            Start(random, ids.Length, length, options.Factors), new float[ids.Length]);
+            ids, length, InitialVectors(random, ids.Length, length, options.Factors),
+            InitialVectors(random, ids.Length, length, options.Factors), new float[ids.Length]);
         for (var epoch = 0; epoch < options.Epochs; epoch++)
         {
             for (var user = 0; user < interactions.UserCount; user++)
             {
                 cancellation.ThrowIfCancellationRequested();
-                model.Learn(interactions.ItemsOf(user), options, random);
+                model.Learn(interactions.GetItems(user), options, random);
             }
         }
 
-        // Nobody took it up: what the vector holds is its start and what it was pushed away by.
+        // Clear items without interactions, whose vectors hold only initial noise and negative updates.
         var counts = interactions.Transpose();
         for (var item = 0; item < ids.Length; item++)
         {
-            if (counts.ItemsOf(item).Length == 0)
+            if (counts.GetItems(item).Length == 0)
             {
-                model.Of(model._history, item).Clear();
-                model.Of(model._items, item).Clear();
+                model.Row(model._history, item).Clear();
+                model.Row(model._items, item).Clear();
             }
         }
 
@@ -85,7 +87,7 @@ public sealed class PairwiseRanking : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         scores.Clear();
         if (history.Length == 0)
         {
@@ -97,15 +99,15 @@ public sealed class PairwiseRanking : IRecommender
         for (var at = 0; at < history.Length; at++)
         {
             var weight = history.Weights[at] * share;
-            TensorPrimitives.MultiplyAdd(Of(_history, history.Items[at]), weight, visitor, visitor);
+            TensorPrimitives.MultiplyAdd(Row(_history, history.Items[at]), weight, visitor, visitor);
         }
 
         for (var item = 0; item < scores.Length; item++)
         {
-            scores[item] = _biases[item] + TensorPrimitives.Dot(visitor, Of(_items, item));
+            scores[item] = _biases[item] + TensorPrimitives.Dot(visitor, Row(_items, item));
         }
 
-        // Only the order has a meaning: moved so that the better half of the items is recommendable.
+        // Only the order matters, so scores are centred to make the better half of the items recommendable.
         var middle = TensorPrimitives.Sum(scores) / scores.Length;
         TensorPrimitives.Subtract(scores, middle, scores);
     }
@@ -117,7 +119,7 @@ public sealed class PairwiseRanking : IRecommender
         for (var at = 0; at < history.Length; at++)
         {
             contributions[at] = history.Weights[at] * share
-                * TensorPrimitives.Dot(Of(_history, history.Items[at]), Of(_items, item));
+                * TensorPrimitives.Dot(Row(_history, history.Items[at]), Row(_items, item));
         }
     }
 
@@ -126,8 +128,8 @@ public sealed class PairwiseRanking : IRecommender
     {
         for (var other = 0; other < scores.Length; other++)
         {
-            var lengths = TensorPrimitives.Norm(Of(_items, item)) * TensorPrimitives.Norm(Of(_items, other));
-            scores[other] = lengths > 0 ? TensorPrimitives.Dot(Of(_items, item), Of(_items, other)) / lengths : 0;
+            var lengths = TensorPrimitives.Norm(Row(_items, item)) * TensorPrimitives.Norm(Row(_items, other));
+            scores[other] = lengths > 0 ? TensorPrimitives.Dot(Row(_items, item), Row(_items, other)) / lengths : 0;
         }
     }
 
@@ -158,7 +160,7 @@ public sealed class PairwiseRanking : IRecommender
             RecommenderFormat.ReadArray<float>(reader, itemIds.Length));
     }
 
-    private static float[] Start(Random random, int count, int length, int factors)
+    private static float[] InitialVectors(Random random, int count, int length, int factors)
     {
         var vectors = new float[count * length];
         for (var item = 0; item < count; item++)
@@ -172,10 +174,10 @@ public sealed class PairwiseRanking : IRecommender
         return vectors;
     }
 
-    private Span<float> Of(float[] vectors, int item) => vectors.AsSpan(item * _length, _length);
+    private Span<float> Row(float[] vectors, int item) => vectors.AsSpan(item * _length, _length);
 
-    // One pass over a user's items. The visitor's vector leaves out the item that is to be ranked, or every item would
-    // learn to rank itself.
+    // One pass over a user's items. The target is excluded from the visitor vector, or every item would learn to
+    // predict itself.
     private void Learn(ReadOnlySpan<int> items, PairwiseRankingOptions options, Random random)
     {
         if (items.Length < 2 || items.Length >= _itemIds.Length)
@@ -186,12 +188,12 @@ public sealed class PairwiseRanking : IRecommender
         var sum = new float[_length];
         foreach (var item in items)
         {
-            TensorPrimitives.Add(sum, Of(_history, item), sum);
+            TensorPrimitives.Add(sum, Row(_history, item), sum);
         }
 
         var (visitor, change, moved) = (new float[_length], new float[_length], new float[_length]);
         var share = 1f / (items.Length - 1);
-        foreach (var wanted in items)
+        foreach (var positive in items)
         {
             int other;
             do
@@ -200,25 +202,25 @@ public sealed class PairwiseRanking : IRecommender
             }
             while (items.BinarySearch(other) >= 0);
 
-            TensorPrimitives.Subtract(sum, Of(_history, wanted), visitor);
+            TensorPrimitives.Subtract(sum, Row(_history, positive), visitor);
             TensorPrimitives.Multiply(visitor, share, visitor);
-            var better = Of(_items, wanted);
-            var worse = Of(_items, other);
+            var better = Row(_items, positive);
+            var worse = Row(_items, other);
             TensorPrimitives.Subtract(better, worse, change);
-            var gap = _biases[wanted] - _biases[other] + TensorPrimitives.Dot<float>(visitor, change);
+            var gap = _biases[positive] - _biases[other] + TensorPrimitives.Dot<float>(visitor, change);
             var step = options.LearningRate / (1 + MathF.Exp(gap));
             var keep = 1 - (options.LearningRate * options.Regularisation);
-            _biases[wanted] = (keep * _biases[wanted]) + step;
+            _biases[positive] = (keep * _biases[positive]) + step;
             _biases[other] = (keep * _biases[other]) - step;
             Move(better, keep, visitor, step);
             Move(worse, keep, visitor, -step);
             TensorPrimitives.MultiplyAdd(change, step, moved, moved);
         }
 
-        // The items of a history move together, by what the pairs asked of the visitor.
+        // All history items are updated with the accumulated gradient of the visitor vector.
         foreach (var item in items)
         {
-            Move(Of(_history, item), 1 - (options.LearningRate * options.Regularisation), moved, share);
+            Move(Row(_history, item), 1 - (options.LearningRate * options.Regularisation), moved, share);
         }
     }
 
@@ -227,4 +229,23 @@ public sealed class PairwiseRanking : IRecommender
         TensorPrimitives.Multiply(vector, keep, vector);
         TensorPrimitives.MultiplyAdd(by, step, vector, vector);
     }
+}
+
+/// <summary>Settings of <see cref="PairwiseRanking"/>.</summary>
+public sealed record PairwiseRankingOptions
+{
+    /// <summary>Length of the vectors, at least 1. Default 64.</summary>
+    public int Factors { get; init; } = 64;
+
+    /// <summary>The learning rate, greater than 0. Default 0.05.</summary>
+    public float LearningRate { get; init; } = 0.05f;
+
+    /// <summary>Weight of the squared length of the vectors, at least 0. Default 0.01.</summary>
+    public float Regularisation { get; init; } = 0.01f;
+
+    /// <summary>Passes over the interactions, at least 1. Default 60.</summary>
+    public int Epochs { get; init; } = 60;
+
+    /// <summary>The seed for initialisation and sampling. Default 1.</summary>
+    public int Seed { get; init; } = 1;
 }

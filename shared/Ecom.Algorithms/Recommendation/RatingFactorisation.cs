@@ -17,23 +17,23 @@ namespace Ecom.Algorithms.Recommendation;
 /// </remarks>
 public sealed class RatingFactorisation
 {
-    private const int LeastValidation = 50;
+    private const int MinValidation = 50;
 
     private readonly RatingFactorisationOptions _options;
-    private readonly RatingScale _standard;
+    private readonly RatingScale _scale;
     private readonly float[] _userBias;
     private readonly float[] _itemBias;
     private readonly float[] _users;
     private readonly float[] _items;
 
-    // One vector an item that says what having rated it tells of a user; folded into _users after the fit.
+    // The implicit feedback vector of each item, folded into _users after the fit.
     private readonly float[] _rated;
 
     private RatingFactorisation(Ratings ratings, RatingFactorisationOptions options)
     {
         var random = new Random(options.Seed);
         _options = options;
-        _standard = RatingScale.Of(ratings.Values);
+        _scale = RatingScale.Fit(ratings.Values);
         _userBias = new float[ratings.UserCount];
         _itemBias = new float[ratings.ItemCount];
         _users = StartVectors(ratings.UserCount, options.Factors, random);
@@ -48,15 +48,15 @@ public sealed class RatingFactorisation
     /// <param name="ratings">Users × items.</param>
     /// <param name="options">Settings.</param>
     /// <param name="cancellation">Stops the fit.</param>
-    /// <exception cref="InvalidOperationException">The steps are too long: the error grew without bound.</exception>
+    /// <exception cref="InvalidOperationException">Training diverged because the learning rate is too high.</exception>
     public static RatingFactorisation Fit(
         Ratings ratings, RatingFactorisationOptions options, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(ratings);
-        Check(options);
+        Validate(options);
         var epochs = options.Epochs;
         var (train, validation) = Split(ratings, options);
-        if (validation.Count >= LeastValidation)
+        if (validation.Count >= MinValidation)
         {
             epochs = new RatingFactorisation(train, options).FindEpochs(train, validation, cancellation);
         }
@@ -72,7 +72,9 @@ public sealed class RatingFactorisation
     }
 
     /// <summary>The expected rating, within the range of the ratings learned from.</summary>
-    /// <param name="user">Index of the user; -1, or any other that was not there, is unknown.</param>
+    /// <param name="user">
+    /// The user index. Any index that was not in the training data, such as -1, is treated as unknown.
+    /// </param>
     /// <param name="item">Index of the item, likewise.</param>
     public float Predict(int user, int item)
     {
@@ -83,7 +85,7 @@ public sealed class RatingFactorisation
             score += TensorPrimitives.Dot<float>(Row(_users, user), Row(_items, item));
         }
 
-        return _standard.Restore(score);
+        return _scale.Restore(score);
     }
 
     /// <summary>Root of the mean squared error on other ratings; 0 when there are none.</summary>
@@ -103,14 +105,18 @@ public sealed class RatingFactorisation
         return Math.Sqrt(sum / Math.Max(1, ratings.Count));
     }
 
-    /// <summary>What was learnt of the items, for users who need not have been there.</summary>
+    /// <summary>
+    /// Returns a model with the item parameters, which can also serve users who were not in the training data.
+    /// </summary>
     /// <param name="itemIds">Id of each item.</param>
-    /// <exception cref="InvalidOperationException">It was fitted with the implicit part, which is not kept.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// The model was fitted with implicit feedback, which cannot be exported.
+    /// </exception>
     public RatingModel ToModel(IEnumerable<string> itemIds) => _options.Implicit
         ? throw new InvalidOperationException("Fit without the implicit part.")
-        : new RatingModel([.. itemIds], _standard, _options with { Epochs = Epochs }, _itemBias, _items);
+        : new RatingModel([.. itemIds], _scale, _options with { Epochs = Epochs }, _itemBias, _items);
 
-    private static void Check(RatingFactorisationOptions options)
+    private static void Validate(RatingFactorisationOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfNegative(options.Factors, nameof(options));
@@ -186,11 +192,11 @@ public sealed class RatingFactorisation
 
     private void RunEpoch(Ratings ratings, int epoch, CancellationToken cancellation)
     {
-        // An order of its own for each epoch, the same for a seed.
+        // Each epoch has its own order, which is reproducible for a seed.
         var random = new Random(unchecked((_options.Seed * 7919) + epoch));
         var users = Enumerable.Range(0, ratings.UserCount).ToArray();
         random.Shuffle(users);
-        var pace = _options.PaceOf(epoch);
+        var rate = _options.LearningRateAt(epoch);
         var shared = new float[_options.Factors];
         var start = new float[_options.Factors];
         foreach (var user in users)
@@ -203,19 +209,19 @@ public sealed class RatingFactorisation
             shared.CopyTo(start, 0);
             foreach (var at in order)
             {
-                Step(user, ratings.Items[at], _standard.Apply(ratings.Values[at]), shared, pace);
+                Step(user, ratings.Items[at], _scale.Apply(ratings.Values[at]), shared, rate);
             }
 
-            MoveRated(ratings, user, start, shared, pace);
+            MoveRated(ratings, user, start, shared, rate);
         }
 
         if (!Array.TrueForAll(_userBias, float.IsFinite))
         {
-            throw new InvalidOperationException("The error grew without bound: take a smaller learning rate.");
+            throw new InvalidOperationException("Training diverged: use a smaller learning rate.");
         }
     }
 
-    private void Step(int user, int item, float target, Span<float> shared, float pace)
+    private void Step(int user, int item, float target, Span<float> shared, float rate)
     {
         var own = Row(_users, user);
         var vector = Row(_items, item);
@@ -226,20 +232,20 @@ public sealed class RatingFactorisation
         }
 
         var error = target - score;
-        _userBias[user] += pace * (error - (_options.BiasRegularisation * _userBias[user]));
-        _itemBias[item] += pace * (error - (_options.BiasRegularisation * _itemBias[item]));
-        var keep = 1 - (pace * _options.Regularisation);
+        _userBias[user] += rate * (error - (_options.BiasRegularisation * _userBias[user]));
+        _itemBias[item] += rate * (error - (_options.BiasRegularisation * _itemBias[item]));
+        var keep = 1 - (rate * _options.Regularisation);
         if (_options.Implicit)
         {
-            GradientStep.Triple(own, shared, vector, pace * error, keep);
+            GradientStep.Triple(own, shared, vector, rate * error, keep);
         }
         else
         {
-            GradientStep.Pair(own, vector, pace * error, keep);
+            GradientStep.Pair(own, vector, rate * error, keep);
         }
     }
 
-    // The sum of the vectors of what the user rated, over the root of their number.
+    // The sum of the rated items' implicit vectors, divided by the square root of their number.
     private void SumRated(Ratings ratings, int user, Span<float> shared)
     {
         shared.Clear();
@@ -257,8 +263,8 @@ public sealed class RatingFactorisation
         TensorPrimitives.Multiply(shared, 1 / MathF.Sqrt(Math.Max(1, items.Length)), shared);
     }
 
-    // The steps of a user move only the sum; what each part of it would have moved follows exactly from where it ends.
-    private void MoveRated(Ratings ratings, int user, Span<float> start, Span<float> end, float pace)
+    // A user's steps update only the sum. The update of each item's vector is derived exactly from its final value.
+    private void MoveRated(Ratings ratings, int user, Span<float> start, Span<float> end, float rate)
     {
         var items = ratings.Items.AsSpan(ratings.Starts[user]..ratings.Starts[user + 1]);
         if (!_options.Implicit || items.Length == 0)
@@ -266,7 +272,7 @@ public sealed class RatingFactorisation
             return;
         }
 
-        var keep = MathF.Pow(1 - (pace * _options.Regularisation), items.Length);
+        var keep = MathF.Pow(1 - (rate * _options.Regularisation), items.Length);
         TensorPrimitives.MultiplyAdd(start, -keep, end, end);
         TensorPrimitives.Multiply(end, 1 / MathF.Sqrt(items.Length), end);
         foreach (var item in items)

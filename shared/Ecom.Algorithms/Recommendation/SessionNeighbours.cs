@@ -2,18 +2,25 @@ using System.Collections.Concurrent;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>What visitors with a similar session took up: nearest neighbours among sessions.</summary>
+/// <summary>Session-based nearest neighbours: recommends the items of similar sessions.</summary>
 /// <remarks>
-/// <para>Sources: Jannach and Ludewig, "When recurrent neural networks meet the neighborhood for session-based
+/// <para>
+/// Sources: Jannach and Ludewig, "When recurrent neural networks meet the neighborhood for session-based
 /// recommendation", RecSys 2017 (session-kNN on the newest sessions); Ludewig and Jannach, "Evaluation of session-based
 /// recommendation algorithms", UMUAI 2018 (V-SKNN, idf); Garg et al., "Sequence and time aware neighborhood", SIGIR
-/// 2019 (decay within the neighbour session).</para>
-/// <para>Likeness of a session s: Σ over shared items of weight · e^(−age / history decay) · idf^match / |s|^length.
-/// Score of an item: Σ over the nearest sessions of likeness · e^(−distance to the newest shared item / spread) ·
-/// idf^item.</para>
-/// <para>Cost: fit O(items of sessions); memory 8 bytes per item of a session; score O(history · sample + neighbours ·
-/// length). Deterministic; of sessions that are equally near the newest counts.</para>
-/// <para>Degenerate cases: a history without a shared session scores zeros; empty sessions are harmless.</para>
+/// 2019 (decay within the neighbour session).
+/// </para>
+/// <para>
+/// Similarity of a session s: Σ over shared items of weight · e^(−age / history decay) · idf^match / |s|^length. Score
+/// of an item: Σ over the nearest sessions of similarity · e^(−distance to the newest shared item / spread) · idf^item.
+/// </para>
+/// <para>
+/// Cost: fit O(items of sessions); memory 8 bytes per item of a session; score O(history · sample + neighbours ·
+/// length). Deterministic; the newest session wins a tie.
+/// </para>
+/// <para>
+/// A history that shares no item with any session scores zeros. Empty sessions are ignored.
+/// </para>
 /// </remarks>
 public sealed class SessionNeighbours : IRecommender
 {
@@ -40,10 +47,10 @@ public sealed class SessionNeighbours : IRecommender
         _itemWeights = new float[itemIds.Length];
         for (var item = 0; item < itemIds.Length; item++)
         {
-            var with = Math.Max(1, bySession.ItemsOf(item).Length);
-            var rarity = MathF.Log((sessions.Count + 1f) / with);
-            _matchWeights[item] = MathF.Pow(rarity, options.MatchRarity);
-            _itemWeights[item] = MathF.Pow(rarity, options.ItemRarity);
+            var with = Math.Max(1, bySession.GetItems(item).Length);
+            var idf = MathF.Log((sessions.Count + 1f) / with);
+            _matchWeights[item] = MathF.Pow(idf, options.MatchRarity);
+            _itemWeights[item] = MathF.Pow(idf, options.ItemRarity);
         }
     }
 
@@ -75,16 +82,16 @@ public sealed class SessionNeighbours : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
-        history.Check(_itemIds.Length);
+        history.Validate(_itemIds.Length);
         scores.Clear();
         var scratch = Rent();
-        foreach (var (session, likeness) in Nearest(history, scratch))
+        foreach (var (session, similarity) in Nearest(history, scratch))
         {
-            var items = _sessions.Of(session);
+            var items = _sessions.GetItems(session);
             var anchor = Anchor(history, items);
             for (var place = 0; place < items.Length; place++)
             {
-                scores[items[place]] += likeness * Spread(place - anchor) * _itemWeights[items[place]];
+                scores[items[place]] += similarity * Spread(place - anchor) * _itemWeights[items[place]];
             }
         }
 
@@ -93,22 +100,22 @@ public sealed class SessionNeighbours : IRecommender
 
     /// <inheritdoc/>
     public void Contributions(History history, int item, Span<float> contributions) =>
-        ContributionsOfMany(history, [item], contributions);
+        BatchContributions(history, [item], contributions);
 
     /// <inheritdoc/>
-    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         contributions.Clear();
         var scratch = Rent();
         foreach (var (session, _) in Nearest(history, scratch))
         {
-            var held = _sessions.Of(session);
+            var held = _sessions.GetItems(session);
             var anchor = Anchor(history, held);
             for (var row = 0; row < items.Length; row++)
             {
                 if (held.Contains(items[row]))
                 {
-                    var share = ShareOf(items[row], held, anchor);
+                    var share = UnitContribution(items[row], held, anchor);
                     var own = contributions.Slice(row * history.Length, history.Length);
                     for (var at = 0; at < history.Length; at++)
                     {
@@ -173,8 +180,8 @@ public sealed class SessionNeighbours : IRecommender
 
     private float Spread(int distance) => MathF.Exp(-Math.Abs(distance) / _options.SpreadDecay);
 
-    // What a session adds to the score of one of its items, for each unit of weight that it shares with the history.
-    private float ShareOf(int item, ReadOnlySpan<int> session, int anchor)
+    // A session's contribution to one of its items' scores, per unit of weight shared with the history.
+    private float UnitContribution(int item, ReadOnlySpan<int> session, int anchor)
     {
         var share = 0f;
         for (var place = 0; place < session.Length; place++)
@@ -185,7 +192,7 @@ public sealed class SessionNeighbours : IRecommender
         return share / MathF.Pow(session.Length, _options.LengthPower);
     }
 
-    // Where the newest item of the history stands in the session: around it lies what may come next.
+    // The position in the session of the newest shared history item. Items near it are likely to come next.
     private static int Anchor(History history, ReadOnlySpan<int> session)
     {
         for (var at = history.Length - 1; at >= 0; at--)
@@ -224,19 +231,19 @@ public sealed class SessionNeighbours : IRecommender
             }
         }
 
-        // Newest first: of equally near ones the first are kept.
+        // Sort newest first, so that newer sessions win ties.
         scratch.Sessions.Sort();
         scratch.Sessions.Reverse();
-        var likenesses = new float[scratch.Sessions.Count];
-        for (var at = 0; at < likenesses.Length; at++)
+        var similarities = new float[scratch.Sessions.Count];
+        for (var at = 0; at < similarities.Length; at++)
         {
             var session = scratch.Sessions[at];
             var length = _sessions.Starts[session + 1] - _sessions.Starts[session];
-            likenesses[at] = scratch.Sums[session] / MathF.Pow(length, _options.LengthPower);
+            similarities[at] = scratch.Sums[session] / MathF.Pow(length, _options.LengthPower);
             scratch.Sums[session] = 0;
         }
 
-        var nearest = TopItems.Select(likenesses, _options.Neighbours, floor: 0, exclude: []);
+        var nearest = TopItems.Select(similarities, _options.Neighbours, floor: 0, exclude: []);
         return nearest.Select(one => (scratch.Sessions[one.Item], one.Score));
     }
 

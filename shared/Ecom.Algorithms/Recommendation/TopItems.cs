@@ -4,21 +4,23 @@ using System.Runtime.Intrinsics;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>Selects the best of many scores: O(n + c k) for c candidates above the worst kept, of which there are about
-/// k log(n / k) when scores lie in no order.</summary>
+/// <summary>
+/// Selects the top k of n scores in O(n + c k), where c, the number of insertions, is about k log(n / k) for unordered
+/// scores.
+/// </summary>
 internal static class TopItems
 {
     private const int Lanes = 16;
 
-    // From so many wanted, out of so many times more, a first pass costs less than the candidates that it spares.
-    private const int Many = 256;
-    private const int Sparse = 4;
+    // A prefilter pass pays off from this many requested items, if there are this many times more scores.
+    private const int PrefilterCount = 256;
+    private const int PrefilterRatio = 4;
 
     // The sign, the exponent and four bits of the fraction: ranges of a sixteenth of a power of two.
     private const int RangeShift = 19;
 
     /// <summary>The best items of a model for one history, by all scores.</summary>
-    public static ScoredItem[] Of(IRecommender model, History history, int count, ReadOnlySpan<int> exclude)
+    public static ScoredItem[] ScoreAndSelect(IRecommender model, History history, int count, ReadOnlySpan<int> exclude)
     {
         var scores = new float[model.ItemIds.Count];
         model.Score(history, scores);
@@ -39,16 +41,16 @@ internal static class TopItems
             return [];
         }
 
-        if (count >= Many && scores.Length >= Sparse * count && floor >= 0)
+        if (count >= PrefilterCount && scores.Length >= PrefilterRatio * count && floor >= 0)
         {
-            floor = Math.Max(floor, FloorOf(scores, count + exclude.Length));
+            floor = Math.Max(floor, EstimateFloor(scores, count + exclude.Length));
         }
 
         var best = new BestItems(Math.Min(count, scores.Length), floor, scores.Length, exclude);
         var item = 0;
         for (; item + Lanes <= scores.Length; item += Lanes)
         {
-            // Sixteen at a time: nearly all scores are below the worst that is kept.
+            // Compare sixteen at a time, because nearly all scores are below the threshold.
             var lanes = Vector512.LoadUnsafe(ref MemoryMarshal.GetReference(scores), (nuint)item);
             var above = Vector512.GreaterThan(lanes, Vector512.Create(best.Threshold)).ExtractMostSignificantBits();
             for (; above != 0; above &= above - 1)
@@ -66,9 +68,9 @@ internal static class TopItems
         return best.ToArray();
     }
 
-    // A number that at least so many scores exceed, and few more; 0 if fewer are positive. Positive numbers are in the
-    // order of their bits.
-    private static float FloorOf(ReadOnlySpan<float> scores, int count)
+    // Returns a tight threshold that at least count scores exceed; 0 if fewer are positive. Positive floats sort like
+    // their bit patterns.
+    private static float EstimateFloor(ReadOnlySpan<float> scores, int count)
     {
         Span<int> inRange = stackalloc int[1 << (32 - RangeShift)];
         foreach (var bits in MemoryMarshal.Cast<float, uint>(scores))

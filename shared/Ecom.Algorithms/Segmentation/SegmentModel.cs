@@ -6,25 +6,25 @@ namespace Ecom.Algorithms.Segmentation;
 /// <remarks>k-means on z-scores of log1p; the number of segments by silhouette. Deterministic for a seed.</remarks>
 public sealed record SegmentModel
 {
-    /// <summary>How values become comparable.</summary>
+    /// <summary>The feature scaling.</summary>
     public required RfmScaling Scaling { get; init; }
 
     /// <summary>The segments, most recent buyers first; empty when there were no customers.</summary>
     public required IReadOnlyList<Segment> Segments { get; init; }
 
     /// <summary>
-    /// Days from the first order on in which a customer is in segment <see cref="SegmentNames.New"/>; later they never
-    /// are. Null: that segment is one like any other.
+    /// The days after the first order during which a customer is in the <see cref="SegmentNames.New"/> segment. If
+    /// null, that segment is assigned like any other.
     /// </summary>
     public int? NewDays { get; init; }
 
     /// <summary>
-    /// Days without an order from which on a customer stays away: then no name says that they are active, and before it
-    /// none that they are not. Null in older models, whose names go by the nearest centre alone.
+    /// The days without an order after which a customer is lapsed. Lapsed customers never get an active segment name,
+    /// nor active customers a lapsed one. Null in older models, which assign by the nearest centre alone.
     /// </summary>
     public int? LapsedDays { get; init; }
 
-    /// <summary>What each number of segments achieved, so that the choice can be seen.</summary>
+    /// <summary>The quality of each number of segments that was tried.</summary>
     public required IReadOnlyList<SegmentChoice> Choices { get; init; }
 
     /// <summary>Learns segments. Fewer distinct customers than segments give as many as there are.</summary>
@@ -44,7 +44,7 @@ public sealed record SegmentModel
             .Select(count => Try(points, count, options))
             .ToArray();
         var best = fitted.MaxBy(one => one.Choice.Silhouette);
-        var names = SegmentNames.For(best.Clustering.Centroids);
+        var names = SegmentNames.Assign(best.Clustering.Centroids);
         var model = new SegmentModel
         {
             Scaling = scaling,
@@ -55,7 +55,7 @@ public sealed record SegmentModel
             ],
             Choices = [.. fitted.Select(one => one.Choice)],
         };
-        return options.NewDays is { } days && rows.Count > 0 ? NewcomerSegment.AddTo(model, rows, days) : model;
+        return options.NewDays is { } days && rows.Count > 0 ? AddNewcomerSegment(model, rows, days) : model;
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
@@ -66,7 +66,7 @@ public sealed record SegmentModel
         try
         {
             var model = JsonSerializer.Deserialize<SegmentModel>(stream);
-            return model is not null && IsSound(model)
+            return model is not null && IsValid(model)
                 ? model
                 : throw new InvalidDataException("The segment model has wrong shapes.");
         }
@@ -80,8 +80,8 @@ public sealed record SegmentModel
     public void Write(Stream stream) => JsonSerializer.Serialize(stream, this);
 
     /// <summary>
-    /// The segment of new customers for one of them, else the segment whose centre is nearest among those whose name is
-    /// true of the customer; of equal ones the first.
+    /// Assigns a new customer to the segment of new customers, and any other to the nearest segment whose name applies.
+    /// The first wins a tie.
     /// </summary>
     /// <exception cref="InvalidOperationException">The model has no segments.</exception>
     public Segment Assign(RfmValues row)
@@ -94,7 +94,7 @@ public sealed record SegmentModel
         var newcomers = Segments.First(IsNew);
         var point = Scaling.Transform(row);
         return age <= days ? newcomers : Nearest(row, Segments.Where(segment => !IsNew(segment)
-            && (LapsedDays is not { } lapsed || SegmentNames.IsTrue(segment.Name, row, point, lapsed)))) ?? newcomers;
+            && (LapsedDays is not { } lapsed || SegmentNames.AppliesTo(segment.Name, row, point, lapsed)))) ?? newcomers;
     }
 
     private Segment? Nearest(RfmValues row, IEnumerable<Segment> segments)
@@ -115,8 +115,85 @@ public sealed record SegmentModel
         return (new SegmentChoice(clustering.Centroids.Length, clustering.Inertia, silhouette), clustering);
     }
 
-    private static bool IsSound(SegmentModel model) =>
+    private static bool IsValid(SegmentModel model) =>
         model.Scaling is { Means.Length: RfmScaling.Dimensions, Deviations.Length: RfmScaling.Dimensions }
         && model.Segments.All(segment => segment.Centroid is { Length: RfmScaling.Dimensions })
         && (model.NewDays is null || model.Segments.Any(IsNew));
+
+    // Separates new customers, and ensures that there is an accurate segment name for every other customer, including
+    // one for lapsed repeat buyers. Other empty segments are dropped, unless all customers are new.
+    private static SegmentModel AddNewcomerSegment(
+        SegmentModel clustered, IReadOnlyCollection<RfmValues> rows, int days)
+    {
+        RfmValues[] fresh = [.. rows.Where(row => row.AgeDays <= days)];
+        var centre = fresh.Length == 0
+            ? SegmentNames.GetPosition(SegmentNames.New)
+            : [.. Enumerable.Range(0, RfmScaling.Dimensions).Select(
+                axis => fresh.Average(row => clustered.Scaling.Transform(row)[axis]))];
+        var names = clustered.Segments.Select(segment => segment.Name).ToHashSet();
+        string[][] needed = [SegmentNames.ActiveFallbacks, SegmentNames.LapsedFallbacks, [SegmentNames.AtRisk]];
+        var added = needed.Where(any => !any.Any(names.Contains)).Select(any => any[0]).ToArray();
+        var model = clustered with
+        {
+            NewDays = days,
+            LapsedDays = Math.Max(days + 1, (int)Math.Ceiling(Math.Exp(clustered.Scaling.Means[0]) - 1)),
+            Segments =
+            [
+                new Segment(SegmentNames.New, centre, fresh.Length),
+                .. clustered.Segments.Where(segment => !IsNew(segment))
+                    .Concat(added.Select(name => new Segment(name, SegmentNames.GetPosition(name), 0)))
+                    .OrderBy(segment => segment.Centroid[0]),
+            ],
+        };
+        var sizes = rows.CountBy(row => model.Assign(row).Name).ToDictionary();
+        return model with
+        {
+            Segments =
+            [
+                .. model.Segments
+                    .Select(segment => segment with { Customers = sizes.GetValueOrDefault(segment.Name) })
+                    .Where(segment => segment.Customers > 0 || fresh.Length == rows.Count || IsNew(segment)
+                        || needed.Any(any => any.Contains(segment.Name))),
+            ],
+        };
+    }
 }
+
+/// <summary>The options of <see cref="SegmentModel.Train"/>.</summary>
+public sealed record SegmentModelOptions
+{
+    /// <summary>The minimum number of segments to try, at least 2. Default 3.</summary>
+    public int Fewest { get; init; } = 3;
+
+    /// <summary>
+    /// The maximum number of segments to try, at most <see cref="SegmentNames.MaximumCount"/>. Default 8.
+    /// </summary>
+    public int Most { get; init; } = 8;
+
+    /// <summary>The number of customers sampled to measure the silhouette. Default 2,000.</summary>
+    public int SilhouetteSample { get; init; } = 2_000;
+
+    /// <summary>Independent starts of k-means for each number of segments. Default 20.</summary>
+    public int Restarts { get; init; } = 20;
+
+    /// <summary>
+    /// The days after the first order during which a customer is new. If null, the default, segments depend only on
+    /// recency, frequency and monetary value.
+    /// </summary>
+    public int? NewDays { get; init; }
+
+    /// <summary>Seed. Default 1.</summary>
+    public int Seed { get; init; } = 1;
+}
+
+/// <summary>One segment of customers.</summary>
+/// <param name="Name">Unique within the model, for example "Champions".</param>
+/// <param name="Centroid">z-scores of recency, frequency, monetary.</param>
+/// <param name="Customers">Customers of the training data in it.</param>
+public sealed record Segment(string Name, double[] Centroid, int Customers);
+
+/// <summary>The clustering quality for one number of segments.</summary>
+/// <param name="Segments">Number of segments.</param>
+/// <param name="Inertia">Sum of squared distances; comparable at equal numbers only.</param>
+/// <param name="Silhouette">Mean silhouette in [-1, 1]; the highest is chosen.</param>
+public sealed record SegmentChoice(int Segments, double Inertia, double Silhouette);

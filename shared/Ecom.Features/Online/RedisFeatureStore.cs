@@ -5,27 +5,28 @@ using StackExchange.Redis;
 
 namespace Ecom.Features.Online;
 
-/// <summary>Feature states in Redis: one hash per entity and generation.</summary>
+/// <summary>Stores feature states in Redis, with one hash per entity and generation.</summary>
 /// <remarks>
 /// <para>
-/// Keys: <c>prefix:g1:{customer:42}</c> holds the state, <c>prefix:g1:{customer:42}:applied</c> the ids of the
-/// messages in it, by the time they were applied. Both share a hash tag, so that one script changes them together and
-/// a cluster works.
+/// The key <c>prefix:g1:{customer:42}</c> holds the state, and <c>prefix:g1:{customer:42}:applied</c> holds the ids of
+/// its messages with the time they were applied. Both share a hash tag, so one script can change them together, even in
+/// a cluster.
 /// </para>
 /// <para>
-/// A message counts once for each entity, in whatever order and however often it comes, as long as it comes again
-/// within
-/// <see cref="AppliedKept"/> of its first application; after that it would count again, so callers keep an inbox of
-/// their own and rebuild a generation when in doubt. Keys expire when nothing was added for the longest window of
-/// their kind and seven days; ids after 35 days at the latest.
+/// A message counts once per entity, regardless of order and redeliveries, if it is redelivered within
+/// <see cref="AppliedIdRetention"/> of its first application. After that it would count again, so callers keep their
+/// own inbox and rebuild a generation when in doubt. Keys expire after the longest window of their kind plus seven days
+/// without writes, and applied ids after at most 35 days.
 /// </para>
-/// <para>Thread-safe. Each call is one span, and most are one pipelined round trip (two with anonymous ids).</para>
+/// <para>
+/// Thread-safe. Each call is one span, and most are one pipelined round trip (two with anonymous ids).
+/// </para>
 /// </remarks>
-/// <param name="database">Redis.</param>
+/// <param name="database">The Redis database.</param>
 /// <param name="set">The definitions.</param>
-/// <param name="prefix">Start of every key, for example <c>feature-store</c>; one owner a prefix.</param>
-/// <param name="generation">Which generation of state is read and written, from 1.</param>
-/// <param name="clock">Stamps applied ids.</param>
+/// <param name="prefix">The prefix of every key, for example <c>feature-store</c>. Each prefix has one owner.</param>
+/// <param name="generation">The generation of state to read and write, starting at 1.</param>
+/// <param name="clock">The clock for the timestamps of applied ids.</param>
 /// <param name="bulk">Another connection to Redis, so that reads do not queue behind large writes.</param>
 public sealed class RedisFeatureStore(
     IDatabase database, FeatureSet set, string prefix, int generation, TimeProvider clock, Func<IDatabase>? bulk = null)
@@ -33,12 +34,13 @@ public sealed class RedisFeatureStore(
     /// <summary>Name of the activity source of every round trip.</summary>
     public const string ActivitySourceName = "Ecom.Features";
 
-    /// <summary>How long the id of an applied message is kept: 7 days.</summary>
-    public static readonly TimeSpan AppliedKept = TimeSpan.FromDays(7);
+    /// <summary>How long the id of an applied message is retained: 7 days.</summary>
+    public static readonly TimeSpan AppliedIdRetention = TimeSpan.FromDays(7);
 
-    // Deltas that take Redis a few milliseconds, and deltas that it answers well within the client's timeout.
-    private const int MostBesideReads = 64;
-    private const int MostAtOnce = 2_000;
+    // The first limit is what Redis applies in a few milliseconds. The second is what it applies well within the
+    // client's timeout.
+    private const int BulkThreshold = 64;
+    private const int MaxBatchSize = 2_000;
 
     private static readonly TimeSpan _expiryMargin = TimeSpan.FromDays(7);
     private static readonly FieldMerge[] _merges = Enum.GetValues<FieldMerge>();
@@ -51,7 +53,7 @@ public sealed class RedisFeatureStore(
         "Round trips to feature states in Redis; pipelined commands are one.");
 
     private readonly ApplyScript[] _scripts = Array.ConvertAll(_kinds, kind => new ApplyScript(
-        set.RetentionTextOf(kind), set.LongestWindow(kind) + _expiryMargin, AppliedKept, FeatureSet.MemberCap));
+        set.GetRetentionSpec(kind), set.LongestWindow(kind) + _expiryMargin, AppliedIdRetention, FeatureSet.MemberCap));
 
     private readonly string[] _prefixes = Array.ConvertAll(_kinds, kind => string.Create(
         CultureInfo.InvariantCulture, $"{prefix}:g{generation}:{{{kind.ToString().ToLowerInvariant()}:"));
@@ -59,21 +61,22 @@ public sealed class RedisFeatureStore(
     /// <summary>The definitions.</summary>
     public FeatureSet Set => set;
 
-    /// <summary>Which generation of state this reads and writes.</summary>
+    /// <summary>The generation of state that this store reads and writes.</summary>
     public int Generation => generation;
 
-    /// <summary>The same store on another generation.</summary>
+    /// <summary>Returns the same store for another generation.</summary>
     public RedisFeatureStore InGeneration(int other) => new(database, set, prefix, other, clock, bulk);
 
     /// <summary>The key of an entity's state.</summary>
-    public string KeyOf(EntityKey entity) => $"{_prefixes[(int)entity.Kind]}{entity.Id}}}";
+    public string GetKey(EntityKey entity) => $"{_prefixes[(int)entity.Kind]}{entity.Id}}}";
 
-    /// <summary>Adds deltas, each once.</summary>
+    /// <summary>Applies deltas idempotently.</summary>
     /// <returns>
-    /// How many messages were new, summed over the entities; those without counts or sums always are.
+    /// The number of new messages, summed over the entities. Messages that change no count or sum always count as new.
     /// </returns>
-    /// <exception cref="RedisException">Redis failed. Some deltas may be in; applying all again adds the
-    /// others.</exception>
+    /// <exception cref="RedisException">
+    /// Redis failed. Some deltas may have been applied, and applying all again adds only the rest.
+    /// </exception>
     public async Task<int> ApplyAsync(IReadOnlyList<EntityDelta> deltas, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(deltas);
@@ -82,36 +85,38 @@ public sealed class RedisFeatureStore(
         var applied = 0;
         while (deltas.Count > 0)
         {
-            var again = new List<EntityDelta>();
-            foreach (var some in deltas.Chunk(MostAtOnce))
+            var retries = new List<EntityDelta>();
+            foreach (var chunk in deltas.Chunk(MaxBatchSize))
             {
-                applied += await ApplyTogetherAsync(some, again);
+                applied += await ApplyBatchAsync(chunk, retries);
             }
 
-            deltas = again;
+            deltas = retries;
         }
 
         return applied;
     }
 
     /// <summary>Reads the states of entities, in their order; an unknown entity has an empty state.</summary>
-    /// <remarks>A customer's state includes those of its anonymous ids; they stay apart in Redis.</remarks>
+    /// <remarks>
+    /// A customer's state includes the states of its anonymous ids, which are stored separately in Redis.
+    /// </remarks>
     /// <param name="entities">The entities.</param>
     /// <param name="cancellation">Checked before the round trip.</param>
-    /// <param name="also">Adds what else is asked to each round trip, after the states.</param>
+    /// <param name="addCommands">Adds further commands to each round trip, after the state reads.</param>
     public async Task<IReadOnlyList<EntityState>> ReadAsync(
-        IReadOnlyList<EntityKey> entities, CancellationToken cancellation, Action<IBatch>? also = null)
+        IReadOnlyList<EntityKey> entities, CancellationToken cancellation, Action<IBatch>? addCommands = null)
     {
         ArgumentNullException.ThrowIfNull(entities);
         cancellation.ThrowIfCancellationRequested();
         using var span = Start("HGETALL", entities.Count);
-        var states = await ReadStoredAsync(entities, also);
+        var states = await ReadStoredAsync(entities, addCommands);
         var visitors = states
             .SelectMany(state => state.AnonymousIds.Select(id => (state, new EntityKey(EntityKind.Visitor, id))))
             .ToArray();
         if (visitors.Length > 0)
         {
-            var read = await ReadStoredAsync([.. visitors.Select(pair => pair.Item2)], also);
+            var read = await ReadStoredAsync([.. visitors.Select(pair => pair.Item2)], addCommands);
             foreach (var ((customer, _), visitor) in visitors.Zip(read))
             {
                 customer.Merge(visitor);
@@ -121,7 +126,7 @@ public sealed class RedisFeatureStore(
         return states;
     }
 
-    /// <summary>Reads one state as it is stored: without its anonymous ids.</summary>
+    /// <summary>Reads one state as stored, without merging its anonymous ids.</summary>
     public async Task<EntityState> ReadStoredAsync(EntityKey entity, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
@@ -129,14 +134,14 @@ public sealed class RedisFeatureStore(
         return (await ReadStoredAsync([entity]))[0];
     }
 
-    /// <summary>Removes entities: for erasure.</summary>
+    /// <summary>Removes entities for an erasure.</summary>
     public async Task RemoveAsync(IReadOnlyList<EntityKey> entities, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(entities);
         cancellation.ThrowIfCancellationRequested();
         using var span = Start("DEL", entities.Count);
         await Task.WhenAll(entities.Select(entity =>
-            database.KeyDeleteAsync([KeyOf(entity), AppliedKeyOf(entity)])));
+            database.KeyDeleteAsync([GetKey(entity), GetAppliedKey(entity)])));
     }
 
     /// <summary>Removes the aggregates of an entity, so that they can be recomputed, and keeps its links.</summary>
@@ -144,12 +149,12 @@ public sealed class RedisFeatureStore(
     {
         cancellation.ThrowIfCancellationRequested();
         using var span = Start("HDEL", 1);
-        var fields = await database.HashKeysAsync(KeyOf(entity));
-        await database.HashDeleteAsync(KeyOf(entity), [.. fields.Where(name => !name.StartsWith(StateCodec.LinkHead))]);
-        await database.KeyDeleteAsync(AppliedKeyOf(entity));
+        var fields = await database.HashKeysAsync(GetKey(entity));
+        await database.HashDeleteAsync(GetKey(entity), [.. fields.Where(name => !name.StartsWith(StateCodec.LinkHead))]);
+        await database.KeyDeleteAsync(GetAppliedKey(entity));
     }
 
-    /// <summary>Takes a person's id out of what other entities hold of it: members of distinct counts, links.</summary>
+    /// <summary>Removes a person's id from other entities' distinct counts and links.</summary>
     /// <param name="entities">The entities that may hold it.</param>
     /// <param name="member">The id, for example of an erased customer.</param>
     /// <param name="cancellation">Checked before the round trip.</param>
@@ -160,10 +165,10 @@ public sealed class RedisFeatureStore(
         cancellation.ThrowIfCancellationRequested();
         using var span = Start("HDEL", entities.Count);
         await Task.WhenAll(entities.Select(entity => database.HashDeleteAsync(
-            KeyOf(entity),
+            GetKey(entity),
             [
                 StateCodec.LinkField(member),
-                .. set.DefinitionsOf(entity.Kind)
+                .. set.GetDefinitions(entity.Kind)
                     .Where(definition => definition.Aggregation == Aggregation.Distinct)
                     .Select(definition => (RedisValue)StateCodec.MemberField(definition.Name, member)),
             ])));
@@ -178,36 +183,36 @@ public sealed class RedisFeatureStore(
         return span;
     }
 
-    // All messages of an entity in one script, all entities in one round trip. Returns how many messages were new.
-    // What needs another round trip is added to the list.
-    private async Task<int> ApplyTogetherAsync(EntityDelta[] deltas, List<EntityDelta> again)
+    // Applies all messages of an entity in one script and all entities in one round trip. Returns the number of new
+    // messages, and adds deltas that need another round trip to the list.
+    private async Task<int> ApplyBatchAsync(EntityDelta[] deltas, List<EntityDelta> retries)
     {
-        var batch = (deltas.Length > MostBesideReads && bulk is not null ? bulk() : database).CreateBatch();
-        var answers = Array.ConvertAll(deltas, delta => batch.ScriptEvaluateAsync(
-            _scripts[(int)delta.Entity.Kind].Hash, KeysOf(delta), Arguments(delta)));
+        var batch = (deltas.Length > BulkThreshold && bulk is not null ? bulk() : database).CreateBatch();
+        var replies = Array.ConvertAll(deltas, delta => batch.ScriptEvaluateAsync(
+            _scripts[(int)delta.Entity.Kind].Hash, GetKeys(delta), Arguments(delta)));
         batch.Execute();
         _roundTrips.Add(1);
-        await ((Task)Task.WhenAll(answers)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)Task.WhenAll(replies)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var applied = 0;
         var loaded = new HashSet<EntityKind>();
-        foreach (var (delta, answer) in deltas.Zip(answers))
+        foreach (var (delta, reply) in deltas.Zip(replies))
         {
-            var lacksScript = answer.Exception?.InnerException is RedisServerException error
+            var isScriptMissing = reply.Exception?.InnerException is RedisServerException error
                 && error.Message.StartsWith("NOSCRIPT", StringComparison.Ordinal);
-            if (lacksScript && !loaded.Add(delta.Entity.Kind))
+            if (isScriptMissing && !loaded.Add(delta.Entity.Kind))
             {
-                again.Add(delta);
+                retries.Add(delta);
                 continue;
             }
 
-            var result = await (lacksScript ? LoadAndApplyAsync(delta) : answer);
+            var result = await (isScriptMissing ? LoadAndApplyAsync(delta) : reply);
             if (result.Resp2Type == ResultType.Integer)
             {
                 applied += delta.MessageIds.Count;
             }
             else if (result.Length < delta.MessageIds.Count)
             {
-                again.Add(delta.Without(((byte[][])result!).Select(id => new Guid(id)).ToHashSet()));
+                retries.Add(delta.Without(((byte[][])result!).Select(id => new Guid(id)).ToHashSet()));
             }
         }
 
@@ -217,22 +222,22 @@ public sealed class RedisFeatureStore(
     private Task<RedisResult> LoadAndApplyAsync(EntityDelta delta)
     {
         _roundTrips.Add(1);
-        return database.ScriptEvaluateAsync(_scripts[(int)delta.Entity.Kind].Text, KeysOf(delta), Arguments(delta));
+        return database.ScriptEvaluateAsync(_scripts[(int)delta.Entity.Kind].Text, GetKeys(delta), Arguments(delta));
     }
 
-    private RedisKey[] KeysOf(EntityDelta delta) => [KeyOf(delta.Entity), AppliedKeyOf(delta.Entity)];
+    private RedisKey[] GetKeys(EntityDelta delta) => [GetKey(delta.Entity), GetAppliedKey(delta.Entity)];
 
-    private string AppliedKeyOf(EntityKey entity) => KeyOf(entity) + ":applied";
+    private string GetAppliedKey(EntityKey entity) => GetKey(entity) + ":applied";
 
     private async Task<EntityState[]> ReadStoredAsync(
-        IReadOnlyList<EntityKey> entities, Action<IBatch>? also = null)
+        IReadOnlyList<EntityKey> entities, Action<IBatch>? addCommands = null)
     {
         var batch = database.CreateBatch();
-        var answers = Array.ConvertAll([.. entities], entity => batch.HashGetAllAsync(KeyOf(entity)));
-        also?.Invoke(batch);
+        var replies = Array.ConvertAll([.. entities], entity => batch.HashGetAllAsync(GetKey(entity)));
+        addCommands?.Invoke(batch);
         batch.Execute();
         _roundTrips.Add(1);
-        return [.. entities.Zip(await Task.WhenAll(answers), Decode)];
+        return [.. entities.Zip(await Task.WhenAll(replies), Decode)];
     }
 
     private EntityState Decode(EntityKey entity, HashEntry[] hash)

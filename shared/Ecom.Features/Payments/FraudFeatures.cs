@@ -4,16 +4,18 @@ using static Ecom.Features.ShopEventKind;
 namespace Ecom.Features.Payments;
 
 /// <summary>
-/// What fraud remembers of customers, cards, devices, addresses, e-mail domains and terminals: on keys of its own.
+/// Defines the features that the fraud service maintains, under its own keys, for customers, cards, devices, addresses,
+/// e-mail domains and terminals.
 /// </summary>
 /// <remarks>
-/// A label is an event of its own, <see cref="PaymentDisputed"/> or <see cref="PaymentCleared"/>, at the moment it
-/// arrived: so windows of labels are windows of arrival, and none counts before it was known. E-mail domains and
-/// terminals have no distinct counts, nor has the shop: half the world would be in them.
+/// A label is a separate event, <see cref="PaymentDisputed"/> or <see cref="PaymentCleared"/>, at the time it arrived.
+/// Label windows therefore use arrival time, and no label counts before it was known. E-mail domains, terminals and the
+/// shop have no distinct counts, because they would have too many members.
 /// </remarks>
 public static class FraudFeatures
 {
-    // Where a device or an address meets a customer: signs of a person at work, not of a page being shown.
+    // The events that link a device or an address to a customer. They indicate a person's action rather than a mere
+    // page view.
     private static readonly ShopEventKind[] _sightings =
         [PaymentAttempted, OrderPlaced, CustomerIdentified, CheckoutStarted, ProductAdded, ProductViewed];
 
@@ -22,11 +24,11 @@ public static class FraudFeatures
 
     private static readonly FeatureDefinition[] _attempts =
     [
-        .. OfCustomers(), .. OfCards(), .. OfDevices(), .. OfAddresses(), .. OfDomains(), .. OfTerminals(),
-        .. OfKnownFrauds(), .. OfShop(),
+        .. CustomerFeatures(), .. CardFeatures(), .. DeviceFeatures(), .. AddressFeatures(), .. DomainFeatures(), .. TerminalFeatures(),
+        .. LabelFeatures(), .. ShopFeatures(),
     ];
 
-    // What the processor says can come after the decision, with the second arrival of a payment.
+    // The processor's result can arrive after the decision, when the payment is sent a second time.
     private static readonly FeatureDefinition[] _outcomes =
     [
         Failures("card_failures", EntityKind.Card, Hours(1), Days(1)),
@@ -43,23 +45,23 @@ public static class FraudFeatures
         Small(Failures("shop_small_failures", EntityKind.Shop, Minutes(10))),
     ];
 
-    /// <summary>All definitions: what is stored and read.</summary>
+    /// <summary>All definitions that are stored and read.</summary>
     public static FeatureSet Set { get; } = new([.. _attempts, .. _outcomes]);
 
-    /// <summary>What a payment's attempt, a label, and every other event, adds.</summary>
+    /// <summary>The definitions that are updated by payment attempts, labels and all other events.</summary>
     public static FeatureSet Attempts { get; } = new(_attempts);
 
-    /// <summary>What a payment's outcome adds.</summary>
+    /// <summary>The definitions that are updated by a payment's outcome.</summary>
     public static FeatureSet Outcomes { get; } = new(_outcomes);
 
-    /// <summary>All definitions, and behind them counts of the shop's own events.</summary>
+    /// <summary>Returns all definitions, followed by counts of the shop's custom events.</summary>
     public static FeatureSet With(IReadOnlyCollection<string> events)
     {
         ArgumentNullException.ThrowIfNull(events);
-        return events.Count == 0 ? Set : new FeatureSet([.. Set.Definitions, .. CountedEvents.Of(events)]);
+        return events.Count == 0 ? Set : new FeatureSet([.. Set.Definitions, .. CountedEvents.CreateDefinitions(events)]);
     }
 
-    private static IEnumerable<FeatureDefinition> OfCustomers() =>
+    private static IEnumerable<FeatureDefinition> CustomerFeatures() =>
     [
         Payments("customer_payments", EntityKind.Customer,
             Hours(1), Days(1), Days(7), Days(14), Days(30), Days(365)),
@@ -89,7 +91,7 @@ public static class FraudFeatures
         Last("customer_since_payment", EntityKind.Customer, PaymentAttempted, "Time since the attempt before."),
     ];
 
-    private static IEnumerable<FeatureDefinition> OfCards() =>
+    private static IEnumerable<FeatureDefinition> CardFeatures() =>
     [
         Payments("card_payments", EntityKind.Card, Minutes(1), Minutes(10), Hours(1), Days(1), Days(7), Days(30)),
         Amounts("card_amount", EntityKind.Card, Days(1), Days(30)),
@@ -101,7 +103,7 @@ public static class FraudFeatures
         Last("card_since_payment", EntityKind.Card, PaymentAttempted, "Time since the attempt before."),
     ];
 
-    private static IEnumerable<FeatureDefinition> OfDevices() =>
+    private static IEnumerable<FeatureDefinition> DeviceFeatures() =>
     [
         Payments("device_payments", EntityKind.Device, Minutes(1), Minutes(10), Hours(1), Days(1)),
         Amounts("device_amount", EntityKind.Device, Days(1)),
@@ -116,7 +118,7 @@ public static class FraudFeatures
         First("device_since_first_payment", EntityKind.Device, _attempt, "Time since the first payment attempt."),
     ];
 
-    private static IEnumerable<FeatureDefinition> OfAddresses() =>
+    private static IEnumerable<FeatureDefinition> AddressFeatures() =>
     [
         Payments("ip_payments", EntityKind.Ip, Minutes(1), Minutes(10), Hours(1), Days(1)),
         Distincts("ip_cards", EntityKind.Ip, EventField.Card, "Different cards tried.", Hours(1), Days(1)),
@@ -132,27 +134,27 @@ public static class FraudFeatures
             Days(30)),
     ];
 
-    private static IEnumerable<FeatureDefinition> OfDomains() =>
+    private static IEnumerable<FeatureDefinition> DomainFeatures() =>
     [
         Payments("email_domain_payments", EntityKind.EmailDomain, Days(1), Days(30)),
         First("email_domain_since_first_payment", EntityKind.EmailDomain, _attempt,
             "Time since the first payment attempt."),
     ];
 
-    private static IEnumerable<FeatureDefinition> OfTerminals() =>
+    private static IEnumerable<FeatureDefinition> TerminalFeatures() =>
     [
         Payments("terminal_payments", EntityKind.Terminal, Days(1), Days(7), Days(30)),
         Amounts("terminal_amount", EntityKind.Terminal, Days(30)),
     ];
 
-    // Each payment reads and changes this one entity: what is here must stay small.
-    private static IEnumerable<FeatureDefinition> OfShop() =>
+    // Every payment reads and updates this single entity, so its state must stay small.
+    private static IEnumerable<FeatureDefinition> ShopFeatures() =>
     [
         Payments("shop_payments", EntityKind.Shop, Minutes(10)),
         Small(Payments("shop_small_payments", EntityKind.Shop, Minutes(10))),
     ];
 
-    private static IEnumerable<FeatureDefinition> OfKnownFrauds() =>
+    private static IEnumerable<FeatureDefinition> LabelFeatures() =>
     [
         Frauds("customer_frauds", EntityKind.Customer, Days(7), Days(14), Days(30)),
         Last("customer_since_fraud", EntityKind.Customer, PaymentDisputed, "Time since a fraud became known."),
@@ -160,7 +162,8 @@ public static class FraudFeatures
         Frauds("device_frauds", EntityKind.Device, Days(30)),
         Frauds("ip_frauds", EntityKind.Ip, Days(30)),
         Frauds("address_frauds", EntityKind.Address, Days(30)),
-        // Only labels write here: whoever comes back with another account, card and device often keeps the mailbox.
+        // Only labels update this. A fraudster who returns with a new account, card and device often keeps the e-mail
+        // address.
         Frauds("email_frauds", EntityKind.Email, Days(30)),
         Frauds("email_domain_frauds", EntityKind.EmailDomain, Days(7), Days(30)),
         Labels("email_domain_labels", EntityKind.EmailDomain, Days(30)),

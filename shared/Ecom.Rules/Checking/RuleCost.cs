@@ -2,17 +2,17 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Rules.Checking;
 
-/// <summary>What judging a rule can cost at most, known before it ever runs.</summary>
-/// <param name="Nodes">Parts of the tree.</param>
-/// <param name="Depth">Parts within one another, at most.</param>
+/// <summary>The maximum cost of evaluating a rule, computed before it runs.</summary>
+/// <param name="Nodes">The number of nodes in the expression tree.</param>
+/// <param name="Depth">The maximum nesting depth.</param>
 /// <param name="Cost">
-/// Sum over all parts: 1, but 0 for literals, 4 for a look into items, 10 into a list, and for a function its own;
-/// <c>contains</c>, the dearest, 20.
+/// The sum of the costs of all nodes. A node costs 1, except for literals (0), membership in items (4), membership in a
+/// list (10) and functions, which have their own cost (at most 20, for <c>contains</c>).
 /// </param>
 public readonly record struct RuleCost(int Nodes, int Depth, int Cost)
 {
-    /// <summary>Measures a tree.</summary>
-    public static RuleCost Of(Expression expression)
+    /// <summary>Computes the cost of an expression tree.</summary>
+    public static RuleCost Compute(Expression expression)
     {
         ArgumentNullException.ThrowIfNull(expression);
         var own = expression switch
@@ -24,36 +24,36 @@ public readonly record struct RuleCost(int Nodes, int Depth, int Cost)
             _ => 1,
         };
         var total = new RuleCost(1, 0, own);
-        foreach (var part in PartsOf(expression))
+        foreach (var part in GetChildren(expression))
         {
-            var one = Of(part);
+            var one = Compute(part);
             total = new RuleCost(total.Nodes + one.Nodes, Math.Max(total.Depth, one.Depth), total.Cost + one.Cost);
         }
 
         return total with { Depth = total.Depth + 1 };
     }
 
-    /// <summary>What is too much, at the whole rule's place; empty if nothing.</summary>
-    internal IEnumerable<Diagnostic> Excesses(RuleLimits limits, SourceSpan whole)
+    /// <summary>Returns a diagnostic spanning the entire rule for each limit that is exceeded.</summary>
+    internal IEnumerable<Diagnostic> CheckLimits(RuleLimits limits, SourceSpan span)
     {
         if (Nodes > limits.Nodes)
         {
-            yield return Excess(whole, $"has {Nodes} parts, the limit is {limits.Nodes}");
+            yield return TooExpensive(span, $"has {Nodes} parts, the limit is {limits.Nodes}");
         }
 
         if (Depth > limits.Depth)
         {
-            yield return Excess(whole, $"is nested {Depth} deep, the limit is {limits.Depth}");
+            yield return TooExpensive(span, $"is nested {Depth} deep, the limit is {limits.Depth}");
         }
 
         if (Cost > limits.Cost)
         {
-            yield return Excess(whole, $"costs {Cost}, the limit is {limits.Cost}");
+            yield return TooExpensive(span, $"costs {Cost}, the limit is {limits.Cost}");
         }
     }
 
-    /// <summary>The parts right below a part.</summary>
-    internal static IEnumerable<Expression> PartsOf(Expression expression) => expression switch
+    /// <summary>Returns the direct children of a node.</summary>
+    internal static IEnumerable<Expression> GetChildren(Expression expression) => expression switch
     {
         Negation negation => [negation.Operand],
         Inversion inversion => [inversion.Operand],
@@ -65,6 +65,6 @@ public readonly record struct RuleCost(int Nodes, int Depth, int Cost)
         _ => [],
     };
 
-    private static Diagnostic Excess(SourceSpan whole, string what) =>
-        Diagnostic.At(whole, "too-expensive", $"The rule is too expensive: it {what}.");
+    private static Diagnostic TooExpensive(SourceSpan span, string detail) =>
+        Diagnostic.At(span, "too-expensive", $"The rule is too expensive: it {detail}.");
 }

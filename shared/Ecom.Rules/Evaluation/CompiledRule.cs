@@ -3,7 +3,7 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Rules.Evaluation;
 
-/// <summary>A rule that is ready to judge vectors of its schema. Safe for use by many threads.</summary>
+/// <summary>A rule that is ready to evaluate vectors of its schema. It is thread-safe.</summary>
 public sealed class CompiledRule
 {
     private readonly NumberNode _root;
@@ -16,41 +16,42 @@ public sealed class CompiledRule
         var compiler = new Compiler(schema, types);
         Expression = expression;
         Cost = cost;
-        Features = [.. NamesIn(expression).Distinct(StringComparer.Ordinal)];
-        Lists = [.. PartsIn(expression).OfType<Membership>().Select(part => part.List).OfType<string>().Distinct()];
+        Features = [.. GetNames(expression).Distinct(StringComparer.Ordinal)];
+        Lists = [.. Flatten(expression).OfType<Membership>().Select(part => part.List).OfType<string>().Distinct()];
         _schema = schema;
         _root = compiler.Number(expression);
-        _conditions = [.. ConditionsOf(expression).Select(part => Condition.Of(part, compiler, types))];
+        _conditions = [.. GetConditions(expression).Select(part => Condition.Create(part, compiler, types))];
     }
 
-    /// <summary>The schema that it was compiled for.</summary>
+    /// <summary>The schema that the rule was compiled for.</summary>
     public FeatureSchema Schema => _schema;
 
-    /// <summary>The rule as a tree.</summary>
+    /// <summary>The rule's expression tree.</summary>
     public Expression Expression { get; }
 
-    /// <summary>All parts of the tree, each before those that are in it.</summary>
-    public IEnumerable<Expression> Parts => PartsIn(Expression);
+    /// <summary>All nodes of the tree, in pre-order.</summary>
+    public IEnumerable<Expression> Parts => Flatten(Expression);
 
-    /// <summary>What judging costs at most.</summary>
+    /// <summary>The maximum cost of an evaluation.</summary>
     public RuleCost Cost { get; }
 
-    /// <summary>The features that it names, each once.</summary>
+    /// <summary>The distinct features that the rule uses.</summary>
     public IReadOnlyList<string> Features { get; }
 
-    /// <summary>The lists that it names, each once.</summary>
+    /// <summary>The distinct lists that the rule uses.</summary>
     public IReadOnlyList<string> Lists { get; }
 
-    /// <summary>Whether the rule holds; false if what it says is missing. It neither throws nor allocates.</summary>
-    /// <param name="vector">Values in the slots of the schema that the rule was compiled for.</param>
-    public bool Holds(in FeatureVector vector) => _root.Evaluate(vector) == 1;
+    /// <summary>
+    /// Returns whether the rule matches. A missing result counts as false. It neither throws nor allocates.
+    /// </summary>
+    /// <param name="vector">The values, in the slots of the schema that the rule was compiled for.</param>
+    public bool Matches(in FeatureVector vector) => _root.Evaluate(vector) == 1;
 
     /// <summary>
-    /// The two sides of the rule's first comparison of numbers that holds, for a sentence to a person. It allocates
-    /// nothing.
+    /// Returns both sides of the rule's first true numeric comparison, for use in a reason text. It does not allocate.
     /// </summary>
-    /// <param name="vector">Values in the slots of the schema.</param>
-    /// <returns>Null if it has no such comparison.</returns>
+    /// <param name="vector">The values, in the slots of the schema.</param>
+    /// <returns>Null if there is no such comparison.</returns>
     public (double Value, double Threshold)? Measure(in FeatureVector vector)
     {
         foreach (var condition in _conditions)
@@ -64,17 +65,17 @@ public sealed class CompiledRule
         return null;
     }
 
-    /// <summary>Judges each condition of the rule on its own.</summary>
-    /// <param name="vector">Values in the slots of the schema.</param>
+    /// <summary>Evaluates each condition of the rule separately.</summary>
+    /// <param name="vector">The values, in the slots of the schema.</param>
     public Explanation Explain(in FeatureVector vector)
     {
         var conditions = new List<ExplainedCondition>();
         foreach (var condition in _conditions)
         {
             var features = new List<ExplainedFeature>();
-            foreach (var name in NamesIn(condition.Source).Distinct(StringComparer.Ordinal))
+            foreach (var name in GetNames(condition.Source).Distinct(StringComparer.Ordinal))
             {
-                features.Add(ValueOf(_schema.Find(name)!.Value, vector));
+                features.Add(ExplainFeature(_schema.Find(name)!.Value, vector));
             }
 
             conditions.Add(new ExplainedCondition
@@ -82,42 +83,42 @@ public sealed class CompiledRule
                 Text = ExpressionText.Write(condition.Source),
                 Span = condition.Source.Span,
                 Holds = condition.Node.Evaluate(vector) == 1,
-                Value = condition.Left is { } left ? Known(left.Evaluate(vector)) : null,
-                Threshold = condition.Right is { } right ? Known(right.Evaluate(vector)) : null,
+                Value = condition.Left is { } left ? FiniteOrNull(left.Evaluate(vector)) : null,
+                Threshold = condition.Right is { } right ? FiniteOrNull(right.Evaluate(vector)) : null,
                 Features = features,
             });
         }
 
-        return new Explanation { Holds = Holds(vector), Conditions = conditions };
+        return new Explanation { Holds = Matches(vector), Conditions = conditions };
     }
 
-    private static ExplainedFeature ValueOf(FeatureSlot feature, in FeatureVector vector) => new()
+    private static ExplainedFeature ExplainFeature(FeatureSlot feature, in FeatureVector vector) => new()
     {
         Name = feature.Name,
-        Number = feature.Type == RuleType.Text ? null : Known(vector.Numbers[feature.Slot]),
+        Number = feature.Type == RuleType.Text ? null : FiniteOrNull(vector.Numbers[feature.Slot]),
         Text = feature.Type == RuleType.Text ? vector.Texts[feature.Slot] : null,
     };
 
-    private static double? Known(double value) => double.IsFinite(value) ? value : null;
+    private static double? FiniteOrNull(double value) => double.IsFinite(value) ? value : null;
 
-    private static IEnumerable<Expression> ConditionsOf(Expression expression) => expression switch
+    private static IEnumerable<Expression> GetConditions(Expression expression) => expression switch
     {
-        Junction junction => junction.Operands.SelectMany(ConditionsOf),
-        Inversion inversion => ConditionsOf(inversion.Operand),
+        Junction junction => junction.Operands.SelectMany(GetConditions),
+        Inversion inversion => GetConditions(inversion.Operand),
         _ => [expression],
     };
 
-    private static IEnumerable<string> NamesIn(Expression expression) =>
-        PartsIn(expression)
+    private static IEnumerable<string> GetNames(Expression expression) =>
+        Flatten(expression)
             .Select(part => part is FeatureReference feature ? feature.Name : Checking.Measure.Read(part)?.Feature)
             .OfType<string>();
 
-    private static IEnumerable<Expression> PartsIn(Expression expression) =>
-        RuleCost.PartsOf(expression).SelectMany(PartsIn).Prepend(expression);
+    private static IEnumerable<Expression> Flatten(Expression expression) =>
+        RuleCost.GetChildren(expression).SelectMany(Flatten).Prepend(expression);
 
     private sealed record Condition(Expression Source, NumberNode Node, NumberNode? Left, NumberNode? Right)
     {
-        public static Condition Of(
+        public static Condition Create(
             Expression source, Compiler compiler, IReadOnlyDictionary<Expression, RuleType> types) =>
             source is Comparison comparison && types[comparison.Left] == RuleType.Number
                 ? new Condition(

@@ -4,10 +4,10 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Rules.Evaluation;
 
-/// <summary>Turns a checked tree into nodes that need no names and allocate nothing.</summary>
+/// <summary>Compiles a type-checked tree into nodes that evaluate without name lookups or allocations.</summary>
 internal sealed class Compiler(FeatureSchema schema, IReadOnlyDictionary<Expression, RuleType> types)
 {
-    /// <summary>A part that gives a number or a boolean.</summary>
+    /// <summary>Compiles an expression that yields a number or a boolean.</summary>
     public NumberNode Number(Expression expression) => expression switch
     {
         NumberLiteral literal => new ConstantNode(literal.Value),
@@ -26,10 +26,10 @@ internal sealed class Compiler(FeatureSchema schema, IReadOnlyDictionary<Express
         Junction junction => new OrNode(Numbers(junction.Operands)),
         Call call when schema.Find(call) is { } slot => Feature(slot),
         Call call => NumberCall(call),
-        _ => throw new ArgumentException($"{expression.GetType().Name} gives no number.", nameof(expression)),
+        _ => throw new ArgumentException($"{expression.GetType().Name} is not a number.", nameof(expression)),
     };
 
-    /// <summary>A part that gives a text.</summary>
+    /// <summary>Compiles an expression that yields text.</summary>
     public TextNode Text(Expression expression) => expression switch
     {
         TextLiteral literal => new TextConstantNode(literal.Value),
@@ -68,8 +68,8 @@ internal sealed class Compiler(FeatureSchema schema, IReadOnlyDictionary<Express
             "round" => new NumberFunctionNode(NumberFunction.Round, Number(arguments[0])),
             "sqrt" => new NumberFunctionNode(NumberFunction.Sqrt, Number(arguments[0])),
             "log" => new NumberFunctionNode(NumberFunction.Log, Number(arguments[0])),
-            "min" => new ExtremeNode(isLargest: false, Numbers(arguments)),
-            "max" => new ExtremeNode(isLargest: true, Numbers(arguments)),
+            "min" => new MinMaxNode(isMax: false, Numbers(arguments)),
+            "max" => new MinMaxNode(isMax: true, Numbers(arguments)),
             "length" => new LengthNode(Text(arguments[0])),
             "starts_with" => new TextFunctionNode(TextFunction.StartsWith, Text(arguments[0]), Text(arguments[1])),
             "ends_with" => new TextFunctionNode(TextFunction.EndsWith, Text(arguments[0]), Text(arguments[1])),

@@ -2,12 +2,10 @@ using System.Text.Json;
 
 namespace Ecom.Rules.Syntax;
 
-/// <summary>
-/// Writes trees in the JSON form: objects whose <c>kind</c> says what they are. The README shows each kind.
-/// </summary>
+/// <summary>Writes expression trees in the JSON form, in which each object's <c>kind</c> gives its node type.</summary>
 public static class ExpressionJson
 {
-    /// <summary>The JSON form.</summary>
+    /// <summary>Returns the JSON form of an expression.</summary>
     public static JsonElement ToElement(Expression expression)
     {
         ArgumentNullException.ThrowIfNull(expression);
@@ -49,12 +47,12 @@ public static class ExpressionJson
             case Arithmetic arithmetic:
                 writer.WriteString("kind", "arithmetic");
                 WriteBinary(
-                    writer, ExpressionText.SymbolOf(arithmetic.Operator), arithmetic.Left, arithmetic.Right);
+                    writer, ExpressionText.GetSymbol(arithmetic.Operator), arithmetic.Left, arithmetic.Right);
                 break;
             case Comparison comparison:
                 writer.WriteString("kind", "compare");
                 WriteBinary(
-                    writer, ExpressionText.SymbolOf(comparison.Operator), comparison.Left, comparison.Right);
+                    writer, ExpressionText.GetSymbol(comparison.Operator), comparison.Left, comparison.Right);
                 break;
             default:
                 WriteLogic(writer, expression);

@@ -4,10 +4,12 @@ using static Ecom.Rules.Syntax.Precedence;
 
 namespace Ecom.Rules.Syntax;
 
-/// <summary>Writes trees in the text form: one spelling for each tree, which reads back as the same tree.</summary>
+/// <summary>
+/// Writes expression trees in the text form. Each tree has one canonical spelling, which parses back to the same tree.
+/// </summary>
 public static class ExpressionText
 {
-    /// <summary>The text form, with as few parentheses as its meaning needs.</summary>
+    /// <summary>Returns the text form, with as few parentheses as possible.</summary>
     public static string Write(Expression expression)
     {
         ArgumentNullException.ThrowIfNull(expression);
@@ -16,8 +18,8 @@ public static class ExpressionText
         return text.ToString();
     }
 
-    /// <summary>A comparison's sign.</summary>
-    public static string SymbolOf(ComparisonOperator operation) => operation switch
+    /// <summary>Returns the symbol of a comparison operator.</summary>
+    public static string GetSymbol(ComparisonOperator operation) => operation switch
     {
         ComparisonOperator.Equal => "==",
         ComparisonOperator.NotEqual => "!=",
@@ -28,8 +30,8 @@ public static class ExpressionText
         _ => throw new ArgumentOutOfRangeException(nameof(operation)),
     };
 
-    /// <summary>The sign of an arithmetic operator.</summary>
-    public static string SymbolOf(ArithmeticOperator operation) => operation switch
+    /// <summary>Returns the symbol of an arithmetic operator.</summary>
+    public static string GetSymbol(ArithmeticOperator operation) => operation switch
     {
         ArithmeticOperator.Add => "+",
         ArithmeticOperator.Subtract => "-",
@@ -38,18 +40,18 @@ public static class ExpressionText
         _ => throw new ArgumentOutOfRangeException(nameof(operation)),
     };
 
-    internal static string Shown(double number) => number.ToString("R", CultureInfo.InvariantCulture);
+    internal static string FormatNumber(double number) => number.ToString("R", CultureInfo.InvariantCulture);
 
-    private static void Write(StringBuilder text, Expression expression, int least)
+    private static void Write(StringBuilder text, Expression expression, int minLevel)
     {
-        var isWrapped = LevelOf(expression) < least;
+        var isWrapped = GetLevel(expression) < minLevel;
         text.Append(isWrapped ? "(" : "");
         switch (expression)
         {
             case Junction junction:
                 WriteAll(
                     text, junction.Operands, junction.Operator == LogicalOperator.Or ? " or " : " and ",
-                    LevelOf(junction) + 1);
+                    GetLevel(junction) + 1);
                 break;
             case Inversion inversion:
                 text.Append("not ");
@@ -57,17 +59,17 @@ public static class ExpressionText
                 break;
             case Comparison comparison:
                 WriteBinary(
-                    text, comparison.Left, SymbolOf(comparison.Operator), comparison.Right, SumLevel, SumLevel);
+                    text, comparison.Left, GetSymbol(comparison.Operator), comparison.Right, SumLevel, SumLevel);
                 break;
             case Membership membership:
                 WriteMembership(text, membership);
                 break;
             case Arithmetic arithmetic:
-                var level = LevelOf(arithmetic);
-                WriteBinary(text, arithmetic.Left, SymbolOf(arithmetic.Operator), arithmetic.Right, level, level + 1);
+                var level = GetLevel(arithmetic);
+                WriteBinary(text, arithmetic.Left, GetSymbol(arithmetic.Operator), arithmetic.Right, level, level + 1);
                 break;
             case Negation negation:
-                // A minus right before a number would be read as the number's own.
+                // A minus directly before a number would be parsed as part of the literal.
                 text.Append('-');
                 Write(text, negation.Operand, negation.Operand is NumberLiteral ? PrimaryLevel + 1 : UnaryLevel);
                 break;
@@ -89,10 +91,10 @@ public static class ExpressionText
         switch (expression)
         {
             case NumberLiteral number:
-                text.Append(Shown(number.Value));
+                text.Append(FormatNumber(number.Value));
                 break;
             case TextLiteral literal:
-                QuotedText.Write(text, literal.Value);
+                WriteQuoted(text, literal.Value);
                 break;
             case BooleanLiteral boolean:
                 text.Append(boolean.Value ? "true" : "false");
@@ -118,24 +120,44 @@ public static class ExpressionText
         }
 
         text.Append("list(");
-        QuotedText.Write(text, membership.List!);
+        WriteQuoted(text, membership.List!);
         text.Append(')');
     }
 
-    private static void WriteAll(StringBuilder text, IReadOnlyList<Expression> parts, string between, int least)
+    private static void WriteAll(StringBuilder text, IReadOnlyList<Expression> parts, string separator, int minLevel)
     {
         foreach (var (index, part) in parts.Index())
         {
-            text.Append(index > 0 ? between : "");
-            Write(text, part, least);
+            text.Append(index > 0 ? separator : "");
+            Write(text, part, minLevel);
         }
     }
 
     private static void WriteBinary(
-        StringBuilder text, Expression left, string symbol, Expression right, int leastLeft, int leastRight)
+        StringBuilder text, Expression left, string symbol, Expression right, int minLeft, int minRight)
     {
-        Write(text, left, leastLeft);
+        Write(text, left, minLeft);
         text.Append(' ').Append(symbol).Append(' ');
-        Write(text, right, leastRight);
+        Write(text, right, minRight);
+    }
+
+    private static void WriteQuoted(StringBuilder text, string value)
+    {
+        text.Append('"');
+        foreach (var character in value)
+        {
+            _ = character switch
+            {
+                '"' => text.Append("\\\""),
+                '\\' => text.Append("\\\\"),
+                '\n' => text.Append("\\n"),
+                '\r' => text.Append("\\r"),
+                '\t' => text.Append("\\t"),
+                < ' ' => text.Append(CultureInfo.InvariantCulture, $"\\u{(int)character:x4}"),
+                _ => text.Append(character),
+            };
+        }
+
+        text.Append('"');
     }
 }

@@ -1,5 +1,4 @@
 using Ecom.Console;
-using Ecom.Console.Storage;
 using Ecom.Console.Traces;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Testing.Infrastructure;
@@ -7,11 +6,13 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Console;
 
-/// <summary>What the pages about traces read costs what they show, however many spans were kept.</summary>
+/// <summary>
+/// The cost of the trace queries depends on the size of the result, not on the number of stored spans.
+/// </summary>
 public sealed class ConsolePlanTests(Backends backends)
     : PlanTests(backends, "console", builder => builder.AddConsole())
 {
-    // Not the clock's time: at some hours a day would hold so few spans that reading them all is the cheapest plan.
+    // A fixed time: early in a day there would be so few spans that a full scan is the cheapest plan.
     private static readonly DateTimeOffset Newest = new(2026, 3, 12, 22, 0, 0, TimeSpan.Zero);
 
     // Traces of five spans, spread over two days; one in a hundred is of an order, one in ten links to the one before.
@@ -31,7 +32,7 @@ public sealed class ConsolePlanTests(Backends backends)
         """;
 
     [Fact]
-    public async Task A_list_of_traces_costs_what_it_shows()
+    public async Task Listing_traces_reads_only_the_requested_page()
     {
         TraceQuery[] queries =
         [
@@ -51,7 +52,7 @@ public sealed class ConsolePlanTests(Backends backends)
     }
 
     [Fact]
-    public async Task One_trace_costs_the_same_among_many()
+    public async Task Reading_one_trace_does_not_scan_other_traces()
     {
         await AssertCheapAsync<TraceReader>(traces => traces.SpansAsync("t10", default));
         await AssertCheapAsync<TraceReader>(traces => traces.LinkedAsync("t10", default));

@@ -12,7 +12,7 @@ using Xunit.Abstractions;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>A shop whose servers are lost goes on from its backup on others.</summary>
+/// <summary>Restores a shop from its backup on new servers after the old ones are lost.</summary>
 public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
 {
     private const int Kill = 9;
@@ -28,26 +28,26 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
     private string Backup => Path.Combine(_folder, "monday");
 
     [Fact]
-    public async Task What_was_accepted_before_a_backup_under_load_is_there_once_on_other_servers()
+    public async Task Events_accepted_before_a_backup_under_load_are_restored_exactly_once()
     {
         var manifest = await BackUpUnderLoadAsync();
         await EcomSystem.RemoveAsync(_lost.Root, default);
-        await DamagedBackupsAreRefusedAsync();
+        await DamagedBackupsAreRejectedAsync();
         await AnInterruptedRestoreIsNotStartedAsync();
 
-        await new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Tell, default);
+        await new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Log, default);
 
-        var verified = await new Verification(_fresh, TimeProvider.System).RunAsync(null, Tell, default);
+        var verified = await new Verification(_fresh, TimeProvider.System).RunAsync(null, Log, default);
         Assert.Empty(verified.Differences);
         Assert.Equal(manifest.Events, verified.Events);
         Assert.True(verified.Compared > 1_000, "The recount compared next to nothing.");
         using var client = new SystemClient(_fresh);
         Assert.Equal("Kept", (await client.GetAsync("ingestion", "/v1/shop", default))!["name"]!.GetValue<string>());
 
-        // Whoever had read the log up to the backup goes on there.
+        // A reader that had read the log up to the backup resumes from there.
         await SendAsync(_fresh, "later", default);
 
-        // A transaction of any service on the server holds the end of the log back.
+        // An open transaction of any service on the server delays the visible end of the log.
         var page = await Eventually.ReadAsync(
             () => client.GetAsync("ingestion", $"/v1/log?after={manifest.LogPosition}", default),
             read => read!["caughtUp"]!.GetValue<bool>());
@@ -58,12 +58,12 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.Equal(40, orders.Length);
         Assert.All(orders, order => Assert.StartsWith("o-later", order, StringComparison.Ordinal));
 
-        var refused = await Assert.ThrowsAsync<SetupException>(
-            () => new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Tell, default));
-        Assert.Contains("--replace", refused.Message, StringComparison.Ordinal);
+        var rejected = await Assert.ThrowsAsync<SetupException>(
+            () => new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Log, default));
+        Assert.Contains("--replace", rejected.Message, StringComparison.Ordinal);
         await WrongServersLeaveTheShopRunningAsync();
 
-        // So does a reader that had gone on after the backup.
+        // A reader whose cursor is past the backup resumes there too.
         var ahead = await client.GetAsync("ingestion", "/v1/log?after=5000000000-7", default);
         Assert.Contains("o-later-0", ahead!.ToJsonString(), StringComparison.Ordinal);
         await ReplacingLeavesNothingNewerAsync(manifest);
@@ -78,12 +78,12 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         Directory.Delete(_folder, recursive: true);
     }
 
-    private void Tell(string line) => output.WriteLine($"{DateTime.UtcNow:HH:mm:ss}  {line}");
+    private void Log(string line) => output.WriteLine($"{DateTime.UtcNow:HH:mm:ss}  {line}");
 
     private async Task<BackupManifest> BackUpUnderLoadAsync()
     {
         var system = new EcomSystem(_lost);
-        await system.UpAsync(_built, Tell, default);
+        await system.UpAsync(_built, Log, default);
         var postgres = new PostgresServer(_lost, durable: true).ConnectionString;
         await CountTransactionsAsync(postgres);
         using (var client = new SystemClient(_lost))
@@ -94,7 +94,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         using var selling = new CancellationTokenSource();
         var shop = SellAsync(selling.Token);
 
-        // Their queues fill: what lies there is in no consumer's tables when the backup is taken.
+        // Their queues fill up, so the backup is taken with messages that no consumer has stored.
         foreach (var service in new[] { "profiling", "forecasting" })
         {
             await _lost.Processes.StopAsync(service, Kill, TimeSpan.Zero, default);
@@ -102,13 +102,13 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
 
         await Eventually.BeTrueAsync(() => Task.FromResult(Interlocked.Read(ref _sold) > 2_000));
         var full = new SystemBackup(_lost, postgres, TimeProvider.System) { FreeBytes = _ => 1_000 };
-        var refused = await Assert.ThrowsAsync<SetupException>(
-            () => full.RunAsync(Backup, BackupSecrets.PathFor(Backup), Tell, default));
-        Assert.Contains("Make room", refused.Message, StringComparison.Ordinal);
+        var rejected = await Assert.ThrowsAsync<SetupException>(
+            () => full.RunAsync(Backup, BackupSecrets.GetPath(Backup), Log, default));
+        Assert.Contains("Make room", rejected.Message, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFileSystemEntries(_folder));
 
         var manifest = await new SystemBackup(_lost, postgres, TimeProvider.System).RunAsync(
-            Backup, BackupSecrets.PathFor(Backup), _ => AssertPartitionsAreHeld(postgres), default);
+            Backup, BackupSecrets.GetPath(Backup), _ => AssertPartitionsAreHeld(postgres), default);
         await selling.CancelAsync();
         await shop;
         Assert.True(_sold > manifest.Events, "Nothing was sold during the backup.");
@@ -118,7 +118,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         return manifest;
     }
 
-    // From the first report on, which comes before pg_dump starts.
+    // Holds from the first progress report, which comes before pg_dump starts.
     private static void AssertPartitionsAreHeld(string postgres)
     {
         using var connection = new NpgsqlConnection($"{postgres};Pooling=false;Database={EcomSystem.Database}");
@@ -128,7 +128,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
             """));
     }
 
-    // The server that is lost has counted further than the one that comes after it.
+    // Makes the transaction ids of the lost server higher than those of its replacement.
     private static async Task CountTransactionsAsync(string postgres)
     {
         await using var connection = new NpgsqlConnection(postgres + ";Pooling=false;Command Timeout=120");
@@ -146,7 +146,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
     {
         for (var batch = 0; !end.IsCancellationRequested; batch++)
         {
-            // Once there is enough to back up, a steady load will do.
+            // Once there is enough data to back up, a steady load is sufficient.
             if (Interlocked.Add(ref _sold, await SendAsync(_lost, $"batch-{batch}", default)) > 2_000)
             {
                 await Task.Delay(200, CancellationToken.None);
@@ -159,8 +159,8 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         using var client = new SystemClient(instance);
         var events = Enumerable.Range(0, 40)
             .SelectMany(i => EventsOf($"{name}-{i}", $"c-{name[^1]}-{i}", $"p-{i % 7}")).ToArray();
-        var answer = await client.PostAsync("ingestion", "/v1/batch", new { batch = events }, cancellation);
-        Assert.All(answer!["results"]!.AsArray(), one => Assert.Equal("accepted", one!["status"]!.GetValue<string>()));
+        var response = await client.PostAsync("ingestion", "/v1/batch", new { batch = events }, cancellation);
+        Assert.All(response!["results"]!.AsArray(), one => Assert.Equal("accepted", one!["status"]!.GetValue<string>()));
         return events.Length;
     }
 
@@ -179,11 +179,11 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         };
     }
 
-    // Stops once the shop is switched over: starting it is the same as on new servers.
+    // Stops after the switch-over, because starting the shop is the same as on new servers.
     private async Task ReplacingLeavesNothingNewerAsync(BackupManifest manifest)
     {
         var system = new EcomSystem(_fresh);
-        var servers = await system.StartServersAsync(_built, Tell, default);
+        var servers = await system.StartServersAsync(_built, Log, default);
         await Eventually.BeTrueAsync(HasLaterProfileAsync);
         using var done = new CancellationTokenSource();
         var isSwitching = false;
@@ -216,15 +216,15 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
     private async Task WrongServersLeaveTheShopRunningAsync()
     {
         var elsewhere = new RestoreOptions { Replace = true, Up = _built with { Docker = true } };
-        var refused = await Assert.ThrowsAsync<SetupException>(
-            () => new SystemRestore(_fresh).RunAsync(Backup, elsewhere, Tell, default));
-        Assert.Contains("other servers", refused.Message, StringComparison.Ordinal);
+        var rejected = await Assert.ThrowsAsync<SetupException>(
+            () => new SystemRestore(_fresh).RunAsync(Backup, elsewhere, Log, default));
+        Assert.Contains("other servers", rejected.Message, StringComparison.Ordinal);
         Assert.NotNull(_fresh.Processes.Find("ingestion"));
 
-        var servers = await new EcomSystem(_fresh).StartServersAsync(_built, Tell, default);
+        var servers = await new EcomSystem(_fresh).StartServersAsync(_built, Log, default);
         var wrong = servers with { RabbitMq = new UriBuilder(servers.RabbitMq) { Password = "wrong" }.Uri };
-        refused = await Assert.ThrowsAsync<SetupException>(() => Leftovers.CheckAsync(wrong, default));
-        Assert.Contains("ECOM_RABBITMQ", refused.Message, StringComparison.Ordinal);
+        rejected = await Assert.ThrowsAsync<SetupException>(() => StaleState.CheckAsync(wrong, default));
+        Assert.Contains("ECOM_RABBITMQ", rejected.Message, StringComparison.Ordinal);
     }
 
     private async Task AnInterruptedRestoreIsNotStartedAsync()
@@ -233,9 +233,9 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => new SystemRestore(_fresh).RunAsync(
             Backup, new RestoreOptions { Up = _built }, InterruptAtSwitch, interruption.Token));
 
-        var refused = await Assert.ThrowsAsync<SetupException>(
-            () => new EcomSystem(_fresh).UpAsync(_built, Tell, default));
-        Assert.StartsWith($"The restore of {Backup} was interrupted", refused.Message, StringComparison.Ordinal);
+        var rejected = await Assert.ThrowsAsync<SetupException>(
+            () => new EcomSystem(_fresh).UpAsync(_built, Log, default));
+        Assert.StartsWith($"The restore of {Backup} was interrupted", rejected.Message, StringComparison.Ordinal);
 
         void InterruptAtSwitch(string line)
         {
@@ -246,7 +246,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         }
     }
 
-    private async Task DamagedBackupsAreRefusedAsync()
+    private async Task DamagedBackupsAreRejectedAsync()
     {
         var file = Directory.GetFiles(Path.Combine(Backup, BackupManifest.Database)).Max()!;
         var bytes = await File.ReadAllBytesAsync(file);
@@ -260,9 +260,9 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
 
         async Task RefusedAsync(string reason)
         {
-            var refused = await Assert.ThrowsAsync<SetupException>(
-                () => new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Tell, default));
-            Assert.Contains(reason, refused.Message, StringComparison.Ordinal);
+            var rejected = await Assert.ThrowsAsync<SetupException>(
+                () => new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Log, default));
+            Assert.Contains(reason, rejected.Message, StringComparison.Ordinal);
         }
     }
 }

@@ -5,8 +5,10 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>Tells the same of one customer in each format: Segment's, CloudEvents and Google Analytics 4.</summary>
-/// <param name="client">Of ingestion.</param>
+/// <summary>
+/// Sends the same data about one customer in each format: Segment, CloudEvents and Google Analytics 4.
+/// </summary>
+/// <param name="client">A client of the ingestion service.</param>
 internal sealed class FieldSenders(HttpClient client)
 {
     public const int Count = 3;
@@ -45,7 +47,7 @@ internal sealed class FieldSenders(HttpClient client)
     private const string View = """{"product_id":"tea","price":444.47}""";
     private const string Quiz = """{"product_id":"tea","answer":"green"}""";
 
-    /// <summary>A browser signs up for the newsletter, and turns out to be the customer's.</summary>
+    /// <summary>Signs an anonymous browser up for the newsletter, then identifies it as the customer's.</summary>
     public Task SignUpAsync() => PostAsync("/v1/batch", "application/json", $$$"""
         {"batch":[
          {"type":"track","event":"Newsletter Signed Up","anonymousId":"b1","properties":{"list":"spring"}},
@@ -84,9 +86,9 @@ internal sealed class FieldSenders(HttpClient client)
     private async Task PostAsync(string path, string contentType, string json)
     {
         using var body = new StringContent(json, Encoding.UTF8, contentType);
-        using var answer = await client.PostAsync(path, body);
-        var verdicts = (await answer.Content.ReadFromJsonAsync<JsonNode>())!;
-        Assert.True(answer.IsSuccessStatusCode && (int)verdicts["rejected"]! == 0, verdicts.ToJsonString());
+        using var response = await client.PostAsync(path, body);
+        var verdicts = (await response.Content.ReadFromJsonAsync<JsonNode>())!;
+        Assert.True(response.IsSuccessStatusCode && (int)verdicts["rejected"]! == 0, verdicts.ToJsonString());
         Assert.DoesNotContain("ignored", verdicts.ToJsonString(), StringComparison.Ordinal);
     }
 }

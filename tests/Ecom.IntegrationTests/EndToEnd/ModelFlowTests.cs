@@ -14,7 +14,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>A model through three services: orders, training, promotion, lists, answer, roll back.</summary>
+/// <summary>Follows a model through three services: orders, training, promotion, lists, serving and rollback.</summary>
 public sealed class ModelFlowTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-model-flow-").FullName;
@@ -53,18 +53,18 @@ public sealed class ModelFlowTests(Backends backends) : IClassFixture<Backends>,
 
         await TrainAsync(training, "popularity");
         await TrainAsync(training, "item-knn");
-        var answer = await AskAsync(recommendation, version: 2);
+        var response = await RecommendAsync(recommendation, version: 2);
 
-        // Customers of a taste buy within twelve products; popularity could not tell the tastes apart.
-        var taste = answer["items"]!.AsArray().Count(item =>
+        // Each group of customers buys within twelve products, so popularity alone cannot separate the groups.
+        var taste = response["items"]!.AsArray().Count(item =>
             int.Parse(item!["productId"]!.GetValue<string>()[1..], null) < 12);
-        Assert.True(taste >= 3, $"Only {taste} of 4 are of the customer's taste: {answer}");
-        Assert.Equal("personal", answer["items"]![0]!["source"]!.GetValue<string>());
+        Assert.True(taste >= 3, $"Only {taste} of 4 are of the customer's taste: {response}");
+        Assert.Equal("personal", response["items"]![0]!["source"]!.GetValue<string>());
 
         using var rolledBack = await training.CreateClient("ops").PostAsJsonAsync(
             "/v1/models/recommendation/rollback", new { reason = "test" });
         rolledBack.EnsureSuccessStatusCode();
-        await AskAsync(recommendation, version: 1);
+        await RecommendAsync(recommendation, version: 1);
     }
 
     private async Task<ServiceHost> StartAsync(
@@ -82,7 +82,7 @@ public sealed class ModelFlowTests(Backends backends) : IClassFixture<Backends>,
             ["Storage:Path"] = Path.Combine(_storage, schema),
             ["Training:Threads"] = "1",
             ["Training:PollInterval"] = "00:00:00.2",
-            ["Recommendation:RedisPatience"] = "00:01:00",
+            ["Recommendation:RedisTimeout"] = "00:01:00",
         };
         foreach (var (key, address) in services)
         {
@@ -143,11 +143,11 @@ public sealed class ModelFlowTests(Backends backends) : IClassFixture<Backends>,
             current => current["state"]!.GetValue<string>() == "succeeded");
     }
 
-    private static Task<JsonNode> AskAsync(ServiceHost recommendation, int version)
+    private static Task<JsonNode> RecommendAsync(ServiceHost recommendation, int version)
     {
         var client = recommendation.CreateClient("read");
         return Eventually.ReadAsync(
             async () => (await client.GetFromJsonAsync<JsonNode>("/v1/recommendations?customerId=c0&count=4"))!,
-            answer => answer["model"]?["version"]?.GetValue<int>() == version);
+            response => response["model"]?["version"]?.GetValue<int>() == version);
     }
 }

@@ -1,19 +1,22 @@
 using System.Text.Json.Nodes;
+using Ecom.Cli.Infrastructure;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
 /// <summary>
-/// What a program that was written for the release would miss: routes, parameters, and properties that are gone, or
-/// that are demanded now.
+/// Finds breaking API changes: routes, parameters and properties that were removed or became required.
 /// </summary>
-/// <param name="released">A service's OpenAPI document of then.</param>
-/// <param name="now">The one of today.</param>
+/// <param name="released">The service's released OpenAPI document.</param>
+/// <param name="now">The current document.</param>
 internal sealed class ReleasedApi(JsonNode released, JsonNode now)
 {
+    private static readonly string[] _alwaysRequired = File.ReadAllLines(Path.Combine(
+        Repository.Root, "tests", "Ecom.IntegrationTests", "EndToEnd", "Released", "required-fields.txt"));
+
     private readonly HashSet<(string, string)> _compared = [];
     private readonly List<string> _breaks = [];
 
-    /// <summary>In words; empty if there is none.</summary>
+    /// <summary>Returns a description of each breaking change.</summary>
     public IReadOnlyList<string> FindBreaks()
     {
         foreach (var (path, methods) in released["paths"]!.AsObject())
@@ -52,20 +55,20 @@ internal sealed class ReleasedApi(JsonNode released, JsonNode now)
 
     private void CompareBodies(string name, JsonNode then, JsonNode today)
     {
-        CompareContent($"{name}: body", then["requestBody"], today["requestBody"], isAnswer: false);
-        foreach (var (status, answer) in then["responses"]!.AsObject().Where(one => one.Key[0] == '2'))
+        CompareContent($"{name}: body", then["requestBody"], today["requestBody"], isResponse: false);
+        foreach (var (status, response) in then["responses"]!.AsObject().Where(one => one.Key[0] == '2'))
         {
-            CompareContent($"{name}: answer {status}", answer, today["responses"]?[status], isAnswer: true);
+            CompareContent($"{name}: answer {status}", response, today["responses"]?[status], isResponse: true);
         }
     }
 
-    private void CompareContent(string name, JsonNode? then, JsonNode? today, bool isAnswer)
+    private void CompareContent(string name, JsonNode? then, JsonNode? today, bool isResponse)
     {
         foreach (var (type, content) in then?["content"]?.AsObject() ?? [])
         {
             if (today?["content"]?[type] is { } offered)
             {
-                CompareSchema(name, content!["schema"], offered["schema"], isAnswer);
+                CompareSchema(name, content!["schema"], offered["schema"], isResponse);
             }
             else
             {
@@ -74,9 +77,9 @@ internal sealed class ReleasedApi(JsonNode released, JsonNode now)
         }
     }
 
-    private void CompareSchema(string name, JsonNode? then, JsonNode? today, bool isAnswer)
+    private void CompareSchema(string name, JsonNode? then, JsonNode? today, bool isResponse)
     {
-        var reference = (then?["$ref"]?.ToString() ?? name, $"{today?["$ref"]}{isAnswer}");
+        var reference = (then?["$ref"]?.ToString() ?? name, $"{today?["$ref"]}{isResponse}");
         if (then is null || today is null || !_compared.Add(reference))
         {
             return;
@@ -88,7 +91,7 @@ internal sealed class ReleasedApi(JsonNode released, JsonNode now)
         {
             if (today["properties"]?[property] is { } offered)
             {
-                CompareSchema($"{name}.{property}", schema, offered, isAnswer);
+                CompareSchema($"{name}.{property}", schema, offered, isResponse);
             }
             else
             {
@@ -96,17 +99,20 @@ internal sealed class ReleasedApi(JsonNode released, JsonNode now)
             }
         }
 
-        _breaks.AddRange(demanded.Where(_ => !isAnswer).Select(property => $"{name}.{property} is demanded"));
-        CompareSchema($"{name}[]", then["items"], today["items"], isAnswer);
+        _breaks.AddRange(demanded
+            .Where(property => !isResponse && !_alwaysRequired.Contains($"{name}.{property}"))
+            .Select(property => $"{name}.{property} is demanded"));
+        CompareSchema($"{name}[]", then["items"], today["items"], isResponse);
     }
 
     private static IEnumerable<string> Names(JsonNode? names) =>
         (names?.AsArray() ?? []).Select(name => name!.GetValue<string>());
 
-    // A property that may be null is one of several schemas.
+    // A nullable property is a choice of several schemas.
     private static JsonNode Resolve(JsonNode document, JsonNode schema)
     {
-        var one = schema["oneOf"]?.AsArray().FirstOrDefault(choice => choice!["$ref"] is not null) ?? schema;
+        var choices = schema["oneOf"] ?? schema["anyOf"];
+        var one = choices?.AsArray().FirstOrDefault(choice => choice!["$ref"] is not null) ?? schema;
         return one["$ref"]?.GetValue<string>() is { } reference
             ? document["components"]!["schemas"]![reference[(reference.LastIndexOf('/') + 1)..]]!
             : one;

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>The comparison by which <see cref="FaultTests"/> judges the routes of the running system.</summary>
+/// <summary>
+/// Tests the comparison that <see cref="FaultTests"/> uses to validate the routes of the running system.
+/// </summary>
 public sealed class ReleasedApiTests
 {
     /// <summary>The commits that were released.</summary>
@@ -22,7 +24,7 @@ public sealed class ReleasedApiTests
         select found);
 
     [Fact]
-    public void What_is_gone_or_demanded_is_named_and_what_is_new_is_not()
+    public void Removed_and_newly_required_items_are_reported_and_additions_are_not()
     {
         var (released, now) = (Read(Releases[0], "profiling"), Read(Releases[0], "profiling"));
         Assert.Empty(new ReleasedApi(released, now).FindBreaks());

@@ -44,7 +44,7 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
     }
 
     [Fact]
-    public async Task The_client_is_tidy_and_small_and_passes_its_own_tests()
+    public async Task The_client_passes_its_lint_size_and_unit_checks()
     {
         await NpmAsync("run", "lint");
         await NpmAsync("test");
@@ -68,7 +68,7 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
 
         using (var asking = recommendation.CreateClient())
         {
-            // The catalogue comes by the bus.
+            // The catalogue arrives over the bus.
             await Eventually.BeTrueAsync(async () => (await asking.GetStringAsync(
                 $"/v1/recommendations?writeKey={Key}&count=5")).Contains("\"position\":5", StringComparison.Ordinal));
         }
@@ -82,7 +82,7 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
             () => Task.FromResult(string.Join('\n', _reports)),
             reports => reports.Contains("bought ", StringComparison.Ordinal));
         Assert.StartsWith("shown ", reports);
-        // The page sends what it gathered a moment after it shows it.
+        // The page sends its batched events shortly after rendering.
         string[] wanted =
         [
             "PageViewed", "ProductViewed", "ProductAdded", "OrderPlaced",
@@ -104,7 +104,7 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
             ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
             ["ConnectionStrings:RabbitMq"] = _virtualHost.ToString(),
             ["Keys:Path"] = _keys.Path,
-            ["Recommendation:RedisPatience"] = "00:01:00",
+            ["Recommendation:RedisTimeout"] = "00:01:00",
         });
 
     private async Task ServePagesAsync(ServiceHost ingestion, ServiceHost recommendation)
@@ -122,11 +122,11 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
             Path.Combine(_client, "dist", "ecom.js"), "text/javascript"));
         _pages.MapGet("/shop/settings.json", () => JsonSerializer.SerializeToElement(new
         {
-            events = AddressOf(ingestion),
-            recommendations = AddressOf(recommendation),
+            events = GetAddress(ingestion),
+            recommendations = GetAddress(recommendation),
             key = Key,
 
-            // A page that has given up shows nothing, and its visitor would wait for ever.
+            // A page that times out shows nothing, and the scripted visitor would wait forever.
             patience = 60_000,
         }));
         _pages.MapGet("/visitor.html", () => TypedResults.PhysicalFile(_visitor, "text/html"));
@@ -138,7 +138,7 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
         await _pages.StartAsync();
     }
 
-    private static string AddressOf(ServiceHost service) => service.Address.GetLeftPart(UriPartial.Authority);
+    private static string GetAddress(ServiceHost service) => service.Address.GetLeftPart(UriPartial.Authority);
 
     private static async Task NpmAsync(params string[] arguments)
     {

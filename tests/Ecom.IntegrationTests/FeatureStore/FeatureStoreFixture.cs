@@ -7,15 +7,15 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>Two replicas of the feature store on servers of their own, with a clock that stands still.</summary>
+/// <summary>Runs two replicas of the feature store on their own servers, with a fixed clock.</summary>
 public sealed class FeatureStoreFixture : IAsyncLifetime
 {
-    /// <summary>What the services take for now: all events of these tests happened before.</summary>
+    /// <summary>The current time of the services. All events in these tests are earlier.</summary>
     public static readonly DateTimeOffset Now = new(2025, 6, 15, 12, 30, 0, TimeSpan.Zero);
 
     private readonly Backends _backends = new();
     private readonly ConsumedMessages _messages = new();
-    private LentVirtualHost _broker = null!;
+    private PooledVirtualHost _broker = null!;
 
     internal ServiceHost First { get; private set; } = null!;
 
@@ -57,8 +57,8 @@ public sealed class FeatureStoreFixture : IAsyncLifetime
     }
 
     /// <summary>
-    /// Waits until no message is under way: one of the replicas has consumed each, and what it did is in Redis and in
-    /// history. Of a message a feature may be seen before its history is.
+    /// Waits until every message is consumed and written to both Redis and history. A feature can become visible before
+    /// the history of its message.
     /// </summary>
     public Task QuiesceAsync() => _messages.WaitAsync();
 
@@ -67,7 +67,7 @@ public sealed class FeatureStoreFixture : IAsyncLifetime
         var host = await ServiceHost.StartAsync(
             builder =>
             {
-                builder.Services.AddSingleton<TimeProvider>(new StandingClock());
+                builder.Services.AddSingleton<TimeProvider>(new FixedClock());
                 builder.AddFeatureStore();
             },
             app => app.MapFeatureStore(),
@@ -76,7 +76,7 @@ public sealed class FeatureStoreFixture : IAsyncLifetime
         return host;
     }
 
-    private sealed class StandingClock : TimeProvider
+    private sealed class FixedClock : TimeProvider
     {
         public override DateTimeOffset GetUtcNow() => Now;
     }

@@ -1,11 +1,11 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
-using Ecom.FeatureStore;
 using Ecom.Features.Online;
+using Ecom.FeatureStore;
+using Ecom.Hosting.Keys;
 using Ecom.Ingestion;
 using Ecom.IntegrationTests.Ingestion;
-using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -15,11 +15,11 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>A feature store that came late: the bus brings it nothing, ingestion's log everything.</summary>
+/// <summary>A feature store that is deployed late gets its events from ingestion's log instead of the bus.</summary>
 public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task A_store_that_came_late_is_filled_from_the_log_and_twice_changes_nothing()
+    public async Task A_late_store_is_backfilled_from_the_log_idempotently()
     {
         await using var ingestion = await ServiceHost.StartAsync(
             builder => builder.AddIngestion(),
@@ -47,7 +47,7 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
         await FillAsync(client);
         await RebuiltAsync(client);
         var first = await client.GetFromJsonAsync<JsonElement>("/v1/features/customer/late");
-        // Nothing is made again before it was seen to be degraded.
+        // Pause the rebuild until the test has seen the degraded state.
         var paused = await PausedJob.BeginAsync(store, "rebuild");
         await FillAsync(client);
         await Eventually.ReadAsync(
@@ -73,7 +73,7 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Between_history_and_live_nothing_is_lost_and_nothing_counts_twice()
+    public async Task Switching_from_backfill_to_live_events_loses_and_duplicates_nothing()
     {
         var broker = (await backends.CreateVirtualHostAsync()).ToString();
         await using var ingestion = await ServiceHost.StartAsync(
@@ -85,7 +85,7 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
                 ["ConnectionStrings:RabbitMq"] = broker,
             });
 
-        // Nobody subscribes yet: the bus forgets these.
+        // There is no subscriber yet, so the bus drops these.
         await SendViewsAsync(ingestion, 0, 30);
         await Eventually.ReadAsync(
             () => IngestionFixture.GetAsync(ingestion, "/v1/summary", Scopes.Ops),
@@ -112,7 +112,7 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
         Assert.True(
             (await client.GetFromJsonAsync<JsonElement[]>("/v1/log-fills"))![0].GetProperty("done").GetBoolean());
 
-        // A rebuild that was interrupted before the fill, almost at its end, begins again.
+        // A rebuild that was interrupted near its end before the backfill starts over.
         await using var connection = new NpgsqlConnection(database.ConnectionString);
         var next = await connection.QuerySingleAsync<int>("""
             insert into generations (generation, state, definitions, epoch, done, reached)
@@ -131,7 +131,7 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
         using var client = ingestion.CreateClient(Scopes.Ingest);
         foreach (var i in Enumerable.Range(from, count))
         {
-            using var answer = await client.PostAsJsonAsync("/v1/track", new
+            using var response = await client.PostAsJsonAsync("/v1/track", new
             {
                 type = "track",
                 @event = "Product Viewed",
@@ -139,11 +139,11 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
                 messageId = $"view-{i}",
                 properties = new { product_id = "p1" },
             });
-            Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
+            Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
         }
     }
 
-    // What weeks do: the inbox is pruned, and so are the ids of applied messages in Redis.
+    // Simulates the passing of weeks: prunes the inbox and the applied message ids in Redis.
     private static async Task ForgetMessagesAsync(TestDatabase database, string redis)
     {
         await using var connection = new NpgsqlConnection(database.ConnectionString);
@@ -179,8 +179,8 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
             },
         });
         using var client = ingestion.CreateClient(Scopes.Ingest);
-        using var answer = await client.PostAsJsonAsync("/v1/batch", new { batch = events });
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
+        using var response = await client.PostAsJsonAsync("/v1/batch", new { batch = events });
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
     }
 
     private static async Task FillAsync(HttpClient client)

@@ -1,6 +1,6 @@
 using System.Globalization;
-using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.OnlineState;
+using Ecom.Storage.Redis;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -8,8 +8,8 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>One primary of a Redis Cluster dies or forgets: values come back, bit for bit.</summary>
-/// <remarks>Several faults follow each other in one test, because a cluster takes seconds to form.</remarks>
+/// <summary>When one primary of a Redis Cluster crashes or loses data, the values are restored exactly.</summary>
+/// <remarks>One test covers several failures, because a cluster takes seconds to form.</remarks>
 public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(backends)
 {
     // The smallest hash tags of the three primaries.
@@ -20,7 +20,7 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
     private RedisEpoch Epochs => Store.Services.GetRequiredService<RedisEpoch>();
 
     [Fact]
-    public async Task A_killed_primary_and_a_fail_over_cost_only_the_last_moments()
+    public async Task A_killed_primary_and_a_failover_replay_only_recent_messages()
     {
         await PublishAsync(40);
         await PositionsAsync();
@@ -28,27 +28,27 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
         await PublishAsync(20);
         await RecordedAsync();
 
-        // The others are further than the one that comes back.
+        // The other primaries have later positions than the restarted one.
         await PositionsAsync();
         await PositionsAsync();
-        var underWay = PublishAsync(40);
+        var inFlight = PublishAsync(40);
         await _cluster[1].KillAsync();
         Assert.Null(await Epochs.TryReadAsync());
         _cluster[1].ReplaceFiles(older);
         await _cluster[1].StartAsync();
-        await underWay;
+        await inFlight;
         Assert.Equal(1, await EqualsExpectedAsync());
 
         var replica = await _cluster.AddReplicaAsync(2);
         await PositionsAsync();
-        underWay = PublishAsync(40);
+        inFlight = PublishAsync(40);
         await _cluster[2].KillAsync();
         await _cluster.RunAsync(replica, "CLUSTER", "FAILOVER", "TAKEOVER");
-        await underWay;
+        await inFlight;
         Assert.Equal(1, await EqualsExpectedAsync());
         Assert.Equal(0u, await ErrorsAsync());
 
-        // The client still knows the dead primary: neither comparing nor deleting may wait for it.
+        // The client still lists the dead primary. Neither comparing nor deleting may wait for it.
         var generations = Store.Services.GetRequiredService<Generations>();
         await generations.BeginAsync(Active.Definitions, await EpochAsync(), verify: 100, default);
         await Eventually.ReadAsync(() => generations.ListAsync(default), all => all[^1].State == "dropped");
@@ -56,7 +56,7 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
     }
 
     [Fact]
-    public async Task A_primary_without_its_files_or_emptied_by_hand_means_a_rebuild()
+    public async Task A_primary_that_lost_its_files_or_was_flushed_triggers_a_rebuild()
     {
         await PublishAsync(40);
         await PositionsAsync();
@@ -85,7 +85,7 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
         await PositionsAsync();
         await PositionsAsync();
 
-        // As a crash of the new owner leaves it: the keys are in neither place, and every position is there.
+        // Simulates a crash of the new owner: the keys are on neither node, and all positions are intact.
         const string Key = "feature-store:g1:{customer:c0}";
         await using var redis = await ConnectAsync();
         var slot = redis.HashSlot(Key);
@@ -109,7 +109,7 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
 
     private Task<string?> EpochAsync() => Eventually.ReadAsync(Epochs.TryReadAsync, epoch => epoch is not null);
 
-    // Returns when every primary is given a further one.
+    // Waits until every primary has a newer position.
     private async Task PositionsAsync()
     {
         var last = await ScalarAsync("select last_value from positions");

@@ -2,15 +2,15 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
 using Ecom.Contracts.Behaviour;
-using Ecom.FeatureStore;
-using Ecom.FeatureStore.Definitions;
 using Ecom.Features;
 using Ecom.Features.Online;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.FeatureStore;
+using Ecom.FeatureStore.Features;
+using Ecom.Hosting;
+using Ecom.Hosting.Keys;
+using Ecom.Messaging;
+using Ecom.OnlineState;
+using Ecom.Storage.Redis;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -21,13 +21,13 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>The feature store on a Redis of its own, a stream of events, and the states that must come of it.</summary>
+/// <summary>Runs the feature store on its own Redis, publishes events and tracks the expected states.</summary>
 public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private readonly Dictionary<EntityKey, EntityState> _expected = [];
     private string _redis = null!;
     private int _sent;
-    private LentVirtualHost _broker = null!;
+    private PooledVirtualHost _broker = null!;
 
     protected static DateTimeOffset Now { get; } = TimeProvider.System.GetUtcNow();
 
@@ -72,7 +72,7 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
         Client = Store.CreateClient(Scopes.Admin);
     }
 
-    // On a busy machine too a server that answers late is not one that is gone.
+    // On a busy machine, a slow server must not be treated as unavailable.
     protected Task<ConnectionMultiplexer> ConnectAsync() =>
         ConnectionMultiplexer.ConnectAsync(_redis + ",allowAdmin=true,asyncTimeout=60000");
 
@@ -93,7 +93,7 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
                 _expected[delta.Entity].Apply(delta);
             }
 
-            // Every message comes twice.
+            // Every message is delivered twice.
             await bus.Publish(message, publish => publish.MessageId = id);
             await bus.Publish(message, publish => publish.MessageId = id);
         }
@@ -111,25 +111,25 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
 
     protected async Task<bool> IsDegradedAsync()
     {
-        using var answer = await Client.GetAsync("/v1/features/customer/c0");
-        return answer.IsSuccessStatusCode
-            && (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("degraded").GetBoolean();
+        using var response = await Client.GetAsync("/v1/features/customer/c0");
+        return response.IsSuccessStatusCode
+            && (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("degraded").GetBoolean();
     }
 
-    // A loss that was not noticed yet is not over.
-    protected async Task<bool> IsWholeAsync() =>
+    // The store has not recovered if it has not yet detected the loss.
+    protected async Task<bool> IsRecoveredAsync() =>
         await Store.Services.GetRequiredService<RedisEpoch>().TryReadAsync() is { } epoch
         && Active.Epoch == epoch
         && !await IsDegradedAsync();
 
-    /// <returns>The generation that serves.</returns>
+    /// <returns>The active generation.</returns>
     protected async Task<int> EqualsExpectedAsync()
     {
         await RecordedAsync();
-        await Eventually.BeTrueAsync(IsWholeAsync);
+        await Eventually.BeTrueAsync(IsRecoveredAsync);
         Assert.True(_expected.Count > 15);
         await using var redis = await ConnectAsync();
-        var active = StatesIn(redis);
+        var active = OpenStore(redis);
         foreach (var (entity, state) in _expected)
         {
             StoredStates.AssertEqual(state, await active.ReadStoredAsync(entity, default));
@@ -138,14 +138,14 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
         return active.Generation;
     }
 
-    // By a connection of the test: the service's does not wait longer than a second.
-    protected RedisFeatureStore StatesIn(IConnectionMultiplexer redis) =>
+    // Uses the test's own connection, because the service's connection times out after one second.
+    protected RedisFeatureStore OpenStore(IConnectionMultiplexer redis) =>
         new(redis.GetDatabase(), ShopFeatures.Set, "feature-store", Active.Number, TimeProvider.System);
 
     protected async Task<uint> ErrorsAsync() => (await Store.Services.GetRequiredService<Broker>()
         .ReadQueueAsync("feature-store-interactions-recorded_error", default))?.Messages ?? 0;
 
-    // A service whose Redis does not answer within its second begins without an epoch, and replaces generation 1.
+    // If Redis does not respond within one second, the service starts without an epoch and replaces generation 1.
     private async Task MakeFirstGenerationAsync()
     {
         await using var redis = await ConnectAsync();

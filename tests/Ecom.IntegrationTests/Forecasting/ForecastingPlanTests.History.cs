@@ -1,8 +1,11 @@
 using Dapper;
 using Ecom.Forecasting;
-using Ecom.Forecasting.Jobs;
-using Ecom.Forecasting.Storage;
-using Ecom.ServiceDefaults.Jobs;
+using Ecom.Forecasting.Events;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Reorders;
+using Ecom.Forecasting.Sales;
+using Ecom.Storage.Jobs;
 using Ecom.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
@@ -10,10 +13,11 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>Plans and records of past years, and what has to read the whole catalogue.</summary>
+/// <summary>Tests the queries on past years' plans and records, and those that read the entire catalogue.</summary>
 public sealed partial class ForecastingPlanTests
 {
-    // Twenty products are left, with the history of all. The shop never reported a delivery; p2 is bought once.
+    // Twenty products remain, with the history of all. The shop never reported a delivery, and p2 is a one-time
+    // purchase.
     private const string FewProducts = """
         set local session_replication_role = replica;
         delete from products where substr(product_id, 2)::int > 20;
@@ -26,7 +30,7 @@ public sealed partial class ForecastingPlanTests
         """;
 
     [Fact]
-    public async Task Plans_and_records_cost_what_they_give()
+    public async Task Plan_and_record_queries_read_only_the_rows_they_return()
     {
         foreach (var from in new DateOnly?[] { _today.AddDays(-100), _today })
         {
@@ -40,30 +44,30 @@ public sealed partial class ForecastingPlanTests
         await AssertCheapAsync<CorrectionStore>(store => store.ReadAllAsync(null, Page, Page, default));
         await AssertCheapAsync<CorrectionStore>(store => store.ReadAllAsync("p1", 0, Page, default));
         await AssertCheapAsync<CorrectionStore>(store => store.ReadAsync(["p1"], _today.AddYears(-1), default));
-        await AssertCheapAsync<AccuracyFalls>(falls => falls.ReadAsync(Page, Page, default));
-        await AssertCheapAsync<AccuracyFalls>(falls => falls.FindAsync(1, _today, default));
-        await AssertCheapAsync<ForecastRecords>(records => records.CompareAsync(_today, default));
-        await AssertCheapAsync<ForecastWeeks>(weeks => weeks.ReadAsync(_today.AddDays(-35), 0, Page, default));
-        await AssertCheapAsync<ForecastRecords>(
+        await AssertCheapAsync<AccuracyDropStore>(falls => falls.ReadAsync(Page, Page, default));
+        await AssertCheapAsync<AccuracyDropStore>(falls => falls.FindAsync(1, _today, default));
+        await AssertCheapAsync<ForecastRecordStore>(records => records.CompareAsync(_today, default));
+        await AssertCheapAsync<ForecastWeekStore>(weeks => weeks.ReadAsync(_today.AddDays(-35), 0, Page, default));
+        await AssertCheapAsync<ForecastRecordStore>(
             records => records.ReadAsync("method", _today.AddDays(-35), 0, Page, default));
 
         // Twenty weeks are due, and for each the 200 cancellations are too few for their index to be used.
-        await AssertCheapAsync<ForecastWeeks>(weeks => weeks.CompareAsync(_today, default), most: 4 * Most);
+        await AssertCheapAsync<ForecastWeekStore>(weeks => weeks.CompareAsync(_today, default), max: 4 * MaxRows);
     }
 
     [Fact]
-    public async Task What_reads_the_catalogue_reads_no_history()
+    public async Task Catalogue_queries_do_not_scan_history()
     {
         await RunAsync(FewProducts);
-        foreach (var by in DemandTotals.Groups)
+        foreach (var by in DemandTotalReader.Groups)
         {
-            await AssertCheapAsync<DemandTotals>(totals => totals.ReadAsync(by, null, 0, Page, default));
+            await AssertCheapAsync<DemandTotalReader>(totals => totals.ReadAsync(by, null, 0, Page, default));
         }
 
-        await AssertCheapAsync<ForecastRecords>(
+        await AssertCheapAsync<ForecastRecordStore>(
             records => records.ReadAsync("category", _today.AddDays(-35), 0, Page, default));
         await AssertCheapAsync<StockHealthStore>(stock => stock.ReadAsync(null, null, 0, Page, default));
-        await AssertCheapAsync<StockStore>(stock => stock.FollowSalesAsync(default));
+        await AssertCheapAsync<StockStore>(stock => stock.SubtractSalesAsync(default));
         await RunAsync("update products set stock = 1 where product_id = 'p2'");
         await AssertCheapAsync<ReorderStore>(store => store.ReviseAsync(DateTimeOffset.UtcNow, default));
     }
@@ -81,7 +85,7 @@ public sealed partial class ForecastingPlanTests
             analyze order_lines, cancelled_orders;
             """);
 
-        await AssertCheapAsync<StockStore>(stock => stock.FollowSalesAsync(default));
+        await AssertCheapAsync<StockStore>(stock => stock.SubtractSalesAsync(default));
 
         Assert.Equal(0, await Get<StockStore>().FindStockAsync("p1", default));
     }
@@ -106,7 +110,7 @@ public sealed partial class ForecastingPlanTests
         await RunAsync("insert into suppliers values ('new', 'New', null, null, null, null, now(), 'test')");
         await SettleAsync();
 
-        // A change that commits only after a revision is not lost.
+        // A change that commits after a revision is not lost.
         await using (var connection = await Database.OpenConnectionAsync())
         {
             await using var transaction = await connection.BeginTransactionAsync();
@@ -126,12 +130,12 @@ public sealed partial class ForecastingPlanTests
         async Task<IEnumerable<ReorderProposal>> OpenAsync() =>
             (await store.ReadAsync("open", null, 0, Page, default)).Where(proposal => proposal.ProductId == "p1");
 
-        // It revises, once more if that changed a proposal, and then only asks whether there are changes.
+        // Revises the proposals, repeats if one changed, and afterwards only polls for changes.
         async Task SettleAsync()
         {
-            Assert.Contains(await Plans.RowsOfAsync(() => job.LookAsync(default)), node => node.Node == "ModifyTable");
-            await job.LookAsync(default);
-            Assert.InRange((await Plans.RowsOfAsync(() => job.LookAsync(default))).Count, 1, 2);
+            Assert.Contains(await Plans.MeasureRowsAsync(() => job.PollAsync(default)), node => node.Node == "ModifyTable");
+            await job.PollAsync(default);
+            Assert.InRange((await Plans.MeasureRowsAsync(() => job.PollAsync(default))).Count, 1, 2);
         }
     }
 }

@@ -22,7 +22,7 @@ public sealed class ForecastingTests(Backends backends) : IClassFixture<Backends
     {
         await Shop.SellAsync("tea", days: 70, unitsOn: day => day.DayOfWeek == DayOfWeek.Saturday ? 20 : 5);
 
-        // Six days of 5 and one of 20, four times: a forecast made of some of the orders is another one.
+        // Four weeks of six days of 5 and one of 20. A forecast from only some of the orders would differ.
         var forecast = await Shop.ForecastAsync("tea", f => f.Next28Days > 199);
 
         Assert.Equal(new DateOnly(2026, 11, 20), forecast.Origin);
@@ -110,9 +110,9 @@ public sealed class ForecastingTests(Backends backends) : IClassFixture<Backends
     [Fact]
     public async Task An_unknown_product_is_explained()
     {
-        var answer = await Shop.Service.CreateClient("read").GetAsync("/v1/products/nothing/forecast");
+        var response = await Shop.Service.CreateClient("read").GetAsync("/v1/products/nothing/forecast");
 
-        Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
-        Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        Assert.Equal("application/problem+json", response.Content.Headers.ContentType?.MediaType);
     }
 }

@@ -6,32 +6,34 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>Forecasts and corrections are judged on the days that were forecast. Ten a day are expected.</summary>
+/// <summary>
+/// Forecasts and corrections are evaluated on the days that were forecast. The forecast is ten units a day.
+/// </summary>
 public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task Each_whole_week_ahead_is_compared_once_it_is_over()
+    public async Task Each_full_week_ahead_is_evaluated_once_it_is_over()
     {
         await using var shop = await StartAsync(
             backends, null, ("Forecasting:HorizonDays", "24"), ("Forecasting:RefreshInterval", "30.00:00:00"));
         await shop.SellAsync("tea", days: 56, _ => 10);
         await shop.ForecastAsync("tea", f => f.HistoryDays == 56);
 
-        // All sales at once: the first one of a new day would start a run of its own.
+        // Store all sales together, because the first sale of a new day would start a run.
         await SellAsync(shop, (1, 20), (7, 30), (8, 35), (15, 60), (21, 80), (22, 9));
         await shop.PassAsync(days: 8);
         await shop.ForecastAllAsync();
         var first = Assert.Single(await ReadWeeksAsync(shop, 1));
         Assert.Equal(new Week("1", 1, 50, 70, 0.4, 0.4, 0.4), first.Round());
 
-        // Out of stock in the second week only, which leaves it out; the three days after the third are no week.
+        // Only the second week is out of stock, so it is excluded. The three days after the third are not a full week.
         await shop.StockAsync("tea", 0);
         await shop.PassAsync(days: 1);
         await shop.StockAsync("tea", 500);
         await shop.PassAsync(days: 19);
         await shop.ForecastAllAsync();
 
-        // The second forecast's own first week was without stock too; its second holds days 16 to 22.
+        // The second forecast's first week was also out of stock. Its second week covers days 16 to 22.
         var weeks = await ReadWeeksAsync(shop, 3);
         Assert.Equal([("1", 50), ("2", 89), ("3", 140)], weeks.Select(week => (week.Group, week.Sold)));
         Assert.Equal(new Week("3", 1, 140, 70, 0.5, 0.5, -0.5), weeks[2].Round());
@@ -40,7 +42,7 @@ public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
     [Theory]
     [InlineData("2026-11-21")]
     [InlineData("2026-11-10")]
-    public async Task A_long_correction_is_judged_on_the_days_that_were_forecast(string firstDay)
+    public async Task A_long_correction_is_evaluated_on_the_days_that_were_forecast(string firstDay)
     {
         await using var shop = await StartAsync(backends, null, ("Forecasting:RefreshInterval", "30.00:00:00"));
         await shop.SellAsync("tea", days: 56, _ => 10);
@@ -54,8 +56,8 @@ public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
         await shop.PassAsync(days: 30);
         await shop.ForecastAllAsync();
 
-        var judged = Assert.Single(await shop.ReadAsync<List<Judged>>("/v1/corrections"));
-        Assert.Equal(new Judged(new(2026, 11, 21), new(2026, 12, 18), 280, 560, 500, true), judged);
+        var judged = Assert.Single(await shop.ReadAsync<List<Evaluation>>("/v1/corrections"));
+        Assert.Equal(new Evaluation(new(2026, 11, 21), new(2026, 12, 18), 280, 560, 500, true), judged);
     }
 
     private static async Task SellAsync(RunningForecasting shop, params (int Day, int Units)[] orders)
@@ -78,7 +80,7 @@ public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
             Group, Forecasts, Sold, Expected, Math.Round(Wape, 3), Math.Round(PlainMeanWape, 3), Math.Round(Bias, 3));
     }
 
-    private sealed record Judged(
+    private sealed record Evaluation(
         DateOnly? JudgedFrom,
         DateOnly? JudgedUntil,
         double? Uncorrected,

@@ -21,7 +21,7 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
         var read = new PlanningClient(shop.Service.CreateClient("read"));
 
         var best = await read.GetBestPriceAsync(
-            "tea", new PriceLimits { MostChange = 0.1, LeastMargin = 0.45, MostUnits = 1000, Step = 50 });
+            "tea", new PriceLimits { MaxChange = 0.1, MinMargin = 0.45, MaxUnits = 1000, Step = 50 });
         Assert.Equal((1000, 1100), (best.PriceToday, best.BestPrice));
         Assert.True(best.Changed.Units < best.Today.Units);
         Assert.InRange((await read.GetBestPriceAsync("tea")).BestPrice, 800, 1200);
@@ -42,14 +42,14 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
     }
 
     [Fact]
-    public async Task An_order_whose_answer_is_lost_is_not_placed_twice()
+    public async Task An_order_whose_response_is_lost_is_not_placed_twice()
     {
         await using var shop = await StartAsync(backends);
         await shop.StockAsync("tea", 5);
-        using var line = new LossyLine();
+        using var line = new LossyHandler();
         var services = new ServiceCollection().AddEcomClient(settings =>
-            (settings.ForecastingAddress, settings.ApiKey, settings.PatientTimeout) =
-                (shop.Service.Address, ServiceHost.KeyOf("ops"), TimeSpan.FromMinutes(1)));
+            (settings.ForecastingAddress, settings.ApiKey, settings.BackgroundTimeout) =
+                (shop.Service.Address, ServiceHost.GetKey("ops"), TimeSpan.FromMinutes(1)));
         services.AddHttpClient(EcomClientExtensions.PlannerClient).AddHttpMessageHandler(() => line);
         await using var provider = services.BuildServiceProvider();
         var planning = provider.GetRequiredService<PlanningClient>();
@@ -59,7 +59,7 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
             () => planning.PlacePurchaseOrderAsync(new NewSupplierOrder("tea", 40)));
         Assert.Equal((0, 1), (lost.Status, await shop.CountAsync("purchase_orders")));
 
-        // What can be repeated is.
+        // Idempotent requests are retried.
         line.LosesNext = true;
         Assert.Equal(6, (await planning.SetSupplierAsync(Supplier, new SupplierTerms { PackSize = 6 })).PackSize);
     }
@@ -132,22 +132,22 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
         await shop.ForecastAllAsync();
     }
 
-    // The service gets every request, and an answer is lost on its way back.
-    private sealed class LossyLine : DelegatingHandler
+    // Forwards every request to the service and can drop a response.
+    private sealed class LossyHandler : DelegatingHandler
     {
         public bool LosesNext { get; set; }
 
         protected override async Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellationToken)
         {
-            var answer = await base.SendAsync(request, cancellationToken);
+            var response = await base.SendAsync(request, cancellationToken);
             if (!LosesNext)
             {
-                return answer;
+                return response;
             }
 
             LosesNext = false;
-            answer.Dispose();
+            response.Dispose();
             throw new HttpRequestException("The connection was reset.");
         }
     }

@@ -1,4 +1,5 @@
-using Ecom.Forecasting.Storage;
+using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Sales;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -18,7 +19,7 @@ public sealed class ProductHistoryTests(Backends backends) : IClassFixture<Backe
         var stock = shop.Service.Services.GetRequiredService<StockStore>();
         var prices = shop.Service.Services.GetRequiredService<PriceStore>();
 
-        // Each digit is a version, stated on that day of March.
+        // Each digit is a version, reported on that day of March.
         foreach (var order in new[] { "1234", "1342", "4321", "1423", "2413", "12341234" })
         {
             foreach (var version in order.Select(digit => digit - '0'))
@@ -30,7 +31,7 @@ public sealed class ProductHistoryTests(Backends backends) : IClassFixture<Backe
                         Version = version,
                         Price = RunningForecasting.Pence(price),
                         ChangedAt = at,
-                        StockToldAt = at,
+                        StockReportedAt = at,
                     },
                     default);
             }

@@ -11,7 +11,7 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>What was learnt follows what the shop takes back. Drinks sold double in one week of each four.</summary>
+/// <summary>Learnt effects are updated when the shop corrects its data. Drinks sold double one week in four.</summary>
 public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private RunningForecasting _shop = null!;
@@ -40,7 +40,7 @@ public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>
     public async Task DisposeAsync() => await _shop.DisposeAsync();
 
     [Fact]
-    public async Task A_deleted_promotion_is_forgotten_at_once()
+    public async Task A_deleted_promotion_is_unlearnt_immediately()
     {
         var right = await LearnAsync();
         await PromoteAsync("mistake", daysBack: 28);
@@ -53,7 +53,7 @@ public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_corrected_price_counts_at_once()
+    public async Task A_corrected_price_takes_effect_immediately()
     {
         var right = await LearnAsync();
         await ListAsync("tea", "Drinks", 500, daysBack: 10);
@@ -65,7 +65,7 @@ public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Another_category_counts_at_once()
+    public async Task A_changed_category_takes_effect_immediately()
     {
         var before = await LearnAsync();
         await ListAsync("tea", "Office", 1000, daysBack: 0);
@@ -78,11 +78,11 @@ public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task The_run_that_finds_a_fall_in_accuracy_has_learnt_from_scratch()
+    public async Task A_run_that_detects_a_drop_in_accuracy_relearns_from_scratch()
     {
         var before = await LearnAsync();
 
-        // Nothing that is watched changes: only learning from all sales again finds the larger effect.
+        // No tracked input changes, so only relearning from all sales finds the larger effect.
         await RunAsync("""
             update order_lines set units = 2 * units
             where product_id not in ('pen', 'ink') and (@LastDay::date - day) % 28 between 14 and 20;
@@ -100,7 +100,7 @@ public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(await LearnAsync(), after, 1e-9);
     }
 
-    // What a quarter off does to the demand for tea.
+    // Returns the effect of a 25% discount on the demand for tea.
     private async Task<double> LearnAsync()
     {
         await _shop.ForecastAllAsync();

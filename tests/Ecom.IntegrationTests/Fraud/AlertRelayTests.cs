@@ -1,8 +1,8 @@
 using System.Net.Http.Json;
 using Dapper;
 using Ecom.Fraud;
-using Ecom.Fraud.Jobs;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Fraud.Alerts;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Npgsql;
@@ -10,7 +10,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>A service that dies between the commit of an alert and its publication.</summary>
+/// <summary>Tests a crash between the commit of an alert and its publication.</summary>
 public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private TestDatabase _database = null!;
@@ -30,7 +30,7 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
     public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]
-    public async Task An_alert_that_was_committed_and_not_published_comes_after_the_restart_once_and_in_order()
+    public async Task An_unpublished_alert_is_published_once_and_in_order_after_a_restart()
     {
         await using (var first = await StartAsync())
         {
@@ -39,7 +39,7 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
 
         using var team = new TeamQueue();
 
-        // As if a replica that just died had the relay's lease.
+        // Simulates a crashed replica that still holds the relay's lease.
         await ExecuteAsync("""
             insert into leases values ('alert-relay', 'dead', now() + interval '1 hour')
             on conflict (name) do update set owner = excluded.owner, expires_at = excluded.expires_at
@@ -57,7 +57,7 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
                 (await client.PostAsJsonAsync("/v1/assess", payment)).EnsureSuccessStatusCode();
             }
 
-            await JobCycle.WaitAsync<AlertRelay>(second);
+            await JobCycle.WaitAsync<AlertRelayJob>(second);
             Assert.Empty(await team.ReadAsync(second));
         }
 
@@ -71,7 +71,8 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
             await CountAsync(
                 "select count(*) from alert_events where routing_key is not null and published_at is null") == 0);
 
-        // As if it had died between the broker's confirmation and the mark: the same again, under the same ids.
+        // Simulates a crash after the broker confirmed but before the rows were marked. The messages are resent with
+        // the same ids.
         await ExecuteAsync("update alert_events set published_at = null");
         var again = await Eventually.ReadAsync(
             () => team.ReadAsync(third), events => events.Count >= 12);
@@ -81,7 +82,7 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_new_alert_wakes_whoever_listens_on_any_replica()
+    public async Task A_new_alert_notifies_listeners_on_every_replica()
     {
         await using var service = await StartAsync();
         await using var listener = new NpgsqlConnection(_database.ConnectionString + ";Pooling=false");

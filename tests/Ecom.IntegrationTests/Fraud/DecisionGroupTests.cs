@@ -1,7 +1,8 @@
 using Dapper;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Payments;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Screening;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -9,12 +10,12 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Payments that wait at the same time are decided together, and as if each had come alone.</summary>
+/// <summary>Concurrent payments are decided in a batch, with the same results as if each had arrived alone.</summary>
 public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
     private readonly DateTimeOffset _now = TimeProvider.System.GetUtcNow().AddMinutes(-30);
 
-    private DecisionStore Decisions => fixture.First.Services.GetRequiredService<DecisionStore>();
+    private FraudEngine Engine => fixture.First.Services.GetRequiredService<FraudEngine>();
 
     [Fact]
     public async Task Payments_of_one_device_see_those_before_them()
@@ -31,7 +32,7 @@ public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<Fra
     }
 
     [Fact]
-    public async Task Payments_of_one_group_count_for_the_domain_of_those_after_them()
+    public async Task Payments_in_a_batch_count_towards_the_domain_features_of_later_ones()
     {
         PendingPayment[] group =
         [
@@ -39,15 +40,15 @@ public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<Fra
                 Payment("domain", i) with { EmailDomain = "group.example" }, Arrival.Bus)),
         ];
 
-        await Decisions.DecideTogetherAsync(group, default);
+        await Engine.DecideTogetherAsync(group, default);
 
         Assert.Equal([0, 1, 2, 3, 4], group.Select(one => one.Decision!.Vector["email_domain_payments_1d"]!.Value));
     }
 
     [Fact]
-    public async Task One_that_cannot_be_stored_keeps_nobody_from_a_decision()
+    public async Task A_payment_that_cannot_be_stored_does_not_fail_its_batch()
     {
-        // No text of PostgreSQL holds a NUL.
+        // PostgreSQL text cannot contain NUL.
         var decisions = await DecideAsync(Enumerable.Range(0, 20).Select(i => i == 9
             ? Payment("bad", i) with { OrderId = "\0" }
             : Payment("bad", i)));
@@ -66,7 +67,7 @@ public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<Fra
     }
 
     [Fact]
-    public async Task Of_an_erased_customer_among_others_nothing_is_kept()
+    public async Task Nothing_is_stored_for_an_erased_customer_in_a_batch()
     {
         var erased = new CustomerErased
         {
@@ -85,13 +86,13 @@ public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<Fra
         Assert.Equal(7, await ScalarAsync("select count(*) from decisions where payment_id like 'mixed-%'"));
     }
 
-    // All are waiting before the first is decided; null stands for a failure.
+    // Queues all payments before the first is decided. A failure is returned as null.
     private Task<Decision?[]> DecideAsync(IEnumerable<PaymentAttempted> payments) =>
         Task.WhenAll(payments.ToArray().Select(async payment =>
         {
             try
             {
-                return await Decisions.DecideAsync(payment, Arrival.Bus, CancellationToken.None);
+                return await Engine.DecideAsync(payment, Arrival.Bus, CancellationToken.None);
             }
             catch (PostgresException)
             {

@@ -6,12 +6,14 @@ using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Features.Payments;
-using Ecom.Fraud.Endpoints;
-using Ecom.Fraud.Jobs;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Labels;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
-using Ecom.Fraud.Storage;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -19,22 +21,22 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>What the service remembers and serves, against the same computation without it.</summary>
+/// <summary>Compares the features that the service stores and serves with an offline computation.</summary>
 public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
-    // A quarter to an hour: what is known half an hour later lies in another tile, whatever the time of the run.
+    // Fixed at quarter to the hour, so that half an hour later is always in another tile.
     private readonly DateTimeOffset _now = new DateTimeOffset(
         TimeProvider.System.GetUtcNow().Ticks / TimeSpan.TicksPerHour * TimeSpan.TicksPerHour, TimeSpan.Zero)
         .AddMinutes(-15);
 
     private readonly HttpClient _client = fixture.First.CreateClient(Scopes.Fraud);
 
-    private DecisionStore Decisions => fixture.First.Services.GetRequiredService<DecisionStore>();
+    private FraudEngine Engine => fixture.First.Services.GetRequiredService<FraudEngine>();
 
     private LabelStore Labels => fixture.First.Services.GetRequiredService<LabelStore>();
 
     [Fact]
-    public async Task Served_vectors_are_the_replayed_ones_bit_for_bit_and_a_lost_payment_would_show()
+    public async Task Served_vectors_equal_replayed_ones_exactly_and_a_lost_payment_is_detected()
     {
         var (whole, lacking) = (new FeatureMemory(FraudFeatures.Set), new FeatureMemory(FraudFeatures.Set));
         var (options, rings) = (new RingOptions(), new RingMemory(new RingOptions()));
@@ -42,10 +44,10 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         for (var i = 0; i < 40; i++)
         {
             var payment = Payment("live", i);
-            var decision = await Decisions.DecideAsync(payment, Arrival.Request, CancellationToken.None);
-            var shopEvent = PaymentVector.EventOf(payment);
-            var plan = RingPayment.Of(payment, options) is { } tied ? rings.Add(tied) : null;
-            var ring = RingFeatures.Of(plan, options.Window);
+            var decision = await Engine.DecideAsync(payment, Arrival.Request, CancellationToken.None);
+            var shopEvent = PaymentVector.ToEvent(payment);
+            var plan = RingPayment.From(payment, options) is { } tied ? rings.Add(tied) : null;
+            var ring = RingFeatures.Compute(plan, options.Window);
             differing += Same(decision.Vector, Replayed(whole, shopEvent, ring)) ? 0 : 1;
             differingIfLost += Same(decision.Vector, Replayed(lacking, shopEvent, ring)) ? 0 : 1;
             whole.Add(shopEvent);
@@ -60,8 +62,8 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
                     Guid.NewGuid(), $"live-{i - 2}", i % 8 == 3, "analyst", null, payment.AttemptedAt.AddMinutes(5));
                 await Labels.RecordAsync(label, CancellationToken.None);
                 await CountedAsync(label.PaymentId);
-                var known = PaymentVector.LabelOf(
-                    PaymentVector.EventOf(Payment("live", i - 2)), label.Fraud, label.KnownAt);
+                var known = PaymentVector.ToLabelEvent(
+                    PaymentVector.ToEvent(Payment("live", i - 2)), label.Fraud, label.KnownAt);
                 whole.Add(known);
                 lacking.Add(known);
             }
@@ -72,7 +74,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     }
 
     [Fact]
-    public async Task Every_message_three_times_in_the_order_A_B_A_leaves_the_counters_of_one_clean_replay()
+    public async Task Interleaved_triple_delivery_leaves_the_counters_of_a_single_replay()
     {
         var payments = Enumerable.Range(0, 16).Select(i => Payment("aba", i)).ToArray();
         var disputes = Enumerable.Range(0, 5).Select(i => new PaymentDisputed
@@ -86,7 +88,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         }).ToArray();
         for (var i = 0; i < payments.Length; i++)
         {
-            // A, B, A — and disputes before and after their payments.
+            // Delivers in the order A, B, A, with disputes both before and after their payments.
             foreach (var at in new[] { i, (i + 1) % payments.Length, i })
             {
                 await fixture.PublishAsync(payments[at].EventId, payments[at]);
@@ -102,20 +104,20 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         var memory = new FeatureMemory(FraudFeatures.Set);
         foreach (var payment in payments)
         {
-            memory.Add(PaymentVector.EventOf(payment));
+            memory.Add(PaymentVector.ToEvent(payment));
         }
 
         foreach (var dispute in disputes)
         {
-            memory.Add(PaymentVector.LabelOf(
-                PaymentVector.EventOf(payments.Single(payment => payment.PaymentId == dispute.PaymentId)),
+            memory.Add(PaymentVector.ToLabelEvent(
+                PaymentVector.ToEvent(payments.Single(payment => payment.PaymentId == dispute.PaymentId)),
                 LabelStore.IsFraud(dispute),
                 dispute.DisputedAt));
         }
 
         var store = fixture.Second.Services.GetRequiredService<OnlineFeatures>().Active;
-        // The whole shop has the payments of all tests.
-        var entities = payments.Select(PaymentVector.EventOf).SelectMany(PaymentVector.EntitiesOf).Distinct()
+        // The shop entity includes the payments of all tests.
+        var entities = payments.Select(PaymentVector.ToEvent).SelectMany(PaymentVector.GetEntities).Distinct()
             .Where(entity => entity.Kind != EntityKind.Shop).ToArray();
         Assert.True(entities.Length > 15);
         foreach (var entity in entities)
@@ -128,9 +130,9 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     }
 
     [Fact]
-    public async Task A_verdict_counts_once_from_its_arrival_whoever_says_it_again()
+    public async Task A_label_counts_once_from_its_arrival_even_if_repeated()
     {
-        await Decisions.DecideAsync(Payment("once", 0), Arrival.Request, CancellationToken.None);
+        await Engine.DecideAsync(Payment("once", 0), Arrival.Request, CancellationToken.None);
         var label = new LabelRequest
         {
             LabelId = Guid.NewGuid(),
@@ -143,8 +145,8 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         Assert.Equal(HttpStatusCode.Accepted, await PostAsync(label with { LabelId = Guid.NewGuid() }));
         await CountedAsync("once-0");
 
-        var before = await Decisions.DecideAsync(Payment("once", 1), Arrival.Request, CancellationToken.None);
-        var after = await Decisions.DecideAsync(Payment("once", 2), Arrival.Request, CancellationToken.None);
+        var before = await Engine.DecideAsync(Payment("once", 1), Arrival.Request, CancellationToken.None);
+        var after = await Engine.DecideAsync(Payment("once", 2), Arrival.Request, CancellationToken.None);
 
         Assert.Equal((0, 0), (before.Vector["terminal_frauds_7d"], before.Vector["customer_frauds_7d"]));
         foreach (var name in new[]
@@ -158,9 +160,9 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     }
 
     [Fact]
-    public async Task A_fraud_that_was_none_counts_no_more_until_it_is_one_again()
+    public async Task A_retracted_fraud_label_does_not_count_until_it_is_reinstated()
     {
-        await Decisions.DecideAsync(Payment("wrong", 0), Arrival.Request, CancellationToken.None);
+        await Engine.DecideAsync(Payment("wrong", 0), Arrival.Request, CancellationToken.None);
         var counts = new List<double?>();
         foreach (var (at, fraud) in new[] { (1, true), (2, false), (3, true) })
         {
@@ -169,7 +171,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
                 PaymentId = "wrong-0", Fraud = fraud, KnownAt = Payment("wrong", at).AttemptedAt,
             }));
             await CountedAsync("wrong-0");
-            var next = await Decisions.DecideAsync(
+            var next = await Engine.DecideAsync(
                 Payment("wrong", 0) with { PaymentId = $"wrong-next-{at}", AttemptedAt = _now.AddMinutes(at) },
                 Arrival.Request,
                 CancellationToken.None);
@@ -183,9 +185,9 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     [InlineData("late", false, new[] { 3, 2 })]
     [InlineData("acquitted-twice", false, new[] { 1, 3, 2 })]
     [InlineData("confirmed-twice", true, new[] { 1, 3, 2 })]
-    public async Task The_newest_verdict_stands_when_an_older_one_arrives_late(string who, bool fraud, int[] minutes)
+    public async Task The_newest_label_wins_when_an_older_one_arrives_late(string who, bool fraud, int[] minutes)
     {
-        await Decisions.DecideAsync(Payment(who, 0), Arrival.Request, CancellationToken.None);
+        await Engine.DecideAsync(Payment(who, 0), Arrival.Request, CancellationToken.None);
         foreach (var at in minutes)
         {
             await PostAsync(new LabelRequest
@@ -195,7 +197,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
             await CountedAsync($"{who}-0");
         }
 
-        var next = await Decisions.DecideAsync(
+        var next = await Engine.DecideAsync(
             Payment(who, 0) with { PaymentId = $"{who}-next", AttemptedAt = _now.AddMinutes(4) },
             Arrival.Request,
             CancellationToken.None);
@@ -215,10 +217,10 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         Assert.Equal(
             1, await ScalarAsync("select count(*) from labels where payment_id = 'wait-0' and counted is null"));
 
-        await Decisions.DecideAsync(Payment("wait", 0), Arrival.Request, CancellationToken.None);
+        await Engine.DecideAsync(Payment("wait", 0), Arrival.Request, CancellationToken.None);
         await CountedAsync("wait-0");
 
-        var next = await Decisions.DecideAsync(Payment("wait", 2), Arrival.Request, CancellationToken.None);
+        var next = await Engine.DecideAsync(Payment("wait", 2), Arrival.Request, CancellationToken.None);
         Assert.Equal(1, next.Vector["device_frauds_30d"]);
     }
 
@@ -227,7 +229,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     {
         foreach (var i in new[] { 0, 1 })
         {
-            await Decisions.DecideAsync(
+            await Engine.DecideAsync(
                 Payment("old", i) with { AttemptedAt = _now.AddDays(-40) }, Arrival.Request, CancellationToken.None);
         }
 
@@ -237,7 +239,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         await ExecuteAsync(
             "update decisions set decided_at = now() - interval '2 hours' where payment_id like 'old-%'");
 
-        // The service's own job may be quicker.
+        // The service's own job may get there first.
         await Labels.MatureAsync(TimeSpan.FromDays(30), 100, CancellationToken.None);
         await Eventually.BeTrueAsync(async () => await ScalarAsync(
             "select count(*) from decisions where matured and payment_id like 'old-%'") == 2);
@@ -247,28 +249,28 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         var label = (await _client.GetFromJsonAsync<Page<Label>>("/v1/labels?limit=500"))!.Items
             .Single(label => label.PaymentId == "old-0");
         Assert.Equal((false, "maturity", _now.AddDays(-10)), (label.Fraud, label.Source, label.KnownAt));
-        var next = await Decisions.DecideAsync(
+        var next = await Engine.DecideAsync(
             Payment("old", 2) with { AttemptedAt = _now }, Arrival.Request, CancellationToken.None);
         Assert.Equal(10 * 86_400, next.Vector["terminal_since_cleared_365d"]!.Value, 1.0);
     }
 
     [Fact]
-    public async Task A_wrong_label_is_explained()
+    public async Task An_invalid_label_is_explained()
     {
-        using var answer = await _client.PostAsJsonAsync(
+        using var response = await _client.PostAsJsonAsync(
             "/v1/labels", new LabelRequest { PaymentId = "", KnownAt = _now.AddDays(1) });
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        var errors = (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        var errors = (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");
         Assert.Equal(
             ["fraud", "knownAt", "paymentId"], errors.EnumerateObject().Select(error => error.Name).Order());
     }
 
     [Fact]
-    public async Task A_label_from_before_its_payment_is_refused()
+    public async Task A_label_dated_before_its_payment_is_rejected()
     {
         var payment = Payment("early", 0);
-        await Decisions.DecideAsync(payment, Arrival.Request, CancellationToken.None);
+        await Engine.DecideAsync(payment, Arrival.Request, CancellationToken.None);
         var label = new LabelRequest { PaymentId = payment.PaymentId, Fraud = true };
 
         foreach (var at in new[] { payment.AttemptedAt.AddSeconds(-1), new(1999, 12, 31, 0, 0, 0, TimeSpan.Zero) })
@@ -285,13 +287,13 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     [InlineData("""{"paymentId":"bad","amount":5,"baseAmount":5,"currency":"QQQ"}""", "currency")]
     [InlineData("""{"paymentId":"  ","amount":5,"currency":"GBP"}""", "paymentId")]
     [InlineData("""{"paymentId":"bad","amount":5,"currency":"GBP","ipNetworkHash":"10.0.0"}""", "ipNetworkHash")]
-    public async Task A_bad_payment_is_refused_and_leaves_nothing(string body, string field)
+    public async Task An_invalid_payment_is_rejected_and_not_stored(string body, string field)
     {
         using var content = new StringContent(body, System.Text.Encoding.UTF8, "application/json");
-        using var answer = await _client.PostAsync("/v1/assess", content);
+        using var response = await _client.PostAsync("/v1/assess", content);
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        var errors = (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        var errors = (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");
         Assert.True(errors.TryGetProperty(field, out _));
         Assert.Equal(0, await ScalarAsync("select count(*) from decisions where payment_id = 'bad'"));
     }
@@ -307,14 +309,14 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
             Source = new() { IpHash = "bare-ip" },
         };
 
-        var vector = (await Decisions.DecideAsync(payment, Arrival.Request, CancellationToken.None)).Vector;
+        var vector = (await Engine.DecideAsync(payment, Arrival.Request, CancellationToken.None)).Vector;
 
         Assert.All(vector.Where(pair => pair.Key.StartsWith("device_", StringComparison.Ordinal)
             || pair.Key.StartsWith("terminal_", StringComparison.Ordinal)), pair => Assert.Null(pair.Value));
         Assert.Equal((0, 1), (vector["ip_payments_1h"], vector["customer_is_new"]));
     }
 
-    // Few of everything, so that they meet; an hour apart.
+    // Creates payments an hour apart, from few distinct entities so that they overlap.
     private PaymentAttempted Payment(string name, int i) =>
         FraudFixture.Payment($"{name}-{i}", $"{name}-c{i % 3}", $"{name}-d{i % 2}", _now.AddHours(i - 48)) with
         {
@@ -340,8 +342,8 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
 
     private static IReadOnlyDictionary<string, double?> Replayed(
         FeatureMemory memory, ShopEvent payment, double[] ring) =>
-        PaymentVector.Of(
-            payment, [.. PaymentVector.EntitiesOf(payment).Select(memory.Find).OfType<EntityState>()], ring);
+        PaymentVector.Compute(
+            payment, [.. PaymentVector.GetEntities(payment).Select(memory.Find).OfType<EntityState>()], ring);
 
     private static bool Same(IReadOnlyDictionary<string, double?> left, IReadOnlyDictionary<string, double?> right) =>
         left.Count == right.Count && left.All(pair => Bits(pair.Value) == Bits(right[pair.Key]));
@@ -354,8 +356,8 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
 
     private async Task<HttpStatusCode> PostAsync(LabelRequest label)
     {
-        using var answer = await _client.PostAsJsonAsync("/v1/labels", label);
-        return answer.StatusCode;
+        using var response = await _client.PostAsJsonAsync("/v1/labels", label);
+        return response.StatusCode;
     }
 
     private async Task ExecuteAsync(string sql)

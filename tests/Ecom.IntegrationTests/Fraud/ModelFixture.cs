@@ -16,19 +16,19 @@ using Xunit;
 namespace Ecom.IntegrationTests.Fraud;
 
 /// <summary>
-/// Two replicas of fraud, and what they ask training for: artefacts, and who is challenger. What training itself does
-/// is tested with it.
+/// Runs two replicas of fraud and a stand-in for training that serves artefacts and the challenger. Training has its
+/// own tests.
 /// </summary>
 public sealed class ModelFixture : IAsyncLifetime
 {
     private readonly Backends _backends = new();
     private readonly ConcurrentDictionary<int, byte[]> _artefacts = [];
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-models").FullName;
-    private readonly ConcurrentQueue<object> _heard = [];
+    private readonly ConcurrentQueue<object> _received = [];
     private readonly Sentinel _sentinel = new();
     private WebApplication _training = null!;
     private int _challenger;
-    private LentVirtualHost _broker = null!;
+    private PooledVirtualHost _broker = null!;
 
     internal ServiceHost First { get; private set; } = null!;
 
@@ -50,7 +50,7 @@ public sealed class ModelFixture : IAsyncLifetime
             ["Services:Training"] = _training.Urls.First(),
             ["Storage:Path"] = _storage,
             ["Fraud:Model:CheckInterval"] = "00:00:00.300",
-            ["Fraud:Model:LeastPayments"] = "50",
+            ["Fraud:Model:MinDriftPayments"] = "50",
             ["Fraud:Model:DriftPayments"] = "100",
             ["Fraud:LabelMaturity"] = "01:00:00",
         };
@@ -59,9 +59,9 @@ public sealed class ModelFixture : IAsyncLifetime
         var ear = First.Services.GetRequiredService<IBus>().ConnectReceiveEndpoint("test-ear", endpoint =>
         {
             _sentinel.AddTo(endpoint);
-            Hear<PaymentScored>(endpoint);
-            Hear<TrainModel>(endpoint);
-            Hear<ModelOutcomesMeasured>(endpoint);
+            Subscribe<PaymentScored>(endpoint);
+            Subscribe<TrainModel>(endpoint);
+            Subscribe<ModelOutcomesMeasured>(endpoint);
         });
         await ear.Ready;
     }
@@ -77,9 +77,9 @@ public sealed class ModelFixture : IAsyncLifetime
     }
 
     /// <summary>Publishes that a version was promoted.</summary>
-    /// <param name="version">Its number.</param>
-    /// <param name="model">What training gives away for it; null: nothing, as if its file were lost.</param>
-    /// <param name="at">When.</param>
+    /// <param name="version">The version number.</param>
+    /// <param name="model">The artefact that training serves, or null to simulate a lost file.</param>
+    /// <param name="at">The time of the promotion.</param>
     internal Task PromoteAsync(int version, FraudModel? model, DateTimeOffset at)
     {
         var artefact = model is null ? [1, 2, 3] : PlantedFraudModel.ToBytes(model);
@@ -118,18 +118,18 @@ public sealed class ModelFixture : IAsyncLifetime
     }
 
     /// <summary>Waits for a matching message, and asserts that no second one is on its way.</summary>
-    internal async Task<T> HearAsync<T>(Func<T, bool> fits)
+    internal async Task<T> ReceiveAsync<T>(Func<T, bool> fits)
     {
-        await Eventually.BeTrueAsync(() => Task.FromResult(_heard.OfType<T>().Any(fits)));
+        await Eventually.BeTrueAsync(() => Task.FromResult(_received.OfType<T>().Any(fits)));
         await _sentinel.WaitAsync(First);
-        return Assert.Single(_heard.OfType<T>(), message => fits(message));
+        return Assert.Single(_received.OfType<T>(), message => fits(message));
     }
 
-    private void Hear<T>(IReceiveEndpointConfigurator endpoint)
+    private void Subscribe<T>(IReceiveEndpointConfigurator endpoint)
         where T : class =>
         endpoint.Handler<T>(context =>
         {
-            _heard.Enqueue(context.Message);
+            _received.Enqueue(context.Message);
             return Task.CompletedTask;
         });
 

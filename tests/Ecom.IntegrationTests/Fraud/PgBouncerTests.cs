@@ -1,7 +1,8 @@
 using Dapper;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Screening;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -10,7 +11,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Fraud behind a pooler that gives each transaction another session.</summary>
+/// <summary>Tests fraud behind a connection pooler that gives each transaction a different session.</summary>
 public sealed class PgBouncerTests(Backends backends) : IClassFixture<Backends>
 {
     private const string LeftLocks = """
@@ -21,19 +22,20 @@ public sealed class PgBouncerTests(Backends backends) : IClassFixture<Backends>
     private readonly DateTimeOffset _now = TimeProvider.System.GetUtcNow().AddMinutes(-30);
 
     [Fact]
-    public async Task Payments_of_one_device_take_turns_and_leave_no_lock()
+    public async Task Payments_of_one_device_are_serialized_and_leave_no_lock()
     {
         var database = await backends.CreateEmptyDatabaseAsync("fraud");
         await using var direct = new NpgsqlConnection(database.ConnectionString);
         await using var fraud = await StartAsync(database);
-        var store = fraud.Services.GetRequiredService<DecisionStore>();
+        var engine = fraud.Services.GetRequiredService<FraudEngine>();
 
-        // One that fails, since no text of PostgreSQL holds a NUL; one that is not stored; an outcome that comes late.
-        await Assert.ThrowsAsync<PostgresException>(() => DecideAsync(store, Payment(0) with { OrderId = "\0" }));
-        await store.PreviewAsync(Payment(0), default);
-        await DecideAsync(store, Payment(0));
-        await DecideAsync(store, Payment(0) with { Succeeded = false });
-        var decisions = await Task.WhenAll(Enumerable.Range(1, 6).Select(i => DecideAsync(store, Payment(i))));
+        // One payment fails because PostgreSQL text cannot contain NUL, one is not stored, and one outcome arrives
+        // late.
+        await Assert.ThrowsAsync<PostgresException>(() => DecideAsync(engine, Payment(0) with { OrderId = "\0" }));
+        await engine.PreviewAsync(Payment(0), default);
+        await DecideAsync(engine, Payment(0));
+        await DecideAsync(engine, Payment(0) with { Succeeded = false });
+        var decisions = await Task.WhenAll(Enumerable.Range(1, 6).Select(i => DecideAsync(engine, Payment(i))));
 
         Assert.Equal([1, 2, 3, 4, 5, 6], decisions.Select(one => one.Vector["device_payments_1h"]!.Value).Order());
         Assert.Contains(decisions, one => one.AlertId is not null);
@@ -44,11 +46,11 @@ public sealed class PgBouncerTests(Backends backends) : IClassFixture<Backends>
             """) == 0);
     }
 
-    // Past the service's own queue, so that only the locks keep payments apart.
-    private static async Task<Decision> DecideAsync(DecisionStore store, PaymentAttempted payment)
+    // Bypasses the service's queue, so that only the locks serialize the payments.
+    private static async Task<Decision> DecideAsync(FraudEngine engine, PaymentAttempted payment)
     {
         var pending = new PendingPayment(payment, Arrival.Request);
-        await store.DecideTogetherAsync([pending], default);
+        await engine.DecideTogetherAsync([pending], default);
         return pending.Decision!;
     }
 

@@ -4,12 +4,12 @@ using Xunit.Abstractions;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Rings of a shop with known truth, against homes, offices and other honest customers.</summary>
+/// <summary>Tests ring detection on a simulated shop with households, offices and other honest customers.</summary>
 [Trait("Length", "Long")]
 public sealed class SimulatedRingTests(ShopFixture fixture, ITestOutputHelper output) : IClassFixture<ShopFixture>
 {
     [Fact]
-    public async Task Each_ring_is_alerted_by_its_third_account_in_one_alert_and_few_honest_payments_are()
+    public async Task Each_ring_raises_one_alert_by_its_third_account_with_few_false_positives()
     {
         var simulated = new SimulatedRings(seed: 11);
         await simulated.FeedAsync(fixture);
@@ -27,7 +27,9 @@ public sealed class SimulatedRingTests(ShopFixture fixture, ITestOutputHelper ou
     }
 }
 
-/// <summary>Two replicas at the end of the simulated history, to which old payments are not late.</summary>
+/// <summary>
+/// Runs two replicas with the clock at the end of the simulated history, accepting old payments as on time.
+/// </summary>
 public sealed class ShopFixture : FraudFixture
 {
     protected override Dictionary<string, string?> Settings { get; } = new() { ["Fraud:LateAfter"] = "365.00:00:00" };

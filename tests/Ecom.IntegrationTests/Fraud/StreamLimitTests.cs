@@ -1,20 +1,17 @@
 using System.Net;
 using Ecom.Fraud;
-using Ecom.ServiceDefaults.Keys;
+using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>
-/// A stream holds a connection: it shows that it lives, there are only so many, and none keeps the service from
-/// stopping.
-/// </summary>
+/// <summary>Event streams send heartbeats, are limited in number and do not block shutdown.</summary>
 public sealed class StreamLimitTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task One_too_many_is_refused_and_a_stop_ends_the_others()
+    public async Task A_stream_over_the_limit_is_rejected_and_shutdown_ends_the_others()
     {
         var configuration = new Dictionary<string, string?>
         {
@@ -26,10 +23,10 @@ public sealed class StreamLimitTests(Backends backends) : IClassFixture<Backends
         var fraud = await ServiceHost.StartAsync(app => app.AddFraud(), app => app.MapFraud(), configuration);
         using var client = fraud.CreateClient(Scopes.Fraud);
         using var open = await OpenAsync(client);
-        using (var refused = await OpenAsync(client))
+        using (var rejected = await OpenAsync(client))
         {
-            Assert.Equal(HttpStatusCode.ServiceUnavailable, refused.StatusCode);
-            Assert.NotNull(refused.Headers.RetryAfter);
+            Assert.Equal(HttpStatusCode.ServiceUnavailable, rejected.StatusCode);
+            Assert.NotNull(rejected.Headers.RetryAfter);
         }
 
         using var reader = new StreamReader(await open.Content.ReadAsStreamAsync());
@@ -40,7 +37,7 @@ public sealed class StreamLimitTests(Backends backends) : IClassFixture<Backends
         var rest = reader.ReadToEndAsync();
         var stopping = fraud.DisposeAsync().AsTask();
 
-        // It ends in order: one that is cut off could not be read to its end.
+        // The stream ends gracefully. An aborted stream could not be read to its end.
         Assert.Equal("", (await rest.WaitAsync(TimeSpan.FromMinutes(3))).Trim());
         await stopping.WaitAsync(TimeSpan.FromMinutes(3));
     }

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Ecom.Fraud.Jobs;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Fraud.Alerts;
+using Ecom.Messaging;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.Configuration;
@@ -9,8 +9,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Ecom.IntegrationTests.Fraud;
 
 /// <summary>
-/// The fraud team at its queue: takes what is there and remembers it. Nothing is given back, which would change the
-/// order, and end at the queue's limit of deliveries.
+/// Consumes and records the fraud team's queue. Nothing is requeued, because that would change the order and eventually
+/// reach the delivery limit.
 /// </summary>
 internal sealed class TeamQueue : IDisposable
 {
@@ -19,24 +19,24 @@ internal sealed class TeamQueue : IDisposable
 
     /// <summary>Waits until a service that has just started has declared the queue.</summary>
     /// <remarks>
-    /// The broker shows a quorum queue before it runs, and closes the connection of whoever reads it then. The service
-    /// binds it only once it runs.
+    /// The broker lists a quorum queue before it is running, and closes any connection that reads it then. The service
+    /// binds the queue only once it is running.
     /// </remarks>
     public static Task UntilDeclaredAsync(Backends backends, ServiceHost host)
     {
         var broker = new Uri(host.Services.GetRequiredService<IConfiguration>().GetConnectionString("RabbitMq")!);
-        return Eventually.BeTrueAsync(() => backends.IsBoundAsync(broker, AlertRelay.Exchange, AlertRelay.Queue));
+        return Eventually.BeTrueAsync(() => backends.IsBoundAsync(broker, AlertRelayJob.Exchange, AlertRelayJob.Queue));
     }
 
-    /// <summary>All that was ever there, in its order.</summary>
-    /// <param name="host">Any replica that lives.</param>
+    /// <summary>Returns every message received so far, in order.</summary>
+    /// <param name="host">Any running replica.</param>
     public async Task<IReadOnlyList<QueuedEvent>> ReadAsync(ServiceHost host)
     {
         await _taking.WaitAsync();
         try
         {
             await using var channel = await host.Services.GetRequiredService<Broker>().OpenChannelAsync(default);
-            while (await channel.BasicGetAsync(AlertRelay.Queue, autoAck: false) is { } got)
+            while (await channel.BasicGetAsync(AlertRelayJob.Queue, autoAck: false) is { } got)
             {
                 _taken.Add(new QueuedEvent(
                     got.BasicProperties.MessageId,

@@ -2,9 +2,10 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Dapper;
 using Ecom.Fraud;
-using Ecom.Fraud.Storage;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Screening;
+using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Infrastructure;
-using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -57,7 +58,7 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Whoever_paid_before_there_were_rings_is_known_and_tied_by_the_next_payment()
+    public async Task A_customer_who_paid_before_rings_existed_is_linked_by_the_next_payment()
     {
         var database = await backends.CreateEmptyDatabaseAsync("fraud");
         OldDatabase.MigrateTo("008", "fraud", typeof(FraudOptions).Assembly, database.ConnectionString);
@@ -81,19 +82,19 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
                 ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
                 ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
             });
-        var decision = await fraud.Services.GetRequiredService<DecisionStore>().DecideAsync(
+        var decision = await fraud.Services.GetRequiredService<FraudEngine>().DecideAsync(
             FraudFixture.Payment("past-4", "past-c4", "past-d", TimeProvider.System.GetUtcNow()),
             Arrival.Request,
             CancellationToken.None);
 
-        // The third one paid too long ago to tie.
+        // The third customer paid too long ago to be linked.
         Assert.Equal(3, decision.Vector["ring_customers_with_this"]);
         Assert.Equal(2, decision.Vector["ring_new_customers_7d_with_this"]);
         Assert.Equal(3, await connection.QuerySingleAsync<int>("select customers from rings"));
         Assert.Equal(4, await connection.QuerySingleAsync<int>("select count(*)::integer from ring_customers"));
     }
 
-    // As the release before windows and cases wrote it.
+    // Writes an alert as the release before windows and cases did.
     private static async Task<Guid> RaiseAsync(
         NpgsqlDataSource source, string paymentId, string state, bool isPublished)
     {

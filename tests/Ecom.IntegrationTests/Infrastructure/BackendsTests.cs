@@ -26,15 +26,15 @@ public sealed class BackendsTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal("fraud", await ScalarAsync(connection, SchemaOfTable));
         foreach (var forbidden in new[] { "select * from profiling.profiles", "create table public.stray (id int)" })
         {
-            var refused = await Assert.ThrowsAsync<PostgresException>(() => RunAsync(connection, forbidden));
-            Assert.Equal(PostgresErrorCodes.InsufficientPrivilege, refused.SqlState);
+            var rejected = await Assert.ThrowsAsync<PostgresException>(() => RunAsync(connection, forbidden));
+            Assert.Equal(PostgresErrorCodes.InsufficientPrivilege, rejected.SqlState);
         }
     }
 
     [Fact]
     public async Task Services_connect_as_the_given_administrator_does()
     {
-        // A run that was cut off may have left its own.
+        // An aborted run may have left its own behind.
         var name = $"test_given_{Guid.NewGuid():n}";
         var role = new SchemaOwner(name, $"{name}_admin", "secret");
         await using var superuser = new NpgsqlConnection(backends.PostgresAdministrator);
@@ -78,7 +78,7 @@ public sealed class BackendsTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task An_own_broker_keeps_address_and_messages_while_it_is_away()
+    public async Task A_private_broker_keeps_its_address_and_messages_across_an_outage()
     {
         var broker = await backends.StartOwnBrokerAsync();
         await PublishAsync(broker.Address, "kept");

@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using System.Text;
 using Ecom.Cli.Infrastructure;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Hosting;
+using Ecom.OnlineState;
+using Ecom.Storage.Redis;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using StackExchange.Redis;
@@ -10,14 +11,14 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Infrastructure;
 
-/// <summary>Redis starts with what a crash left of its file, and never executes half a transaction.</summary>
+/// <summary>Redis starts from a file that a crash truncated, and never executes half a transaction.</summary>
 public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
 {
     private const string Options = ",allowAdmin=true,connectTimeout=60000,asyncTimeout=60000";
     private const string Commands = "appendonly.aof.1.incr.aof";
 
-    // Given this file alone, Redis' checker would take it for a manifest, since a line starts with "file".
-    private const string Whole = "*3\r\n$3\r\nSET\r\n$4\r\nkept\r\n$5\r\nfiled\r\n";
+    // Given only this file, Redis' checker would mistake it for a manifest, because a line starts with "file".
+    private const string Complete = "*3\r\n$3\r\nSET\r\n$4\r\nkept\r\n$5\r\nfiled\r\n";
     private const string Half = "*1\r\n$5\r\nMULTI\r\n*2\r\n$4\r\nINCR\r\n$4\r\nhalf\r\n*2\r\n$4\r\nIN";
 
     // After a power cut, a file can have its new length without the new content.
@@ -26,12 +27,12 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task An_unfinished_write_is_cut_off(bool isPowerCut)
+    public async Task An_unfinished_write_is_truncated(bool isPowerCut)
     {
         var redis = await backends.StartOwnRedisAsync();
         await redis.KillAsync();
         var files = redis.ReadFiles();
-        files[Commands] = Encoding.ASCII.GetBytes(Whole + (isPowerCut ? Zeros : Half));
+        files[Commands] = Encoding.ASCII.GetBytes(Complete + (isPowerCut ? Zeros : Half));
         redis.ReplaceFiles(files);
 
         for (var start = 1; start <= 2; start++)
@@ -50,7 +51,7 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
     [Theory]
     [InlineData("", true)]
     [InlineData("aof-load-truncated yes", false)]
-    public async Task Only_a_file_that_may_hold_half_a_transaction_is_rewritten_before_a_position_is_noted(
+    public async Task Only_a_file_that_may_hold_half_a_transaction_is_rewritten_before_a_checkpoint(
         string settings, bool isNotedAtOnce)
     {
         var redis = await backends.StartOwnRedisAsync();
@@ -60,20 +61,22 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
         await using var client = await ConnectionMultiplexer.ConnectAsync(redis.Configuration + Options);
         var epochs = new RedisEpoch(client, new ServiceIdentity("noting"));
         var epoch = await epochs.ReadAsync();
-        Task<bool> NoteAsync() => epochs.TryNoteAsync("position", 7, TimeSpan.FromHours(1), epoch);
+        var checkpoints = new CheckpointStore(client, epochs);
+        Task<bool> NoteAsync() => checkpoints.TrySaveAsync("position", 7, epoch);
 
         Assert.Equal(isNotedAtOnce, await NoteAsync());
         await Eventually.BeTrueAsync(NoteAsync);
-        Assert.Equal((7, epoch), await epochs.FindNotedAsync("position"));
+        var saved = Assert.Single(await checkpoints.LoadAsync("position", await epochs.ReadPrimariesAsync()));
+        Assert.Equal(new Checkpoint(7, epoch), saved);
     }
 
     [Fact]
-    public async Task The_script_for_containers_cuts_it_off_too_and_passes_a_stop_on()
+    public async Task The_container_script_also_truncates_the_file_and_forwards_a_stop_signal()
     {
         await DebianPackages.EnsureAsync([RedisServer.Name], _ => { }, default);
         var data = Directory.CreateTempSubdirectory("ecom-redis-");
         var files = data.CreateSubdirectory("appendonlydir").FullName;
-        await File.WriteAllTextAsync(Path.Combine(files, Commands), Whole + Half);
+        await File.WriteAllTextAsync(Path.Combine(files, Commands), Complete + Half);
         await File.WriteAllTextAsync(Path.Combine(files, "appendonly.aof.manifest"), $"file {Commands} seq 1 type i\n");
         var start = new ProcessStartInfo("sh",
         [
@@ -93,7 +96,7 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
         try
         {
             await Eventually.ReadAsync(LogAsync, log => log.Contains("to accept conn", StringComparison.Ordinal));
-            Assert.Equal(Whole, await File.ReadAllTextAsync(Path.Combine(files, Commands)));
+            Assert.Equal(Complete, await File.ReadAllTextAsync(Path.Combine(files, Commands)));
             await ExternalCommand.RunAsync("sh", ["-c", $"kill {script.Id}"], default);
             await script.WaitForExitAsync(limit.Token);
             Assert.Contains("ready to exit", await LogAsync(), StringComparison.Ordinal);

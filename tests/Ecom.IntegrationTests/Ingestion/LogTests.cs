@@ -8,10 +8,10 @@ namespace Ecom.IntegrationTests.Ingestion;
 public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Fact]
-    public async Task The_log_gives_the_bus_messages_again_with_ids_content_and_grouping()
+    public async Task The_log_returns_the_bus_messages_with_the_same_ids_content_and_grouping()
     {
         // The gate names a queue that no one declares, so that all messages stay in the outbox to compare with.
-        var (service, database) = await ingestion.StartAloneAsync(null, ("Messaging:Subscribers:0", "none"));
+        var (service, database) = await ingestion.StartIsolatedAsync(null, ("Messaging:Subscribers:0", "none"));
         await using var stopping = service;
         await using var closing = database;
         var views = Enumerable.Range(0, 250).Select(i => IngestionFixture.View($"grouped-{i}", $"u{i}"));
@@ -52,7 +52,7 @@ public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<Ingesti
     public async Task A_reader_misses_nothing_while_writers_commit_in_any_order()
     {
         await using var replica = await ingestion.StartReplicaAsync();
-        await IngestionFixture.MakeDaysAsync(ingestion.Service);
+        await IngestionFixture.CreatePartitionsAsync(ingestion.Service);
         var start = await EndOfLogAsync();
         using var writing = new CancellationTokenSource();
         var read = new List<string>();
@@ -74,7 +74,7 @@ public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<Ingesti
             }
         });
 
-        // Two replicas write at once, and a third writer holds its rows back while later ones commit.
+        // Two replicas write concurrently, and a third writer keeps its transaction open while later ones commit.
         await using var slow = await ingestion.Database.OpenConnectionAsync();
         await using var held = await slow.BeginTransactionAsync();
         await slow.ExecuteAsync("""
@@ -89,7 +89,7 @@ public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<Ingesti
             IngestionFixture.Batch(
                 [.. Enumerable.Range(0, 10).Select(j => IngestionFixture.View($"race-{i}-{j}"))]))));
 
-        // Enough pages for a reader that ignored the open transaction to get past it.
+        // Enough pages that a reader that ignored the open transaction would skip it.
         var target = pages + 2;
         await Eventually.BeTrueAsync(() => pages >= target);
         await held.CommitAsync();

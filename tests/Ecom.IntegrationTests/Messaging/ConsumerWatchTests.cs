@@ -4,36 +4,36 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>A queue that nobody reads any more is read again, mostly without a restart of the service.</summary>
+/// <summary>A queue that lost its consumers is consumed again, usually without a restart of the service.</summary>
 public sealed class ConsumerWatchTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task Forgotten_consumers_come_back()
+    public async Task Lost_consumers_are_restarted()
     {
         await using var service = await TrialService.StartAsync(backends, broker: null);
         await service.StopAsync();
-        service.ConsumerPatience = "00:00:02";
+        service.MissingConsumerTimeout = "00:00:02";
         await service.StartAsync();
         await service.PublishAsync("before");
         await Eventually.BeTrueAsync(async () => (await service.ReadEffectsAsync()).Length == 1);
 
         for (var time = 1; time <= 2; time++)
         {
-            await service.ForgetConsumersAsync();
+            await service.DropConsumersAsync();
             await service.PublishAsync($"meanwhile-{time}");
             await Eventually.BeTrueAsync(async () => (await service.ReadEffectsAsync()).Length == 1 + time);
 
-            // Consumers that are gone again before the watch has seen them back would end the service.
+            // If the consumers were lost again before the monitor saw them recover, the service would stop.
             await service.WatchedAsync();
         }
     }
 
     [Fact]
-    public async Task A_service_whose_consumers_cannot_come_back_ends_so_that_it_is_started_again()
+    public async Task A_service_stops_when_its_consumers_cannot_be_restarted()
     {
         await using var service = await TrialService.StartAsync(backends, broker: null);
         await service.StopAsync();
-        service.ConsumerPatience = "00:00:02";
+        service.MissingConsumerTimeout = "00:00:02";
         await service.StartAsync();
         var released = new TaskCompletionSource();
         service.Script.Before = (_, _) => released.Task;
@@ -41,7 +41,7 @@ public sealed class ConsumerWatchTests(Backends backends) : IClassFixture<Backen
         {
             await service.PublishAsync("hangs");
             await service.Script.SeenAsync("fragile", "hangs", 1);
-            await service.ForgetConsumersAsync(patience: TimeSpan.FromSeconds(1));
+            await service.DropConsumersAsync(timeout: TimeSpan.FromSeconds(1));
             await Eventually.BeTrueAsync(() => Task.FromResult(service.IsStopping));
 
             Assert.Equal(1, Environment.ExitCode);

@@ -2,7 +2,7 @@ using Dapper;
 using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 using Ecom.Forecasting;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -12,19 +12,19 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>A consumer whose database refuses writes tries again, loses nothing, and counts nothing twice.</summary>
+/// <summary>A consumer whose database rejects writes retries, and loses or duplicates nothing.</summary>
 public sealed class DatabaseTests(Backends backends) : IClassFixture<Backends>
 {
     private const int Orders = 40;
 
     [Fact]
-    public async Task Messages_that_come_while_the_database_is_read_only_have_their_effect_afterwards()
+    public async Task Messages_that_arrive_while_the_database_is_read_only_are_applied_later()
     {
         var database = await backends.CreateDatabaseAsync("forecasting");
         await using var service = await StartAsync(database);
         var name = new NpgsqlConnectionStringBuilder(database.ConnectionString).Database;
 
-        // Committed first: whoever connects again before that may still write.
+        // Commit first, because a session that reconnects before that could still write.
         await ExecuteAsync(database, $"alter database \"{name}\" set default_transaction_read_only = on");
         await ExecuteAsync(database, """
             select pg_terminate_backend(pid) from pg_stat_activity
@@ -39,7 +39,7 @@ public sealed class DatabaseTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Messages_that_come_while_the_disk_is_full_have_their_effect_afterwards()
+    public async Task Messages_that_arrive_while_the_disk_is_full_are_applied_later()
     {
         var database = await backends.CreateDatabaseAsync("forecasting");
         await using var service = await StartAsync(database);

@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Telemetry;
+using Ecom.Hosting.Telemetry;
+using Ecom.Messaging;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
@@ -32,17 +32,17 @@ public sealed class LateMessageTests(Backends backends) : IClassFixture<Backends
         Assert.Equal(("slow", true), (waited.GetTagItem("ecom.kept"), waited.Duration >= slow));
         Assert.Equal(TrialService.Queue, waited.GetTagItem("messaging.destination.name"));
 
-        // Unless the machine stood still.
+        // Unless the machine stalled.
         Assert.DoesNotContain(await SpansAsync(quick), span => span.Duration < slow);
 
         async Task<ActivityTraceId> SendAsync(string order)
         {
             var trace = ActivityTraceId.CreateRandom();
-            await service.PublishAsync(order, traceParent: ExportedSpans.ParentIn(trace, sampled: false));
+            await service.PublishAsync(order, traceParent: ExportedSpans.CreateParent(trace, sampled: false));
             return trace;
         }
 
         Task<Activity[]> SpansAsync(ActivityTraceId trace) => Task.FromResult<Activity[]>(
-            [.. exported.Of(trace).Where(span => span.DisplayName == $"{TrialService.Queue} receive")]);
+            [.. exported.Find(trace).Where(span => span.DisplayName == $"{TrialService.Queue} receive")]);
     }
 }

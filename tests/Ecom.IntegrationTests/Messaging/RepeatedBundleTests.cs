@@ -2,9 +2,9 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
 using Ecom.Contracts.Orders;
+using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.FeatureStore;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
+using Ecom.Messaging;
 using Ecom.ServiceDefaults.Messaging.Bundles;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -12,17 +12,17 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>Feature store adds orders up, so one that counted twice would show.</summary>
+/// <summary>The feature store sums orders, so a duplicate would be visible.</summary>
 public sealed class RepeatedBundleTests(FeatureStoreFixture fixture) : IClassFixture<FeatureStoreFixture>
 {
     private readonly Guid _bundleId = Guid.NewGuid();
 
     [Fact]
-    public async Task A_bundle_that_comes_again_after_half_was_consumed_counts_each_message_once()
+    public async Task A_bundle_redelivered_after_half_was_consumed_counts_each_message_once()
     {
         BundleItem[] items = [.. Enumerable.Range(0, 20).Select(Item)];
 
-        // What a replica leaves that dies in the middle: the messages of a bundle are not consumed in their order.
+        // Simulates a replica that crashed halfway. The messages of a bundle are not consumed in order.
         await DeliverAsync([.. items.Where((_, at) => at % 2 == 1)]);
         Assert.Equal((10, 10, 10), await CountOrdersAsync());
 
@@ -32,7 +32,7 @@ public sealed class RepeatedBundleTests(FeatureStoreFixture fixture) : IClassFix
 
     private static BundleItem Item(int number)
     {
-        var order = TeaOrder.Of($"order-{number}") with
+        var order = TeaOrder.Create($"order-{number}") with
         {
             CustomerId = "ann",
             PlacedAt = FeatureStoreFixture.Now.AddHours(-1),
@@ -43,7 +43,7 @@ public sealed class RepeatedBundleTests(FeatureStoreFixture fixture) : IClassFix
     private async Task DeliverAsync(BundleItem[] items)
     {
         await fixture.PublishAsync(
-            _bundleId, new Bundle<OrderPlaced>(Envelopes.ExchangeOf(typeof(OrderPlaced)), items));
+            _bundleId, new Bundle<OrderPlaced>(Envelopes.GetExchange(typeof(OrderPlaced)), items));
         await fixture.QuiesceAsync();
     }
 

@@ -5,10 +5,10 @@ using System.Text.Json;
 using Dapper;
 using Ecom.Contracts;
 using Ecom.Contracts.Orders;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Hosting;
+using Ecom.Hosting.Keys;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -19,7 +19,7 @@ using RabbitMQ.Client;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>What the consumers of <see cref="TrialService"/> do and have seen.</summary>
+/// <summary>Controls the consumers of <see cref="TrialService"/> and records their deliveries.</summary>
 internal sealed class TrialScript
 {
     /// <summary>Runs before the effect of the fragile consumer; may throw.</summary>
@@ -28,7 +28,7 @@ internal sealed class TrialScript
     /// <summary>Deliveries by consumer and order.</summary>
     public ConcurrentDictionary<(string Consumer, string OrderId), int> Seen { get; } = new();
 
-    /// <summary>Waits until a consumer has seen an order so often.</summary>
+    /// <summary>Waits until a consumer has received an order the given number of times.</summary>
     public Task SeenAsync(string consumer, string orderId, int times) => Eventually.ReadAsync(
         () => Task.FromResult(Seen.GetValueOrDefault((consumer, orderId))), seen => seen == times);
 
@@ -36,7 +36,7 @@ internal sealed class TrialScript
         Seen.AddOrUpdate((consumer, orderId), 1, (_, times) => times + 1);
 }
 
-/// <summary>Does what the script says, then writes one row, once a message.</summary>
+/// <summary>Runs the script, then writes one row per message.</summary>
 internal sealed class FragileConsumer(TrialScript script, NpgsqlDataSource database) : IConsumer<OrderPlaced>
 {
     public async Task Consume(ConsumeContext<OrderPlaced> context)
@@ -45,7 +45,7 @@ internal sealed class FragileConsumer(TrialScript script, NpgsqlDataSource datab
         await script.Before(context.Message, context.CancellationToken);
         await using var connection = await database.OpenConnectionAsync(context.CancellationToken);
         await using var transaction = await connection.BeginTransactionAsync(context.CancellationToken);
-        if (await InboxEntry.Of(context).TryRecordAsync(connection, context.CancellationToken))
+        if (await InboxEntry.From(context).TryRecordAsync(connection, context.CancellationToken))
         {
             await connection.ExecuteAsync(
                 "insert into effects (order_id) values (@OrderId)", new { context.Message.OrderId });
@@ -55,7 +55,7 @@ internal sealed class FragileConsumer(TrialScript script, NpgsqlDataSource datab
     }
 }
 
-/// <summary>Has no trouble with anything.</summary>
+/// <summary>A consumer that never fails.</summary>
 internal sealed class SturdyConsumer(TrialScript script) : IConsumer<OrderPlaced>
 {
     public Task Consume(ConsumeContext<OrderPlaced> context)
@@ -65,7 +65,7 @@ internal sealed class SturdyConsumer(TrialScript script) : IConsumer<OrderPlaced
     }
 }
 
-/// <summary>A service of two consumers of the same message, one of which fails as a test tells it to.</summary>
+/// <summary>A service with two consumers of the same message, one of which fails on demand.</summary>
 internal sealed class TrialService : IAsyncDisposable
 {
     public const string Queue = "trial-fragile";
@@ -85,26 +85,26 @@ internal sealed class TrialService : IAsyncDisposable
 
     public Uri BrokerAddress => _broker;
 
-    /// <summary>Setting <c>Messaging:ConsumerPatience</c> of the next start; null is the default.</summary>
-    public string? ConsumerPatience { get; set; }
+    /// <summary>Setting <c>Messaging:MissingConsumerTimeout</c> of the next start; null is the default.</summary>
+    public string? MissingConsumerTimeout { get; set; }
 
-    /// <summary>Ends all consumers behind the back of the service.</summary>
-    /// <param name="patience">How long the messages under way have to end; null is without limit.</param>
-    public async Task ForgetConsumersAsync(TimeSpan? patience = null)
+    /// <summary>Stops all consumers without notifying the service.</summary>
+    /// <param name="timeout">How long in-flight messages may take to finish, or null for no limit.</param>
+    public async Task DropConsumersAsync(TimeSpan? timeout = null)
     {
-        using var limit = new CancellationTokenSource(patience ?? Timeout.InfiniteTimeSpan);
+        using var limit = new CancellationTokenSource(timeout ?? Timeout.InfiniteTimeSpan);
         await _host!.Services.GetRequiredService<IBusControl>().StopAsync(limit.Token);
     }
 
-    /// <summary>Waits until the watch of consumers finds one on every queue.</summary>
+    /// <summary>Waits until the consumer monitor finds a consumer on every queue.</summary>
     public Task WatchedAsync()
     {
         var queues = _host!.Services.GetRequiredService<WatchedQueues>();
-        var before = queues.WholeLooks;
-        return Eventually.BeTrueAsync(() => Task.FromResult(queues.WholeLooks > before));
+        var before = queues.CompleteChecks;
+        return Eventually.BeTrueAsync(() => Task.FromResult(queues.CompleteChecks > before));
     }
 
-    /// <summary>Whether the service ends, without having been asked to.</summary>
+    /// <summary>Gets whether the service is stopping by itself.</summary>
     public bool IsStopping =>
         _host!.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested;
 
@@ -112,9 +112,9 @@ internal sealed class TrialService : IAsyncDisposable
 
     public Broker Broker => _host!.Services.GetRequiredService<Broker>();
 
-    /// <param name="backends">Where its servers are.</param>
-    /// <param name="broker">A broker of its own; null for a virtual host of the common one.</param>
-    /// <param name="delays">Waits of the later retries.</param>
+    /// <param name="backends">Provides the servers.</param>
+    /// <param name="broker">A dedicated broker, or null for a virtual host on the shared one.</param>
+    /// <param name="delays">The intervals of the delayed retries.</param>
     public static async Task<TrialService> StartAsync(Backends backends, Uri? broker, params string[] delays)
     {
         var database = await backends.CreateDatabaseAsync("trial");
@@ -134,9 +134,9 @@ internal sealed class TrialService : IAsyncDisposable
             ["ConnectionStrings:RabbitMq"] = _broker.ToString(),
             ["Messaging:RetryDelays:0"] = "00:00:00.010",
         };
-        if (ConsumerPatience is not null)
+        if (MissingConsumerTimeout is not null)
         {
-            configuration["Messaging:ConsumerPatience"] = ConsumerPatience;
+            configuration["Messaging:MissingConsumerTimeout"] = MissingConsumerTimeout;
         }
 
         foreach (var (position, delay) in _delays.Index())
@@ -227,11 +227,11 @@ internal sealed class TrialService : IAsyncDisposable
     public async Task<(int Status, JsonElement Body)> PostAsync(string path, object? body = null)
     {
         using var client = CreateClient();
-        using var answer = await client.PostAsJsonAsync(path, body);
-        return ((int)answer.StatusCode, await answer.Content.ReadFromJsonAsync<JsonElement>());
+        using var response = await client.PostAsJsonAsync(path, body);
+        return ((int)response.StatusCode, await response.Content.ReadFromJsonAsync<JsonElement>());
     }
 
-    /// <summary>Failed messages of the fragile consumer, once there are so many.</summary>
+    /// <summary>Waits for the given number of failed messages of the fragile consumer, and returns them.</summary>
     public async Task<JsonElement[]> ReadErrorsAsync(int count, string state = "parked") =>
         await Eventually.ReadAsync(
             async () =>

@@ -2,13 +2,15 @@ using System.Collections;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>Names of queues for the watch of consumers, which reads to their end only if each has a consumer.</summary>
+/// <summary>
+/// Queue names for the consumer monitor, which enumerates all of them only if each queue has a consumer.
+/// </summary>
 internal sealed class WatchedQueues(IReadOnlyList<string> names) : IReadOnlyList<string>
 {
-    private int _wholeLooks;
+    private int _completeChecks;
 
-    /// <summary>How often the watch has found a consumer on every queue.</summary>
-    public int WholeLooks => Volatile.Read(ref _wholeLooks);
+    /// <summary>Gets how often the monitor has found a consumer on every queue.</summary>
+    public int CompleteChecks => Volatile.Read(ref _completeChecks);
 
     public int Count => names.Count;
 
@@ -21,7 +23,7 @@ internal sealed class WatchedQueues(IReadOnlyList<string> names) : IReadOnlyList
             yield return name;
         }
 
-        Interlocked.Increment(ref _wholeLooks);
+        Interlocked.Increment(ref _completeChecks);
     }
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();

@@ -9,7 +9,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>What becomes of predictions when their models are not there.</summary>
+/// <summary>Tests predictions when their models are unavailable.</summary>
 public sealed class MissingModelTests(Backends backends) : ProfilingFixture(backends)
 {
     private readonly ShiftedClock _clock = new();
@@ -42,7 +42,7 @@ public sealed class MissingModelTests(Backends backends) : ProfilingFixture(back
     }
 
     [Fact]
-    public async Task Predictions_go_when_too_few_customers_are_left_to_learn_from()
+    public async Task Predictions_are_removed_when_too_few_customers_are_left_to_train_on()
     {
         await FitLifetimesAsync();
         Assert.NotNull(await PredictionsAsync("c2"));
@@ -56,13 +56,13 @@ public sealed class MissingModelTests(Backends backends) : ProfilingFixture(back
         await Eventually.BeTrueAsync(async () => await CountAsync("predictions") == 0);
         Assert.Null(await PredictionsAsync("c2"));
 
-        // So that they are made again if Redis loses the deletion.
+        // This ensures that they are rebuilt if Redis loses the deletion.
         Assert.Equal(0, await CountAsync("profiles where redis_position is null"));
     }
 
     private async Task FitLifetimesAsync()
     {
-        await Task.WhenAll(LifetimeTests.OrdersOf(from: 0, count: 300).Select(PublishAsync));
+        await Task.WhenAll(LifetimeTests.CreateOrders(from: 0, count: 300).Select(PublishAsync));
         await SettleAsync();
         _clock.Advance(TimeSpan.FromHours(2));
         await Eventually.BeTrueAsync(async () => await CountAsync(

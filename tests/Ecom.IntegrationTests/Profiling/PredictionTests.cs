@@ -16,7 +16,7 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
     private const long Day = 86_400_000;
 
     [Fact]
-    public async Task A_prediction_follows_each_order_at_once()
+    public async Task A_prediction_is_updated_immediately_after_each_order()
     {
         var now = TimeProvider.System.GetUtcNow();
         using var client = Service.CreateClient("read");
@@ -26,7 +26,7 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
         await Eventually.BeTrueAsync(async () =>
             (await RefusalAsync("ann")).Contains("no order of this customer", StringComparison.Ordinal));
 
-        // One who ordered each week until now, and one who has stopped half a year ago.
+        // One customer has ordered every week until now, and one stopped half a year ago.
         for (var week = 0; week < 12; week++)
         {
             await PublishAsync(Order($"a{week}", "ann", now.AddDays(-1 - (7 * week))));
@@ -47,7 +47,8 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
         Assert.Equal(Number(ann, "buysWithin30Days"), asked.BuysWithin30Days, 0.05);
         await Eventually.BeTrueAsync(async () => (await customers.GetProfileAsync("ann")).Orders == 12);
 
-        // Whoever may be lost for good is worth a letter first. They are made for all with each model, and hourly.
+        // Customers at risk of churn are listed first. Predictions are computed for all with each new model, and
+        // hourly.
         await SettleAsync();
         await PromoteAsync("purchases", 4, Learn(now.ToUnixTimeMilliseconds()));
         await Eventually.BeTrueAsync(async () => await CountAsync("scorings where model_version = 4") == 1);
@@ -59,14 +60,14 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
             "customerId,buysWithin30Days,buysWithin90Days,expectedSpend,atRisk\r\nann,",
             await client.GetStringAsync("/v1/predictions?sort=expectedSpend&format=csv"),
             StringComparison.Ordinal);
-        using var refused = await client.GetAsync("/v1/predictions?sort=age");
-        Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
+        using var rejected = await client.GetAsync("/v1/predictions?sort=age");
+        Assert.Equal(HttpStatusCode.BadRequest, rejected.StatusCode);
 
         await PublishAsync(Order("back", "bob", now.AddMinutes(-1)));
         await Eventually.BeTrueAsync(async () =>
             Number(await ReadAsync("bob"), "buysWithin30Days") > 2 * Number(bob, "buysWithin30Days"));
 
-        // The profile follows too, and does not wait for the next pass over all customers.
+        // The profile is updated too, without waiting for the next pass over all customers.
         var back = await Eventually.ReadAsync(
             () => client.GetFromJsonAsync<JsonElement>("/v1/customers/bob/profile"),
             profile => profile.GetProperty("orders").GetInt32() == 13);
@@ -77,17 +78,17 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
 
         async Task<string> RefusalAsync(string customer)
         {
-            using var answer = await client.GetAsync($"/v1/customers/{customer}/predictions");
-            Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
-            return await answer.Content.ReadAsStringAsync();
+            using var response = await client.GetAsync($"/v1/customers/{customer}/predictions");
+            Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+            return await response.Content.ReadAsStringAsync();
         }
     }
 
-    // A shop of customers who order each week, half of whom stop at some time.
+    // Trains on customers who order every week, half of whom stop at some point.
     internal static byte[] Learn(long now)
     {
         var random = new Random(3);
-        CustomerPast[] customers =
+        CustomerActivity[] customers =
         [
             .. Enumerable.Range(0, 600).Select(customer =>
             {
@@ -97,14 +98,14 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
                     .Select(daysAgo => new CustomerOrder(now - (daysAgo * Day), 1_000 + random.Next(500), 1, 1))
                     .OrderBy(order => order.AtMs)
                     .ToArray();
-            }).Where(orders => orders.Length > 0).Select(orders => new CustomerPast(orders, [])),
+            }).Where(orders => orders.Length > 0).Select(orders => new CustomerActivity(orders, [])),
         ];
         using var artefact = new MemoryStream();
         new PurchaseModels(
-            new CustomerRecipe { Days = 30 }.Fit(customers, now),
-            new CustomerRecipe { Days = 90 }.Fit(customers, now)).Write(artefact);
+            new CustomerTrainingConfig { Days = 30 }.Fit(customers, now),
+            new CustomerTrainingConfig { Days = 90 }.Fit(customers, now)).Write(artefact);
         return artefact.ToArray();
     }
 
-    private static double Number(JsonElement answer, string name) => answer.GetProperty(name).GetDouble();
+    private static double Number(JsonElement response, string name) => response.GetProperty(name).GetDouble();
 }

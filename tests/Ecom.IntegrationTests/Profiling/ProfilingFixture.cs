@@ -7,7 +7,7 @@ using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Profiles;
 using Ecom.Profiling;
-using Ecom.Profiling.Jobs;
+using Ecom.Profiling.Profiles;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -19,7 +19,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>Profiling in process on servers of its own, a stand-in for training, and an ear on the bus.</summary>
+/// <summary>Runs profiling in process on its own servers, with a stand-in for training and a bus listener.</summary>
 public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private readonly ConcurrentDictionary<string, byte[]> _artefacts = [];
@@ -28,9 +28,9 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-profiling-").FullName;
     private Dictionary<string, string?> _configuration = [];
     private WebApplication? _training;
-    private LentVirtualHost? _broker;
+    private PooledVirtualHost? _broker;
     private ServiceHost? _service;
-    private IBusControl? _ear;
+    private IBusControl? _listener;
 
     protected static DateTimeOffset Now { get; } = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
@@ -40,17 +40,17 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
 
     protected string Redis => _configuration["ConnectionStrings:Redis"]!;
 
-    /// <summary>Time without imported events after which an import is through.</summary>
+    /// <summary>Gets the time without imported events after which an import counts as finished.</summary>
     protected virtual string ImportPause => "00:00:01";
 
     /// <summary>The service's clock.</summary>
     protected virtual TimeProvider Clock => TimeProvider.System;
 
-    /// <summary>Who came into audiences and went out, in the order of arrival.</summary>
+    /// <summary>Gets the audience entries and exits, in order of arrival.</summary>
     protected ConcurrentQueue<object> Moves { get; } = [];
 
-    /// <summary>What profiling published about profiles and segments, in the order of arrival.</summary>
-    protected ConcurrentQueue<object> Heard { get; } = [];
+    /// <summary>Gets the profile and segment messages that profiling published, in order of arrival.</summary>
+    protected ConcurrentQueue<object> Published { get; } = [];
 
     /// <summary>Segments that profiling assigned without a live change.</summary>
     protected ConcurrentQueue<SegmentsAssigned> Assigned { get; } = [];
@@ -80,17 +80,17 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
             ["Profiling:MinimumConfidence"] = "0.5",
         };
         _service = await StartServiceAsync();
-        _ear = Bus.Factory.CreateUsingRabbitMq(bus =>
+        _listener = Bus.Factory.CreateUsingRabbitMq(bus =>
         {
             bus.Host(broker);
             bus.ReceiveEndpoint("ear", queue =>
             {
                 _sentinel.AddTo(queue);
-                queue.Handler<CustomerProfileChanged>(context => Hear(context.Message));
-                queue.Handler<CustomerEnteredSegment>(context => Hear(context.Message));
-                queue.Handler<CustomerLeftSegment>(context => Hear(context.Message));
-                queue.Handler<CustomerEnteredAudience>(context => HearMove(context.Message));
-                queue.Handler<CustomerLeftAudience>(context => HearMove(context.Message));
+                queue.Handler<CustomerProfileChanged>(context => Record(context.Message));
+                queue.Handler<CustomerEnteredSegment>(context => Record(context.Message));
+                queue.Handler<CustomerLeftSegment>(context => Record(context.Message));
+                queue.Handler<CustomerEnteredAudience>(context => RecordMove(context.Message));
+                queue.Handler<CustomerLeftAudience>(context => RecordMove(context.Message));
                 queue.Handler<SegmentsAssigned>(context =>
                 {
                     Assigned.Enqueue(context.Message);
@@ -98,12 +98,12 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
                 });
             });
         });
-        await _ear.StartAsync();
+        await _listener.StartAsync();
     }
 
     public async Task DisposeAsync()
     {
-        await _ear!.StopAsync();
+        await _listener!.StopAsync();
         await _service!.DisposeAsync();
         await _training!.DisposeAsync();
         _broker!.Dispose();
@@ -135,7 +135,7 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
         return service;
     }
 
-    /// <summary>Stops the service, does something meanwhile, and starts it again.</summary>
+    /// <summary>Stops the service, runs an action and starts the service again.</summary>
     protected async Task RestartServiceAsync(Action meanwhile)
     {
         await _service!.DisposeAsync();
@@ -158,17 +158,21 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
             .Publish((object)message, (PublishContext context) => context.MessageId = id);
     }
 
-    /// <summary>Waits until all that was published is consumed.</summary>
+    /// <summary>Waits until all published messages are consumed.</summary>
     protected Task ConsumedAsync() => _messages.WaitAsync();
 
-    /// <summary>Waits until all that was published is consumed and in the profiles that audiences read.</summary>
+    /// <summary>
+    /// Waits until all published messages are consumed and reflected in the profiles that audiences read.
+    /// </summary>
     protected async Task SettleAsync()
     {
         await ConsumedAsync();
         await Eventually.BeTrueAsync(async () => await CountAsync("changed_customers") == 0);
     }
 
-    /// <summary>Waits until the service has done all that is due, and its messages about that have arrived.</summary>
+    /// <summary>
+    /// Waits until the service has finished all pending work and the resulting messages have arrived.
+    /// </summary>
     protected async Task DrainAsync()
     {
         await SettleAsync();
@@ -180,7 +184,7 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
     protected Task<ModelPromoted> PromoteAsync(int version, params (string Name, double Spent)[] segments) =>
         PromoteAsync(version, newDays: null, segments);
 
-    /// <summary>The same, with days in which customers are new.</summary>
+    /// <summary>Promotes such a segmentation, with the number of days for which customers count as new.</summary>
     protected async Task<ModelPromoted> PromoteAsync(
         int version, int? newDays, params (string Name, double Spent)[] segments)
     {
@@ -199,7 +203,7 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
         return promoted;
     }
 
-    /// <summary>Promotes another model than the segmentation.</summary>
+    /// <summary>Promotes a model other than the segmentation.</summary>
     protected Task PromoteAsync(string model, int version, byte[] artefact)
     {
         var promoted = Promotion(version, Convert.ToHexStringLower(SHA256.HashData(artefact))) with { Model = model };
@@ -221,9 +225,9 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
             async () =>
             {
                 var client = (replica ?? Service).CreateClient("read");
-                using var answer = await client.GetAsync($"/v1/customers/{customer}/profile");
-                return answer.IsSuccessStatusCode
-                    ? (await answer.Content.ReadFromJsonAsync<Profile>(JsonSerializerOptions.Web))!
+                using var response = await client.GetAsync($"/v1/customers/{customer}/profile");
+                return response.IsSuccessStatusCode
+                    ? (await response.Content.ReadFromJsonAsync<Profile>(JsonSerializerOptions.Web))!
                     : Profile.None;
             },
             fits);
@@ -247,15 +251,15 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
         PromotedAt = Now.AddMinutes(version),
     };
 
-    private Task HearMove(object message)
+    private Task RecordMove(object message)
     {
         Moves.Enqueue(message);
         return Task.CompletedTask;
     }
 
-    private Task Hear(object message)
+    private Task Record(object message)
     {
-        Heard.Enqueue(message);
+        Published.Enqueue(message);
         return Task.CompletedTask;
     }
 

@@ -15,22 +15,22 @@ namespace Ecom.IntegrationTests.Profiling;
 /// <summary>Rules of one segment, between categories, and about one category.</summary>
 public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends)
 {
-    private const long Much = 900;
+    private const long HighSpend = 900;
 
     [Fact]
-    public async Task A_segments_rules_are_counted_in_its_baskets_and_whoever_withdrew_is_in_none()
+    public async Task Segment_rules_use_only_its_baskets_and_exclude_customers_who_objected()
     {
         await PromoteAsync(1, ("Loyal", 1_000), ("Champions", 90_000));
 
-        // Champions buy a cup with their tea, three of four; a fifth basket comes from a browser that is one's.
-        await OrderAsync("rich", Much, ["tea", "cup"], ["tea", "cup"], ["tea", "cup"], ["tea"]);
+        // Three of four Champions baskets have a cup with the tea. A fifth basket comes from a champion's browser.
+        await OrderAsync("rich", HighSpend, ["tea", "cup"], ["tea", "cup"], ["tea", "cup"], ["tea"]);
         await PublishAsync(Identified("rich-3", null, Now, browser: "laptop"));
         await PublishAsync(Order("guest-1", null, Now, 1, browser: "laptop", products: ["cup", "pen"]));
 
-        // The others and a guest buy jam with it; those who withdrew bought cups.
+        // The other customers and a guest buy jam with tea. Those who objected bought cups.
         await OrderAsync("poor", 10, ["tea", "jam"], ["tea", "jam"], ["ink"]);
         await PublishAsync(Order("guest-2", null, Now, products: ["tea", "jam"]));
-        await OrderAsync("gone", Much, ["tea", "cup"], ["tea", "cup"]);
+        await OrderAsync("gone", HighSpend, ["tea", "cup"], ["tea", "cup"]);
         await PublishAsync(Order("guest-3", null, Now, browser: "phone", products: ["tea", "cup"]));
         await PublishAsync(Withdrawal("gone-0"));
         await PublishAsync(Withdrawal("gone-1", browser: "phone"));
@@ -47,7 +47,7 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
         Assert.Equal((0.8, 1), (Math.Round(rule.Conviction!.Value, 9), rule.PValue!.Value));
         Assert.Equal(["jam", "tea"], (await ReadAsync("/v1/rules?segment=Loyal")).Select(one => one.To).Order());
 
-        // All but those who withdrew: 3 of the 7 baskets with tea have a cup, 3 have jam.
+        // Without those who objected, 3 of the 7 baskets with tea have a cup, and 3 have jam.
         var all = await ReadAsync("/v1/rules?product=tea");
         Assert.Equal(
             [("cup", 3, 4, 3 / 9.0), ("jam", 3, 3, 3 / 9.0)],
@@ -100,24 +100,24 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
     }
 
     [Fact]
-    public async Task A_question_that_cannot_be_answered_says_what_can()
+    public async Task An_unsupported_query_is_rejected_with_a_hint()
     {
-        await AssertRefusedAsync("segment=Champions", HttpStatusCode.NotFound, "GET /v1/segments");
+        await AssertRejectedAsync("segment=Champions", HttpStatusCode.NotFound, "GET /v1/segments");
         await PromoteAsync(1, ("Loyal", 1_000), ("Champions", 90_000));
         using var client = Service.CreateClient("read");
         await Eventually.BeTrueAsync(async () =>
             (await client.GetAsync("/v1/rules?segment=Champions")).StatusCode == HttpStatusCode.OK);
 
         Assert.Empty(await ReadAsync("/v1/rules?segment=Champions"));
-        await AssertRefusedAsync("segment=Champion", HttpStatusCode.NotFound, "Loyal, Champions");
-        await AssertRefusedAsync("between=brands", HttpStatusCode.BadRequest, "products, categories");
-        await AssertRefusedAsync("segment=Loyal&source=later", HttpStatusCode.BadRequest, "leave out source=later");
-        await AssertRefusedAsync("between=categories&source=pair", HttpStatusCode.BadRequest, "leave out source=pair");
-        await AssertRefusedAsync("between=categories&product=tea", HttpStatusCode.BadRequest, "category");
-        await AssertRefusedAsync("category=%20/", HttpStatusCode.BadRequest, "Home / Lights");
+        await AssertRejectedAsync("segment=Champion", HttpStatusCode.NotFound, "Loyal, Champions");
+        await AssertRejectedAsync("between=brands", HttpStatusCode.BadRequest, "products, categories");
+        await AssertRejectedAsync("segment=Loyal&source=later", HttpStatusCode.BadRequest, "leave out source=later");
+        await AssertRejectedAsync("between=categories&source=pair", HttpStatusCode.BadRequest, "leave out source=pair");
+        await AssertRejectedAsync("between=categories&product=tea", HttpStatusCode.BadRequest, "category");
+        await AssertRejectedAsync("category=%20/", HttpStatusCode.BadRequest, "Home / Lights");
     }
 
-    // One order for each basket, by a customer of its own.
+    // Places one order for each basket, each by a different customer.
     private async Task OrderAsync(string customer, long pounds, params string[][] baskets)
     {
         foreach (var (number, products) in baskets.Index())
@@ -145,7 +145,7 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
             Consents = [new Consent { Purpose = "profiling", Granted = false, At = Now }],
         };
 
-    // A run that is at work already may not know everything: its successor does.
+    // A run that is already in progress may miss some data, so wait for the next one.
     private async Task MineAsync()
     {
         using var client = Service.CreateClient("ops");
@@ -163,12 +163,12 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
     private async Task<List<Rule>> ReadAsync(string path) =>
         (await Service.CreateClient("read").GetFromJsonAsync<List<Rule>>(path))!;
 
-    private async Task AssertRefusedAsync(string question, HttpStatusCode status, string hint)
+    private async Task AssertRejectedAsync(string query, HttpStatusCode status, string hint)
     {
-        using var answer = await Service.CreateClient("read").GetAsync($"/v1/rules?{question}");
+        using var response = await Service.CreateClient("read").GetAsync($"/v1/rules?{query}");
 
-        Assert.Equal((question, status), (question, answer.StatusCode));
-        Assert.Contains(hint, await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Equal((query, status), (query, response.StatusCode));
+        Assert.Contains(hint, await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
     private sealed record Rule(

@@ -6,11 +6,13 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>A product is shown on the days on which it is sold, without any event on their first and last.</summary>
+/// <summary>
+/// A product is recommended only during its availability period, without any event at its start or end.
+/// </summary>
 public sealed class AvailabilityTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task A_product_comes_and_goes_with_its_days()
+    public async Task A_product_is_shown_only_while_it_is_available()
     {
         var day = new DateTimeOffset(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
         var clock = new SetClock(day);
@@ -26,7 +28,7 @@ public sealed class AvailabilityTests(Backends backends) : IClassFixture<Backend
             await host.PublishAsync(product);
         }
 
-        // Those that are not shown are known as well before the others are looked for.
+        // Wait until the hidden products are known too, before checking the others.
         await IsNotSoldAsync("later");
         await IsNotSoldAsync("earlier");
         await ShowsAsync("always", "now");
@@ -41,12 +43,12 @@ public sealed class AvailabilityTests(Backends backends) : IClassFixture<Backend
             },
             why => why.Contains("\"exclusion\":\"not_sold\"", StringComparison.Ordinal));
 
-        Task ShowsAsync(params string[] products) => host.AskAsync(
-            "placement=trending", answer => answer.Products.Order().SequenceEqual(products));
+        Task ShowsAsync(params string[] products) => host.QueryAsync(
+            "placement=trending", response => response.Products.Order().SequenceEqual(products));
     }
 
     [Fact]
-    public async Task A_product_goes_with_its_last_unit_until_the_order_is_cancelled()
+    public async Task A_sold_out_product_is_hidden_until_the_order_is_cancelled()
     {
         var day = new DateTimeOffset(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
         await using var host = await RecommendationHost.StartAsync(backends, new SetClock(day));
@@ -66,11 +68,11 @@ public sealed class AvailabilityTests(Backends backends) : IClassFixture<Backend
 
         await host.PublishAsync(Sale(3));
         await ShowsAsync("many");
-        await host.PublishAsync(Product("few", stock: 2) with { Version = 2, StockToldAt = day.AddMinutes(4) });
+        await host.PublishAsync(Product("few", stock: 2) with { Version = 2, StockReportedAt = day.AddMinutes(4) });
         await ShowsAsync("few", "many");
 
         OrderPlaced Sale(int minutes) => Order("ann", null, day.AddMinutes(minutes), ("few", 3));
-        Task ShowsAsync(params string[] products) => host.AskAsync(
-            "placement=trending", answer => answer.Products.Order().SequenceEqual(products));
+        Task ShowsAsync(params string[] products) => host.QueryAsync(
+            "placement=trending", response => response.Products.Order().SequenceEqual(products));
     }
 }

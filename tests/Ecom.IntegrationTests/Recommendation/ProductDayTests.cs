@@ -1,6 +1,6 @@
 using Dapper;
 using Ecom.Recommendation;
-using Ecom.Recommendation.Storage;
+using Ecom.Recommendation.Lists.Popular;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -10,11 +10,13 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>Counts of days that no ranking reaches go; the others stay, however old the newest is.</summary>
+/// <summary>
+/// Daily counts outside every ranking window are deleted. The others stay, however old the newest day is.
+/// </summary>
 public sealed class ProductDayTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task Days_go_a_year_before_the_newest()
+    public async Task Days_more_than_a_year_before_the_newest_are_deleted()
     {
         var database = await backends.CreateDatabaseAsync("recommendation");
         await using var service = await ServiceHost.StartAsync(
@@ -50,8 +52,8 @@ public sealed class ProductDayTests(Backends backends) : IClassFixture<Backends>
                 """));
     }
 
-    // The first count, the only one within an hour, takes days out as well: nothing is left for the test to do if it
-    // comes late. It holds the lease from before it writes lists until it has ended.
+    // The first count, which runs once an hour, also deletes days, so if it ran late the test would have nothing to
+    // delete. It holds the lease from before it writes lists until it ends.
     private static Task FirstCountIsOverAsync(ServiceHost service, NpgsqlConnection connection) =>
         Eventually.BeTrueAsync(async () =>
             await service.Services.GetRequiredService<IConnectionMultiplexer>().GetDatabase()

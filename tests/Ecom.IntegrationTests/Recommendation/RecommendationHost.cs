@@ -4,7 +4,8 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Recommendation;
-using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Lists.Popular;
+using Ecom.Recommendation.Products;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -13,13 +14,13 @@ using Npgsql;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>The recommendation service; without a model until one is promoted.</summary>
+/// <summary>Runs the recommendation service, which has no model until one is promoted.</summary>
 internal sealed class RecommendationHost : IAsyncDisposable
 {
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-rules-").FullName;
     private readonly ConsumedMessages _messages = new();
     private Dictionary<string, string?> _configuration = [];
-    private LentVirtualHost? _broker;
+    private PooledVirtualHost? _broker;
     private ModelServer? _models;
     private ServiceHost? _service;
 
@@ -29,7 +30,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
 
     public HttpClient Ops { get; private set; } = null!;
 
-    /// <summary>The clock of the service; null is the real one.</summary>
+    /// <summary>Gets the clock of the service, or null for the system clock.</summary>
     public SetClock? Clock { get; private init; }
 
     public static async Task<RecommendationHost> StartAsync(
@@ -48,7 +49,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
             ["Recommendation:PopularInterval"] = "00:00:01",
             ["Recommendation:SegmentInterval"] = "00:00:01",
             ["Recommendation:ImportPause"] = "00:00:01",
-            ["Recommendation:RedisPatience"] = "00:01:00",
+            ["Recommendation:RedisTimeout"] = "00:01:00",
         };
         foreach (var (key, value) in settings)
         {
@@ -90,11 +91,11 @@ internal sealed class RecommendationHost : IAsyncDisposable
     public Task<NpgsqlConnection> ConnectAsync() =>
         Service.Services.GetRequiredService<NpgsqlDataSource>().OpenConnectionAsync().AsTask();
 
-    public async Task<Answered> AskAsync(string query) =>
-        (await Read.GetFromJsonAsync<Answered>($"/v1/recommendations?{query}"))!;
+    public async Task<Recommended> QueryAsync(string query) =>
+        (await Read.GetFromJsonAsync<Recommended>($"/v1/recommendations?{query}"))!;
 
-    public Task<Answered> AskAsync(string query, Func<Answered, bool> fits) =>
-        Eventually.ReadAsync(() => AskAsync(query), fits);
+    public Task<Recommended> QueryAsync(string query, Func<Recommended, bool> fits) =>
+        Eventually.ReadAsync(() => QueryAsync(query), fits);
 
     public Task PublishAsync(object message)
     {
@@ -109,17 +110,17 @@ internal sealed class RecommendationHost : IAsyncDisposable
             message, message.GetType(), context => context.MessageId = id);
     }
 
-    /// <summary>Waits until all that was published is consumed.</summary>
+    /// <summary>Waits until all published messages are consumed.</summary>
     public Task ConsumedAsync() => _messages.WaitAsync();
 
-    /// <summary>Promotes a model of what these baskets hold together, and waits until it serves.</summary>
+    /// <summary>Promotes a model fitted to these baskets, and waits until it is served.</summary>
     public async Task PromoteAsync(params string[][] baskets)
     {
         await PublishAsync(_models!.Offer(version: 1, baskets));
-        await AskAsync("placement=home", answer => answer.Model is not null);
+        await QueryAsync("placement=home", response => response.Model is not null);
     }
 
-    /// <summary>Promotes a model of these ratings, and waits until it serves.</summary>
+    /// <summary>Promotes a model fitted to these ratings, and waits until it is served.</summary>
     public async Task PromoteRatingsAsync(IEnumerable<(int User, string Item, float Rating)> ratings)
     {
         await PublishAsync(_models!.OfferRatings(version: 1, [.. ratings]));
@@ -127,7 +128,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
             (await Read.GetAsync("/v1/ratings?customerId=nobody&productId=nothing")).IsSuccessStatusCode);
     }
 
-    /// <summary>Makes a placement, and waits until it can be asked for.</summary>
+    /// <summary>Creates a placement and waits until it can be requested.</summary>
     public async Task PlaceAsync(string name, object placement)
     {
         using var made = await Ops.PutAsJsonAsync($"/v1/placements/{name}", placement);
@@ -140,13 +141,13 @@ internal sealed class RecommendationHost : IAsyncDisposable
     {
         await Task.WhenAll(products.Select(PublishAsync));
 
-        // Each follows by itself, and a popular list made of some of the products puts those before the others.
+        // The caches refresh independently, and a popular list built from only some products would rank those first.
         var catalogue = Service.Services.GetRequiredService<Catalogue>();
         var lists = Service.Services.GetRequiredService<PopularLists>();
         await Eventually.BeTrueAsync(() => Task.FromResult(products.All(sent =>
             catalogue.Shelf.Any(one => one.Id == sent.ProductId)
             && lists.Popular.Any(one => one.Product.Id == sent.ProductId))));
-        await AskAsync("placement=trending&count=50", answer => answer.Items.Count >= products.Length);
+        await QueryAsync("placement=trending&count=50", response => response.Items.Count >= products.Length);
     }
 
     public static ProductChanged Product(
@@ -166,13 +167,13 @@ internal sealed class RecommendationHost : IAsyncDisposable
         };
 
     public static Interaction Act(
-        InteractionKind kind, string visitor, string product, string? answer, DateTimeOffset at) => new()
+        InteractionKind kind, string visitor, string product, string? response, DateTimeOffset at) => new()
         {
             EventId = Guid.NewGuid(),
             Kind = kind,
             AnonymousId = visitor,
             ProductId = product,
-            RecommendationId = answer,
+            RecommendationId = response,
             Source = new Source(),
             OccurredAt = at,
             ReceivedAt = at,
@@ -217,34 +218,34 @@ internal sealed class RecommendationHost : IAsyncDisposable
     };
 }
 
-/// <summary>An answer as a storefront reads it.</summary>
-internal sealed record Answered
+/// <summary>A response as a storefront reads it.</summary>
+internal sealed record Recommended
 {
     public required string RecommendationId { get; init; }
 
-    public required List<AnsweredItem> Items { get; init; }
+    public required List<ResponseItem> Items { get; init; }
 
     public string? Experiment { get; init; }
 
     public string? Arm { get; init; }
 
-    public AnsweredModel? Model { get; init; }
+    public ResponseModel? Model { get; init; }
 
     public string[] Products => [.. Items.Select(item => item.ProductId)];
 }
 
-/// <summary>One product of an answer.</summary>
-internal sealed record AnsweredItem
+/// <summary>One product in a response.</summary>
+internal sealed record ResponseItem
 {
     public required string ProductId { get; init; }
 
     public required string Source { get; init; }
 
-    public required AnsweredReason Reason { get; init; }
+    public required ResponseReason Reason { get; init; }
 }
 
-/// <summary>Why a product of an answer is there.</summary>
-internal sealed record AnsweredReason
+/// <summary>The reason why a product is recommended.</summary>
+internal sealed record ResponseReason
 {
     public required string Code { get; init; }
 
@@ -253,8 +254,8 @@ internal sealed record AnsweredReason
     public string? ProductId { get; init; }
 }
 
-/// <summary>The model of an answer.</summary>
-internal sealed record AnsweredModel
+/// <summary>The model that produced a response.</summary>
+internal sealed record ResponseModel
 {
     public required int Version { get; init; }
 }

@@ -1,6 +1,6 @@
 using Dapper;
 using Ecom.Contracts.Orders;
-using Ecom.Recommendation.Storage;
+using Ecom.Recommendation.Lists.Popular;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>What is wanted more than usual, while the whole shop grows or shrinks.</summary>
+/// <summary>Tests the detection of unusual demand while the shop as a whole grows or shrinks.</summary>
 public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
 {
     [Theory]
@@ -19,7 +19,7 @@ public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
     {
         await using var host = await RecommendationHost.StartAsync(backends);
 
-        // Twenty products go with the shop, one of each size gains three times as much, one loses half.
+        // Twenty products follow the shop's trend, one of each size grows three times as much, and one loses half.
         await AddDaysAsync(host, "usual", from: 7, to: 27, products: 20, viewsOfFirst: 500);
         await AddDaysAsync(host, "usual", from: 0, to: 6, products: 20, viewsOfFirst: 500 * growth);
         await AddDaysAsync(host, "rising", from: 7, to: 27, products: 2, viewsOfFirst: 200);
@@ -33,7 +33,7 @@ public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task In_its_first_week_a_shop_has_nothing_that_is_usual()
+    public async Task A_shop_has_no_trend_baseline_in_its_first_week()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         await AddDaysAsync(host, "new", from: 0, to: 6, products: 5, viewsOfFirst: 500);
@@ -42,7 +42,7 @@ public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task What_was_cancelled_makes_nothing_popular()
+    public async Task Cancelled_orders_do_not_make_a_product_popular()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
         var at = new DateTimeOffset(2026, 11, 20, 9, 0, 0, TimeSpan.Zero);

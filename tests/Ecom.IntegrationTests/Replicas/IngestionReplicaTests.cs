@@ -4,14 +4,16 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Replicas;
 
-/// <summary>Two replicas of ingestion on one database: a message id is accepted once, whoever gets it.</summary>
+/// <summary>
+/// With two ingestion replicas on one database, a message id is accepted once, whichever replica receives it.
+/// </summary>
 public sealed class IngestionReplicaTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     private const int Rounds = 10;
     private const int BatchSize = 20;
 
     [Fact]
-    public async Task The_same_events_at_two_replicas_at_once_are_accepted_once()
+    public async Task The_same_events_sent_concurrently_to_two_replicas_are_accepted_once()
     {
         await using var second = await ingestion.StartReplicaAsync();
 
@@ -22,7 +24,7 @@ public sealed class IngestionReplicaTests(IngestionFixture ingestion) : IClassFi
                 IngestionFixture.SendAsync(second, "/v1/batch", Batch(round, reversed: true)));
 
             Assert.All(replies, reply => Assert.Equal(202, reply.Status));
-            var verdicts = replies.SelectMany(Verdicts).ToLookup(verdict => verdict.MessageId);
+            var verdicts = replies.SelectMany(GetResults).ToLookup(verdict => verdict.MessageId);
             Assert.Equal(BatchSize, verdicts.Count);
             Assert.All(verdicts, of =>
             {
@@ -34,13 +36,13 @@ public sealed class IngestionReplicaTests(IngestionFixture ingestion) : IClassFi
         Assert.Equal(Rounds * BatchSize, await ingestion.ScalarAsync<int>("select count(*)::int from events"));
     }
 
-    private static IEnumerable<(string MessageId, string Status, string EventId)> Verdicts(Reply reply) =>
+    private static IEnumerable<(string MessageId, string Status, string EventId)> GetResults(Reply reply) =>
         reply.Body.GetProperty("results").EnumerateArray().Select(result => (
             result.GetProperty("messageId").GetString()!,
             result.GetProperty("status").GetString()!,
             result.GetProperty("eventId").GetString()!));
 
-    // In opposite orders, as two storefronts send again what a third may have sent.
+    // The batches list the same events in opposite orders, as when two storefronts resend them.
     private static string Batch(int round, bool reversed)
     {
         var numbers = Enumerable.Range(0, BatchSize);

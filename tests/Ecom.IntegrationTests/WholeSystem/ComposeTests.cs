@@ -2,6 +2,7 @@ using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Services;
 using Ecom.Cli.Training;
+using Ecom.Import.Sending;
 using Ecom.Simulator;
 using Ecom.Testing;
 using Xunit;
@@ -27,7 +28,7 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
         var live = await simulation.RunOnTopAsync(new OnTopOptions(), rate: 0, (_, _, _) => { }, default);
         await new Backlog(client).DrainAsync(_ => { }, default);
         await new FirstDecisions(client).PrepareAsync(_ => { }, default);
-        var responses = await new DemoAnswers(client).CollectAsync(
+        var responses = await new DemoResults(client).CollectAsync(
             history, live, SavedShop.Load(stack.Instance.Root)!, () => 0, default);
 
         var runs = (await client.GetAsync("training", "/v1/runs", default)).Rows()

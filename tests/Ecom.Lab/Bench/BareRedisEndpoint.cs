@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Ecom.Cli.Infrastructure;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -9,8 +8,8 @@ using StackExchange.Redis;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// The reference of serving: a minimal endpoint in a process of its own that does one Redis GET and returns what it
-/// got, without keys, limits, traces or logs.
+/// The reference for the serving benchmark: a minimal endpoint in a separate process that returns the result of one
+/// Redis GET, without keys, rate limits, traces or logs.
 /// </summary>
 internal sealed class BareRedisEndpoint : IDisposable
 {
@@ -29,9 +28,9 @@ internal sealed class BareRedisEndpoint : IDisposable
 
     public Uri Address { get; }
 
-    /// <summary>Starts the process; it ends with this object, or when this process does.</summary>
+    /// <summary>Starts the process. It exits when this object is disposed or this process exits.</summary>
     /// <param name="redis">Configuration of Redis.</param>
-    /// <param name="bytes">Size of each answer.</param>
+    /// <param name="bytes">The size of each response.</param>
     /// <param name="cancellation">Stops waiting for it.</param>
     public static async Task<BareRedisEndpoint> StartAsync(string redis, int bytes, CancellationToken cancellation)
     {
@@ -47,11 +46,11 @@ internal sealed class BareRedisEndpoint : IDisposable
             RedirectStandardOutput = true,
             Environment = { [RedisVariable] = redis },
         };
-        var process = Process.Start(start) ?? throw new SetupException("The process of the reference does not start.");
+        var process = Process.Start(start) ?? throw new SetupException("The reference process did not start.");
         var line = await process.StandardOutput.ReadLineAsync(cancellation);
         return Uri.TryCreate(line, UriKind.Absolute, out var address)
             ? new BareRedisEndpoint(process, address)
-            : throw new SetupException($"The process of the reference says: {line}");
+            : throw new SetupException($"The reference process printed: {line}");
     }
 
     public void Dispose()
@@ -61,9 +60,9 @@ internal sealed class BareRedisEndpoint : IDisposable
         _process.Dispose();
     }
 
-    /// <summary>The process itself: serves until its input ends.</summary>
-    /// <param name="say">Called with the address.</param>
-    public static async Task ServeAsync(Action<string> say)
+    /// <summary>The entry point of the reference process. It serves until its standard input closes.</summary>
+    /// <param name="print">Called with the address.</param>
+    public static async Task ServeAsync(Action<string> print)
     {
         var configured = Environment.GetEnvironmentVariable(RedisVariable)
             ?? throw new SetupException($"{RedisVariable} is not set: ./ecom bench serve starts this by itself.");
@@ -75,7 +74,7 @@ internal sealed class BareRedisEndpoint : IDisposable
         await using var app = builder.Build();
         app.MapGet(Path, async () => Results.Bytes((byte[])(await database.StringGetAsync(Key))!, "application/json"));
         await app.StartAsync();
-        say(app.Urls.First());
+        print(app.Urls.First());
         await Console.In.ReadToEndAsync();
         await app.StopAsync();
     }

@@ -3,7 +3,7 @@ namespace Ecom.Lab.Bench;
 /// <summary>Figures and targets of a run of <see cref="FeaturesBench"/>.</summary>
 internal static class FeaturesOutcome
 {
-    public static BenchResult ResultOf(
+    public static BenchResult ToResult(
         double perSecond, LoadRun bare, Measured one, Measured payment, Measured many, long errors) => new()
         {
             Bench = "features",
@@ -39,7 +39,7 @@ internal static class FeaturesOutcome
             ],
         };
 
-    /// <summary>One kind of read, as the client and as the service saw it.</summary>
+    /// <summary>The measurements of one kind of read, by the client and by the service.</summary>
     public sealed record Measured(LoadRun Load, DurationHistogram Server, int Features)
     {
         public double ServerMs(double share) =>

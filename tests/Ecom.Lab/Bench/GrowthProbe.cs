@@ -7,8 +7,8 @@ using Ecom.Lab.Bench.Faults;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// Gives one system a history and finds what things cost there. What is asked costs processor time of all processes; a
-/// job costs how long it takes.
+/// Loads a history into one system and measures its costs: the CPU time of all processes for requests, and the duration
+/// for jobs.
 /// </summary>
 internal sealed class GrowthProbe(TrialSystem trial)
 {
@@ -16,7 +16,7 @@ internal sealed class GrowthProbe(TrialSystem trial)
     private const int CustomersForJobs = 10;
     private const string Customers = "select customer_id from profiling.profiles order by md5(customer_id) limit 500";
 
-    // About a thousand places, evenly spread over the log, in no order.
+    // About a thousand positions, evenly spread over the log and shuffled.
     private const string Cursors = """
         select transaction_id::text || '-' || position from ingestion.events
         where position % (select max(position) / 1000 + 1 from ingestion.events) = 0
@@ -26,14 +26,14 @@ internal sealed class GrowthProbe(TrialSystem trial)
     private static readonly TimeSpan _jobInterval = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan _jobTurn = _jobInterval * 3;
 
-    private static readonly Recipe[] _models = [new("als"), new("segments"), new("purchases", MustSucceed: false)];
+    private static readonly TrainingConfig[] _models = [new("als"), new("segments"), new("purchases", MustSucceed: false)];
 
     private readonly ShopBench _shop = new(trial.Client, trial.Target, trial.Instance);
     private readonly CostMeter _meter = new(trial.Instance, Lanes);
     private string[] _customers = [];
     private string[] _cursors = [];
 
-    /// <summary>What can be asked. Events come last, since they add to the history.</summary>
+    /// <summary>The operations that can be measured. Events come last, since they add to the history.</summary>
     public static IReadOnlyList<string> Rows { get; } =
         ["features", "profile", "recommendations", "decision", "logPage", "event"];
 
@@ -46,7 +46,9 @@ internal sealed class GrowthProbe(TrialSystem trial)
     /// <summary>How long the first lists, segments, rules and forecasts took.</summary>
     public TimeSpan FirstDecisions { get; private set; }
 
-    /// <summary>Fills up to that many events with a shop's mix, and puts the same kinds of models in force.</summary>
+    /// <summary>
+    /// Loads typical shop events up to the given count and activates the same kinds of models in each system.
+    /// </summary>
     public async Task PrepareAsync(double events, Action<string> report, CancellationToken cancellation)
     {
         var stored = await ListAsync("select count(*)::text from ingestion.events", cancellation);
@@ -62,7 +64,7 @@ internal sealed class GrowthProbe(TrialSystem trial)
 
         watch.Restart();
 
-        // Whatever the gate said: both systems must do the same work.
+        // Promote regardless of the quality gate, because both systems must do the same work.
         if (await trial.Client.GetAsync("training", "/v1/models/recommendation/champion", cancellation) is null)
         {
             await trial.Client.PostAsync(
@@ -72,10 +74,10 @@ internal sealed class GrowthProbe(TrialSystem trial)
         await new FirstDecisions(trial.Client).PrepareAsync(report, cancellation);
         FirstDecisions = watch.Elapsed;
         await new TrialModel(trial.Instance, trial.Broker, trial.Client, TimeProvider.System).ServeAsync(
-            TrialModel.Make(seed: 1, TimeProvider.System.GetUtcNow(), cancellation), cancellation);
+            TrialModel.Create(seed: 1, TimeProvider.System.GetUtcNow(), cancellation), cancellation);
     }
 
-    /// <summary>Chooses what to ask for and waits for the system to come to rest.</summary>
+    /// <summary>Chooses the entities to request and waits until the system is idle.</summary>
     public async Task BeginAsync(CancellationToken cancellation)
     {
         _cursors = await ListAsync(Cursors, cancellation);
@@ -83,23 +85,23 @@ internal sealed class GrowthProbe(TrialSystem trial)
         await new CpuMeter(trial.Instance).IdleAsync(cancellation);
     }
 
-    /// <summary>Microseconds for one of <see cref="Rows"/>, from a few seconds of it.</summary>
+    /// <summary>Measures the CPU microseconds of one of the <see cref="Rows"/> over a few seconds.</summary>
     public async Task<double> CostAsync(string row, CancellationToken cancellation)
     {
         using var http = trial.Client.Connect();
-        Task<double> Read(string service, Func<long, string> path, double perSecond) => _meter.CostOfAsync(
+        Task<double> Read(string service, Func<long, string> path, double perSecond) => _meter.MeasureAsync(
             perSecond,
             (number, stopped) => http.GetAsync(trial.Client.Address(service, path(number)), stopped),
             cancellation);
 
         return row switch
         {
-            "event" => await CostOfEventAsync(cancellation),
+            "event" => await MeasureEventAsync(cancellation),
             "features" => await Read("feature-store", n => $"/v1/features/customer/{Customer(n)}", 500),
             "profile" => await Read("profiling", n => $"/v1/customers/{Customer(n)}/profile", 500),
             "recommendations" => await Read(
                 "recommendation", n => $"/v1/recommendations?customerId={Customer(n)}", 500),
-            "decision" => await _meter.CostOfAsync(
+            "decision" => await _meter.MeasureAsync(
                 perSecond: 100,
                 (n, stopped) => http.PostAsJsonAsync(trial.Client.Address("fraud", "/v1/assess"), Payment(n), stopped),
                 cancellation),
@@ -116,13 +118,15 @@ internal sealed class GrowthProbe(TrialSystem trial)
         return bare.Sent / bare.Seconds;
     }
 
-    /// <summary>Starts the services again, so that every job looks for work every few seconds.</summary>
-    public Task HurryJobsAsync(IReadOnlyDictionary<string, string> variables, CancellationToken cancellation) =>
+    /// <summary>Restarts the services so that every job polls for work every few seconds.</summary>
+    public Task SpeedUpJobsAsync(IReadOnlyDictionary<string, string> variables, CancellationToken cancellation) =>
         trial.RestartWithAsync(
             new Dictionary<string, string>(variables) { ["ECOM_TEST_JOB_SECONDS"] = $"{_jobInterval.Seconds}" },
             cancellation);
 
-    /// <summary>Gives the jobs a small shop to work on. Mean milliseconds of a look, by service and job.</summary>
+    /// <summary>
+    /// Loads a small shop for the jobs to process. Returns the mean milliseconds per cycle, by service and job.
+    /// </summary>
     public async Task<IReadOnlyDictionary<string, double>> JobsAsync(CancellationToken cancellation)
     {
         var before = await JobTimes.ReadAsync(trial.Client, cancellation);
@@ -132,9 +136,9 @@ internal sealed class GrowthProbe(TrialSystem trial)
         return (await JobTimes.ReadAsync(trial.Client, cancellation)).MeansSince(before);
     }
 
-    private async Task<double> CostOfEventAsync(CancellationToken cancellation)
+    private async Task<double> MeasureEventAsync(CancellationToken cancellation)
     {
-        var found = (await _shop.RunAsync(ShopBench.FewCustomers, _ => { }, cancellation)).Metrics;
+        var found = (await _shop.RunAsync(ShopBench.MinCustomers, _ => { }, cancellation)).Metrics;
         Events += found["events"];
         return found["cpuMicrosecondsPerEvent"];
     }

@@ -2,14 +2,13 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Bench.Fraud;
 
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// As many reads or writes as feature-store or fraud takes (closed loop). A write of fraud is a decision; one of
-/// feature-store is a view, and counts when it has become a feature.
+/// Measures the maximum read or write rate of feature-store or fraud in a closed loop. A fraud write is a decision. A
+/// feature-store write is a view, which counts once it has become a feature.
 /// </summary>
 internal sealed class LiveLoad(
     SystemClient client, IngestionTarget target, string service, string readKey, string assessKey)
@@ -18,7 +17,7 @@ internal sealed class LiveLoad(
     private const int BatchSize = 100;
     private const int CustomersRead = 500;
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan _patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan _timeout = TimeSpan.FromMinutes(2);
 
     private readonly string _run = RandomNumberGenerator.GetHexString(8, lowercase: true);
     private readonly long[] _batchesSent = new long[Lanes];
@@ -26,7 +25,7 @@ internal sealed class LiveLoad(
 
     private bool IsFraud => service == "fraud";
 
-    /// <summary>Reads a second, of all features of customers that the first writes made.</summary>
+    /// <summary>Returns the reads per second of all features of the customers created by the first writes.</summary>
     public async Task<double> ReadAsync(TimeSpan duration, CancellationToken cancellation)
     {
         var address = client.Address(service);
@@ -51,19 +50,19 @@ internal sealed class LiveLoad(
 
         using var sender = new EventSender(target);
         ViewBatch[] batches =
-            [.. Enumerable.Range(0, Lanes).Select(lane => new ViewBatch(RunOf(lane), BatchSize, BatchSize))];
+            [.. Enumerable.Range(0, Lanes).Select(lane => new ViewBatch(GetRunId(lane), BatchSize, BatchSize))];
         return BatchSize * (await new OpenLoop(Lanes).RunAsync(0, duration, SendAsync, cancellation)).PerSecond;
 
         async Task SendAsync(int lane, long number, CancellationToken stopped)
         {
             var views = batches[lane].Fill(_batchesSent[lane]++, TimeProvider.System.GetUtcNow());
             await sender.SendAsync("v1/batch", views, BatchSize, stopped);
-            await AwaitViewsAsync(ViewBatch.CustomerId(RunOf(lane), BatchSize - 1), _batchesSent[lane], stopped);
+            await AwaitViewsAsync(ViewBatch.CustomerId(GetRunId(lane), BatchSize - 1), _batchesSent[lane], stopped);
         }
     }
 
-    // Each lane has customers of its own, and each of its batches one view of each.
-    private string RunOf(int lane) => $"{_run}{lane:D2}";
+    // Each lane has its own customers, and each batch has one view per customer.
+    private string GetRunId(int lane) => $"{_run}{lane:D2}";
 
     private PaymentStream Payments() => new(_run, seed: 1);
 
@@ -73,17 +72,17 @@ internal sealed class LiveLoad(
         return Enumerable.Range(0, CustomersRead)
             .Select(number => IsFraud
                 ? payments.Next('a', number, now).CustomerId
-                : ViewBatch.CustomerId(RunOf(number % Lanes), number / Lanes))
+                : ViewBatch.CustomerId(GetRunId(number % Lanes), number / Lanes))
             .OfType<string>();
     }
 
     private async Task AwaitViewsAsync(string customer, long views, CancellationToken cancellation)
     {
-        for (var watch = Stopwatch.StartNew(); watch.Elapsed < _patience;)
+        for (var watch = Stopwatch.StartNew(); watch.Elapsed < _timeout;)
         {
             await Task.Delay(_poll, cancellation);
-            var answer = await Wholeness.ReadFeaturesAsync(client, customer, cancellation);
-            if (answer?["features"]?[0]?["value"]?.GetValue<double>() >= views)
+            var response = await RecoveryProbe.ReadFeaturesAsync(client, customer, cancellation);
+            if (response?["features"]?[0]?["value"]?.GetValue<double>() >= views)
             {
                 return;
             }

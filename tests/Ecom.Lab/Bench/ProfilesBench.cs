@@ -1,10 +1,9 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>Profiles with their predictions, each time of another customer.</summary>
+/// <summary>Benchmarks reads of profiles with predictions, with a different customer for each request.</summary>
 internal sealed class ProfilesBench(SystemClient client)
 {
     private const int Lanes = 64;
@@ -26,24 +25,24 @@ internal sealed class ProfilesBench(SystemClient client)
         report($"{perSecond:N0} profiles/s of {customers.Count:N0} customers for {duration.TotalSeconds:0} s");
         using var http = client.Connect();
 
-        // The first reads find cold code.
-        await new OpenLoop(Lanes).RunAsync(perSecond, _warmUp, AskAsync, cancellation);
+        // Warm up the code first.
+        await new OpenLoop(Lanes).RunAsync(perSecond, _warmUp, SendAsync, cancellation);
         _errors = 0;
-        var load = await new OpenLoop(Lanes).RunAsync(perSecond, duration, AskAsync, cancellation);
-        return ResultOf(perSecond, customers.Count, bare, load);
+        var load = await new OpenLoop(Lanes).RunAsync(perSecond, duration, SendAsync, cancellation);
+        return ToResult(perSecond, customers.Count, bare, load);
 
-        async Task AskAsync(int lane, long number, CancellationToken stopped)
+        async Task SendAsync(int lane, long number, CancellationToken stopped)
         {
-            using var answer = await http.GetAsync(customers[(int)(number % customers.Count)], stopped);
-            await answer.Content.ReadAsByteArrayAsync(stopped);
-            if (!answer.IsSuccessStatusCode)
+            using var response = await http.GetAsync(customers[(int)(number % customers.Count)], stopped);
+            await response.Content.ReadAsByteArrayAsync(stopped);
+            if (!response.IsSuccessStatusCode)
             {
                 Interlocked.Increment(ref _errors);
             }
         }
     }
 
-    private BenchResult ResultOf(double perSecond, int customers, LoadRun bare, LoadRun load) => new()
+    private BenchResult ToResult(double perSecond, int customers, LoadRun bare, LoadRun load) => new()
     {
         Bench = "profiles",
         Metrics = new Dictionary<string, double>
@@ -68,7 +67,7 @@ internal sealed class ProfilesBench(SystemClient client)
         Notes = load.FellBehind is { } behind ? [behind] : [],
     };
 
-    // The addresses of their profiles.
+    // Returns the profile URLs of customers with predictions.
     private async Task<IReadOnlyList<Uri>> PredictedAsync(CancellationToken cancellation)
     {
         var found = new List<Uri>();

@@ -6,8 +6,8 @@ using Ecom.Simulator;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// What merchandisers have on while a shop is served: a rule of each effect at all placements and an experiment on the
-/// front page. Taken out again when the benchmark ends.
+/// Enables typical merchandising during a benchmark: a rule of each effect on all placements and an experiment on the
+/// home page. They are removed on disposal.
 /// </summary>
 internal sealed class ServedRules(SystemClient client) : IAsyncDisposable
 {
@@ -15,13 +15,13 @@ internal sealed class ServedRules(SystemClient client) : IAsyncDisposable
     private const string ExperimentPrefix = "bench-serve-";
     private static readonly TimeSpan _lifetime = TimeSpan.FromHours(1);
 
-    // Replicas look for changed settings twice a second.
-    private static readonly TimeSpan _untilFollowed = TimeSpan.FromSeconds(2);
+    // Replicas poll for changed settings twice a second.
+    private static readonly TimeSpan _refreshDelay = TimeSpan.FromSeconds(2);
 
     private readonly List<string> _rules = [];
     private string? _experiment;
 
-    /// <summary>Switches everything on and waits until it is followed.</summary>
+    /// <summary>Enables everything and waits until the replicas have loaded it.</summary>
     public async Task StartAsync(ImportedShop shop, TimeProvider clock, CancellationToken cancellation)
     {
         foreach (var effect in Effects(shop))
@@ -30,7 +30,7 @@ internal sealed class ServedRules(SystemClient client) : IAsyncDisposable
         }
 
         await StartExperimentAsync(cancellation);
-        await Task.Delay(_untilFollowed, cancellation);
+        await Task.Delay(_refreshDelay, cancellation);
     }
 
     public async ValueTask DisposeAsync()
@@ -52,13 +52,13 @@ internal sealed class ServedRules(SystemClient client) : IAsyncDisposable
         var byDemand = shop.Products.OrderByDescending(product => product.Popularity).ToArray();
         var prices = shop.Products.Select(product => product.Price).Order().ToArray();
         var middle = (long)(prices[prices.Length / 2] * 100);
-        object kin = byDemand[0].Category is { } category
+        object related = byDemand[0].Category is { } category
             ? new { categories = new[] { category } }
             : new { priceFrom = middle };
         yield return ("pin", 2, new { products = new[] { byDemand[^1].ProductId } });
         yield return ("boost", 2.0, new { priceTo = middle, stockFrom = 1 });
         yield return ("boost", 0.5, new { priceFrom = middle * 4, visitor = "known" });
-        yield return ("promote", 0.3, kin);
+        yield return ("promote", 0.3, related);
         yield return ("exclude", true, new { products = byDemand.Take(20).Select(product => product.ProductId) });
     }
 
@@ -79,7 +79,7 @@ internal sealed class ServedRules(SystemClient client) : IAsyncDisposable
         _rules.Add(number);
     }
 
-    // A benchmark that was killed left its own running; one of the shop's serves as well.
+    // Stop experiments left by a killed benchmark. If the shop has one running, use that instead.
     private async Task StartExperimentAsync(CancellationToken cancellation)
     {
         var experiments = await client.GetAsync(Service, "/v1/experiments", cancellation);

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using Ecom.Algorithms.Numerics;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Customers;
 using Spectre.Console;
@@ -21,13 +20,13 @@ internal static class ClassifyCommand
 
     private static readonly Option<string> _label = new("--label")
     {
-        Description = "Column that is to be learnt.",
+        Description = "The label column.",
         Required = true,
     };
 
     private static readonly Option<string?> _positive = new("--positive")
     {
-        Description = "Its value that counts as yes; needed unless that is clear, as of TRUE and FALSE.",
+        Description = "The positive label; required unless it is obvious, as with TRUE and FALSE.",
     };
 
     private static readonly Option<string?> _drop = new("--drop") { Description = "Columns to leave out: NAME,NAME." };
@@ -57,7 +56,7 @@ internal static class ClassifyCommand
 
     public static Command Create()
     {
-        var command = new Command("classify", "Learns a column of a table from the others and judges it on folds.")
+        var command = new Command("classify", "Learns a column of a table from the others and cross-validates it.")
         {
             _data, _label, _positive, _drop, _folds, _threads, _seed, _json,
         };
@@ -68,7 +67,7 @@ internal static class ClassifyCommand
     private static int Run(ParseResult parsed, CancellationToken cancellation)
     {
         var file = parsed.GetRequiredValue(_data);
-        var (threadCount, foldCount) = (ThreadsOf(parsed.GetValue(_threads)), FoldsOf(parsed.GetValue(_folds)!));
+        var (threadCount, foldCount) = (ValidateThreads(parsed.GetValue(_threads)), ParseFolds(parsed.GetValue(_folds)!));
         var table = LabelledFile.Read(file, new LabelChoice(
             parsed.GetRequiredValue(_label),
             parsed.GetValue(_positive),
@@ -80,16 +79,16 @@ internal static class ClassifyCommand
         if (parsed.GetValue(_json) is { } target)
         {
             EvaluationReport.Write(
-                target, "classify", result, threadCount, parsed.GetValue(_seed), Yardstick.MeasureGigaflops(1));
+                target, "classify", result, threadCount, parsed.GetValue(_seed), MatrixBenchmark.MeasureGigaflops(1));
         }
 
         return 0;
     }
 
-    public static int ThreadsOf(int threads) =>
+    public static int ValidateThreads(int threads) =>
         threads is >= 1 and <= 1_024 ? threads : throw new SetupException("--threads must be 1 to 1,024.");
 
-    private static int FoldsOf(string text) =>
+    private static int ParseFolds(string text) =>
         text.StartsWith(Folds, StringComparison.OrdinalIgnoreCase)
             && int.TryParse(text.AsSpan(Folds.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var folds)
             && folds is >= 2 and <= 20

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate.Fraud.Decisions;
 using Spectre.Console;
 
@@ -18,7 +17,7 @@ internal static class DecisionsCommand
         };
         var seed = new Option<int>("--seed")
         {
-            Description = "Seed of whatever is random.",
+            Description = "Random seed.",
             DefaultValueFactory = _ => 1,
         };
         var model = new Option<FileInfo?>("--model")
@@ -28,7 +27,7 @@ internal static class DecisionsCommand
         };
         var json = new Option<FileInfo?>("--json") { Description = "Also write the result to this file." };
         var command = new Command("decisions", "What the rules of fraud, as they are configured here, decide of "
-            + "genuine customers and of attacks.")
+            + "genuine customers and on attacks.")
         {
             variations, seed, model, json,
         };
@@ -54,10 +53,10 @@ internal static class DecisionsCommand
         await FraudReplay.BuildAsync(cancellation);
         AnsiConsole.MarkupLineInterpolated($"[grey]playing {variations} variations of each situation[/]");
         var trial = new SituationTrial(seed, variations);
-        var asked = model is null ? null : FraudReplay.RunAsync(trial.Lines(), model, cancellation);
+        var withModel = model is null ? null : FraudReplay.RunAsync(trial.Lines(), model, cancellation);
         var rules = trial.Read(await FraudReplay.RunAsync(trial.Lines(), null, cancellation));
         DecisionsDisplay.Show("rules alone", rules);
-        var both = asked is null ? null : trial.Read(await asked);
+        var both = withModel is null ? null : trial.Read(await withModel);
         if (both is not null)
         {
             DecisionsDisplay.Show("rules and model", both);

@@ -1,17 +1,16 @@
 using System.CommandLine;
 using Ecom.Algorithms.Numerics;
 using Ecom.Algorithms.Recommendation.Tuning;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Fraud;
 using Spectre.Console;
 
 namespace Ecom.Lab.Commands;
 
-/// <summary><c>./ecom evaluate</c>: the quality of models on files, by the protocols of the benchmarks.</summary>
+/// <summary><c>./ecom evaluate</c>: measures model quality on files, using the benchmarks' protocols.</summary>
 internal static class EvaluateCommand
 {
-    public static Command Create() => new("evaluate", "Measures the quality of models on files of known form.")
+    public static Command Create() => new("evaluate", "Measures the quality of models on files in known formats.")
     {
         Recommend(),
         Fraud(),
@@ -127,7 +126,7 @@ internal static class EvaluateCommand
 
     private static int Run(FraudOptions options, FileInfo? json, CancellationToken cancellation)
     {
-        var gigaflops = Yardstick.MeasureGigaflops(1);
+        var gigaflops = MatrixBenchmark.MeasureGigaflops(1);
         AnsiConsole.MarkupLineInterpolated($"[grey]{gigaflops:F0} GFLOP/s on one thread; {options.Threads} threads[/]");
         var result = new FraudEvaluation(
             options, text => AnsiConsole.MarkupLineInterpolated($"[grey]{text}[/]"), cancellation).Run();
@@ -143,7 +142,7 @@ internal static class EvaluateCommand
     private static int Run(
         RecommendFiles files, TuningOptions options, FileInfo? json, CancellationToken cancellation)
     {
-        var gigaflops = Yardstick.MeasureGigaflops(1);
+        var gigaflops = MatrixBenchmark.MeasureGigaflops(1);
         AnsiConsole.MarkupLineInterpolated($"[grey]{gigaflops:F0} GFLOP/s on one thread; {options.Threads} threads[/]");
         var result = RecommendEvaluation.Run(
             files, options, text => AnsiConsole.MarkupLineInterpolated($"[grey]{text}[/]"), cancellation);
@@ -158,7 +157,7 @@ internal static class EvaluateCommand
 
     private static Option<FileInfo?> File(string name, string description) => new(name) { Description = description };
 
-    /// <summary>What every evaluation takes.</summary>
+    /// <summary>The options shared by all evaluations.</summary>
     private sealed class SharedOptions
     {
         private readonly Option<int> _threads = ThreadsOption();
@@ -181,7 +180,7 @@ internal static class EvaluateCommand
 
         public static Option<int> SeedOption() => new("--seed")
         {
-            Description = "Seed of whatever is random.",
+            Description = "Random seed.",
             DefaultValueFactory = _ => 1,
         };
 

@@ -9,18 +9,22 @@ namespace Ecom.Lab.Commands;
 /// <summary><c>./ecom bench faults</c></summary>
 internal static class FaultsCommand
 {
-    private static readonly Option<int> _events = Whole(
+    private static readonly Option<int> _events = Integer(
         "--events", "Events of a round; each fault gets an equal share.", 100_000);
 
-    private static readonly Option<int> _rounds = BenchOptions.Whole(
-        "--rounds", "How often all faults happen; times are medians.", 1, least: 1, most: 100);
+    private static readonly Option<int> _rounds = BenchOptions.Integer(
+        "--rounds", "How often all faults happen; times are medians.", 1, min: 1, max: 100);
 
-    private static readonly Option<int> _history = BenchOptions.Whole(
-        "--history", "Events of a shop's mix that the system holds first.", 0, least: 0, most: 10_000_000);
+    private static readonly Option<int> _history = BenchOptions.Integer(
+        "--history", "Events of a shop's mix that the system holds first.", 0, min: 0, max: 10_000_000);
 
-    private static readonly Option<int> _rate = Whole("--rate", "Events offered a second.", 800);
-    private static readonly Option<int> _most = Whole("--most-seconds", "The longest that a recovery may take.", 30);
-    private static readonly Option<int> _seed = Whole("--seed", "The same seed gives the same stream.", 1);
+    private static readonly Option<int> _rate = Integer("--rate", "Events offered a second.", 800);
+
+    private static readonly Option<int> _maxSeconds = Integer(
+        "--max-seconds", "The longest that a recovery may take (deprecated name: --most-seconds).", 30,
+        "--most-seconds");
+
+    private static readonly Option<int> _seed = Integer("--seed", "The same seed gives the same stream.", 1);
 
     private static readonly Option<string?> _only = new("--only")
     {
@@ -29,7 +33,7 @@ internal static class FaultsCommand
 
     private static readonly Option<bool> _inboxOff = new("--inbox-off")
     {
-        Description = "Negative control: services count what comes twice twice, and the recount must find it.",
+        Description = "Negative control: services count duplicates twice, and the recount must find it.",
     };
 
     private static readonly Option<bool> _clean = new("--clean")
@@ -39,7 +43,7 @@ internal static class FaultsCommand
 
     private static readonly Option<bool> _keep = new("--keep")
     {
-        Description = "Leaves the broken system running, to look into it.",
+        Description = "Leaves the broken system running for inspection.",
     };
 
     private static readonly Option<string?> _json = new("--json") { Description = "File for the result as JSON." };
@@ -49,7 +53,7 @@ internal static class FaultsCommand
         var command = new Command(
             "faults", "Kills every server and service under load, and recounts: nothing lost, nothing twice.")
         {
-            _events, _rounds, _history, _rate, _most, _seed, _only, _inboxOff, _clean, _keep, _json,
+            _events, _rounds, _history, _rate, _maxSeconds, _seed, _only, _inboxOff, _clean, _keep, _json,
         };
         command.Validators.Add(result =>
         {
@@ -67,7 +71,7 @@ internal static class FaultsCommand
                 Rounds = parsed.GetValue(_rounds),
                 History = parsed.GetValue(_history),
                 Rate = parsed.GetValue(_rate),
-                MostSeconds = parsed.GetValue(_most),
+                MostSeconds = parsed.GetValue(_maxSeconds),
                 Seed = parsed.GetValue(_seed),
                 Clean = parsed.GetValue(_clean),
                 InboxOff = parsed.GetValue(_inboxOff),
@@ -100,9 +104,9 @@ internal static class FaultsCommand
         return result!.IsClean ? 0 : 1;
     }
 
-    private static Option<int> Whole(string name, string description, int value)
+    private static Option<int> Integer(string name, string description, int value, params string[] aliases)
     {
-        var option = new Option<int>(name)
+        var option = new Option<int>(name, aliases)
         {
             Description = $"{description} Default {value}.",
             DefaultValueFactory = _ => value,

@@ -9,7 +9,7 @@ namespace Ecom.Lab.Commands;
 /// <summary><c>./ecom evaluate prices</c></summary>
 internal static class PricesCommand
 {
-    // Any day does; the same one every time, so that a seed always gives the same figures.
+    // The date is arbitrary but fixed, so that a seed always gives the same results.
     private static readonly DateOnly _lastDay = new(2026, 6, 30);
 
     public static Command Create()
@@ -21,7 +21,7 @@ internal static class PricesCommand
         };
         var series = new Option<FileInfo?>("--series")
         {
-            Description = "Instead of an invented shop: what was sold at which prices, a header with 'unique_id', then "
+            Description = "Instead of a simulated shop: what was sold at which prices, a header with 'unique_id', then "
                 + "lines. Says what each column of --planned does to sales.",
         };
         var columns = new PlannedOptions("price");
@@ -35,7 +35,7 @@ internal static class PricesCommand
         command.SetAction(parsed =>
         {
             var result = parsed.GetValue(series) is { } file
-                ? new EffectsEvaluation(file.Name, columns.PlannedOf(parsed), columns.Read(parsed, file)).Run()
+                ? new EffectsEvaluation(file.Name, columns.GetPlanned(parsed), columns.Read(parsed, file)).Run()
                 : new PricesEvaluation(
                     PricedShop.Generate(new PricedShopOptions { Seed = parsed.GetValue(seed) }, _lastDay),
                     $"simulated shop {parsed.GetValue(seed)}").Run();
@@ -43,7 +43,7 @@ internal static class PricesCommand
             if (parsed.GetValue(json) is { } target)
             {
                 EvaluationReport.Write(
-                    target, "prices", result, 1, parsed.GetValue(seed), Yardstick.MeasureGigaflops(1));
+                    target, "prices", result, 1, parsed.GetValue(seed), MatrixBenchmark.MeasureGigaflops(1));
             }
 
             return 0;

@@ -1,37 +1,36 @@
 using System.Text.Json;
 using Ecom.Algorithms.Recommendation;
-using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Tables;
+using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate;
 
 /// <summary>
-/// How well items are found that nobody has touched: a fifth of the items is taken out of training, and for each user
-/// who took some of these up, they are ranked by what they are.
+/// Evaluates cold-start items. A fifth of the items is removed from training, and these are ranked by their attributes
+/// for each user who interacted with some of them.
 /// </summary>
 /// <remarks>
-/// Metrics: <c>recall@20</c> and <c>hr@20</c> among the cold items; <c>recall@20-all</c> among all items but those of
-/// the history. Users without any other item are left out: there is nothing to go by.
+/// Metrics: <c>recall@20</c> and <c>hr@20</c> among the cold items, and <c>recall@20-all</c> among all items outside
+/// the user's history. Users with no other item are excluded, because they have no history to score from.
 /// </remarks>
 internal static class ColdItemsEvaluation
 {
     public const string Content = "content";
-    private const int Places = 20;
+    private const int TopK = 20;
     private const double ColdShare = 0.2;
 
     private delegate void Score(int[] history, float[] scores);
 
     /// <param name="sequences">Lines <c>user item item …</c>.</param>
     /// <param name="attributes">JSON, item to list of attribute ids.</param>
-    /// <param name="seed">Of the choice of cold items and of the random baseline.</param>
+    /// <param name="seed">The seed for choosing cold items and for the random baseline.</param>
     /// <param name="report">Called with each row.</param>
-    /// <exception cref="SetupException">A file is missing or not in the format.</exception>
+    /// <exception cref="SetupException">A file is missing or has an invalid format.</exception>
     public static IReadOnlyList<EvaluatedModel> Run(
         string sequences, string attributes, int seed, Action<string> report)
     {
         var (ids, users) = ReadSequences(sequences);
         var matrix = ReadAttributes(attributes, ids);
-        var described = Enumerable.Range(0, ids.Count).Count(item => matrix.ItemsOf(item).Length > 0);
+        var described = Enumerable.Range(0, ids.Count).Count(item => matrix.GetItems(item).Length > 0);
         report($"{described:N0} of {ids.Count:N0} items have attributes");
         if (described == 0)
         {
@@ -44,7 +43,7 @@ internal static class ColdItemsEvaluation
         var known = users.ConvertAll(items => Array.FindAll(items, item => !cold[item]));
         var counts = Counts(known, ids.Count);
         var noise = Array.ConvertAll(counts, _ => random.NextSingle());
-        // What popularity could reach if it knew the future: it sees what is held out, no model does.
+        // An oracle baseline: popularity that includes the held-out data, which no model sees.
         var hidden = Array.ConvertAll(Counts(users, ids.Count), count => (float)count);
         var byAttribute = AttributePopularity(matrix, counts, cold);
         var meter = new Meter();
@@ -83,10 +82,10 @@ internal static class ColdItemsEvaluation
 
             score(known[user], scores);
             HashSet<int> seen = [.. known[user]];
-            var found = targets.Count(target => Rank(target, item => cold[item]) <= Places);
+            var found = targets.Count(target => Rank(target, item => cold[item]) <= TopK);
             recall += (double)found / targets.Length;
             hits += found > 0 ? 1 : 0;
-            overall += (double)targets.Count(target => Rank(target, item => !seen.Contains(item)) <= Places)
+            overall += (double)targets.Count(target => Rank(target, item => !seen.Contains(item)) <= TopK)
                 / targets.Length;
             count++;
         }
@@ -99,15 +98,15 @@ internal static class ColdItemsEvaluation
             ["recall@20-all"] = overall / divisor,
         };
 
-        // Equal scores in a random order: a baseline that cannot tell items apart gets what chance gives.
-        int Rank(int target, Func<int, bool> stands)
+        // Break ties randomly, so that a baseline with constant scores performs at chance level.
+        int Rank(int target, Func<int, bool> isCandidate)
         {
             var rank = 1;
-            for (var item = 0; item < scores.Length && rank <= Places; item++)
+            for (var item = 0; item < scores.Length && rank <= TopK; item++)
             {
                 var before = scores[item] > scores[target]
                     || (scores[item] == scores[target] && noise[item] > noise[target]);
-                rank += before && stands(item) ? 1 : 0;
+                rank += before && isCandidate(item) ? 1 : 0;
             }
 
             return rank;
@@ -131,7 +130,7 @@ internal static class ColdItemsEvaluation
         var (sums, holders) = (new double[matrix.ItemCount], new int[matrix.ItemCount]);
         for (var item = 0; item < counts.Length; item++)
         {
-            foreach (var attribute in cold[item] ? [] : matrix.ItemsOf(item))
+            foreach (var attribute in cold[item] ? [] : matrix.GetItems(item))
             {
                 sums[attribute] += counts[item];
                 holders[attribute]++;
@@ -141,7 +140,7 @@ internal static class ColdItemsEvaluation
         var scores = new float[counts.Length];
         for (var item = 0; item < counts.Length; item++)
         {
-            var own = matrix.ItemsOf(item);
+            var own = matrix.GetItems(item);
             foreach (var attribute in own)
             {
                 scores[item] += (float)(sums[attribute] / Math.Max(1, holders[attribute]) / own.Length);
@@ -190,10 +189,10 @@ internal static class ColdItemsEvaluation
         {
             return JsonSerializer.Deserialize<Dictionary<string, JsonElement[]>>(text) ?? [];
         }
-        catch (JsonException broken)
+        catch (JsonException error)
         {
             throw new SetupException(
-                $"{path} line {broken.LineNumber + 1}: not a JSON object of item to list ({broken.Message}).", broken);
+                $"{path} line {error.LineNumber + 1}: not a JSON object of item to list ({error.Message}).", error);
         }
     }
 }

@@ -1,22 +1,23 @@
-using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Tables;
+using Ecom.Import.Mappings;
+using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate;
 
-/// <summary>Reads the lines of "Online Retail" and of files with its columns, whatever form they have.</summary>
+/// <summary>Reads the "Online Retail" data set and other files with its columns, in any supported format.</summary>
 internal static class OnlineRetailFile
 {
     private static readonly Mapping _mapping = MappingFile.Presets.Single(mapping => mapping.Name == "online-retail");
 
     /// <param name="path">The file.</param>
-    /// <param name="keepCase">Stock codes stay as written: published figures tell 85123a from 85123A.</param>
+    /// <param name="keepCase">
+    /// Whether to preserve the case of stock codes. Published results distinguish 85123a from 85123A.
+    /// </param>
     /// <exception cref="SetupException">The file is missing, not in the format, or a field cannot be read.</exception>
     public static List<RetailLine> Read(string path, bool keepCase = false)
     {
         var mapping = keepCase ? _mapping with { Capitals = new Dictionary<string, string>() } : _mapping;
         var lines = new List<RetailLine>();
-        foreach (var table in Recognition.Of([TableFile.Open(path)], [mapping]))
+        foreach (var table in MappingDetector.Detect([TableFile.Open(path)], [mapping]))
         {
             if (table.Mapping != mapping)
             {
@@ -25,10 +26,10 @@ internal static class OnlineRetailFile
                     + "InvoiceNo, StockCode, Description, Quantity, InvoiceDate, UnitPrice, CustomerID, Country.");
             }
 
-            var records = table.Read((line, reason) => throw Bad(table, line, reason)).ToList();
-            table.Point = table.Spelling.Point ?? throw Bad(table, 1, $"{table.Spelling.OpenNumber} may be thousands");
-            table.Dates = table.Spelling.Dates
-                ?? throw Bad(table, 1, $"{table.Spelling.OpenDate} may begin with day or month; write 2011-12-31");
+            var records = table.Read((line, reason) => throw Error(table, line, reason)).ToList();
+            table.DecimalSeparator = table.Formats.DecimalSeparator ?? throw Error(table, 1, $"{table.Formats.AmbiguousNumber} may be thousands");
+            table.Dates = table.Formats.Dates
+                ?? throw Error(table, 1, $"{table.Formats.AmbiguousDate} may begin with day or month; write 2011-12-31");
             lines.EnsureCapacity(lines.Count + records.Count);
             lines.AddRange(records.Select(ToLine));
         }
@@ -38,15 +39,15 @@ internal static class OnlineRetailFile
 
     private static RetailLine ToLine(Record row)
     {
-        var faults = new Faults();
-        var quantity = row.Number(Targets.Quantity, faults);
-        var at = row.Time(Targets.Time, faults);
-        var price = row.Number(Targets.Price, faults);
+        var errors = new RowErrors();
+        var quantity = row.Number(Targets.Quantity, errors);
+        var at = row.Time(Targets.Time, errors);
+        var price = row.Number(Targets.Price, errors);
         var code = row[Targets.Product];
-        if (faults.Found.Count > 0 || quantity is null || at is null || price is null || code is null
+        if (errors.Found.Count > 0 || quantity is null || at is null || price is null || code is null
             || row.Key.Length == 0)
         {
-            throw Bad(row.Table, row.Line, faults.Found.Select(fault => fault.Reason).FirstOrDefault(
+            throw Error(row.Table, row.Line, errors.Found.Select(error => error.Reason).FirstOrDefault(
                 "invoice, stock code, quantity, date and price are needed"));
         }
 
@@ -63,6 +64,6 @@ internal static class OnlineRetailFile
         };
     }
 
-    private static SetupException Bad(MappedTable table, int line, string reason) =>
+    private static SetupException Error(MappedTable table, int line, string reason) =>
         new($"{table.Table.Name} line {line}: {reason}.");
 }

@@ -1,22 +1,21 @@
 using Ecom.Algorithms.Recommendation;
 using Ecom.Algorithms.Recommendation.Tuning;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Evaluate;
 
-/// <summary>The parts of a ranking protocol; all have the same users and items.</summary>
+/// <summary>The data splits of a ranking protocol, all with the same users and items.</summary>
 internal sealed record RankingData
 {
-    /// <summary>What models may know while they are tuned.</summary>
+    /// <summary>The training data used during tuning.</summary>
     public required TrainingSet Known { get; init; }
 
-    /// <summary>On what they are tuned.</summary>
-    public required Interactions Wanted { get; init; }
+    /// <summary>The validation data.</summary>
+    public required Interactions Validation { get; init; }
 
-    /// <summary>Known and wanted: what the final models know.</summary>
+    /// <summary>The training and validation data, on which the final models are fitted.</summary>
     public required TrainingSet All { get; init; }
 
-    /// <summary>What is read once.</summary>
+    /// <summary>The test data, which is used only once.</summary>
     public required Interactions Test { get; init; }
 
     /// <summary>Items that are not recommended while tuning; null for all of <see cref="Known"/>.</summary>
@@ -25,26 +24,26 @@ internal sealed record RankingData
     /// <summary>Items that are not recommended in the test; null for all of <see cref="All"/>.</summary>
     public Interactions? ExcludedInTest { get; init; }
 
-    /// <summary>Reads a split that was made by others.</summary>
+    /// <summary>Reads a predefined split.</summary>
     /// <param name="train">File of the training part.</param>
-    /// <param name="valid">File of the validation part; null: every tenth training item, drawn by the seed.</param>
+    /// <param name="valid">The validation file; null to draw a random tenth of the training data.</param>
     /// <param name="test">File of the test part.</param>
     /// <param name="seed">Seed of the draw.</param>
-    public static RankingData OfSplit(string train, string? valid, string test, int seed)
+    public static RankingData FromSplit(string train, string? valid, string test, int seed)
     {
         var (users, items) = (new IdIndex(), new IdIndex());
         var known = InteractionFile.Read(train, users, items);
-        List<(int, int)> wanted;
+        List<(int, int)> validation;
         if (valid is null)
         {
             var random = new Random(seed);
-            wanted = [];
+            validation = [];
             known = known.FindAll(pair =>
             {
                 var isKept = random.Next(10) != 0;
                 if (!isKept)
                 {
-                    wanted.Add(pair);
+                    validation.Add(pair);
                 }
 
                 return isKept;
@@ -52,25 +51,25 @@ internal sealed record RankingData
         }
         else
         {
-            wanted = InteractionFile.Read(valid, users, items);
+            validation = InteractionFile.Read(valid, users, items);
         }
 
         var final = InteractionFile.Read(test, users, items);
         return new RankingData
         {
-            Known = TrainingSet.Of(Matrix(known, users.Count, items.Count), items.Ids),
-            Wanted = Matrix(wanted, users.Count, items.Count),
-            All = TrainingSet.Of(Matrix([.. known, .. wanted], users.Count, items.Count), items.Ids),
+            Known = TrainingSet.Create(Matrix(known, users.Count, items.Count), items.Ids),
+            Validation = Matrix(validation, users.Count, items.Count),
+            All = TrainingSet.Create(Matrix([.. known, .. validation], users.Count, items.Count), items.Ids),
             Test = Matrix(final, users.Count, items.Count),
         };
     }
 
     /// <summary>Reads histories in time order: the last item is the test, the one before the validation.</summary>
-    public static RankingData OfSequences(string path)
+    public static RankingData FromSequences(string path)
     {
         var (users, items) = (new IdIndex(), new IdIndex());
         var pairs = InteractionFile.Read(path, users, items);
-        var (known, wanted, test) = (new List<(int, int)>(), new List<(int, int)>(), new List<(int, int)>());
+        var (known, validation, test) = (new List<(int, int)>(), new List<(int, int)>(), new List<(int, int)>());
         foreach (var sequence in pairs.GroupBy(pair => pair.User))
         {
             var all = sequence.ToArray();
@@ -81,7 +80,7 @@ internal sealed record RankingData
             }
 
             known.AddRange(all[..^2]);
-            wanted.Add(all[^2]);
+            validation.Add(all[^2]);
             test.Add(all[^1]);
         }
 
@@ -90,12 +89,12 @@ internal sealed record RankingData
             throw new SetupException($"{path}: no user has three items or more.");
         }
 
-        // Wanted items are newer than all that is known of the same user.
+        // A user's validation item is newer than all of that user's training items.
         return new RankingData
         {
             Known = Ordered(known, users, items),
-            Wanted = Matrix(wanted, users.Count, items.Count),
-            All = Ordered([.. known, .. wanted], users, items),
+            Validation = Matrix(validation, users.Count, items.Count),
+            All = Ordered([.. known, .. validation], users, items),
             Test = Matrix(test, users.Count, items.Count),
         };
     }

@@ -5,9 +5,13 @@ using Ecom.Algorithms.Recommendation.Tuning;
 namespace Ecom.Lab.Evaluate;
 
 /// <summary>
-/// The ranking protocol: tune on the validation part, fit on all that is known, read the test part once.
+/// Runs the ranking protocol: tunes on the validation data, fits on training and validation data, and evaluates on the
+/// test data once.
 /// </summary>
-/// <remarks>All items are ranked, known ones left out; binary relevance; the ideal cut at min(k, test items).</remarks>
+/// <remarks>
+/// All items except the user's known ones are ranked. Relevance is binary, and the ideal ranking is cut at min(k, test
+/// items).
+/// </remarks>
 internal sealed class RankingRun(
     RankingData data, TuningOptions options, Action<string> report, CancellationToken cancellation)
 {
@@ -23,21 +27,22 @@ internal sealed class RankingRun(
         ReportCost();
         var rows = new List<EvaluatedModel>
         {
-            Measure("popularity", () => new Recipe("popularity", new Dictionary<string, double>())
+            Measure("popularity", () => new MethodConfig("popularity", new Dictionary<string, double>())
                 .Fit(data.All, options.Threads, options.Seed, cancellation)),
-            Measure("item-knn", () => new Recipe("item-knn", new Dictionary<string, double>())
+            Measure("item-knn", () => new MethodConfig("item-knn", new Dictionary<string, double>())
                 .Fit(data.All, options.Threads, options.Seed, cancellation)),
             // The settings that other libraries are timed with.
-            Measure("als, 64 factors, 15 iterations", () => new Recipe(
+            Measure("als, 64 factors, 15 iterations", () => new MethodConfig(
                 "als", new Dictionary<string, double> { ["iterations"] = 15 })
                 .Fit(data.All, options.Threads, options.Seed, cancellation)),
         };
         var meter = new Meter();
-        // Far more than what is predicted: the machine is too slow to end at the same model in useful time.
+        // If tuning takes far longer than predicted, the machine is too slow to reach the same model in a reasonable
+        // time.
         var (started, limit) = (TimeProvider.System.GetTimestamp(), 10 * options.Budget);
         var tuned = RecommenderTuning.Tune(
             data.Known,
-            data.Wanted,
+            data.Validation,
             data.ExcludedWhileTuning,
             options with { Brake = () => TimeProvider.System.GetElapsedTime(started) > limit },
             new Reported(report),
@@ -46,7 +51,7 @@ internal sealed class RankingRun(
         foreach (var single in tuned.Single)
         {
             rows.Add(Measure(
-                "tuned " + single.Recipe, () => Faded(single.Recipe, tuned.Recency), single.Recipe.Parameters));
+                "tuned " + single.Recipe, () => WithRecency(single.Recipe, tuned.Recency), single.Recipe.Parameters));
         }
 
         meter = new Meter();
@@ -61,21 +66,21 @@ internal sealed class RankingRun(
 
     private void ReportCost()
     {
-        foreach (var (model, cost) in RecommenderTuning.Predict(DataShape.Of(data.Known.Matrix), options))
+        foreach (var (model, cost) in RecommenderTuning.EstimateCost(DataShape.Measure(data.Known.Matrix), options))
         {
-            report($"{model}: about {cost.TimeAt(Yardstick.MeasureGigaflops(1) * 1e9).TotalSeconds:F1} s of a core and "
+            report($"{model}: about {cost.TimeAt(MatrixBenchmark.MeasureGigaflops(1) * 1e9).TotalSeconds:F1} s of a core and "
                 + $"{cost.Bytes >> 20} MiB" + (model == Default ? " for the search and its result" : " a fit"));
         }
     }
 
-    // Popular is what the training part tells; the strength is the placements' default.
+    // Popularity comes from the training data, and the strength is the placements' default.
     private EvaluatedModel MeasureDiverse(IRecommender blend, (double Wall, double Cpu) fitted)
     {
         var wanted = new float[data.All.ItemIds.Count];
-        new Recipe("popularity", new Dictionary<string, double>())
+        new MethodConfig("popularity", new Dictionary<string, double>())
             .Fit(data.All, options.Threads, options.Seed, cancellation)
             .Score(History.Empty, wanted);
-        var popular = Diversity.PopularOf(wanted);
+        var popular = Diversity.FindPopular(wanted);
         return Measure(Diverse, fitted, (users, excluded) => Ranking.AllDiverse(
             blend,
             data.All.Histories,
@@ -103,9 +108,9 @@ internal sealed class RankingRun(
         };
     }
 
-    // A blend of one: a history fades for a single method as it does for all.
-    private IRecommender Faded(Recipe recipe, float recency) => new Blend(
-        [recipe.Fit(data.All, options.Threads, options.Seed, cancellation)], [1], recency);
+    // Use a blend of one, so that a single method gets the same recency decay as the blend.
+    private IRecommender WithRecency(MethodConfig config, float recency) => new Blend(
+        [config.Fit(data.All, options.Threads, options.Seed, cancellation)], [1], recency);
 
     private EvaluatedModel Measure(
         string name, Func<IRecommender> fit, IReadOnlyDictionary<string, double>? parameters = null)
@@ -123,7 +128,7 @@ internal sealed class RankingRun(
         string name, (double Wall, double Cpu) fitted, Func<int[], Interactions, int[][]> rank)
     {
         var meter = new Meter();
-        var metrics = RankingScores.Of(data, rank, meter);
+        var metrics = RankingScores.Compute(data, rank, meter);
         report($"{name}: " + string.Join(", ", metrics.Select(metric => $"{metric.Key} {metric.Value:F4}")));
         return new EvaluatedModel(name, metrics, fitted.Wall, fitted.Cpu, meter.WallSeconds);
     }

@@ -3,25 +3,27 @@ using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.Lab.Evaluate;
 
-/// <summary>How well ranked lists meet the test part.</summary>
+/// <summary>Computes ranking metrics on the test data.</summary>
 internal static class RankingScores
 {
-    /// <summary>Places of the longest list that is judged.</summary>
+    /// <summary>The length of the longest evaluated list.</summary>
     public const int Long = 20;
 
     private const int Short = 10;
 
-    /// <summary>Ranks for every user of the test part; the meter tells how long that took.</summary>
-    public static Dictionary<string, double> Of(RankingData data, Func<int[], Interactions, int[][]> rank, Meter meter)
+    /// <summary>
+    /// Ranks items for every test user and computes the metrics. The meter measures the ranking time.
+    /// </summary>
+    public static Dictionary<string, double> Compute(RankingData data, Func<int[], Interactions, int[][]> rank, Meter meter)
     {
         var users = Enumerable.Range(0, data.Test.UserCount)
-            .Where(user => data.Test.ItemsOf(user).Length > 0).ToArray();
+            .Where(user => data.Test.GetItems(user).Length > 0).ToArray();
         var lists = rank(users, data.ExcludedInTest ?? data.All.Matrix);
         var seconds = meter.WallSeconds;
         var (ndcg10, hits10, recall20, ndcg20) = (0.0, 0.0, 0.0, 0.0);
         for (var at = 0; at < users.Length; at++)
         {
-            var relevant = new HashSet<int>([.. data.Test.ItemsOf(users[at])]);
+            var relevant = new HashSet<int>([.. data.Test.GetItems(users[at])]);
             ndcg10 += RankingMetrics.Ndcg(lists[at], relevant, Short);
             hits10 += RankingMetrics.HitRate(lists[at], relevant, Short);
             recall20 += RankingMetrics.Recall(lists[at], relevant, Long);

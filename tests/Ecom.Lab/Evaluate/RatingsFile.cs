@@ -1,6 +1,5 @@
 using Ecom.Algorithms.Recommendation;
-using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Tables;
+using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate;
 
@@ -14,18 +13,20 @@ internal sealed record RatingsFile(int[] Users, int[] Items, float[] Values, int
 {
     /// <summary>Reads lines <c>user item rating [more]</c>.</summary>
     /// <remarks>
-    /// Separated by <c>::</c>, by blanks, or as tables are. A first line whose third field is called rating is a
-    /// header.
+    /// Fields are separated by <c>::</c>, spaces or a table separator. The first line is a header if its third field
+    /// contains "rating".
     /// </remarks>
     /// <param name="path">The file.</param>
-    /// <param name="report">Called with what is assumed where the file leaves it open.</param>
-    /// <exception cref="SetupException">Something is missing or no number; the message names file and line.</exception>
+    /// <param name="report">Receives the assumptions made about ambiguous formats.</param>
+    /// <exception cref="SetupException">
+    /// A field is missing or not a number. The message names the file and line.
+    /// </exception>
     public static RatingsFile Read(string path, Action<string>? report = null)
     {
         var (userIndex, itemIndex) = (new IdIndex(), new IdIndex());
         var (users, items, values) = (new List<int>(), new List<int>(), new List<float>());
-        var rows = PlainRatings.Of(path) ?? FieldRows.Of(TableFile.Open(path)[0]);
-        var point = PointOf(rows, path, report);
+        var rows = PlainRatings.TryRead(path) ?? FieldRows.Read(TableFile.Open(path)[0]);
+        var point = DetectSeparator(rows, path, report);
         var isFirst = true;
         foreach (var (number, fields) in rows)
         {
@@ -55,20 +56,20 @@ internal sealed record RatingsFile(int[] Users, int[] Items, float[] Values, int
     /// <summary>Whether the first line of a file names its columns.</summary>
     public static bool IsHeader(string[] fields) => fields[2].Contains("rating", StringComparison.OrdinalIgnoreCase);
 
-    // Nobody rates in thousands: where the column leaves it open, 1.250 has a fraction.
-    private static char PointOf(IEnumerable<(int Line, string[] Fields)> rows, string path, Action<string>? report)
+    // Ratings are never in the thousands, so an ambiguous 1.250 is a decimal.
+    private static char DetectSeparator(IEnumerable<(int Line, string[] Fields)> rows, string path, Action<string>? report)
     {
-        var spelling = new Spelling();
+        var formats = new FormatDetector();
         foreach (var (_, fields) in rows)
         {
-            spelling.SeeNumber(fields.ElementAtOrDefault(2));
+            formats.ObserveNumber(fields.ElementAtOrDefault(2));
         }
 
-        return spelling.AssumePoint(path, report);
+        return formats.AssumePoint(path, report);
     }
 
     private static float Value(string field, char point, string path, int number) =>
         NumberText.TryReadDouble(field, point, out var value) && float.IsFinite((float)value)
             ? (float)value
-            : throw new SetupException($"{path} line {number}: the rating '{field}' is no finite number.");
+            : throw new SetupException($"{path} line {number}: the rating '{field}' is not a finite number.");
 }

@@ -4,15 +4,17 @@ using Ecom.Algorithms.Recommendation;
 namespace Ecom.Lab.Evaluate;
 
 /// <summary>
-/// How well the next item of a session is predicted. Settings and weights are chosen on the last tenth of the training
-/// sessions, everything is then fitted to all of them, and the test is read once.
+/// Evaluates next-item prediction in sessions. Settings and weights are tuned on the last tenth of the training
+/// sessions, the models are then fitted on all of them, and the test data is used once.
 /// </summary>
-/// <remarks>All items are ranked but those of the session so far; a target that training does not know is a miss.
-/// Metrics <c>hr@10</c> and <c>mrr@20</c>.</remarks>
+/// <remarks>
+/// All items except those already in the session are ranked, and a target that is not in the training data is a miss.
+/// The metrics are <c>hr@10</c> and <c>mrr@20</c>.
+/// </remarks>
 internal sealed class SessionsEvaluation(int threads, Action<string> report, CancellationToken cancellation)
 {
     public const string Blend = "blend";
-    private const int MostValidation = 4_000;
+    private const int MaxValidation = 4_000;
     private static readonly float[] _factors = [0, 0.5f, 0.8f, 1.25f, 2];
     private static readonly Family[] _families =
     [
@@ -48,10 +50,10 @@ internal sealed class SessionsEvaluation(int threads, Action<string> report, Can
         var all = SessionFile.Read(trainPath, index, grow: true);
         var test = SessionFile.Read(testPath, index, grow: false);
         var held = Math.Max(1, all.Count / 10);
-        var validation = all[^held..].Take(MostValidation).ToList();
+        var validation = all[^held..].Take(MaxValidation).ToList();
         var part = Sessions.Create(index.Count, all[..^held]);
         var chosen = Array.ConvertAll(_families, family => Choose(family, part, index.Ids, validation));
-        var weights = Weigh([.. chosen.Select(one => one.Model)], validation, index.Count);
+        var weights = TuneWeights([.. chosen.Select(one => one.Model)], validation, index.Count);
 
         var train = Sessions.Create(index.Count, all);
         var rows = new List<EvaluatedModel>();
@@ -116,8 +118,8 @@ internal sealed class SessionsEvaluation(int threads, Action<string> report, Can
         return (best.Fit, best.Model);
     }
 
-    // One weight at a time, from equal ones, as long as HR@10 + MRR@20 on validation grows.
-    private float[] Weigh(IRecommender[] models, List<int[]> validation, int items)
+    // Coordinate search from equal weights, keeping each change that increases HR@10 + MRR@20 on validation.
+    private float[] TuneWeights(IRecommender[] models, List<int[]> validation, int items)
     {
         var sample = validation.Where((_, at) => at % 2 == 0).ToList();
         var weights = models.Select(_ => 1f).ToArray();
@@ -171,7 +173,8 @@ internal sealed class SessionsEvaluation(int threads, Action<string> report, Can
             ranks.Sum(rank => rank is > 0 and <= 20 ? 1.0 / rank : 0) / count);
     }
 
-    // From 1; 0 when nothing speaks for the target. Scores are brought to a maximum of 1 before they are added.
+    // Returns the one-based rank, or 0 if the target has no positive score. Each model's scores are scaled to a maximum
+    // of 1 before they are added.
     private static int Rank(
         IReadOnlyList<IRecommender> models, float[] weights, int[] session, float[] sum, float[] own)
     {
@@ -196,10 +199,10 @@ internal sealed class SessionsEvaluation(int threads, Action<string> report, Can
                 own[item] = 0;
             }
 
-            var most = TensorPrimitives.Max<float>(own);
-            if (most > 0)
+            var max = TensorPrimitives.Max<float>(own);
+            if (max > 0)
             {
-                TensorPrimitives.MultiplyAdd(own, weights[at] / most, sum, sum);
+                TensorPrimitives.MultiplyAdd(own, weights[at] / max, sum, sum);
             }
         }
 
@@ -218,7 +221,7 @@ internal sealed class SessionsEvaluation(int threads, Action<string> report, Can
         return rank;
     }
 
-    /// <param name="Name">What the rows call it.</param>
-    /// <param name="Settings">What is tried on validation.</param>
+    /// <param name="Name">The name shown in the results.</param>
+    /// <param name="Settings">The candidate settings to try on the validation data.</param>
     private sealed record Family(string Name, Fit[] Settings);
 }

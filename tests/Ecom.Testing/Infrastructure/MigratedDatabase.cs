@@ -3,21 +3,21 @@ using System.Reflection;
 using System.Security.Cryptography;
 using System.Text;
 using Ecom.Cli.Infrastructure;
-using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.Hosting;
+using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
 
 namespace Ecom.Testing.Infrastructure;
 
 /// <summary>
-/// A database with all tables of a service, of which tests get copies: a copy costs a fifth of running all migrations.
+/// A migrated template database that tests copy, which takes a fifth of the time of running all migrations.
 /// </summary>
 internal static class MigratedDatabase
 {
-    private static readonly ConcurrentDictionary<string, Lazy<Task<TestDatabase>>> _made = [];
+    private static readonly ConcurrentDictionary<string, Lazy<Task<TestDatabase>>> _templates = [];
 
-    /// <summary>The database of a service, made at the first call.</summary>
+    /// <summary>Returns a service's template database, creating it on the first call.</summary>
     /// <param name="administrator">Connection string of a superuser.</param>
     /// <param name="schema">The service's schema, for example "feature_store".</param>
     /// <returns>Null if no service has this schema.</returns>
@@ -26,14 +26,14 @@ internal static class MigratedDatabase
         var service = string.Concat(schema.Split('_').Select(word => $"{char.ToUpperInvariant(word[0])}{word[1..]}"));
         var file = Path.Combine(AppContext.BaseDirectory, $"Ecom.{service}.dll");
         return File.Exists(file)
-            ? await _made.GetOrAdd(schema, _ => new(() => MakeAsync(
+            ? await _templates.GetOrAdd(schema, _ => new(() => MakeAsync(
                 administrator, schema, Assembly.LoadFrom(file)))).Value
             : null;
     }
 
     private static async Task<TestDatabase> MakeAsync(string administrator, string schema, Assembly service)
     {
-        // Servers may keep running until the next test run, whose migrations may be others.
+        // The servers may outlive this test run, and the next run may have different migrations.
         var version = $"{service.ManifestModule.ModuleVersionId}{typeof(Migrator).Module.ModuleVersionId}";
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(version + administrator)));
         var name = $"migrated_{schema}_{hash[..12]}";

@@ -2,7 +2,9 @@ using StackExchange.Redis;
 
 namespace Ecom.Testing.Infrastructure;
 
-/// <summary>A Redis Cluster of one test: three primaries with append-only files, a third of the slots each.</summary>
+/// <summary>
+/// A dedicated Redis Cluster of three primaries, each with an append-only file and a third of the slots.
+/// </summary>
 /// <remarks>Nodes are numbered in the order in which they were added.</remarks>
 public sealed class OwnRedisCluster
 {
@@ -19,7 +21,7 @@ public sealed class OwnRedisCluster
     public string Configuration =>
         $"{string.Join(',', _nodes.Select(node => $"127.0.0.1:{node.Port}"))},password={_password}";
 
-    /// <summary>A node, to kill, empty and start.</summary>
+    /// <summary>Gets a node, which a test can kill, empty and start.</summary>
     public OwnRedis this[int node] => _nodes[node].Server;
 
     /// <summary>Sends a command to one node.</summary>
@@ -33,19 +35,19 @@ public sealed class OwnRedisCluster
     /// <summary>The id of a node in the cluster.</summary>
     public async Task<string> IdAsync(int node) => (await RunAsync(node, "CLUSTER", "MYID")).ToString();
 
-    /// <summary>Adds a replica of a primary, and waits until it has the data and all know it.</summary>
-    /// <returns>Its number.</returns>
+    /// <summary>Adds a replica of a primary, and waits until it has the data and all nodes know it.</summary>
+    /// <returns>The node number of the replica.</returns>
     public async Task<int> AddReplicaAsync(int primary)
     {
         var replica = await AddAsync();
         await MeetAsync(replica);
         var id = await IdAsync(primary);
-        await SaysAsync(replica, id, "CLUSTER", "NODES");
+        await PollAsync(replica, id, "CLUSTER", "NODES");
         await RunAsync(replica, "CLUSTER", "REPLICATE", id);
-        await SaysAsync(replica, "master_link_status:up", "INFO", "replication");
+        await PollAsync(replica, "master_link_status:up", "INFO", "replication");
         for (var node = 0; node < replica; node++)
         {
-            await SaysAsync(node, $"slave {id}", "CLUSTER", "NODES");
+            await PollAsync(node, $"slave {id}", "CLUSTER", "NODES");
         }
 
         return replica;
@@ -64,7 +66,7 @@ public sealed class OwnRedisCluster
 
         for (var node = 0; node < Primaries; node++)
         {
-            await SaysAsync(node, "cluster_state:ok", "CLUSTER", "INFO");
+            await PollAsync(node, "cluster_state:ok", "CLUSTER", "INFO");
         }
     }
 
@@ -76,7 +78,7 @@ public sealed class OwnRedisCluster
         return _nodes.Count - 1;
     }
 
-    // Each one that was there before: to hear of it from others takes seconds.
+    // Introduces the node to every earlier node, because gossip takes seconds.
     private async Task MeetAsync(int node)
     {
         foreach (var (_, port, busPort) in _nodes[..node])
@@ -85,7 +87,7 @@ public sealed class OwnRedisCluster
         }
     }
 
-    private async Task SaysAsync(int node, string text, string command, string part) => await Eventually.ReadAsync(
+    private async Task PollAsync(int node, string text, string command, string part) => await Eventually.ReadAsync(
         async () => (await RunAsync(node, command, part)).ToString(),
-        answer => answer.Contains(text, StringComparison.Ordinal));
+        response => response.Contains(text, StringComparison.Ordinal));
 }

@@ -3,16 +3,21 @@ namespace Ecom.UnitTests.Architecture;
 /// <summary>Which project may reference which; docs/architecture.md shows the same table.</summary>
 internal static class ReferenceTable
 {
+    /// <summary>The projects that every service is built from.</summary>
+    public static readonly string[] ServiceLibraries =
+        ["Ecom.Shops", "Ecom.Hosting", "Ecom.Storage", "Ecom.Messaging", "Ecom.OnlineState", "Ecom.Webhooks"];
+
     private static readonly string[] _services =
     [
         "Ecom.Ingestion", "Ecom.FeatureStore", "Ecom.Training", "Ecom.Recommendation", "Ecom.Forecasting",
         "Ecom.Profiling", "Ecom.Fraud", "Ecom.Console",
     ];
 
-    // What a service may use; what brings native files is for training alone.
-    private static readonly string[] _ofServices =
+    // The projects that a service may use. Those with native files are only for training.
+    private static readonly string[] _allowedForServices =
     [
-        "Ecom.Contracts", "Ecom.Features", "Ecom.Algorithms", "Ecom.Rules", "Ecom.ServiceDefaults", "Ecom.Client",
+        "Ecom.Contracts", "Ecom.Features", "Ecom.Algorithms", "Ecom.Rules", .. ServiceLibraries, "Ecom.Client",
+        "Ecom.Import",
     ];
 
     private static readonly Dictionary<string, string[]> _allowed = new()
@@ -23,14 +28,20 @@ internal static class ReferenceTable
         ["Ecom.Algorithms.Trees"] = ["Ecom.Algorithms"],
         ["Ecom.Algorithms.Deep"] = ["Ecom.Algorithms"],
         ["Ecom.Rules"] = [],
-        ["Ecom.ServiceDefaults"] = [],
+        ["Ecom.Shops"] = [],
+        ["Ecom.Hosting"] = ["Ecom.Shops"],
+        ["Ecom.Storage"] = ["Ecom.Hosting", "Ecom.Shops"],
+        ["Ecom.Messaging"] = ["Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
+        ["Ecom.OnlineState"] = ["Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
+        ["Ecom.Webhooks"] = ["Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
         ["Ecom.Client"] = [],
+        ["Ecom.Import"] = [],
         ["Ecom.Simulator"] = ["Ecom.Client"],
-        ["Ecom.Cli"] = ["Ecom.Client", "Ecom.Simulator", "Ecom.Contracts"],
+        ["Ecom.Cli"] = ["Ecom.Client", "Ecom.Simulator", "Ecom.Contracts", "Ecom.Import"],
         ["Ecom.Lab"] =
         [
             "Ecom.Cli", "Ecom.Client", "Ecom.Simulator", "Ecom.Algorithms", "Ecom.Algorithms.Trees", "Ecom.Features",
-            "Ecom.Rules", "Ecom.Contracts",
+            "Ecom.Rules", "Ecom.Contracts", "Ecom.Import",
         ],
     };
 
@@ -39,7 +50,7 @@ internal static class ReferenceTable
 
     public static IReadOnlyList<string> Services => _services;
 
-    /// <summary>Null if the reference is allowed, else what to do about it.</summary>
+    /// <summary>Returns null if the reference is allowed, or else advice on how to fix it.</summary>
     public static string? Forbidden(string from, string to)
     {
         if (from == to || !IsKnown(to))
@@ -50,7 +61,7 @@ internal static class ReferenceTable
         if (_services.Contains(from))
         {
             return _services.Contains(to) ? $"{from} may not use {to}: services talk by messages and HTTP."
-                : _ofServices.Contains(to)
+                : _allowedForServices.Contains(to)
                     || (from, to) is ("Ecom.Training", "Ecom.Algorithms.Trees" or "Ecom.Algorithms.Deep")
                         or ("Ecom.Forecasting", "Ecom.Algorithms.Trees") ? null
                 : $"{from} may not use {to}.";
@@ -61,8 +72,8 @@ internal static class ReferenceTable
             : $"{from} may not use {to}.";
     }
 
-    /// <summary>Project that a type belongs to by its name, since namespaces begin with the project's name.</summary>
-    public static string? ProjectOf(string type) =>
+    /// <summary>Returns the project of a type from its name, since namespaces start with the project name.</summary>
+    public static string? FindProject(string type) =>
         Array.Find(_prefixes, prefix => type.StartsWith(prefix, StringComparison.Ordinal))?[..^1];
 
     private static bool IsKnown(string project) => _services.Contains(project) || _allowed.ContainsKey(project);

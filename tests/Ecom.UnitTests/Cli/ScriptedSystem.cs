@@ -8,11 +8,13 @@ using Microsoft.Extensions.Logging;
 
 namespace Ecom.UnitTests.Cli;
 
-/// <summary>All services on one port, for a shop with a fraud model alone. A test says how each run ends.</summary>
+/// <summary>
+/// Simulates all services on one port, for a shop with only a fraud model. The test scripts the outcome of each run.
+/// </summary>
 internal sealed class ScriptedSystem : IAsyncDisposable
 {
     public const string Promoted = "promoted";
-    public const string Refused = "refused";
+    public const string Rejected = "refused";
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ecom-system-");
     private readonly WebApplication _server;
@@ -25,35 +27,37 @@ internal sealed class ScriptedSystem : IAsyncDisposable
         _server.Urls.Add("http://127.0.0.1:0");
         _server.Run(async http =>
         {
-            await Task.Delay(http.Request.Path == Silent ? Timeout.Infinite : 0, http.RequestAborted);
-            if (Refusals.TryDequeue(out var status))
+            await Task.Delay(http.Request.Path == HangingPath ? Timeout.Infinite : 0, http.RequestAborted);
+            if (ErrorStatuses.TryDequeue(out var status))
             {
                 http.Response.StatusCode = status;
                 http.Response.Headers.RetryAfter = "0";
                 return;
             }
 
-            var answer = await AnswerAsync(http.Request);
-            await (answer is null ? Results.NotFound() : Results.Json(answer)).ExecuteAsync(http);
+            var response = await RespondAsync(http.Request);
+            await (response is null ? Results.NotFound() : Results.Json(response)).ExecuteAsync(http);
         });
     }
 
-    /// <summary>By trainer: <see cref="Promoted"/>, <see cref="Refused"/>, "failed" or "cancelled".</summary>
-    public Dictionary<string, string> Ends { get; } = [];
+    /// <summary>
+    /// Gets the outcome of each trainer's run: <see cref="Promoted"/>, <see cref="Rejected"/>, "failed" or "cancelled".
+    /// </summary>
+    public Dictionary<string, string> Outcomes { get; } = [];
 
-    /// <summary>Bodies of the runs that were asked for.</summary>
+    /// <summary>Gets the bodies of the run requests.</summary>
     public ConcurrentQueue<JsonNode> Runs { get; } = [];
 
-    /// <summary>Statuses that the next requests get instead of an answer.</summary>
-    public ConcurrentQueue<int> Refusals { get; init; } = [];
+    /// <summary>Gets the error statuses that the next requests receive instead of a normal response.</summary>
+    public ConcurrentQueue<int> ErrorStatuses { get; init; } = [];
 
-    /// <summary>What every service's health shows.</summary>
+    /// <summary>Gets or sets the health checks that every service reports.</summary>
     public object[] Checks { get; set; } = [];
 
     public bool HasChampion { get; set; }
 
-    /// <summary>A path whose requests are taken and never answered.</summary>
-    public string Silent { get; set; } = "/none";
+    /// <summary>Gets or sets a path whose requests are accepted but never get a response.</summary>
+    public string HangingPath { get; set; } = "/none";
 
     private string? Challenger { get; set; }
 
@@ -76,7 +80,7 @@ internal sealed class ScriptedSystem : IAsyncDisposable
         _folder.Delete(recursive: true);
     }
 
-    private async Task<object?> AnswerAsync(HttpRequest request) => request.Path.Value!.Split('/')[1..] switch
+    private async Task<object?> RespondAsync(HttpRequest request) => request.Path.Value!.Split('/')[1..] switch
     {
         ["health", "ready"] => new { status = "ready", checks = Checks },
         ["v1", "runs"] => Start((await request.ReadFromJsonAsync<JsonNode>())!),
@@ -84,8 +88,8 @@ internal sealed class ScriptedSystem : IAsyncDisposable
         {
             trainer,
             model = "fraud",
-            state = Ends[trainer] is Promoted or Refused ? "succeeded" : Ends[trainer],
-            error = Ends[trainer] == "failed" ? $"Too little was known for {trainer}." : null,
+            state = Outcomes[trainer] is Promoted or Rejected ? "succeeded" : Outcomes[trainer],
+            error = Outcomes[trainer] == "failed" ? $"Too little was known for {trainer}." : null,
         },
         ["v1", "models", "fraud", "champion"] when HasChampion => new { version = 1 },
         ["v1", "models", "fraud", "challenger"] when Challenger is not null => new { version = 7 },
@@ -98,8 +102,8 @@ internal sealed class ScriptedSystem : IAsyncDisposable
     {
         var trainer = (string)run["trainer"]!;
         Runs.Enqueue(run);
-        HasChampion |= Ends[trainer] == Promoted;
-        Challenger = Ends[trainer] == Refused ? trainer : Challenger;
+        HasChampion |= Outcomes[trainer] == Promoted;
+        Challenger = Outcomes[trainer] == Rejected ? trainer : Challenger;
         return new { runId = trainer };
     }
 }

@@ -4,7 +4,9 @@ using System.Security.Cryptography;
 using System.Text;
 using Ecom.Cli.Commands;
 using Ecom.Client;
+using Ecom.Hosting.Settings;
 using Ecom.Lab.Commands;
+using Ecom.UnitTests.Architecture;
 
 namespace Ecom.UnitTests.Compatibility;
 
@@ -20,8 +22,7 @@ public sealed class ReleasedSurfaceTests
 
     private static readonly Assembly[] _services =
     [
-        .. "ServiceDefaults Ingestion FeatureStore Training Recommendation Forecasting Profiling Fraud Console"
-            .Split(' ').Select(name => Assembly.Load($"Ecom.{name}")),
+        .. ReferenceTable.Services.Concat(ReferenceTable.ServiceLibraries).Select(Assembly.Load),
     ];
 
     [Fact]
@@ -47,7 +48,8 @@ public sealed class ReleasedSurfaceTests
         where section is { IsLiteral: true }
         from property in type.GetProperties()
         where property.CanWrite
-        select $"{section.GetRawConstantValue()}:{property.Name}");
+        let name = property.GetCustomAttribute<FormerNameAttribute>()?.Name ?? property.Name
+        select $"{section.GetRawConstantValue()}:{name}");
 
     [Fact]
     public void Released_migrations_are_unchanged() => AssertIncludes("migrations.txt",

@@ -1,13 +1,13 @@
 using System.IO.Compression;
 using Ecom.Algorithms.Fraud;
-using Ecom.Fraud.Payments;
+using Ecom.Fraud.Features;
 using Ecom.Fraud.Scoring;
 
 namespace Ecom.UnitTests.Fraud;
 
 /// <summary>
-/// The file holds thirty trees that the first release grew from invented payments, over all of its features. The
-/// expected numbers are what that release said.
+/// The file holds thirty trees that the first release trained on synthetic payments, using all its features. The
+/// expected values are that release's output.
 /// </summary>
 public sealed class ReleasedModelTests
 {
@@ -29,13 +29,13 @@ public sealed class ReleasedModelTests
 
         var said = new ServedModel(1, _model, "GBP").Assess(vector, new CostOptions().ToPolicy(0, "GBP"), amount);
 
-        Assert.Equal(score, said.Opinion.Score, 1e-12);
-        Assert.Equal(anomaly, said.Opinion.Anomaly);
+        Assert.Equal(score, said.Prediction.Score, 1e-12);
+        Assert.Equal(anomaly, said.Prediction.Anomaly);
         Assert.Equal(reason, said.Reasons()[0].Code);
         Assert.Equal(contribution, said.Reasons()[0].Contribution!.Value, 1e-12);
     }
 
-    // A feature that is gone would be served as missing, without a word.
+    // A removed feature would silently be served as missing.
     [Fact]
     public void Payments_still_have_every_feature_that_it_knows() =>
         Assert.Empty(_model.Names.Except(PaymentVector.Names));

@@ -1,11 +1,12 @@
 using System.Globalization;
 using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rules;
 
 namespace Ecom.UnitTests.Fraud;
 
 /// <summary>
-/// The default rules as a release had them that knew only features and thresholds: what the expressions must mean.
+/// The default rules of the release that had only features and thresholds, as a reference for the expressions.
 /// </summary>
 internal static class ThresholdRules
 {
@@ -44,8 +45,8 @@ internal static class ThresholdRules
     ];
 
     /// <param name="vector">The payment.</param>
-    /// <param name="written">The same rules as expressions: their texts.</param>
-    public static Verdict Judge(IReadOnlyDictionary<string, double?> vector, RuleSet written)
+    /// <param name="written">The same rules as expressions, which provide the reason texts.</param>
+    public static RiskResult Evaluate(IReadOnlyDictionary<string, double?> vector, RuleSet written)
     {
         var texts = written.Rules.ToDictionary(rule => rule.Code, rule => rule.Rule.Text);
         var innocence = 1.0;
@@ -73,7 +74,7 @@ internal static class ThresholdRules
         var byScore = score >= 0.9 ? FraudDecision.Block
             : score >= 0.5 ? FraudDecision.Review
             : FraudDecision.Allow;
-        return new Verdict(least > byScore ? least : byScore, score, reasons);
+        return new RiskResult(least > byScore ? least : byScore, score, reasons);
     }
 
     private sealed record Threshold(

@@ -4,7 +4,7 @@ using Read = Ecom.UnitTests.Ingestion.Read;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>What the importer sends is what ingestion reads.</summary>
+/// <summary>Ingestion accepts everything that the importer sends.</summary>
 public sealed class AcceptanceTests : IDisposable
 {
     private readonly ShopFiles _files = new();
@@ -14,7 +14,7 @@ public sealed class AcceptanceTests : IDisposable
     [Fact]
     public void Ingestion_accepts_orders_refunds_customers_payments_and_products_of_an_export()
     {
-        var history = _files.Read(ShopFiles.Turned("""
+        var history = _files.Read(ShopFiles.Transpose("""
             Name                      | #2                        | #1                        | #1
             Email                     | b@shop.example            | a@shop.example            | a@shop.example
             Financial Status          | refunded                  | paid                      |

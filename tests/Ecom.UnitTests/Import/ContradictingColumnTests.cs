@@ -1,4 +1,4 @@
-using Ecom.Cli.Import;
+using Ecom.Import.Mappings;
 
 namespace Ecom.UnitTests.Import;
 
@@ -10,7 +10,7 @@ public sealed class ContradictingColumnTests : IDisposable
     public void Dispose() => _files.Dispose();
 
     [Theory]
-    // Refunds with the sign that they have in an account.
+    // Refunds with accounting signs.
     [InlineData("""
         Order ID,Date,Email,SKU,Quantity,Price,Refund Amount
         102,2026-03-16,bob@example.com,MUG,3,10.00,-30.00
@@ -19,7 +19,7 @@ public sealed class ContradictingColumnTests : IDisposable
         Order ID,Date,Email,SKU,Quantity,Price,Qty Refunded,Refund Amount
         103,2026-03-16,bob@example.com,MUG,2,20.00,1,15.00
         """, 1, 40, 1, 15)]
-    // A kind of document, or an amount below zero, for goods that came back.
+    // Returns marked by a document type or a negative amount.
     [InlineData("""
         Transaction Type,Invoice No,Date,Email,SKU,Quantity,Unit Price,Currency
         Invoice,1,15/03/2026,ann@example.com,MUG,2,10.00,GBP
@@ -35,7 +35,7 @@ public sealed class ContradictingColumnTests : IDisposable
         1001,15/03/2026,ann@example.com,MUG,2,10.00,20.00
         1002,16/03/2026,ann@example.com,MUG,1,10.00,-10.00
         """, 1, 20, 1, 10)]
-    // A discount that the amounts have taken off, as a sum and as a share.
+    // A discount that is already deducted from the amounts, as a sum and as a percentage.
     [InlineData("""
         Order ID,Date,Email,SKU,Quantity,Discount,Line Total,Order Total
         101,2026-03-16,bob@example.com,MUG,2,2.00,18.00,18.00
@@ -44,7 +44,7 @@ public sealed class ContradictingColumnTests : IDisposable
         Invoice Number,Invoice Date,Email,SKU,Quantity,Unit Price,Discount,Line Amount,Currency
         INV-1,15/03/2026,ann@example.com,TEE,2,20.00,25,30.00,GBP
         """, 1, 30, 0, 0)]
-    // Prices of whole lines, as each total says.
+    // Prices that are line totals, as each order total confirms.
     [InlineData("""
         Order ID,Date,Email,SKU,Quantity,Price,Order Total
         101,2026-03-15,ann@example.com,MUG,2,20.00,20.00
@@ -59,7 +59,7 @@ public sealed class ContradictingColumnTests : IDisposable
         Order ID,Date,Email,SKU,Quantity,Price,Coupon Code,Shipping Cost,Order Total
         101,2026-03-15,ann@example.com,MUG,4,10.00,SPRING,5.00,41.00
         """, 1, 36, 0, 0)]
-    public void What_columns_say_together_counts(string text, int sales, int revenue, int refunds, int refunded)
+    public void Columns_are_interpreted_together(string text, int sales, int revenue, int refunds, int refunded)
     {
         var report = ShopFiles.Report(_files.Read(text));
 
@@ -88,7 +88,7 @@ public sealed class ContradictingColumnTests : IDisposable
     [InlineData("Open", "Voided", 0)]
     [InlineData("Processing", "Expired", 0)]
     [InlineData("Shipped", "Unpaid", 1)]
-    public void Nothing_is_sold_whose_payment_failed(string status, string payment, int sales)
+    public void An_order_whose_payment_failed_is_not_a_sale(string status, string payment, int sales)
     {
         var report = ShopFiles.Report(_files.Read($"""
             Order ID,Date,Email,Order Status,Payment Status,SKU,Quantity,Price
@@ -103,7 +103,7 @@ public sealed class ContradictingColumnTests : IDisposable
     [InlineData("Email", "none")]
     [InlineData("Customer ID", "WALK-IN")]
     [InlineData("Customer ID", "Laufkundschaft")]
-    public void Whom_a_till_calls_nobody_is_no_customer(string column, string nobody)
+    public void A_placeholder_customer_from_a_till_is_ignored(string column, string nobody)
     {
         var history = _files.Read($"""
             Receipt No,Date,{column},Item,Quantity,Price
@@ -111,12 +111,12 @@ public sealed class ContradictingColumnTests : IDisposable
             2,2026-03-15 11:00,{nobody},Mug,2,10.00
             """);
 
-        Assert.Empty(history.People.Named);
+        Assert.Empty(history.People.CustomerIds);
         Assert.Equal(2, ShopFiles.Report(history).Sales);
     }
 
     [Fact]
-    public void Numbers_that_start_again_do_not_make_one_order_of_two_customers()
+    public void Restarted_order_numbers_do_not_merge_orders_of_two_customers()
     {
         const string Text = """
             Receipt No,Date,Email,SKU,Quantity,Price

@@ -1,4 +1,5 @@
-using Ecom.Cli.Import;
+using Ecom.Import.Events;
+using Ecom.Import.Reading;
 
 namespace Ecom.UnitTests.Import;
 
@@ -9,7 +10,7 @@ public sealed class DiskSortTests
     [InlineData(7)]
     [InlineData(10)]
     [InlineData(1_003)]
-    public void What_memory_does_not_hold_is_merged_from_disk_and_may_be_read_again(int count)
+    public void Data_larger_than_memory_is_merged_from_disk_and_can_be_read_again(int count)
     {
         var random = new Random(1);
         var items = Enumerable.Range(0, count).OrderBy(_ => random.Next()).ToArray();
@@ -24,7 +25,7 @@ public sealed class DiskSortTests
     }
 
     [Fact]
-    public void Rows_and_events_come_back_from_disk_with_their_file_when_each_day_of_a_year_has_one()
+    public void Rows_and_events_keep_their_source_file_on_disk_when_there_are_365_files()
     {
         using var files = new ShopFiles();
         var history = files.Read([.. Enumerable.Range(0, 365).Select(day => files.Write(
@@ -38,12 +39,12 @@ public sealed class DiskSortTests
         PreparedEvent.Write(writer, history.Events.Single(item => item.Rows[0].Table == last.Number));
         disk.Position = 0;
 
-        Assert.Same(last, Ecom.Cli.Import.Record.Read(reader, history.Tables).Table);
+        Assert.Same(last, Ecom.Import.Mappings.Record.Read(reader, history.Tables).Table);
         Assert.Equal(last.Number, PreparedEvent.Read(reader).Rows[0].Table);
     }
 
     [Fact]
-    public void An_order_whose_lines_lie_apart_is_whole()
+    public void An_order_with_scattered_lines_is_complete()
     {
         using var files = new ShopFiles();
         const string Header = "InvoiceNo,StockCode,Description,Quantity,InvoiceDate,UnitPrice,CustomerID,Country\n";

@@ -1,12 +1,13 @@
-using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
+using Ecom.Import.Events;
+using Ecom.Import.Reading;
+using Ecom.Import.Sending;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>An import that finds no room says what to do, and leaves no half of a file.</summary>
+/// <summary>An import that runs out of disk space says what to do, and leaves no partial file.</summary>
 public sealed class FullDiskTests : IDisposable
 {
-    /// <summary>Linux answers each write to it as a full disk does.</summary>
+    /// <summary>A Linux device on which every write fails like a full disk.</summary>
     internal const string Full = "/dev/full";
 
     private const string Address = "http://127.0.0.1:1/";
@@ -36,11 +37,11 @@ public sealed class FullDiskTests : IDisposable
     }
 
     [Fact]
-    public void Refused_rows_and_sent_orders_that_cannot_be_noted_stop_the_import()
+    public void The_import_stops_if_rejected_rows_or_sent_orders_cannot_be_recorded()
     {
         var (state, path) = SavedState();
         var sent = new SentOrders(States, Address);
-        Assert.False(sent.Knows("1"));
+        Assert.False(sent.Contains("1"));
         File.CreateSymbolicLink(Path.ChangeExtension(path, ".rejected"), Full);
         File.CreateSymbolicLink(Path.Combine(States, "sent"), Full);
 
@@ -51,7 +52,7 @@ public sealed class FullDiskTests : IDisposable
     }
 
     [Fact]
-    public void Half_a_record_is_taken_back()
+    public void A_partial_record_is_rolled_back()
     {
         using var file = new NearlyFull();
         file.WriteByte(1);
@@ -89,7 +90,7 @@ public sealed class FullDiskTests : IDisposable
     }
 
     [Fact]
-    public void Closing_a_sort_does_not_hide_that_it_found_no_room()
+    public void Closing_a_sort_does_not_hide_a_full_disk()
     {
         var failure = Assert.Throws<SetupException>(() =>
         {
@@ -112,7 +113,7 @@ public sealed class FullDiskTests : IDisposable
         return (state, Assert.Single(Directory.GetFiles(States)));
     }
 
-    /// <summary>Has room for the first byte of what is written.</summary>
+    /// <summary>A stream with room for only the first byte of a write.</summary>
     private sealed class NearlyFull : MemoryStream
     {
         public override void Write(ReadOnlySpan<byte> buffer)

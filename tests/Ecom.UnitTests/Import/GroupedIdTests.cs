@@ -1,6 +1,7 @@
 using Ecom.Cli.Commands;
-using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
+using Ecom.Import.Mappings;
+using Ecom.Import.Reading;
+using Ecom.Import.Sending;
 
 namespace Ecom.UnitTests.Import;
 
@@ -33,7 +34,7 @@ public sealed class GroupedIdTests : IDisposable
     }
 
     [Fact]
-    public void Without_an_answer_the_cause_and_the_option_are_named()
+    public void Without_a_choice_the_cause_and_the_option_are_reported()
     {
         var message = Assert.Throws<SetupException>(() => _files.Read(Orders(","))).Message;
 
@@ -61,7 +62,7 @@ public sealed class GroupedIdTests : IDisposable
     }
 
     [Fact]
-    public void Ids_that_are_numbers_in_one_file_are_so_in_all()
+    public void Ids_that_are_numbers_in_one_file_are_numbers_in_all()
     {
         var pure = _files.Write("a.csv", $"{Header}1;1,001;Mug;1;2026-03-01;5;k;\n");
         var mixed = _files.Write("b.csv", $"{Header}2;CUP;Cup;1;2026-03-02;5;k;\n2;1,001;Mug;1;2026-03-02;5;k;\n");
@@ -73,7 +74,7 @@ public sealed class GroupedIdTests : IDisposable
 
     private static string[] Texts(History history) => [.. ShopFiles.Events(history).Select(item => item.GetRawText())];
 
-    // The third row goes on with the order of the second.
+    // The third row continues the order of the second.
     private static string Orders(string separator, string fraction = "") => Header + """
         999~;12~;Mug;1;2026-03-01;5;guest;France
         1_001~;90_001~;Cup;2;2026-03-02;6;1_017_850~;France

@@ -1,11 +1,13 @@
 using System.Text;
 using Ecom.Cli.Commands;
-using Ecom.Cli.Import;
+using Ecom.Import.Events;
+using Ecom.Import.Reading;
+using Ecom.Import.Sending;
 using Ecom.UnitTests.Ingestion;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>Campaigns, tax and shipping of files are kept without changing what an order cost.</summary>
+/// <summary>Campaigns, tax and shipping are imported without changing the order total.</summary>
 public sealed class OptionalFieldTests : IDisposable
 {
     private const string Header = "Order ID,Date,SKU,Quantity,Price,Tax,Shipping,Sales Channel,utm_source,Referrer\n";
@@ -73,7 +75,7 @@ public sealed class OptionalFieldTests : IDisposable
 
         var order = Assert.Single(_files.Read(List).Events);
 
-        Assert.Equal(("orders-1", EventJson.HashOf(stored)), (order.Id, order.Content));
+        Assert.Equal(("orders-1", EventJson.ComputeHash(stored)), (order.Id, order.Content));
     }
 
     private static string Ingest(History history, string paths) =>

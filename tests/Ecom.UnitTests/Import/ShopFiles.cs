@@ -1,10 +1,12 @@
 using System.Text;
 using System.Text.Json;
-using Ecom.Cli.Import;
+using Ecom.Import.Mappings;
+using Ecom.Import.Reading;
+using Ecom.Import.Sending;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>Small exports in a folder of their own, and what the importer makes of them.</summary>
+/// <summary>Writes small exports to a temporary folder and reads them with the importer.</summary>
 internal sealed class ShopFiles : IDisposable
 {
     public static readonly DateTimeOffset Now = new(2026, 6, 1, 0, 0, 0, TimeSpan.Zero);
@@ -21,9 +23,9 @@ internal sealed class ShopFiles : IDisposable
         return Write(name, [.. encoding.GetPreamble(), .. encoding.GetBytes(text)]);
     }
 
-    /// <summary>A table whose columns stand below each other, since exports are wider than a page.</summary>
+    /// <summary>Transposes a table written with one column per line, since exports are wider than a page.</summary>
     /// <param name="columns">Lines such as <c>Quantity | 1 | 2</c>: a name, then the values of the rows.</param>
-    public static string Turned(string columns)
+    public static string Transpose(string columns)
     {
         var lines = columns.Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => line.Split('|', StringSplitOptions.TrimEntries)).ToArray();
@@ -48,7 +50,7 @@ internal sealed class ShopFiles : IDisposable
         var reader = new HistoryReader(choice ?? new ReadingChoice());
         _open.Add(reader);
         reader.Read(paths, own ?? [], _ => { });
-        reader.Settle();
+        reader.ResolveFormats();
         var history = reader.Build(shift, Now);
         _open.Add(history);
         return history;
@@ -59,7 +61,7 @@ internal sealed class ShopFiles : IDisposable
 
     /// <summary>Events of one name.</summary>
     public static JsonElement[] Events(History history, string name) =>
-        [.. Events(history).Where(item => item.TryGetProperty("event", out var stated) && stated.GetString() == name)];
+        [.. Events(history).Where(item => item.TryGetProperty("event", out var provided) && provided.GetString() == name)];
 
     public static JsonElement[] Products(History history) =>
         [
@@ -67,8 +69,8 @@ internal sealed class ShopFiles : IDisposable
                 .Select(product => JsonElement.Parse(product.Span)),
         ];
 
-    /// <summary>What the summary says, with the shop's currency as GBP.</summary>
-    public static ImportReport Report(History history) => ImportReport.Of("shop", history, "GBP");
+    /// <summary>Returns the import summary, with GBP as the shop's currency.</summary>
+    public static ImportReport Report(History history) => ImportReport.Create("shop", history, "GBP");
 
     public void Dispose()
     {

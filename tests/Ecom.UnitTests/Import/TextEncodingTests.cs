@@ -1,10 +1,9 @@
 using System.Text;
-using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Tables;
+using Ecom.Import.Tables;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>How a text was stored is found, or asked for; it is never read as nonsense.</summary>
+/// <summary>The encoding of a text is detected or requested from the user. Text is never decoded incorrectly.</summary>
 public sealed class TextEncodingTests
 {
     [Theory]
@@ -26,7 +25,7 @@ public sealed class TextEncodingTests
     [InlineData("name,price\nカメ 表,12\nタイヤ,8\n", "shift_jis")]
     [InlineData("name,price\nРучка,12\nБлокнот,8\n", "windows-1251")]
     [InlineData("name,price\n钢笔,12\n笔记本,8\n", "gb18030")]
-    public void Other_text_needs_its_encoding_stated(string text, string saved)
+    public void Other_text_needs_an_explicit_encoding(string text, string saved)
     {
         var source = Saved(text, saved);
 

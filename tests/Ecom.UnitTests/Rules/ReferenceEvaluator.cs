@@ -3,8 +3,7 @@ using Ecom.Rules.Syntax;
 namespace Ecom.UnitTests.Rules;
 
 /// <summary>
-/// Says what a rule means in the plainest way, by boxed values with null for missing; slow, and independent of the
-/// evaluator that it judges.
+/// A simple, slow evaluator that uses boxed values and null for missing. It is independent of the evaluator under test.
 /// </summary>
 internal static class ReferenceEvaluator
 {
@@ -38,7 +37,7 @@ internal static class ReferenceEvaluator
             case Membership membership:
                 return Contains(membership, Value(membership.Value, vector), vector);
             case Call call:
-                return OfCall(call, vector);
+                return EvaluateCall(call, vector);
             default:
                 throw new NotSupportedException();
         }
@@ -99,7 +98,7 @@ internal static class ReferenceEvaluator
         return isThere != membership.IsNegated;
     }
 
-    private static object? OfCall(Call call, Vector vector)
+    private static object? EvaluateCall(Call call, Vector vector)
     {
         var arguments = call.Arguments.Select(argument => Value(argument, vector)).ToArray();
         switch (call.Function)
@@ -127,11 +126,11 @@ internal static class ReferenceEvaluator
             case "max":
                 return arguments.Max(argument => (double)argument!);
             default:
-                return Finite(OfNumber(call.Function, (double)arguments[0]!));
+                return Finite(ApplyFunction(call.Function, (double)arguments[0]!));
         }
     }
 
-    private static double OfNumber(string function, double number) => function switch
+    private static double ApplyFunction(string function, double number) => function switch
     {
         "abs" => Math.Abs(number),
         "floor" => Math.Floor(number),

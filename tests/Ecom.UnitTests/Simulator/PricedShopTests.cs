@@ -32,7 +32,7 @@ public sealed class PricedShopTests
     {
         var shop = PricedShop.Generate(_busy, _last);
 
-        // The week after a change against the week before it, without promotions.
+        // Compares the week after a change with the week before it, without promotions.
         var (expected, found) = (0.0, 0.0);
         foreach (var one in shop.Products)
         {
@@ -43,9 +43,9 @@ public sealed class PricedShopTests
                     && one.ListPrices[day - 7] == one.ListPrices[day - 1]
                     && one.ListPrices[day + 6] == one.ListPrices[day])
                 {
-                    var answer = one.Elasticity * change;
-                    expected += answer * answer;
-                    found += answer * Math.Log(one.Units[day..(day + 7)].Sum() / one.Units[(day - 7)..day].Sum());
+                    var response = one.Elasticity * change;
+                    expected += response * response;
+                    found += response * Math.Log(one.Units[day..(day + 7)].Sum() / one.Units[(day - 7)..day].Sum());
                 }
             }
         }
@@ -55,11 +55,11 @@ public sealed class PricedShopTests
     }
 
     [Fact]
-    public void Promotions_bring_what_their_price_and_their_advertising_do()
+    public void Promotions_have_the_combined_effect_of_their_price_and_advertising()
     {
         var shop = PricedShop.Generate(_busy, _last);
 
-        // The days of a promotion against the same weekdays a week earlier.
+        // Compares the days of a promotion with the same weekdays a week earlier.
         var ratios = shop.Products.SelectMany(one => shop.Promotions
             .Where(promotion => promotion.Category == one.Product.Category)
             .Select(promotion => (

@@ -6,35 +6,36 @@ using Ecom.Training.Data;
 namespace Ecom.UnitTests.Training;
 
 /// <summary>
-/// 90 days of payments of which those with both numbers high, or both low, are mostly fraud: no line parts them, and
-/// the rules see half of them. Labels take two to eight days; ten days without one make a payment genuine.
+/// Generates 90 days of payments, mostly fraudulent when both features are high or both are low. No linear model
+/// separates them, and the rules detect half. Labels take two to eight days, and a payment without one is genuine after
+/// ten.
 /// </summary>
 internal static class PlantedFraud
 {
     public const int MaturityDays = 10;
-    private const int ADay = 40;
+    private const int PerDay = 40;
     private const int Days = 90;
 
     public static readonly DateTimeOffset Start = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    public static JsonObject Head() => new()
+    public static JsonObject Header() => new()
     {
         ["names"] = new JsonArray("first", "second", "known_frauds"),
         ["unlabelled"] = new JsonArray("first", "second"),
         ["labelMaturityDays"] = MaturityDays,
     };
 
-    /// <summary>The payments, one a line, oldest first; each call makes them again.</summary>
+    /// <summary>Creates the payments, one per line, oldest first.</summary>
     public static List<JsonObject> Payments()
     {
         var random = new Random(7);
         var payments = new List<JsonObject>();
-        for (var at = 0; at < Days * ADay; at++)
+        for (var at = 0; at < Days * PerDay; at++)
         {
             var (first, second) = (random.NextDouble(), random.NextDouble());
             var odd = (first > 0.75 && second > 0.75) || (first < 0.25 && second < 0.25);
             var isFraud = random.NextDouble() < (odd ? 0.8 : 0.01);
-            var (day, delay) = (at / (double)ADay, 2 + (6 * random.NextDouble()));
+            var (day, delay) = (at / (double)PerDay, 2 + (6 * random.NextDouble()));
             var payment = Payment(DayAt(day), first, second, random.Next(300));
             payments.Add(isFraud && day + delay < Days ? Labelled(payment, DayAt(day + delay), fraud: true) : payment);
         }
@@ -52,7 +53,7 @@ internal static class PlantedFraud
         ["labels"] = new JsonArray(),
     };
 
-    /// <summary>The same payment with a label more.</summary>
+    /// <summary>Returns the payment with an additional label.</summary>
     public static JsonObject Labelled(JsonObject payment, DateTimeOffset at, bool fraud)
     {
         payment["labels"]!.AsArray().Add(new JsonObject { ["at"] = at, ["fraud"] = fraud });
@@ -61,9 +62,9 @@ internal static class PlantedFraud
 
     public static DateTimeOffset DayAt(double day) => Start.AddDays(day);
 
-    public static DateTimeOffset AtOf(JsonObject payment) => payment["at"]!.GetValue<DateTimeOffset>();
+    public static DateTimeOffset GetTime(JsonObject payment) => payment["at"]!.GetValue<DateTimeOffset>();
 
-    public static DataSource Source(IEnumerable<JsonObject> payments) => Lines([Head(), .. payments]);
+    public static DataSource Source(IEnumerable<JsonObject> payments) => Lines([Header(), .. payments]);
 
     public static DataSource Lines(params IEnumerable<JsonObject> lines) => StubDataSource.With(
         Encoding.UTF8.GetBytes(string.Join('\n', lines.Select(line => line.ToJsonString(JsonSerializerOptions.Web)))),

@@ -5,7 +5,7 @@ using Ecom.Training.Trainers;
 
 namespace Ecom.UnitTests.Training;
 
-/// <summary>A shop whose customers come by some weeks before they order.</summary>
+/// <summary>Uses a shop whose customers visit a few weeks before they order.</summary>
 public sealed class PurchasesTrainerTests
 {
     private static readonly DateTimeOffset _end = new(2026, 11, 1, 0, 0, 0, TimeSpan.Zero);
@@ -14,10 +14,10 @@ public sealed class PurchasesTrainerTests
     public async Task Visits_are_learnt_from_as_well_as_orders()
     {
         var (orders, visits) = Shop();
-        var (alone, plain) = await TrainingOf.RunAsync("purchases", StubDataSource.With(orders, "visits", []));
-        var (both, artefact) = await TrainingOf.RunAsync("purchases", StubDataSource.With(orders, "visits", visits));
+        var (alone, plain) = await InProcessTraining.RunAsync("purchases", StubDataSource.With(orders, "visits", []));
+        var (both, artefact) = await InProcessTraining.RunAsync("purchases", StubDataSource.With(orders, "visits", visits));
 
-        Assert.Equal(CustomerRow.OfOrders, PurchaseModels.Read(new MemoryStream(plain)).Soon.Width);
+        Assert.Equal(CustomerRow.OrderFeatureCount, PurchaseModels.Read(new MemoryStream(plain)).Soon.Width);
         Assert.Equal(CustomerRow.Names.Count, PurchaseModels.Read(new MemoryStream(artefact)).Soon.Width);
         Assert.True(
             both.Metrics["auc"] > alone.Metrics["auc"] + 0.1, $"{both.Metrics["auc"]}, alone {alone.Metrics["auc"]}");

@@ -3,7 +3,7 @@ using Ecom.Training.Data;
 
 namespace Ecom.UnitTests.Training;
 
-/// <summary>A service that answers a feed from memory.</summary>
+/// <summary>A stub service that serves a feed from memory.</summary>
 internal sealed class StubDataSource(HttpStatusCode status, params byte[] body) : HttpMessageHandler
 {
     private (string Path, byte[] Body)? _other;
@@ -11,14 +11,14 @@ internal sealed class StubDataSource(HttpStatusCode status, params byte[] body) 
     public static DataSource With(byte[] body, DataFeed? feed = null) =>
         ToSource(new StubDataSource(HttpStatusCode.OK, body), feed);
 
-    /// <summary>Answers one path otherwise.</summary>
+    /// <summary>Serves a different body for one path.</summary>
     public static DataSource With(byte[] body, string path, byte[] other) =>
         ToSource(new StubDataSource(HttpStatusCode.OK, body) { _other = (path, other) }, DataFeed.Orders);
 
     public static DataSource With(HttpStatusCode status, DataFeed? feed = null) =>
         ToSource(new StubDataSource(status), feed);
 
-    public static DataSource Away(DataFeed? feed = null) => ToSource(new AwayHandler(), feed);
+    public static DataSource Unavailable(DataFeed? feed = null) => ToSource(new UnavailableHandler(), feed);
 
     protected override Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request, CancellationToken cancellationToken) =>
@@ -32,7 +32,7 @@ internal sealed class StubDataSource(HttpStatusCode status, params byte[] body) 
     private static DataSource ToSource(HttpMessageHandler handler, DataFeed? feed) => new(
         new HttpClient(handler) { BaseAddress = new Uri("http://features.test/") }, feed ?? DataFeed.Interactions);
 
-    private sealed class AwayHandler : HttpMessageHandler
+    private sealed class UnavailableHandler : HttpMessageHandler
     {
         protected override Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellationToken) =>

@@ -1,45 +1,51 @@
 namespace Ecom.Algorithms.Recommendation.Tuning;
 
-/// <summary>What is tried of several kinds of behaviour, and which views of them become members of a blend.</summary>
+/// <summary>The search spaces and blend variants for data with several kinds of behaviour.</summary>
 internal static class BehaviourSpaces
 {
     private const int Start = 5;
     private static readonly double[] _values = [0, 0.01, 0.03, 0.1, 0.2, 0.4, 0.7, 1, 1.5, 2.5];
 
-    /// <summary>The weights of all kinds but the first, judged by the random walk, which has no starting point of its
-    /// own to be lucky with.</summary>
+    /// <summary>
+    /// The weights of all kinds but the first. They are evaluated with the random walk, which has no random
+    /// initialisation.
+    /// </summary>
     public static SearchSpace Weights(IReadOnlyList<string> kinds) => new(
         RandomWalk.KindName,
-        [.. kinds.Skip(1).Select(kind => new SearchParameter(Recipe.WeightOf(kind), _values, Start))]);
+        [.. kinds.Skip(1).Select(kind => new SearchParameter(MethodConfig.WeightKey(kind), _values, Start))]);
 
-    /// <summary>A method's space with the weights, from where they were found, and with kinds added up or kept
-    /// apart.</summary>
-    public static SearchSpace Widen(SearchSpace space, IReadOnlyList<string> kinds, Recipe weights)
+    /// <summary>
+    /// Extends a method's space with the behaviour weights, starting from the tuned ones, and with summed or separate
+    /// kinds.
+    /// </summary>
+    public static SearchSpace Widen(SearchSpace space, IReadOnlyList<string> kinds, MethodConfig weights)
     {
         var own = kinds.Skip(1).Select(kind => new SearchParameter(
-            Recipe.WeightOf(kind), _values, Array.IndexOf(_values, weights.Parameters[Recipe.WeightOf(kind)])));
+            MethodConfig.WeightKey(kind), _values, Array.IndexOf(_values, weights.Parameters[MethodConfig.WeightKey(kind)])));
 
         // A dense matrix of all columns would be too large.
         double[] apart = space.Kind == LinearAutoencoder.KindName ? [0] : [0, 1];
-        return space with { Parameters = [new(Recipe.Apart, apart, 0), .. own, .. space.Parameters] };
+        return space with { Parameters = [new(MethodConfig.Apart, apart, 0), .. own, .. space.Parameters] };
     }
 
-    /// <summary>A tuned method's other views: purchases alone, all kinds added up, each apart, and fitted on purchases
-    /// while all kinds of a history are read.</summary>
-    public static IEnumerable<Recipe> Views(Recipe tuned, IReadOnlyList<string> kinds, Recipe weights)
+    /// <summary>
+    /// Returns variants of a tuned method: purchases only, all kinds summed, all kinds separate, and trained on
+    /// purchases but served with all kinds.
+    /// </summary>
+    public static IEnumerable<MethodConfig> Variants(MethodConfig tuned, IReadOnlyList<string> kinds, MethodConfig weights)
     {
         var others = kinds.Skip(1).ToArray();
-        Recipe All(Recipe recipe, Func<string, double> value) => others.Aggregate(
-            recipe, (one, kind) => one.With(Recipe.WeightOf(kind), value(kind)));
-        var together = tuned.With(Recipe.Apart, 0);
+        MethodConfig All(MethodConfig config, Func<string, double> value) => others.Aggregate(
+            config, (one, kind) => one.With(MethodConfig.WeightKey(kind), value(kind)));
+        var together = tuned.With(MethodConfig.Apart, 0);
         var bought = All(together, _ => 0);
         yield return bought;
-        yield return All(together, kind => weights.Parameters[Recipe.WeightOf(kind)]);
+        yield return All(together, kind => weights.Parameters[MethodConfig.WeightKey(kind)]);
         yield return others.Aggregate(
-            bought, (one, kind) => one.With(Recipe.ReadingOf(kind), weights.Parameters[Recipe.WeightOf(kind)]));
+            bought, (one, kind) => one.With(MethodConfig.ReadingKey(kind), weights.Parameters[MethodConfig.WeightKey(kind)]));
         if (tuned.Kind != LinearAutoencoder.KindName)
         {
-            yield return All(tuned.With(Recipe.Apart, 1), _ => 1);
+            yield return All(tuned.With(MethodConfig.Apart, 1), _ => 1);
         }
     }
 }

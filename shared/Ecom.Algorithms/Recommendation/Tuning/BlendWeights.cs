@@ -2,21 +2,20 @@ namespace Ecom.Algorithms.Recommendation.Tuning;
 
 /// <summary>Learns the weights of a blend on held-out users.</summary>
 /// <remarks>
-/// Candidates of a user are the best 40 to 100 of each member, 1,000 in all where members are many, with every member's
-/// standardised score. Weights climb one after the other, with steps that shrink, on the mean NDCG@20 of the
-/// candidates' order; a member that does not help ends at 0. Deterministic. Memory: users × 1,000 × members × 4 bytes
-/// for up to 25 members.
+/// A user's candidates are each member's top 40 to 100 items, about 1,000 in total for many members, with every
+/// member's standardised score. The weights are found by coordinate ascent with shrinking steps on mean NDCG@20; a
+/// member that does not help ends at 0. Deterministic. Memory: users × 1,000 × members × 4 bytes for up to 25 members.
 /// </remarks>
 internal sealed class BlendWeights
 {
-    /// <summary>How many of a member's best items of a user are candidates at most.</summary>
-    public const int CandidatesOfMember = 100;
-    private const int LeastCandidatesOfMember = 40;
-    private const int CandidatesInAll = 1_000;
-    private const double LeastGain = 1e-6;
+    /// <summary>The maximum number of candidates per member and user.</summary>
+    public const int MaxCandidatesPerMember = 100;
+    private const int MinCandidatesPerMember = 40;
+    private const int TotalCandidates = 1_000;
+    private const double MinGain = 1e-6;
 
-    // Steps up and down may leave the last bit of a weight that is none.
-    private const float LeastWeight = 1e-3f;
+    // Steps up and down can leave a rounding residue in a weight that should be 0.
+    private const float MinWeight = 1e-3f;
 
     private readonly int _members;
     private readonly UserCandidates[] _users;
@@ -38,22 +37,22 @@ internal sealed class BlendWeights
     {
         const int BatchSize = 16;
         var each = Math.Clamp(
-            CandidatesInAll / Math.Max(1, members.Count), LeastCandidatesOfMember, CandidatesOfMember);
+            TotalCandidates / Math.Max(1, members.Count), MinCandidatesPerMember, MaxCandidatesPerMember);
         var users = new UserCandidates[heldOut.Users.Count];
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = cancellation };
 
-        // Scores of large catalogues are megabytes: each thread keeps its own, or the collector lags behind by far.
+        // Score buffers can be megabytes, so each thread reuses its own to limit garbage.
         float[][] Buffers() => [.. members.Select(_ => new float[BatchSize * members[0].ItemIds.Count])];
         Parallel.For(0, (users.Length + BatchSize - 1) / BatchSize, parallel, Buffers, (batch, _, buffers) =>
         {
             int[] some = [.. heldOut.Users.Skip(batch * BatchSize).Take(BatchSize)];
-            UserCandidates.Of(members, heldOut, some, each, buffers).CopyTo(users, batch * BatchSize);
+            UserCandidates.Create(members, heldOut, some, each, buffers).CopyTo(users, batch * BatchSize);
             return buffers;
         }, _ => { });
         return new BlendWeights(members.Count, users, threads);
     }
 
-    /// <summary>Climbs from a start.</summary>
+    /// <summary>Optimises the weights from a starting point.</summary>
     /// <returns>The weights and the NDCG@20 that they reach.</returns>
     public (float[] Weights, double Ndcg) Learn(float[] start, CancellationToken cancellation)
     {
@@ -73,7 +72,7 @@ internal sealed class BlendWeights
                         // Only one member's part changes: the other members' sum is kept.
                         var (moved, by) = (member, move);
                         var value = Mean(at => _users[at].Ndcg(sums[at], moved, by));
-                        if (value > best + LeastGain)
+                        if (value > best + MinGain)
                         {
                             weights[member] += move;
                             sums = Sums(weights);
@@ -86,7 +85,7 @@ internal sealed class BlendWeights
             }
         }
 
-        return (Array.ConvertAll(weights, weight => Math.Abs(weight) < LeastWeight ? 0 : weight), best);
+        return (Array.ConvertAll(weights, weight => Math.Abs(weight) < MinWeight ? 0 : weight), best);
     }
 
     /// <summary>Mean NDCG@20 with given weights.</summary>

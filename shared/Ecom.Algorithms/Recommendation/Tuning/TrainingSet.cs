@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Recommendation.Tuning;
 
-/// <summary>What recommenders are fitted on.</summary>
+/// <summary>The training data of a recommender.</summary>
 /// <param name="Matrix">Users × items; with several kinds of behaviour as many columns for each of them, the first
 /// kind first.</param>
 /// <param name="Histories">The same users' columns, in time order where it is known.</param>
@@ -10,18 +10,17 @@ public sealed record TrainingSet(Interactions Matrix, HistorySet Histories, IRea
     /// <summary>Names of the kinds of behaviour; the first is the one that is predicted. Default one kind.</summary>
     public IReadOnlyList<string> Kinds { get; init; } = ["buy"];
 
-    /// <summary>Items × what they are (brand, category, words…): how much an item has of each attribute. Null if
-    /// nothing is known of them.</summary>
+    /// <summary>The items × attributes weights (brand, category, words); null if items have no attributes.</summary>
     public Interactions? Attributes { get; init; }
 
-    /// <summary>Data that knows no time.</summary>
-    public static TrainingSet Of(Interactions matrix, IReadOnlyList<string> itemIds) =>
+    /// <summary>Creates a training set without timestamps.</summary>
+    public static TrainingSet Create(Interactions matrix, IReadOnlyList<string> itemIds) =>
         new(matrix, HistorySet.Of(matrix), itemIds);
 
-    /// <summary>The same data with all kinds of behaviour as one.</summary>
-    /// <param name="weights">What one event of each kind counts; 0 leaves the kind out.</param>
+    /// <summary>Returns the data with the kinds of behaviour weighted and merged into one.</summary>
+    /// <param name="weights">The weight of one event of each kind; 0 excludes the kind.</param>
     /// <param name="isApart">Whether each kind keeps columns of its own; else an item's kinds add up.</param>
-    internal TrainingSet Weighed(IReadOnlyList<float> weights, bool isApart)
+    internal TrainingSet WithWeights(IReadOnlyList<float> weights, bool isApart)
     {
         var items = ItemIds.Count;
         var (users, columns, values) = (new List<int>(), new List<int>(), new List<float>());
@@ -39,7 +38,7 @@ public sealed record TrainingSet(Interactions Matrix, HistorySet Histories, IRea
             }
         }
 
-        return Of(
+        return Create(
             Interactions.Create(
                 Matrix.UserCount, isApart ? items * Kinds.Count : items, [.. users], [.. columns], [.. values]),
             isApart ? BehaviourModel.ColumnIds(ItemIds, Kinds.Count) : ItemIds) with
@@ -48,12 +47,12 @@ public sealed record TrainingSet(Interactions Matrix, HistorySet Histories, IRea
         };
     }
 
-    /// <summary>Sizes that say what a fit takes, all kinds added up.</summary>
-    internal DataShape Shape() => DataShape.Of(
-        Kinds.Count == 1 ? Matrix : Weighed([.. Enumerable.Repeat(1f, Kinds.Count)], isApart: false).Matrix);
+    /// <summary>Returns the size statistics for cost estimates, with all kinds summed.</summary>
+    internal DataShape Shape() => DataShape.Measure(
+        Kinds.Count == 1 ? Matrix : WithWeights([.. Enumerable.Repeat(1f, Kinds.Count)], isApart: false).Matrix);
 
-    /// <summary>What was done in the kind that is predicted.</summary>
-    internal Interactions Predicted() => Kinds.Count == 1
+    /// <summary>Returns the interactions of the target kind.</summary>
+    internal Interactions TargetInteractions() => Kinds.Count == 1
         ? Matrix
-        : Weighed([1, .. Enumerable.Repeat(0f, Kinds.Count - 1)], isApart: false).Matrix;
+        : WithWeights([1, .. Enumerable.Repeat(0f, Kinds.Count - 1)], isApart: false).Matrix;
 }

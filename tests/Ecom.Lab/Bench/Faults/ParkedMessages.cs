@@ -2,7 +2,7 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>Poison must be parked, everything else must not.</summary>
+/// <summary>Verifies that poison messages, and only those, are parked.</summary>
 internal static class ParkedMessages
 {
     private const int MaxPolls = 120;
@@ -10,7 +10,7 @@ internal static class ParkedMessages
     public static async Task CheckAsync(
         TrialSystem trial, int poison, Findings findings, CancellationToken cancellation)
     {
-        var expected = poison * Subscribers.Of("ingestion")
+        var expected = poison * Subscribers.GetQueues("ingestion")
             .Count(queue => queue.EndsWith("-order-placed", StringComparison.Ordinal));
         var found = await CountAsync(trial, cancellation);
 

@@ -5,12 +5,12 @@ using System.Text.Json.Serialization;
 namespace Ecom.Lab.Bench.Faults;
 
 /// <summary>
-/// A seeded shop: views, carts, orders, payments, cancellations, refunds, disputes of customers and strangers; late,
-/// out of order, repeated and faulty ones among them.
+/// A seeded event stream of views, carts, orders, payments, cancellations, refunds and disputes by customers and
+/// anonymous visitors. It includes late, out-of-order, repeated and invalid events.
 /// </summary>
 /// <param name="seed">The same seed gives the same stream.</param>
-/// <param name="events">How many there will be; the number of customers follows from it.</param>
-/// <param name="rate">Events a second of the stream's own time.</param>
+/// <param name="events">The expected number of events, which determines the number of customers.</param>
+/// <param name="rate">Events per second of event time.</param>
 /// <param name="start">Time of the first.</param>
 internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset start)
 {
@@ -29,7 +29,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
     private int _index;
     private int _number;
 
-    /// <summary>The next events; an endless stream.</summary>
+    /// <summary>Returns the next events of the endless stream.</summary>
     public IReadOnlyList<PlannedEvent> Take(int count) =>
         [.. Enumerable.Range(0, count).Select(_ => Next())];
 
@@ -44,7 +44,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
             return Plan(id, draft);
         }
 
-        return _random.NextDouble() < 0.015 ? Faulty(id) : Plan(id, Draw());
+        return _random.NextDouble() < 0.015 ? Invalid(id) : Plan(id, Draw());
     }
 
     private Draft Draw() => _random.NextDouble() switch
@@ -66,7 +66,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
     private Draft Browse(FactKind kind, string name)
     {
         var product = Product();
-        return new Draft("track", name, Somebody(kind) with { Lines = [new FactLine(product, 1, 0)] }, new
+        return new Draft("track", name, NewFact(kind) with { Lines = [new FactLine(product, 1, 0)] }, new
         {
             product_id = product,
             quantity = kind == FactKind.Cart ? 1 : (int?)null,
@@ -88,7 +88,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
             .. Enumerable.Range(0, 1 + _random.Next(3)).Select(_ => Product()).Distinct()
                 .Select(product => new FactLine(product, 1 + _random.Next(3), 100 + _random.Next(5_000))),
         ];
-        var fact = Somebody(FactKind.Order) with
+        var fact = NewFact(FactKind.Order) with
         {
             Reference = $"o-{++_number}",
             Lines = lines,
@@ -117,7 +117,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
     private Draft Payment()
     {
         var ring = _random.NextDouble() < 0.15 ? _random.Next(1 + (_customers / 50)) : -1;
-        var fact = Somebody(FactKind.Payment, known: true);
+        var fact = NewFact(FactKind.Payment, known: true);
         fact = fact with
         {
             Reference = $"p-{++_number}",
@@ -194,9 +194,9 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
             null);
     }
 
-    private Fact Page() => Somebody(FactKind.Page);
+    private Fact Page() => NewFact(FactKind.Page);
 
-    private Fact Somebody(FactKind kind, bool known = false)
+    private Fact NewFact(FactKind kind, bool known = false)
     {
         var customer = _random.Next(_customers);
         return known || _random.NextDouble() < 0.85
@@ -210,7 +210,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
         _waiting.Add((due, ++_number), draft);
     }
 
-    // Most are of this instant, some are out of order, a few come days late.
+    // Most events are current, some are out of order, and a few are days late.
     private DateTimeOffset At()
     {
         var now = start.AddSeconds((double)_index / rate);
@@ -243,9 +243,9 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
         }, _json), fact);
     }
 
-    private PlannedEvent Faulty(string id)
+    private PlannedEvent Invalid(string id)
     {
-        object faulty = _random.Next(4) switch
+        object invalid = _random.Next(4) switch
         {
             0 => new
             {
@@ -259,10 +259,10 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
                 properties = new { product_id = "x" },
             },
         };
-        return new PlannedEvent(id, JsonSerializer.SerializeToUtf8Bytes(faulty), null);
+        return new PlannedEvent(id, JsonSerializer.SerializeToUtf8Bytes(invalid), null);
     }
 
-    // Each device has an address of its own: else everybody would be suspicious.
+    // Each device has its own IP address, or every customer would look suspicious.
     private static string Address(string device)
     {
         var number = int.Parse(device.AsSpan(device.IndexOf('-') + 1), CultureInfo.InvariantCulture);
@@ -273,7 +273,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
 
     private Draft Any(List<Draft> drafts) => drafts[_random.Next(drafts.Count)];
 
-    // What is drawn before it is sent; one with a time of its own is the same whenever it is sent again.
+    // An event before serialization. One with a fixed time is identical whenever it is resent.
     private sealed record Draft(string Type, string? Name, Fact Fact, object? Properties)
     {
         public DateTimeOffset? At { get; init; }

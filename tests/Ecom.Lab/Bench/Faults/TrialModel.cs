@@ -12,13 +12,13 @@ using RabbitMQ.Client;
 namespace Ecom.Lab.Bench.Faults;
 
 /// <summary>
-/// A model of fraud for a trial, learnt from chance: what it says is worth nothing, but it says something else of every
-/// payment, and all of it must follow from the stored vector.
+/// A fraud model for a trial, trained on random data. Its scores are meaningless, but they vary by payment and must be
+/// reproducible from the stored vector.
 /// </summary>
-/// <param name="instance">A system of no other use: its versions are no longer those of training.</param>
+/// <param name="instance">A disposable system, because its model versions no longer match training's.</param>
 /// <param name="broker">Its broker.</param>
-/// <param name="client">Asks its services.</param>
-/// <param name="clock">Tells since when it is promoted.</param>
+/// <param name="client">Calls its services.</param>
+/// <param name="clock">Provides the promotion time.</param>
 internal sealed class TrialModel(InstanceDirectory instance, Uri broker, SystemClient client, TimeProvider clock)
 {
     private const int Version = 1;
@@ -26,7 +26,7 @@ internal sealed class TrialModel(InstanceDirectory instance, Uri broker, SystemC
     private const double Frauds = 0.02;
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Lays the model down where the service keeps models, promotes it and waits until it serves.</summary>
+    /// <summary>Writes the model to fraud's storage, promotes it and waits until it serves.</summary>
     public async Task ServeAsync(FraudModel model, CancellationToken cancellation)
     {
         using var file = new MemoryStream();
@@ -51,26 +51,28 @@ internal sealed class TrialModel(InstanceDirectory instance, Uri broker, SystemC
         throw new SetupException($"The model does not serve.\n{instance.LogTail("fraud")}");
     }
 
-    private static double ValueOf(string name, Random random) =>
+    private static double DrawValue(string name, Random random) =>
         random.NextDouble() < 0.1 ? double.NaN
         : name.Contains("amount", StringComparison.Ordinal) ? random.NextDouble() * 30_000
         : name.Contains("_since_", StringComparison.Ordinal) ? random.NextDouble() * 1_000_000
         : random.Next(6);
 
     /// <summary>A model of a hundred small trees.</summary>
-    public static FraudModel Make(int seed, DateTimeOffset now, CancellationToken cancellation)
+    public static FraudModel Create(int seed, DateTimeOffset now, CancellationToken cancellation)
     {
         var (random, names) = (new Random(seed), PaymentRisk.Names);
         var rows = Enumerable.Range(0, Rows)
-            .SelectMany(_ => names.Select(name => (float)ValueOf(name, random))).ToArray();
+            .SelectMany(_ => names.Select(name => (float)DrawValue(name, random))).ToArray();
         var labels = Enumerable.Range(0, Rows).Select(_ => random.NextDouble() < Frauds).ToArray();
         var trees = GradientBoosting.Fit(
             rows, names.Count, labels, new GradientBoostingOptions { Trees = 100, Leaves = 8 }, cancellation);
-        return Make(rows, trees, new PlattCalibration(1, 0), labels, now);
+        return Create(rows, trees, new PlattCalibration(1, 0), labels, now);
     }
 
-    /// <summary>A model that no drift suspends: what is sent is other than what it learnt from.</summary>
-    public static FraudModel Make(
+    /// <summary>
+    /// Creates a model that drift detection never suspends, since the traffic differs from its training data.
+    /// </summary>
+    public static FraudModel Create(
         float[] rows, TreeEnsemble trees, PlattCalibration calibration, bool[] labels, DateTimeOffset now)
     {
         var names = PaymentRisk.Names;
@@ -100,7 +102,7 @@ internal sealed class TrialModel(InstanceDirectory instance, Uri broker, SystemC
         var body = JsonSerializer.SerializeToUtf8Bytes(
             new { messageId = Guid.NewGuid(), messageType = new[] { $"urn:message:{exchange}" }, message = promoted },
             JsonSerializerOptions.Web);
-        var factory = new ConnectionFactory { Uri = broker, Ssl = BrokerTls.For(broker) };
+        var factory = new ConnectionFactory { Uri = broker, Ssl = BrokerTls.CreateOptions(broker) };
         await using var connection = await factory.CreateConnectionAsync(cancellation);
         await using var channel = await connection.CreateChannelAsync(
             new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true),

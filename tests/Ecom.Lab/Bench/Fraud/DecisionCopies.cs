@@ -4,12 +4,12 @@ using Npgsql;
 
 namespace Ecom.Lab.Bench.Fraud;
 
-/// <summary>Makes many stored decisions of few, by copying their rows.</summary>
+/// <summary>Multiplies the stored decisions by copying their rows.</summary>
 internal static class DecisionCopies
 {
-    private const int CopiesAtOnce = 50;
+    private const int BatchSize = 50;
 
-    // The columns of a decision, and what a copy has in each.
+    // The column names of a decision, and the expression for each column in a copy.
     private const string Columns = """
         select string_agg(column_name, ', ' order by ordinal_position),
             string_agg(case column_name
@@ -45,9 +45,9 @@ internal static class DecisionCopies
 
         await RunAsync("create table fraud.bench_decided as select * from fraud.decisions");
         var copies = (payments + decided - 1) / decided;
-        for (var first = 1; first < copies; first += CopiesAtOnce)
+        for (var first = 1; first < copies; first += BatchSize)
         {
-            var last = Math.Min(first + CopiesAtOnce, copies) - 1;
+            var last = Math.Min(first + BatchSize, copies) - 1;
             await RunAsync(string.Create(
                 CultureInfo.InvariantCulture,
                 $"insert into fraud.decisions ({names}) select {values} "

@@ -11,8 +11,8 @@ using Npgsql;
 namespace Ecom.Lab.Bench.Fraud;
 
 /// <summary>
-/// Decisions on payments: in process; by request; from bus to bus at a rate, and as many as go through, with every one
-/// accounted for; and how often Redis is asked.
+/// Benchmarks payment decisions in process, over HTTP, and over the bus at a fixed and at the maximum rate. Also
+/// accounts for every payment and counts Redis round trips.
 /// </summary>
 internal sealed class FraudBench(SystemClient client, IngestionTarget target, InstanceDirectory instance)
 {
@@ -20,7 +20,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
     private const int Lanes = 1_024;
     private const int HttpLanes = 128;
     private const int Rules = 30;
-    private const int Alone = 300;
+    private const int SequentialRequests = 300;
     private const string RoundTrips = "ecom_features_redis_round_trips_total";
     private const int Verified = 2_000;
     private const int CustomersLoaded = 800;
@@ -40,7 +40,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
         FraudBenchOptions options, Action<string> report, CancellationToken cancellation)
     {
         report("references: a product of matrices; the bare endpoint for 3 s");
-        var gigaflops = Yardstick.MeasureGigaflops(Environment.ProcessorCount);
+        var gigaflops = MatrixBenchmark.MeasureGigaflops(Environment.ProcessorCount);
         var bare = await BareEndpoint.MeasureAsync(client.Address(Service), 0, lanes: 32, cancellation);
         var stream = new PaymentStream(_run, seed: 1);
         report("in process: 200 trees of 16 leaves with reasons and anomaly, 50 rules");
@@ -54,7 +54,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
         await rules.StartAsync(Rules, author, cancellation);
         if (options.WithModel && !await HasModelAsync(cancellation))
         {
-            report("the same model in force, with 30 rules");
+            report("activating the same model, with 30 rules");
             await new TrialModel(instance, Broker, client, TimeProvider.System).ServeAsync(model, cancellation);
         }
 
@@ -62,39 +62,39 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
         report($"history: {options.History:N0} payments of 60 days, over the bus");
         await SendHistoryAsync(bus, stream, options, cancellation);
         using var requests = await RequestsAsync(cancellation);
-        report($"requests: warming up, then Redis at {Alone} of them, one after the other");
+        report($"requests: warming up, then Redis at {SequentialRequests} of them, one after the other");
         await requests.RunAsync(stream, 'w', options.Rate, _warmUp, cancellation);
         var trips = await RoundTripsAsync(requests, stream, cancellation);
         report($"requests: {options.Rate:N0}/s for {options.Duration.TotalSeconds:0} s");
-        var asked = await requests.RunAsync(stream, 'a', options.Rate, options.Duration, cancellation);
+        var byRequest = await requests.RunAsync(stream, 'a', options.Rate, options.Duration, cancellation);
 
         report($"bus: {options.Rate:N0}/s for {options.Duration.TotalSeconds:0} s");
         await OnBusAsync(bus, stream, 'x', Lanes, options.Rate, _warmUp, cancellation);
         var open = await OnBusAsync(bus, stream, 'b', Lanes, options.Rate, options.Duration, cancellation);
-        report($"bus: {options.InFlight} under way, as many as go through, {options.Duration.TotalSeconds:0} s");
+        report($"bus: {options.InFlight} in flight, at the maximum rate, {options.Duration.TotalSeconds:0} s");
         var meter = new CpuMeter(instance);
         meter.Start();
         var full = await OnBusAsync(bus, stream, 's', options.InFlight, 0, options.Duration, cancellation);
         var spent = meter.Stop(out var others);
         var afterLoad = options.AfterLoad ? await AfterLoadAsync(bus, stream, options, report, cancellation) : null;
 
-        report("counting decisions, and judging some again");
+        report("counting decisions, and re-evaluating some");
         await new Backlog(client).DrainAsync(report, cancellation);
-        var rows = await DecisionRows.ReadAsync(DatabaseOf(), _run, cancellation);
+        var rows = await DecisionRows.ReadAsync(GetConnectionString(), _run, cancellation);
         var changed = await CountChangedAsync(cancellation);
         return new FraudOutcome
         {
             Gigaflops = gigaflops,
             Bare = bare,
             Scoring = scoring,
-            ByRequest = asked,
+            ByRequest = byRequest,
             Open = open,
             Full = full,
             AfterLoad = afterLoad,
             Trips = trips,
             Spent = spent,
             OtherSeconds = others,
-            Payments = bus.Published + requests.Answers,
+            Payments = bus.Published + requests.Responses,
             Rows = rows,
             Missing = bus.Missing,
             Doubled = bus.Doubled,
@@ -136,7 +136,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
             (_, number, stopped) => bus.DecideAsync(stream.Next(part, number, Now), stopped),
             cancellation);
 
-    // In parts, since fraud takes a history in when it pauses.
+    // Send in chunks, because fraud processes a history only when the stream pauses.
     private static async Task SendHistoryAsync(
         PaymentBus bus, PaymentStream stream, FraudBenchOptions options, CancellationToken cancellation)
     {
@@ -146,32 +146,32 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
         }
     }
 
-    // A restart of Redis before the run is a loss that two services are making good.
+    // After a Redis restart, two services may still be rebuilding their state.
     private async Task AwaitRebuildsAsync(Action<string> report, CancellationToken cancellation)
     {
         foreach (var service in Rebuild.Comparable)
         {
-            await new ServiceGenerations(client, service).AwaitRestAsync(report, cancellation);
+            await new ServiceGenerations(client, service).WaitUntilIdleAsync(report, cancellation);
         }
     }
 
-    // As the service counts them, one payment after the other.
+    // Sends payments one at a time and reads the service's own round-trip counter.
     private async Task<double> RoundTripsAsync(
         AssessRequests requests, PaymentStream stream, CancellationToken cancellation)
     {
         await new Backlog(client).DrainAsync(_ => { }, cancellation);
         using var http = client.Connect();
         var before = await CountAsync();
-        for (var number = 0; number < Alone; number++)
+        for (var number = 0; number < SequentialRequests; number++)
         {
-            await requests.AskAsync(0, stream.Next('r', number, Now), cancellation);
+            await requests.SendAsync(0, stream.Next('r', number, Now), cancellation);
         }
 
-        return Math.Round((await CountAsync() - before) / Alone, 2);
+        return Math.Round((await CountAsync() - before) / SequentialRequests, 2);
 
         async Task<double> CountAsync()
         {
-            // The exporter gives the same answer for a while.
+            // The exporter caches its response briefly.
             await Task.Delay(_cache, cancellation);
             var metrics = await http.GetStringAsync(client.Address(Service, "/metrics"), cancellation);
             return metrics.Split('\n')
@@ -184,7 +184,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
     private Task<AssessRequests> RequestsAsync(CancellationToken cancellation) =>
         AssessRequests.OpenAsync(client.Address(Service), _keys["console"], HttpLanes, cancellation);
 
-    private string DatabaseOf() =>
+    private string GetConnectionString() =>
         new NpgsqlConnectionStringBuilder(
             _given.Postgres ?? new PostgresServer(instance, durable: true).ConnectionString)
         {
@@ -194,7 +194,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
 
     private async Task<long> CountChangedAsync(CancellationToken cancellation)
     {
-        var (after, last) = PaymentStream.IdsOf(_run);
+        var (after, last) = PaymentStream.GetIdRange(_run);
         var changed = 0L;
         for (var seen = 0; seen < Verified;)
         {

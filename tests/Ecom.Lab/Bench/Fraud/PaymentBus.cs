@@ -8,7 +8,7 @@ using RabbitMQ.Client.Events;
 namespace Ecom.Lab.Bench.Fraud;
 
 /// <summary>
-/// Publishes payments to every subscriber, each confirmed, and listens to the decisions on a durable queue of its own.
+/// Publishes payments to all subscribers with confirmation, and receives the decisions on its own durable queue.
 /// </summary>
 internal sealed class PaymentBus : IAsyncDisposable
 {
@@ -16,7 +16,7 @@ internal sealed class PaymentBus : IAsyncDisposable
     private const string ScoredExchange = "Ecom.Contracts.Fraud:PaymentScored";
     private const string AttemptedExchange = "Ecom.Contracts.Payments:PaymentAttempted";
     private const string ContentType = "application/vnd.masstransit+json";
-    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(60);
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web);
 
     private readonly ConcurrentDictionary<string, TaskCompletionSource> _waiting = new();
@@ -34,10 +34,10 @@ internal sealed class PaymentBus : IAsyncDisposable
     /// <summary>Payments whose publishing was confirmed.</summary>
     public long Published => Interlocked.Read(ref _published);
 
-    /// <summary>Announced decisions beyond the first on a payment.</summary>
+    /// <summary>The number of duplicate decision messages.</summary>
     public long Doubled => Interlocked.Read(ref _doubled);
 
-    /// <summary>Payments whose decision was not announced within a minute.</summary>
+    /// <summary>The number of payments whose decision was not published within a minute.</summary>
     public long Missing => Interlocked.Read(ref _missing);
 
     public static async Task<PaymentBus> OpenAsync(Uri broker, CancellationToken cancellation)
@@ -45,7 +45,7 @@ internal sealed class PaymentBus : IAsyncDisposable
         var factory = new ConnectionFactory
         {
             Uri = broker,
-            Ssl = BrokerTls.For(broker),
+            Ssl = BrokerTls.CreateOptions(broker),
             AutomaticRecoveryEnabled = false,
         };
         var (sending, receiving) = (
@@ -62,8 +62,8 @@ internal sealed class PaymentBus : IAsyncDisposable
         return bus;
     }
 
-    /// <summary>Publishes a payment and returns when its decision is announced, or does not come.</summary>
-    /// <param name="payment">Published once only.</param>
+    /// <summary>Publishes a payment and returns when its decision arrives or times out.</summary>
+    /// <param name="payment">The payment, which must be published only once.</param>
     /// <param name="cancellation">Stops waiting.</param>
     public async Task DecideAsync(PaymentAttempted payment, CancellationToken cancellation)
     {
@@ -71,7 +71,7 @@ internal sealed class PaymentBus : IAsyncDisposable
         _waiting[payment.PaymentId] = scored;
         await PublishAsync(payment, cancellation);
         Interlocked.Increment(ref _published);
-        await scored.Task.WaitAsync(_patience, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await scored.Task.WaitAsync(_timeout, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         cancellation.ThrowIfCancellationRequested();
         if (!scored.Task.IsCompleted)
         {
@@ -86,7 +86,7 @@ internal sealed class PaymentBus : IAsyncDisposable
         await _receiving.DisposeAsync();
     }
 
-    // A bench that was killed leaves a queue that goes after some minutes.
+    // The queue of a killed benchmark expires after some minutes.
     private async Task ListenAsync(CancellationToken cancellation)
     {
         await _listener.ExchangeDeclareAsync(
@@ -103,14 +103,14 @@ internal sealed class PaymentBus : IAsyncDisposable
         var consumer = new AsyncEventingBasicConsumer(_listener);
         consumer.ReceivedAsync += (_, delivery) =>
         {
-            Note(PaymentIn(delivery.Body.Span));
+            OnScored(ReadPaymentId(delivery.Body.Span));
             return Task.CompletedTask;
         };
         await _listener.BasicConsumeAsync(Queue, autoAck: true, consumer, cancellation);
     }
 
-    // What others pay meanwhile is not the bench's.
-    private void Note(string? payment)
+    // Ignore payments that this benchmark did not send.
+    private void OnScored(string? payment)
     {
         if (payment is not null && _waiting.TryGetValue(payment, out var scored) && !scored.TrySetResult())
         {
@@ -134,7 +134,7 @@ internal sealed class PaymentBus : IAsyncDisposable
             cancellation).AsTask();
     }
 
-    private static string? PaymentIn(ReadOnlySpan<byte> envelope)
+    private static string? ReadPaymentId(ReadOnlySpan<byte> envelope)
     {
         var reader = new Utf8JsonReader(envelope);
         while (reader.Read())

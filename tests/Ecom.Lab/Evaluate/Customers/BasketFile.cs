@@ -1,14 +1,13 @@
 using System.Runtime.CompilerServices;
-using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Tables;
+using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate.Customers;
 
-/// <summary>Baskets of a file, one a line, their items numbered in the order of appearance.</summary>
+/// <summary>Reads a file with one basket per line, numbering items in order of appearance.</summary>
 /// <remarks>
-/// Items are separated by commas, semicolons or tabs if the file has any, else by blanks. An item may stand in quotes.
-/// Names stay as they are first written, with a blank at the end if they have one; written without it, it is the same
-/// item. Empty lines are no baskets. A file in the form of Online Retail is read as its sales.
+/// Items are separated by commas, semicolons or tabs if the file has any, and otherwise by spaces. Items may be quoted.
+/// A name keeps its first spelling, and trailing spaces are ignored when matching. Empty lines are skipped. A file in
+/// the Online Retail format is read as its sales.
 /// </remarks>
 internal sealed class BasketFile
 {
@@ -33,8 +32,8 @@ internal sealed class BasketFile
     /// <summary>Name of each item.</summary>
     public IReadOnlyList<string> Items => _items;
 
-    /// <summary>In words what separates the items.</summary>
-    public string Form { get; private set; } = "";
+    /// <summary>A description of the file format, such as "commas".</summary>
+    public string Format { get; private set; } = "";
 
     /// <exception cref="SetupException">The file is missing, damaged or holds no basket.</exception>
     public static BasketFile Read(string path)
@@ -53,14 +52,14 @@ internal sealed class BasketFile
         }
         else
         {
-            var separator = SeparatorOf(first);
+            var separator = DetectSeparator(first);
             first.ForEach(line => file.Add(line.Number, line.Text, separator));
             while (lines.MoveNext())
             {
                 file.Add(lines.Current.Number, lines.Current.Text, separator);
             }
 
-            file.Form = separator switch { ',' => "commas", ';' => "semicolons", '\t' => "tabs", _ => "blanks" };
+            file.Format = separator switch { ',' => "commas", ';' => "semicolons", '\t' => "tabs", _ => "blanks" };
         }
 
         return file._baskets.Count > 0
@@ -68,14 +67,14 @@ internal sealed class BasketFile
             : throw new SetupException($"{path}: no basket in it. A line is a basket: 'bread,butter,milk'.");
     }
 
-    /// <summary>Items that are written with and without a blank at the end.</summary>
+    /// <summary>The items that appear both with and without a trailing space.</summary>
     public IEnumerable<string> Twins => _twins.Order().Select(item => _items[item]);
 
     private static bool IsRetail(string header) =>
         header.Contains("Invoice", StringComparison.OrdinalIgnoreCase)
         && header.Contains("StockCode", StringComparison.OrdinalIgnoreCase);
 
-    private static char SeparatorOf(IReadOnlyCollection<(int Number, string Text)> lines)
+    private static char DetectSeparator(IReadOnlyCollection<(int Number, string Text)> lines)
     {
         var counts = new Dictionary<char, int> { [','] = 0, [';'] = 0, ['\t'] = 0 };
         foreach (var (_, text) in lines)
@@ -92,8 +91,8 @@ internal sealed class BasketFile
             }
         }
 
-        var most = counts.MaxBy(pair => pair.Value);
-        return most.Value > 0 ? most.Key : ' ';
+        var commonest = counts.MaxBy(pair => pair.Value);
+        return commonest.Value > 0 ? commonest.Key : ' ';
     }
 
     private void AddSales()
@@ -105,7 +104,7 @@ internal sealed class BasketFile
             End();
         }
 
-        Form = "sales of Online Retail";
+        Format = "sales of Online Retail";
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]

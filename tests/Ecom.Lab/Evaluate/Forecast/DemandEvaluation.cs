@@ -1,23 +1,21 @@
-using Ecom.Cli.Infrastructure;
-
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>
-/// How well the recipe of the forecasting service would have forecast a shop's sales: from origins two weeks apart, the
-/// last one with four whole weeks after it, each product that had sold on twenty days, and by themselves those that had
-/// been sold for less than six weeks.
+/// Back-tests the forecasting service's configuration on a shop's sales. Origins are two weeks apart, and the last is
+/// followed by four full weeks. It covers products that had sold on twenty days and, separately, those on sale for less
+/// than six weeks.
 /// </summary>
 internal sealed class DemandEvaluation(ShopDemand shop, int origins, int threads, CancellationToken cancellation)
 {
-    /// <summary>Name of the row of what is served.</summary>
+    /// <summary>The name of the row for the service's forecast.</summary>
     public const string Served = "served";
 
     private const string AboveReorderPoint = "above reorder point";
     private const int Horizon = ShopAtOrigin.Horizon;
     private const int Week = 7;
 
-    // The limit of parallel queries.
-    private const int MostThreads = 512;
+    // The maximum degree of parallelism in PLINQ.
+    private const int MaxThreads = 512;
 
     public EvaluationResult Run()
     {
@@ -30,7 +28,7 @@ internal sealed class DemandEvaluation(ShopDemand shop, int origins, int threads
                 + "longer history is needed.");
         }
 
-        var served = new EvaluatedModel(Served, MetricsOf(often, all), meter.WallSeconds, meter.CpuSeconds, 0);
+        var served = new EvaluatedModel(Served, ComputeMetrics(often, all), meter.WallSeconds, meter.CpuSeconds, 0);
         var rows = often[0].Others.Keys.Select(name => Row(name, Accuracy(often, one => one.Others[name]))).ToList();
         if (shop.Promotions is not null)
         {
@@ -50,27 +48,27 @@ internal sealed class DemandEvaluation(ShopDemand shop, int origins, int threads
         return new EvaluationResult(
             $"{shop.Name}, totals of four weeks, {often.Length:N0} cases",
             Served,
-            [.. rows, served, .. JudgedForecast.ByDistance([.. often.Select(one => one.Days)], Served, Week)])
+            [.. rows, served, .. ScoredForecast.ByHorizon([.. often.Select(one => one.Days)], Served, Week)])
         {
             Use = "what the service does",
         };
     }
 
-    private static Dictionary<string, double> MetricsOf(DemandOutcome[] often, DemandOutcome[] all)
+    private static Dictionary<string, double> ComputeMetrics(DemandOutcome[] often, DemandOutcome[] all)
     {
         var metrics = Accuracy(often, one => one.Served)
-            .Concat(JudgedForecast.Coverage([.. often.Select(one => one.Days)])).ToDictionary();
+            .Concat(ScoredForecast.Coverage([.. often.Select(one => one.Days)])).ToDictionary();
         metrics["total in80"] = Share(
             often, one => one.Total.Sold >= one.Total.Forecast.Low80 && one.Total.Sold <= one.Total.Forecast.High80);
         metrics["total in95"] = Share(
             often, one => one.Total.Sold >= one.Total.Forecast.Low95 && one.Total.Sold <= one.Total.Forecast.High95);
         metrics[AboveReorderPoint] = Share(often, one => one.IsAboveReorderPoint);
         var totals = all.GroupBy(one => one.End, one => one.Total).ToArray();
-        (metrics["shop in80"], metrics["shop in95"]) = JudgedTotal.Coverage(
+        (metrics["shop in80"], metrics["shop in95"]) = ScoredTotal.Coverage(
             totals.Select(origin => origin.Select(total => total with { Category = null })));
         if (all.Any(one => one.Total.Category is not null))
         {
-            (metrics["category in80"], metrics["category in95"]) = JudgedTotal.Coverage(totals);
+            (metrics["category in80"], metrics["category in95"]) = ScoredTotal.Coverage(totals);
         }
 
         return metrics;
@@ -88,22 +86,22 @@ internal sealed class DemandEvaluation(ShopDemand shop, int origins, int threads
     {
         var products = sales.Products.Index().Where(one => one.Item.AsSpan(0, end).ContainsAnyExcept(0))
             .Select(one => (
-                Seen: SeenDemand.Of(sales, one.Index, [.. one.Item[..end].Cast<double?>()], Horizon),
+                Seen: ObservedDemand.Create(sales, one.Index, [.. one.Item[..end].Cast<double?>()], Horizon),
                 Future: one.Item[end..(end + Horizon)]))
             .ToArray();
         var known = new ShopAtOrigin([.. products.Select(one => one.Seen)], cancellation);
         return
         [
-            .. products.AsParallel().AsOrdered().WithDegreeOfParallelism(Math.Min(threads, MostThreads))
+            .. products.AsParallel().AsOrdered().WithDegreeOfParallelism(Math.Min(threads, MaxThreads))
                 .WithCancellation(cancellation)
-                .Select(one => DemandOutcome.Of(known, end, one.Seen, one.Future)).OfType<DemandOutcome>(),
+                .Select(one => DemandOutcome.Create(known, end, one.Seen, one.Future)).OfType<DemandOutcome>(),
         ];
     }
 
     private static EvaluatedModel Row(string name, Dictionary<string, double> metrics) => new(name, metrics, 0, 0, 0);
 
-    private static double Share(DemandOutcome[] outcomes, Func<DemandOutcome, bool> holds) =>
-        (double)outcomes.Count(holds) / outcomes.Length;
+    private static double Share(DemandOutcome[] outcomes, Func<DemandOutcome, bool> predicate) =>
+        (double)outcomes.Count(predicate) / outcomes.Length;
 
     private static Dictionary<string, double> Accuracy(DemandOutcome[] outcomes, Func<DemandOutcome, double> forecast)
     {

@@ -4,48 +4,50 @@ using Ecom.Algorithms.Inventory;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>Ways to say when to order and up to which stock: that of the forecasting service, and others.</summary>
+/// <summary>
+/// Computes reorder points and order-up-to levels with the forecasting service's method and with baselines.
+/// </summary>
 /// <param name="options">How products are replenished.</param>
 /// <param name="threads">Threads; they never change a level.</param>
-/// <param name="cancellation">Stops it.</param>
+/// <param name="cancellation">Cancels the computation.</param>
 internal sealed class PlannedStock(StockPolicyOptions options, int threads, CancellationToken cancellation)
 {
     private const int Horizon = ShopAtOrigin.Horizon;
     private const int Week = 7;
     private const int PlainDays = 56;
 
-    /// <summary>What the service proposes.</summary>
-    public StockPolicy[] Served(SeenDemand[] seen)
+    /// <summary>Returns the policies that the service proposes.</summary>
+    public StockPolicy[] Served(ObservedDemand[] seen)
     {
         var shop = new ShopAtOrigin(seen, cancellation);
         return All(seen, one => shop.Plan(one, options).Stock);
     }
 
-    /// <summary>What a spreadsheet would say: the mean of 56 days, with errors as of a normal distribution.</summary>
-    public StockPolicy[] OfPlainMean(SeenDemand[] seen) => All(seen, one =>
+    /// <summary>Returns a spreadsheet baseline: the 56-day mean with normally distributed errors.</summary>
+    public StockPolicy[] FromPlainMean(ObservedDemand[] seen) => All(seen, one =>
     {
-        var late = one.Units.AsSpan(Math.Max(0, one.Units.Length - PlainDays));
+        var recent = one.Units.AsSpan(Math.Max(0, one.Units.Length - PlainDays));
         return StockPolicy.From(
-            [.. Enumerable.Repeat(TensorPrimitives.Average(late), Horizon)],
-            StockPolicy.DeviationOver(options.ProtectionPeriods, TensorPrimitives.StdDev(late)),
+            [.. Enumerable.Repeat(TensorPrimitives.Average(recent), Horizon)],
+            StockPolicy.DeviationOver(options.ProtectionPeriods, TensorPrimitives.StdDev(recent)),
             options);
     });
 
     /// <summary>
-    /// What the first release proposed: the better of two methods, with a normal distribution of its past errors.
+    /// Returns the policies of the first release: the better of two methods, with normally distributed past errors.
     /// </summary>
-    public StockPolicy[] AsReleased(SeenDemand[] seen) => All(seen, one =>
+    public StockPolicy[] AsReleased(ObservedDemand[] seen) => All(seen, one =>
     {
         var selected = MethodSelection.Choose(
             [new SeasonalNaive(Week), new Theta(Week)],
             one.Units,
             new BacktestOptions { Horizon = Horizon, Season = Week, Origins = 12 });
-        var deviation = selected.Winner.DeviationOfTotal(options.ProtectionPeriods)
+        var deviation = selected.Winner.TotalRmse(options.ProtectionPeriods)
             ?? StockPolicy.DeviationOver(options.ProtectionPeriods, TensorPrimitives.StdDev(one.Units));
         return StockPolicy.From(selected.Forecast.Point, deviation, options);
     });
 
-    private StockPolicy[] All(SeenDemand[] seen, Func<SeenDemand, StockPolicy> plan)
+    private StockPolicy[] All(ObservedDemand[] seen, Func<ObservedDemand, StockPolicy> plan)
     {
         var levels = new StockPolicy[seen.Length];
         Parallel.For(

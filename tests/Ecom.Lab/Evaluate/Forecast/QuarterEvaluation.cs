@@ -1,25 +1,24 @@
 using Ecom.Algorithms.Inventory;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>
-/// The last quarter of a shop, played day by day with every proposal followed. Levels are set once a week from what
-/// was sold; whoever finds no stock does not come back, and is not seen.
+/// Simulates a shop's last quarter day by day, accepting every reorder proposal. Levels are set weekly from observed
+/// sales. Demand during a stock-out is lost and not observed.
 /// </summary>
 internal sealed class QuarterEvaluation(ShopDemand shop, int threads, CancellationToken cancellation)
 {
-    /// <summary>Name of the row of what the service proposes.</summary>
+    /// <summary>The name of the row for the service's proposals.</summary>
     public const string Served = "proposals";
 
     private const int Quarter = 91;
     private const int BetweenPlans = 7;
     private const int ActiveDays = 180;
 
-    // Of a larger shop every second, third … product is played.
-    private const int MostProducts = 2_000;
+    // Larger shops are sampled by taking every nth product.
+    private const int MaxProducts = 2_000;
 
-    // A day of a unit on the shelf, and a unit that was asked for in vain.
+    // The cost of holding a unit for a day, and of a unit of lost sales.
     private const double Holding = 1;
     private const double Shortage = 9;
 
@@ -46,7 +45,7 @@ internal sealed class QuarterEvaluation(ShopDemand shop, int threads, Cancellati
                 + "needed.");
         }
 
-        var every = (products.Length + MostProducts - 1) / MostProducts;
+        var every = (products.Length + MaxProducts - 1) / MaxProducts;
         products = [.. products.Where((_, at) => at % every == 0)];
         var planned = new PlannedStock(_policy, threads, cancellation);
         return new EvaluationResult(
@@ -54,16 +53,16 @@ internal sealed class QuarterEvaluation(ShopDemand shop, int threads, Cancellati
                 + $"{_policy.ServiceLevel}, holding {Holding} and shortage {Shortage} a unit and day",
             Served,
             [
-                Play(products, Served, planned.Served),
-                Play(products, "mean of 56 days", planned.OfPlainMean),
-                Play(products, "first release", planned.AsReleased),
+                Simulate(products, Served, planned.Served),
+                Simulate(products, "mean of 56 days", planned.FromPlainMean),
+                Simulate(products, "first release", planned.AsReleased),
             ])
         {
             Use = "what the service does",
         };
     }
 
-    private EvaluatedModel Play(int[] products, string name, Func<SeenDemand[], StockPolicy[]> plan)
+    private EvaluatedModel Simulate(int[] products, string name, Func<ObservedDemand[], StockPolicy[]> plan)
     {
         var meter = new Meter();
         double?[][] sales = [.. products.Select(Before)];
@@ -74,7 +73,7 @@ internal sealed class QuarterEvaluation(ShopDemand shop, int threads, Cancellati
             if ((day - _start) % BetweenPlans == 0)
             {
                 levels = plan([.. products.Select((product, at) =>
-                    SeenDemand.Of(shop, product, sales[at].AsSpan(0, day), ShopAtOrigin.Horizon))]);
+                    ObservedDemand.Create(shop, product, sales[at].AsSpan(0, day), ShopAtOrigin.Horizon))]);
             }
 
             if (day == _start)
@@ -85,7 +84,7 @@ internal sealed class QuarterEvaluation(ShopDemand shop, int threads, Cancellati
             for (var at = 0; at < products.Length; at++)
             {
                 var (ledger, wanted) = (ledgers[at], shop.Products[products[at]][day]);
-                sales[at][day] = ledger.Pass(day, wanted);
+                sales[at][day] = ledger.SimulateDay(day, wanted);
                 ledger.Order(day, levels[at].Quantity(ledger.Position));
                 demand += wanted;
                 stock += ledger.OnHand;
@@ -108,7 +107,7 @@ internal sealed class QuarterEvaluation(ShopDemand shop, int threads, Cancellati
             0);
     }
 
-    // Whether there was stock before the quarter is not known: as if there had always been.
+    // Stock before the quarter is unknown, so assume that it never ran out.
     private double?[] Before(int product)
     {
         var sales = new double?[shop.Days];

@@ -1,22 +1,21 @@
 using System.Text.Json;
-using Ecom.Cli.Infrastructure;
 using Ecom.Simulator;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>What each product of a shop sold, day by day, from the shop's first sale to its last.</summary>
-/// <param name="Name">Where it is from.</param>
+/// <summary>The daily sales of each product of a shop, from the shop's first sale to its last.</summary>
+/// <param name="Name">The name of the data set.</param>
 /// <param name="FirstDay">The day that every series begins with.</param>
 /// <param name="Products">Units a day: a series a product, in the order of their ids, all of the same length.</param>
 /// <param name="Lines">Order lines a day.</param>
 internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<double[]> Products, double[] Lines)
 {
-    // An order of more units than ten times what four in five orders of the product have at most is set aside.
+    // An order is excluded as bulk if it exceeds ten times the product's 80th-percentile order size.
     private const int Bulk = 10;
     private const double UsualShare = 0.8;
-    private const int FewOrders = 5;
+    private const int MinOrders = 5;
 
-    // Lines whose median is taken for the list price: single customers pay less or more.
+    // The list price is the median of this many recent lines, because individual customers pay more or less.
     private const int PricedLines = 9;
 
     /// <summary>The products' ids, in the order of <see cref="Products"/>.</summary>
@@ -25,10 +24,10 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<
     /// <summary>Order lines of each product and day, in the order of <see cref="Products"/>.</summary>
     public required IReadOnlyList<double[]> Orders { get; init; }
 
-    /// <summary>List price of each product and day as it was known by then, likewise; 0 if it was not.</summary>
+    /// <summary>The list price of each product as known on each day, in the same order; 0 if unknown.</summary>
     public required IReadOnlyList<float[]> ListPrices { get; init; }
 
-    /// <summary>What was on sale when, as a planner tells it beforehand; null if that is not known.</summary>
+    /// <summary>The promotions as planned in advance; null if unknown.</summary>
     public PromotionPlan? Promotions { get; init; }
 
     /// <summary>Days of every series.</summary>
@@ -36,26 +35,26 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<
 
     /// <summary>The sales of a file in the format of Online Retail.</summary>
     /// <exception cref="SetupException">The file is missing, not in the format, or holds no sale.</exception>
-    public static ShopDemand OfRetail(FileInfo file) => From(file.Name, ReadRetail(file));
+    public static ShopDemand FromRetail(FileInfo file) => From(file.Name, ReadRetail(file));
 
     /// <summary>
-    /// The same without orders that are unusually large, as the forecasting service sets them aside: whoever wants a
-    /// thousand at once asks first, and does not take them off the shelf.
+    /// Reads the sales without unusually large orders, as the forecasting service does. Bulk buyers arrange their
+    /// orders in advance and are not served from stock.
     /// </summary>
     /// <exception cref="SetupException">The file is missing, not in the format, or holds no sale.</exception>
-    public static ShopDemand OfRetailShelves(FileInfo file) => From(
+    public static ShopDemand FromRetailWithoutBulk(FileInfo file) => From(
         file.Name,
         ReadRetail(file).GroupBy(line => line.Product).SelectMany(product =>
         {
             int[] sizes = [.. product.Select(line => line.Units).Order()];
-            var most = sizes.Length < FewOrders
+            var max = sizes.Length < MinOrders
                 ? int.MaxValue
                 : Bulk * sizes[(int)Math.Ceiling(UsualShare * sizes.Length) - 1];
-            return product.Where(line => line.Units <= most);
+            return product.Where(line => line.Units <= max);
         }));
 
-    /// <summary>The sales of the shop that <c>./ecom demo</c> invents for an end.</summary>
-    public static ShopDemand OfSimulation(ShopOptions options, DateOnly end)
+    /// <summary>Returns the sales of the shop that <c>./ecom demo</c> simulates, up to an end date.</summary>
+    public static ShopDemand FromSimulation(ShopOptions options, DateOnly end)
     {
         var shop = ShopSimulator.Generate(options, new DateTimeOffset(end, TimeOnly.MinValue, TimeSpan.Zero));
         var prices = shop.Products.ToDictionary(product => product.ProductId, product => (float)product.Price);
@@ -124,18 +123,18 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<
         {
             Ids = [.. products.Keys],
             Orders = [.. products.Values.Select(series => series.Orders)],
-            ListPrices = [.. products.Keys.Select(product => ListPricesOf(byProduct[product], first, days))],
+            ListPrices = [.. products.Keys.Select(product => GetListPrices(byProduct[product], first, days))],
         };
     }
 
-    private static float[] ListPricesOf(IEnumerable<Sale> product, DateOnly first, int days)
+    private static float[] GetListPrices(IEnumerable<Sale> product, DateOnly first, int days)
     {
         var (prices, paid) = (new float[days], new List<float>());
         foreach (var day in product.GroupBy(sale => sale.Day, sale => sale.Price).OrderBy(day => day.Key))
         {
             paid.AddRange(day);
-            float[] late = [.. paid.TakeLast(PricedLines).Order()];
-            prices.AsSpan(day.Key.DayNumber - first.DayNumber).Fill(late[late.Length / 2]);
+            float[] recent = [.. paid.TakeLast(PricedLines).Order()];
+            prices.AsSpan(day.Key.DayNumber - first.DayNumber).Fill(recent[recent.Length / 2]);
         }
 
         return prices;

@@ -7,25 +7,27 @@ using StackExchange.Redis;
 
 namespace Ecom.Lab.Evaluate.Fraud;
 
-/// <summary>Plays a file through Redis as the fraud service does, and compares with the replay in memory.</summary>
+/// <summary>
+/// Replays a file through Redis as the fraud service does, and compares it with the in-memory replay.
+/// </summary>
 /// <remarks>
-/// Payments go in groups whose members share neither customer nor terminal, with each other nor with a label that
-/// arrives between them: so one read before the group gives each of them exactly the earlier events.
+/// Payments are processed in groups whose members share no customer or terminal with each other or with a label that
+/// arrives between them. So a single read before the group gives each payment exactly its earlier events.
 /// </remarks>
 /// <param name="file">The payments.</param>
 /// <param name="connection">An empty Redis.</param>
 /// <param name="model">Scores both vectors.</param>
 internal sealed class OnlineReplay(TransactionFile file, ConnectionMultiplexer connection, FraudModel model)
 {
-    private const int MostPayments = 200;
+    private const int MaxPayments = 200;
     private readonly EventClock _clock = new();
 
-    /// <summary>Plays payments from the first one on.</summary>
-    /// <param name="count">How many.</param>
+    /// <summary>Replays payments from the start of the file.</summary>
+    /// <param name="count">The number of payments.</param>
     /// <param name="generation">A generation that is not used yet.</param>
     /// <param name="lost">A payment that never reaches Redis; null for none.</param>
-    /// <param name="report">Called with each twentieth.</param>
-    /// <param name="cancellation">Stops it.</param>
+    /// <param name="report">Receives progress every 5 %.</param>
+    /// <param name="cancellation">Cancels the replay.</param>
     public async Task<OnlineResult> RunAsync(
         int count, int generation, int? lost, Action<string> report, CancellationToken cancellation)
     {
@@ -38,11 +40,11 @@ internal sealed class OnlineReplay(TransactionFile file, ConnectionMultiplexer c
         {
             for (; file.AtMs[labelled] + (long)PaymentMatrix.LabelDelay.TotalMilliseconds <= file.AtMs[at]; labelled++)
             {
-                group.AddLabel(PaymentMatrix.LabelOf(file, labelled));
+                group.AddLabel(PaymentMatrix.ToLabel(file, labelled));
             }
 
-            var payment = PaymentMatrix.PaymentOf(file, at);
-            if (group.Payments.Count == MostPayments || group.Touches(payment))
+            var payment = PaymentMatrix.ToPayment(file, at);
+            if (group.Payments.Count == MaxPayments || group.Overlaps(payment))
             {
                 result = await PlayAsync(group, store, memory, lost, result, cancellation);
                 group = new Group();
@@ -67,10 +69,10 @@ internal sealed class OnlineReplay(TransactionFile file, ConnectionMultiplexer c
         OnlineResult result,
         CancellationToken cancellation)
     {
-        var asked = group.Payments.Select(PaymentMatrix.EntitiesOf).ToArray();
-        var read = await store.ReadAsync([.. asked.SelectMany(keys => keys)], cancellation);
+        var entities = group.Payments.Select(PaymentMatrix.GetEntities).ToArray();
+        var read = await store.ReadAsync([.. entities.SelectMany(keys => keys)], cancellation);
         var (vectors, scores, position) = (0, 0, 0);
-        foreach (var (payment, keys) in group.Payments.Zip(asked))
+        foreach (var (payment, keys) in group.Payments.Zip(entities))
         {
             var online = new double[PaymentRisk.Names.Count];
             var offline = new double[PaymentRisk.Names.Count];
@@ -90,7 +92,7 @@ internal sealed class OnlineReplay(TransactionFile file, ConnectionMultiplexer c
         await store.ApplyAsync(
             FraudFeatures.Set.Fold(
             [
-                .. group.Events.Where(e => lost is not { } gone || e.Id != PaymentMatrix.PaymentOf(file, gone).Id)
+                .. group.Events.Where(e => lost is not { } gone || e.Id != PaymentMatrix.ToPayment(file, gone).Id)
                     .Select(e => KeyValuePair.Create(e.Id, (IReadOnlyList<ShopEvent>)[e])),
             ]),
             cancellation);
@@ -113,22 +115,22 @@ internal sealed class OnlineReplay(TransactionFile file, ConnectionMultiplexer c
     private static bool Same(ReadOnlySpan<double> left, ReadOnlySpan<double> right) =>
         MemoryMarshal.AsBytes(left).SequenceEqual(MemoryMarshal.AsBytes(right));
 
-    // What happens one after the other without one of the payments seeing another event of the group.
+    // A run of consecutive events in which no payment depends on an earlier event of the run.
     private sealed class Group
     {
-        private readonly HashSet<EntityKey> _touched = [];
+        private readonly HashSet<EntityKey> _entities = [];
 
         /// <summary>In the order of time.</summary>
         public List<ShopEvent> Events { get; } = [];
 
         public List<ShopEvent> Payments { get; } = [];
 
-        public bool Touches(ShopEvent payment) => PaymentMatrix.EntitiesOf(payment).Any(_touched.Contains);
+        public bool Overlaps(ShopEvent payment) => PaymentMatrix.GetEntities(payment).Any(_entities.Contains);
 
         public void AddLabel(ShopEvent label)
         {
             Events.Add(label);
-            _touched.UnionWith(PaymentMatrix.EntitiesOf(label));
+            _entities.UnionWith(PaymentMatrix.GetEntities(label));
         }
 
         public void AddPayment(ShopEvent payment)

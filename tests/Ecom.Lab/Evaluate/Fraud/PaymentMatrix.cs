@@ -4,23 +4,23 @@ using Ecom.Features.Payments;
 
 namespace Ecom.Lab.Evaluate.Fraud;
 
-/// <summary>The feature vectors of a file's payments, as the live engine gives them.</summary>
+/// <summary>The feature vectors of a file's payments, computed by the live engine.</summary>
 /// <remarks>
-/// The payments are replayed in the order of time; the label of each arrives as an event of its own, a fixed delay
-/// later. So a vector sees what was known just before its payment, and nothing else.
+/// Payments are replayed in time order, and each label arrives as a separate event after a fixed delay. So a vector
+/// includes only what was known just before its payment.
 /// </remarks>
 internal sealed class PaymentMatrix
 {
-    /// <summary>After how long it is known whether a payment was fraud: 7 days, as the handbook has it.</summary>
+    /// <summary>The delay until a payment's label is known: 7 days, as in the handbook.</summary>
     public static readonly TimeSpan LabelDelay = TimeSpan.FromDays(7);
 
-    // The file knows customers, terminals and amounts: what is made of anything else is the same for all payments.
+    // The file has only customers, terminals and amounts, so features of anything else are constant.
     private static readonly string[] _unknown =
         ["card", "device", "ip_", "countr", "failures", "order", "seen", "travel"];
 
     private static readonly int[] _columns =
     [
-        .. PaymentRisk.Of(EntityKind.Customer, EntityKind.Terminal).Where(column =>
+        .. PaymentRisk.GetPositions(EntityKind.Customer, EntityKind.Terminal).Where(column =>
             !_unknown.Any(word => PaymentRisk.Names[column].Contains(word, StringComparison.Ordinal))),
     ];
 
@@ -28,7 +28,7 @@ internal sealed class PaymentMatrix
 
     private PaymentMatrix(float[] values) => _values = values;
 
-    /// <summary>The features of a payment that the file tells something about.</summary>
+    /// <summary>The names of the features that the file provides data for.</summary>
     public static IReadOnlyList<string> Names { get; } =
         Array.ConvertAll(_columns, column => PaymentRisk.Names[column]);
 
@@ -36,7 +36,7 @@ internal sealed class PaymentMatrix
     public static int[] Handbook { get; } =
         [.. PaymentRisk.Handbook.Select(column => Array.IndexOf(_columns, column))];
 
-    /// <summary>Positions of the features that no label enters.</summary>
+    /// <summary>The positions of the features that do not depend on labels.</summary>
     public static int[] Unlabelled { get; } =
         [.. Enumerable.Range(0, _columns.Length).Where(at => PaymentRisk.Unlabelled.Contains(_columns[at]))];
 
@@ -47,7 +47,7 @@ internal sealed class PaymentMatrix
     /// <summary>The vector of a payment, in the order of <see cref="Names"/>.</summary>
     public ReadOnlySpan<float> Row(int at) => _values.AsSpan(at * Width, Width);
 
-    /// <summary>Some columns of some rows, row by row.</summary>
+    /// <summary>Returns the selected rows and columns in row-major order.</summary>
     public float[] Take(ReadOnlySpan<int> rows, IReadOnlyList<int> columns)
     {
         var taken = new float[rows.Length * columns.Count];
@@ -63,10 +63,10 @@ internal sealed class PaymentMatrix
         return taken;
     }
 
-    /// <summary>The payments from a day on, each with the arrival of its label.</summary>
+    /// <summary>Returns the payments from a day onwards, with the arrival times of their labels.</summary>
     public FraudTable ToTable(TransactionFile file, int fromDay)
     {
-        var begin = file.FirstOf(fromDay);
+        var begin = file.FindFirst(fromDay);
         return new FraudTable
         {
             Names = Names,
@@ -79,7 +79,7 @@ internal sealed class PaymentMatrix
 
     /// <summary>Replays a file.</summary>
     /// <param name="file">The payments.</param>
-    /// <param name="report">Called with each tenth.</param>
+    /// <param name="report">Receives progress messages.</param>
     /// <param name="cancellation">Stops the replay.</param>
     public static PaymentMatrix Replay(
         TransactionFile file, Action<string> report, CancellationToken cancellation)
@@ -98,11 +98,11 @@ internal sealed class PaymentMatrix
 
             for (; file.AtMs[labelled] + (long)LabelDelay.TotalMilliseconds <= file.AtMs[at]; labelled++)
             {
-                memory.Add(LabelOf(file, labelled));
+                memory.Add(ToLabel(file, labelled));
             }
 
-            var payment = PaymentOf(file, at);
-            PaymentRisk.Fill(payment, StatesOf(payment, memory), vector);
+            var payment = ToPayment(file, at);
+            PaymentRisk.Fill(payment, GetStates(payment, memory), vector);
             Select(vector, values.AsSpan(at * Width, Width));
             memory.Add(payment);
         }
@@ -111,7 +111,7 @@ internal sealed class PaymentMatrix
     }
 
     /// <summary>The entities of a payment.</summary>
-    public static EntityKey[] EntitiesOf(ShopEvent payment) =>
+    public static EntityKey[] GetEntities(ShopEvent payment) =>
         [new(EntityKind.Customer, payment.Customer!), new(EntityKind.Terminal, payment.Terminal!)];
 
     /// <summary>Picks the features of a row out of a payment's whole vector.</summary>
@@ -123,11 +123,11 @@ internal sealed class PaymentMatrix
         }
     }
 
-    private static EntityState[] StatesOf(ShopEvent payment, FeatureMemory memory) =>
-        [.. EntitiesOf(payment).Select(memory.Find).OfType<EntityState>()];
+    private static EntityState[] GetStates(ShopEvent payment, FeatureMemory memory) =>
+        [.. GetEntities(payment).Select(memory.Find).OfType<EntityState>()];
 
     /// <summary>The engine event of a payment.</summary>
-    public static ShopEvent PaymentOf(TransactionFile file, int at) => new()
+    public static ShopEvent ToPayment(TransactionFile file, int at) => new()
     {
         Kind = ShopEventKind.PaymentAttempted,
         Id = new Guid(at, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0),
@@ -138,7 +138,7 @@ internal sealed class PaymentMatrix
     };
 
     /// <summary>The engine event of the arrival of its label.</summary>
-    public static ShopEvent LabelOf(TransactionFile file, int at) => PaymentOf(file, at) with
+    public static ShopEvent ToLabel(TransactionFile file, int at) => ToPayment(file, at) with
     {
         Kind = file.Frauds[at] ? ShopEventKind.PaymentDisputed : ShopEventKind.PaymentCleared,
         Id = new Guid(at, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0),

@@ -8,12 +8,12 @@ public sealed class InventoryTests
     [Fact]
     public void The_newsvendor_equals_the_published_example()
     {
-        var answer = Newsvendor.Solve(holding: 2, shortage: 18, mean: 120, deviation: 10);
+        var result = Newsvendor.Solve(holding: 2, shortage: 18, mean: 120, deviation: 10);
 
-        Assert.Equal(0.9, answer.CriticalRatio, 12);
-        Assert.Equal(132.8155, answer.Quantity, 4);
-        Assert.Equal(35.0997, answer.ExpectedCost, 4);
-        Assert.Equal(answer.ExpectedCost, Newsvendor.ExpectedCost(answer.Quantity, 2, 18, 120, 10), 9);
+        Assert.Equal(0.9, result.CriticalRatio, 12);
+        Assert.Equal(132.8155, result.Quantity, 4);
+        Assert.Equal(35.0997, result.ExpectedCost, 4);
+        Assert.Equal(result.ExpectedCost, Newsvendor.ExpectedCost(result.Quantity, 2, 18, 120, 10), 9);
     }
 
     [Fact]
@@ -33,17 +33,17 @@ public sealed class InventoryTests
         Gen.Select(Gen.Double[0.1, 20], Gen.Double[0.1, 20], Gen.Double[0, 30], Gen.Double[-50, 50]).Sample(example =>
         {
             var (holding, shortage, deviation, off) = example;
-            var answer = Newsvendor.Solve(holding, shortage, 100, deviation);
+            var result = Newsvendor.Solve(holding, shortage, 100, deviation);
 
-            var other = Newsvendor.ExpectedCost(answer.Quantity + off, holding, shortage, 100, deviation);
+            var other = Newsvendor.ExpectedCost(result.Quantity + off, holding, shortage, 100, deviation);
 
-            Assert.True(other >= answer.ExpectedCost - 1e-9);
+            Assert.True(other >= result.ExpectedCost - 1e-9);
         });
 
     [Fact]
     public void Levels_are_the_hand_computed_ones()
     {
-        // 3 days to deliver, looked at daily: 4 days of 10, z(0.95) · 4 = 6.5794, and 7 days more to order for.
+        // A lead time of 3 days with daily review: 4 days of 10, z(0.95) · 4 = 6.5794, and 7 more days of cover.
         var options = new StockPolicyOptions { LeadTime = 3, ReviewPeriod = 1, CoverPeriods = 7, ServiceLevel = 0.95 };
         var demand = Enumerable.Repeat(10.0, 14).ToArray();
 
@@ -60,7 +60,7 @@ public sealed class InventoryTests
     [Fact]
     public void A_lead_time_that_varies_needs_the_published_safety_stock()
     {
-        // 2,500 a day give or take 500, delivered in 7 days give or take 7, to last in nine of ten cases.
+        // Demand of 2,500 ± 500 a day, a lead time of 7 ± 7 days, and a service level of 90%.
         var options = new StockPolicyOptions { LeadTime = 6, LeadTimeDeviation = 7, ServiceLevel = 0.9 };
         double[] demand = [.. Enumerable.Repeat(2500.0, 7)];
 
@@ -71,7 +71,7 @@ public sealed class InventoryTests
     }
 
     [Fact]
-    public void What_is_ordered_once_lasts_until_the_end_of_sale()
+    public void A_one_time_order_lasts_until_the_end_of_sale()
     {
         var options = new StockPolicyOptions { LeadTime = 2, LeadTimeDeviation = 1, LastPeriod = 5 };
 
@@ -108,7 +108,7 @@ public sealed class InventoryTests
         });
 
     [Fact]
-    public void The_promised_service_is_kept_in_a_simulation()
+    public void The_service_level_is_met_in_a_simulation()
     {
         var random = new Random(11);
         var options = new StockPolicyOptions { LeadTime = 2, ServiceLevel = 0.9 };
@@ -130,7 +130,7 @@ public sealed class InventoryTests
     }
 
     [Fact]
-    public void A_forecast_that_does_not_reach_is_refused()
+    public void A_forecast_that_is_too_short_is_rejected()
     {
         var options = new StockPolicyOptions { LeadTime = 2, CoverPeriods = 1 };
 

@@ -5,7 +5,7 @@ namespace Ecom.UnitTests.Lab.Evaluate;
 public sealed class PlannedSeriesTests
 {
     [Fact]
-    public void Known_prices_are_worth_more_than_the_past()
+    public void Known_prices_forecast_better_than_history_alone()
     {
         var path = Path.GetTempFileName();
         try
@@ -26,7 +26,7 @@ public sealed class PlannedSeriesTests
         }
     }
 
-    // Three times as much at a price a third lower, which comes without a pattern.
+    // Sales triple at a price that is a third lower, at irregular times.
     private static IEnumerable<string> Lines()
     {
         var random = new Random(5);

@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using System.Text;
 using Ecom.Algorithms.Recommendation.Tuning;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate;
 using Ecom.Training.Trainers;
 
@@ -45,11 +44,11 @@ public sealed class RatingsTests
     [InlineData("a b 4\na b\n", "line 2")]
     [InlineData("a b good\n", "line 1")]
     [InlineData("", "no ratings")]
-    public void Bad_lines_are_refused_with_their_number(string text, string expected)
+    public void Bad_lines_are_rejected_with_their_number(string text, string expected)
     {
-        var refused = Assert.Throws<SetupException>(() => Read(Encoding.UTF8.GetBytes(text)));
+        var rejected = Assert.Throws<SetupException>(() => Read(Encoding.UTF8.GetBytes(text)));
 
-        Assert.Contains(expected, refused.Message, StringComparison.Ordinal);
+        Assert.Contains(expected, rejected.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -83,7 +82,7 @@ public sealed class RatingsTests
         Assert.All(rows, row => Assert.InRange(row.Metrics["mae"], 0.01, row.Metrics["rmse"]));
     }
 
-    // Two tastes, that of users with even numbers and the other: what one likes the other does not.
+    // Users with even and odd numbers have opposite tastes.
     private static RatingsFile Planted()
     {
         var random = new Random(1);

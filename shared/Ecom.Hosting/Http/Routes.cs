@@ -1,0 +1,58 @@
+using System.Diagnostics.CodeAnalysis;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+
+namespace Ecom;
+
+/// <summary>
+/// Maps routes like ASP.NET Core, but compiles each route's parameter binding on its first request. A service has
+/// dozens of routes, and compiling them all took a quarter of its startup work.
+/// </summary>
+/// <remarks>
+/// These methods are in a namespace that all services share, so they take precedence over those of ASP.NET Core.
+/// </remarks>
+public static class Routes
+{
+    private static readonly string[] _get = [HttpMethods.Get];
+    private static readonly string[] _post = [HttpMethods.Post];
+    private static readonly string[] _put = [HttpMethods.Put];
+    private static readonly string[] _delete = [HttpMethods.Delete];
+
+    /// <summary>Maps GET requests for a pattern.</summary>
+    public static RouteHandlerBuilder MapGet(
+        this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
+        routes.MapMethods(pattern, _get, handler);
+
+    /// <summary>Maps POST requests for a pattern.</summary>
+    public static RouteHandlerBuilder MapPost(
+        this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
+        routes.MapMethods(pattern, _post, handler);
+
+    /// <summary>Maps PUT requests for a pattern.</summary>
+    public static RouteHandlerBuilder MapPut(
+        this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
+        routes.MapMethods(pattern, _put, handler);
+
+    /// <summary>Maps DELETE requests for a pattern.</summary>
+    public static RouteHandlerBuilder MapDelete(
+        this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
+        routes.MapMethods(pattern, _delete, handler);
+
+    /// <summary>Maps requests with the given HTTP methods for a pattern.</summary>
+    public static RouteHandlerBuilder MapMethods(
+        this IEndpointRouteBuilder routes,
+        [StringSyntax("Route")] string pattern,
+        IEnumerable<string> httpMethods,
+        Delegate handler) =>
+        RouteHandlerServices.Map(
+            routes, pattern, handler, httpMethods, RequestDelegateFactory.InferMetadata, BindAtFirstRequest);
+
+    private static RequestDelegateResult BindAtFirstRequest(
+        Delegate handler, RequestDelegateFactoryOptions options, RequestDelegateMetadataResult? metadata)
+    {
+        var bound = new Lazy<RequestDelegate>(
+            () => RequestDelegateFactory.Create(handler, options, metadata).RequestDelegate);
+        return new RequestDelegateResult(context => bound.Value(context), metadata?.EndpointMetadata ?? []);
+    }
+}

@@ -1,0 +1,93 @@
+using System.Text.Json;
+using Ecom.Import.Mappings;
+using Ecom.Import.Orders;
+
+namespace Ecom.Import.Events;
+
+/// <summary>
+/// Creates the payment events that fraud learns from, from payment files and from orders with a payment id.
+/// </summary>
+public static class PaymentJson
+{
+    private static readonly (string Field, string Name)[] _texts =
+    [
+        (Targets.Email, "email"),
+        ("cardFingerprint", "card_fingerprint"),
+        ("cardScheme", "card_scheme"),
+        ("cardCountry", "card_country"),
+        ("cardBin", "card_bin"),
+        ("cardFunding", "card_funding"),
+        ("avsResult", "avs_result"),
+        ("cvcResult", "cvc_result"),
+        ("threeDsResult", "three_ds_result"),
+        ("billingCountry", "billing_country"),
+        ("shippingCountry", "shipping_country"),
+        ("billingAddress", "billing_address"),
+        ("shippingAddress", "shipping_address"),
+        ("terminal", "terminal_id"),
+    ];
+
+    /// <summary>Creates the payment event of an order.</summary>
+    public static PreparedEvent Attempt(EventJson json, ShopOrder order, IReadOnlyList<Record> rows, RowErrors errors) =>
+        Write(json, rows, order.PlacedAt, order.Actor, errors, to =>
+        {
+            to.WriteString("order_id", order.Id);
+            to.WriteNumber("amount", order.Paid);
+            EventJson.Write(to, "currency", order.Currency);
+            to.WriteBoolean("succeeded", true);
+            if (order.HasLines)
+            {
+                OrderEvents.WriteLines(to, order, order.Sold);
+            }
+        });
+
+    /// <summary>Creates a payment event from a payment file.</summary>
+    public static PreparedEvent Attempt(
+        EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor, decimal amount, RowErrors errors) =>
+        Write(json, rows, at, actor, errors, to =>
+        {
+            EventJson.Write(to, "order_id", rows.First(Targets.Order));
+            to.WriteNumber("amount", amount);
+            EventJson.Write(to, "currency", rows.Currency());
+            if (rows.With("succeeded")?.Flag("succeeded", errors) is { } succeeded)
+            {
+                to.WriteBoolean("succeeded", succeeded);
+            }
+        });
+
+    /// <summary>Creates the chargeback event of a payment.</summary>
+    public static PreparedEvent Dispute(EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor)
+    {
+        var id = rows.First(Targets.Payment)!;
+        return json.Write("Payment Disputed", $"{GetSource(rows)}-dispute-{id}", at, actor, to =>
+        {
+            to.WriteString("payment_id", id);
+            EventJson.Write(to, "reason", rows.First("disputeReason"));
+        }) with
+        {
+            Rows = [.. rows.Select(row => new SourceRow(row.Table.Number, row.Line))],
+        };
+    }
+
+    private static PreparedEvent Write(EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor,
+        RowErrors errors, Action<Utf8JsonWriter> writeOwn)
+    {
+        var id = rows.First(Targets.Payment)!;
+        return json.Write("Payment Attempted", $"{GetSource(rows)}-payment-{id}", at, actor, to =>
+        {
+            to.WriteString("payment_id", id);
+            writeOwn(to);
+            EventJson.Write(to, "gift_card_amount", rows.Number("giftCardAmount", errors));
+            foreach (var (field, name) in _texts)
+            {
+                EventJson.Write(to, name, rows.First(field));
+            }
+        }) with
+        {
+            Rows = [.. rows.Select(row => new SourceRow(row.Table.Number, row.Line))],
+        };
+    }
+
+    private static string GetSource(IReadOnlyList<Record> rows) =>
+        rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name;
+}

@@ -1,0 +1,47 @@
+namespace Ecom.Import.Mappings;
+
+/// <summary>Translates the values of one field, such as status names, into their meanings.</summary>
+public sealed class FieldWords
+{
+    private static readonly Dictionary<string, string> _none = [];
+    private static readonly char[] _numbering = [.. "[(0123456789)]. -:"];
+
+    private readonly Dictionary<string, string> _words;
+
+    private FieldWords(Dictionary<string, string> words) => _words = words;
+
+    /// <summary>Creates the translations of a field; null if its values are used unchanged.</summary>
+    // Common status words apply where the mapping does not define them.
+    public static FieldWords? Create(Mapping mapping, string target)
+    {
+        var own = mapping.Words.GetValueOrDefault(target);
+        var isStatus = target is Targets.Status or Targets.PaymentStatus;
+        if (!isStatus && own is null)
+        {
+            return null;
+        }
+
+        var words = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var (word, meaning) in isStatus ? MappingFile.StatusWords.Concat(own ?? _none) : own!)
+        {
+            words[Normalise(word)] = meaning;
+        }
+
+        return new FieldWords(words);
+    }
+
+    /// <summary>Returns the meaning of a word, or the word itself if the mapping does not define it.</summary>
+    public string? Translate(string word)
+    {
+        var meaning = _words.GetValueOrDefault(Normalise(word))
+            ?? _words.GetValueOrDefault(Normalise(TrimNumber(word))) ?? _words.GetValueOrDefault("*") ?? word;
+        return meaning.Length == 0 ? null : meaning;
+    }
+
+    /// <summary>Removes a leading status number, as in "[8] Cancelled" and "8 - Cancelled".</summary>
+    public static string TrimNumber(string word) => word.TrimStart(_numbering);
+
+    // "Partially refunded" and "partially_refunded" must match, but 1 and -1 must not.
+    private static string Normalise(string word) =>
+        word.Any(char.IsLetter) ? ColumnName.Normalise(word) : CellValues.AsCode(word);
+}

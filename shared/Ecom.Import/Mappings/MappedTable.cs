@@ -1,0 +1,392 @@
+using System.Collections.Frozen;
+using System.Text.RegularExpressions;
+using Ecom.Import.Events;
+using Ecom.Import.Tables;
+
+namespace Ecom.Import.Mappings;
+
+/// <summary>A table together with the mapping of its columns.</summary>
+public sealed class MappedTable
+{
+    public const string Nameless = "without a name";
+    private const int MaxPooled = 200_000;
+
+    // Fields that describe an order rather than a line.
+    private static readonly string[] _orderFields = [Targets.Time, Targets.Customer, Targets.Email];
+
+    private readonly int _headerRow;
+    private readonly string[] _header;
+    private readonly MappedField[] _fields;
+    private readonly FrozenDictionary<string, int> _indexes;
+    private readonly Dictionary<string, string> _pool = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string>.AlternateLookup<ReadOnlySpan<char>> _pooled;
+    private readonly string[] _added;
+    private readonly Regex? _fees;
+    private readonly string? _headerCurrency;
+    private readonly Dictionary<string, bool> _feeCodes = new(StringComparer.Ordinal);
+
+    // An object with several items has a row for each.
+    private int _lastLeftOut;
+    private bool _isTotal;
+    private string? _lastOrder;
+
+    /// <param name="table">The table.</param>
+    /// <param name="mapping">The mapping of its columns.</param>
+    /// <param name="headerRow">The index of the header row.</param>
+    /// <param name="number">The number that identifies the table within an import.</param>
+    public MappedTable(Table table, Mapping mapping, int headerRow, int number)
+    {
+        (Table, Mapping, Number, _headerRow) = (table, mapping, number, headerRow);
+        _pooled = _pool.GetAlternateLookup<ReadOnlySpan<char>>();
+        _added = UnpackedReader.AddedColumns(mapping);
+        _header = table.Head[headerRow];
+        var columns = ColumnName.GetIndexes(_header, mapping.IsCommon);
+        if (table is JsonTable or XmlTable)
+        {
+            // Fields that are missing from the first objects may appear later.
+            _header = [.. _header.Union(mapping.Fields.Values.SelectMany(columns => columns.Names))];
+        }
+
+        var isForm = mapping.Packed?.Line is not null;
+        foreach (var (index, name) in (isForm ? _header : _header.Concat(_added)).Index())
+        {
+            columns.TryAdd(ColumnName.Normalise(name), index);
+        }
+
+        var unpacked = (isForm ? _added : []).Index()
+            .ToDictionary(name => name.Item.Trim('{', '}'), name => name.Index + _header.Length);
+        _fields = [.. MappedField.CreateAll(mapping, columns, unpacked)];
+        _headerCurrency = _fields.Where(field => field.IsMoney).OrderBy(field => !Targets.IsPrice(field.Target))
+            .SelectMany(field => table.Head[headerRow].Where((_, column) => field.Reads(column)))
+            .Select(name => ColumnName.Split(name).Currency).FirstOrDefault(currency => currency is not null);
+        NotRead = !mapping.IsCommon ? [] : [.. table.Head[headerRow].Index()
+            .Where(column => column.Item.Length > 0 && !_fields.Any(field => field.Reads(column.Index)))
+            .Select(column => column.Item)];
+        _fees = mapping.Fees is { } fees
+            ? new Regex(fees, RegexOptions.NonBacktracking | RegexOptions.IgnoreCase) : null;
+        Fields = Array.ConvertAll(_fields, field => field.Target);
+        _indexes = Fields.Index().ToFrozenDictionary(field => field.Item, field => field.Index);
+    }
+
+    public Table Table { get; }
+
+    public Mapping Mapping { get; }
+
+    public int Number { get; }
+
+    /// <summary>Fields that the table has, in the order of a record's values.</summary>
+    public IReadOnlyList<string> Fields { get; }
+
+    /// <summary>Names of the columns.</summary>
+    public IReadOnlyList<string> Header => _header;
+
+    /// <summary>The unmapped columns. Empty for known exports, whose extra columns are expected.</summary>
+    public IReadOnlyList<string> NotRead { get; }
+
+    /// <summary>The detected number and date formats, complete once all rows have been read.</summary>
+    public FormatDetector Formats { get; } = new();
+
+    /// <summary>Columns of ids that were read without their thousands separators.</summary>
+    public IReadOnlyList<GroupedIds> Ungrouped { get; set; } = [];
+
+    /// <summary>Rows that were read, without blank ones.</summary>
+    public int Rows { get; private set; }
+
+    /// <summary>The number of rows skipped because their event is not imported, by event name.</summary>
+    public SortedDictionary<string, int> LeftOut { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Counts of the unreadable values of <see cref="OptionalFields"/>, by field.</summary>
+    public SortedDictionary<string, int> Ignored { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Whether identical rows of an order count.</summary>
+    public RepeatedRows RepeatedRows { get; set; }
+
+    public void Ignore(string target) => Ignored[target] = Ignored.GetValueOrDefault(target) + 1;
+
+    /// <summary>Returns whether the table has a field. Individual rows may still have no value.</summary>
+    public bool Has(string target) => _indexes.ContainsKey(target);
+
+    /// <summary>Returns the raw and the translated value of a field.</summary>
+    public (string? Stated, string? Meant) GetValue(string target, string?[] values)
+    {
+        if (!_indexes.TryGetValue(target, out var place))
+        {
+            return (null, null);
+        }
+
+        return (values[place], _fields[place].Translate(values[place]));
+    }
+
+    /// <summary>The decimal separator, resolved once all rows have been read.</summary>
+    public char DecimalSeparator { get; set; } = '.';
+
+    /// <summary>The order of day and month, resolved once all rows have been read.</summary>
+    public DateOrder Dates { get; set; }
+
+    /// <summary>The time zone of times without one.</summary>
+    public TimeZoneInfo Zone { get; set; } = TimeZoneInfo.Utc;
+
+    /// <summary>The currency of amounts without one; null for the shop's currency.</summary>
+    public string? Currency { get; set; }
+
+    /// <summary>An ambiguous currency symbol found in the amounts, such as "$"; null if there is none.</summary>
+    public string? SharedSign { get; private set; }
+
+    /// <summary>Resolves a row's currency code or symbol.</summary>
+    public string? ResolveCurrency(string? raw) => raw is null || raw == SharedSign ? Currency : raw;
+
+    /// <summary>Whether a product code stands for postage or another fee.</summary>
+    public bool IsFee(string product)
+    {
+        if (_fees is null)
+        {
+            return false;
+        }
+
+        if (!_feeCodes.TryGetValue(product, out var isFee))
+        {
+            _feeCodes.Add(product, isFee = _fees.IsMatch(product));
+        }
+
+        return isFee;
+    }
+
+    /// <summary>Reads all non-blank rows.</summary>
+    /// <param name="reject">Receives the line number and the reason for each unreadable row.</param>
+    public IEnumerable<Record> Read(Action<int, string> reject)
+    {
+        using var rows = OpenRows();
+        var shape = new RowShape(_header, _added.Length, Mapping.Holds);
+        var last = 0;
+        var isAfterBlank = false;
+        while (rows.Read())
+        {
+            if (rows.Error is null && (rows.IsBlank || shape.RepeatsHeader(rows)
+                || (isAfterBlank && shape.IsFooter(rows))))
+            {
+                isAfterBlank = true;
+                continue;
+            }
+
+            Rows += rows.Line == last ? 0 : 1;
+            last = rows.Line;
+            if (shape.FindError(rows) is { } error)
+            {
+                if (Reject(rows, error, reject) is { } rejected)
+                {
+                    yield return rejected;
+                }
+
+                continue;
+            }
+
+            isAfterBlank = _isTotal = false;
+            if (ReadRow(rows, reject) is { } record)
+            {
+                yield return record;
+            }
+
+            isAfterBlank = _isTotal;
+            Rows -= _isTotal ? 1 : 0;
+        }
+    }
+
+    /// <summary>Opens the raw rows below the header.</summary>
+    public TableReader OpenRaw()
+    {
+        var rows = Table.Open(_header);
+        for (var row = 0; row <= _headerRow; row++)
+        {
+            rows.Read();
+        }
+
+        return rows;
+    }
+
+    private TableReader OpenRows()
+    {
+        var rows = OpenRaw();
+        if (Mapping.Packed is not { } packed)
+        {
+            return rows;
+        }
+
+        int[] columns = UnpackedReader.IsSpread(packed)
+            ? [.. _header.Index().Where(column => ColumnName.Normalise(column.Item).StartsWith(
+                ColumnName.Normalise(packed.In.Names[0].TrimEnd('*')), StringComparison.Ordinal))
+                .Select(column => column.Index)]
+            : [.. packed.In.Names.Select(name => Array.FindIndex(
+                _header, column => ColumnName.Normalise(column) == ColumnName.Normalise(name)))];
+        return columns.Length > 0 && !columns.Contains(-1)
+            ? new UnpackedReader(rows, packed, columns, _header.Length, _added)
+            : throw new SetupException(
+                $"{Table.Name} has no column {string.Join(" or ", packed.In.Names)}, in which the lines should be.");
+    }
+
+    private Record? ReadRow(TableReader rows, Action<int, string> reject)
+    {
+        var values = new string?[_fields.Length];
+        string? unit = null;
+        for (var at = 0; at < values.Length; at++)
+        {
+            var field = _fields[at];
+            var value = field.Unescape(field.Read(rows));
+            if (value.IsEmpty || CellValues.IsNullValue(value))
+            {
+                values[at] = field.Always;
+                continue;
+            }
+
+            var isBroken = Table.HasInvalidCharacters && value.Contains('\ufffd');
+            if (field.IsOptional && (isBroken || value.Length > OptionalFields.MaxLength))
+            {
+                Ignore(field.Target);
+                continue;
+            }
+
+            if (isBroken)
+            {
+                return Reject(rows, $"{field.Target} '{value}' has letters of another encoding than the rest", reject);
+            }
+
+            if (field.IsNumber)
+            {
+                Formats.ObserveNumber(value);
+                unit ??= field.IsMoney ? FindUnit(value) : null;
+            }
+            else if (field.IsTime)
+            {
+                Formats.ObserveTime(value);
+            }
+            else if (field.IsId && SpreadsheetId.Repair(ref value) is { } error)
+            {
+                return Reject(rows, error, reject);
+            }
+
+            values[at] = field.Target == Targets.Properties ? value.ToString() : Intern(value);
+        }
+
+        ref var currency = ref values[_indexes[Targets.Currency]];
+        currency = ObserveCurrency(currency ?? unit ?? _headerCurrency);
+        return CreateRecord(rows.Line, values);
+    }
+
+    // Returns a marker that holds back the row's order, which could never be completed if it were sent without this
+    // row. Returns null if the order is unknown.
+    private Record? Reject(TableReader rows, string error, Action<int, string> reject)
+    {
+        reject(rows.Line, error);
+        var values = rows.Error is null ? Array.ConvertAll(_fields, Stated) : null;
+        var order = values is null ? null
+            : Mapping.Holds == RecordKind.Orders ? ResolveOrder(values)
+            : GetValue(Targets.Event, values).Meant is "order" or "refund" ? GetValue(Targets.Order, values).Meant
+            : null;
+        return order is null ? null : new Record(this, rows.Line, RecordKind.Orders, order, values!)
+        {
+            IsRejected = true,
+        };
+
+        string? Stated(MappedField field)
+        {
+            var value = field.Unescape(field.Read(rows));
+            _ = field.IsId && !value.IsEmpty ? SpreadsheetId.Repair(ref value) : null;
+            return value.IsEmpty || CellValues.IsNullValue(value) ? field.Always : value.ToString();
+        }
+    }
+
+    private static string? FindUnit(ReadOnlySpan<char> amount)
+    {
+        var isPlain = char.IsAsciiDigit(amount[0]) && char.IsAsciiDigit(amount[^1]);
+        var unit = isPlain ? default : NumberText.FindUnit(amount);
+        return unit.IsEmpty ? null : unit.ToString();
+    }
+
+    private string? ObserveCurrency(string? currency)
+    {
+        if (currency is null)
+        {
+            return null;
+        }
+
+        var code = CurrencySign.Code(currency);
+        SharedSign ??= CurrencySign.Sharing(code).Count > 0 ? code : null;
+        return code;
+    }
+
+    // In an event file, a purchase becomes an order line, and irrelevant events are skipped.
+    private Record? CreateRecord(int line, string?[] values)
+    {
+        var kind = Mapping.Holds;
+        if (kind == RecordKind.Events)
+        {
+            var name = Value(Targets.Event);
+            if (name is null or "none")
+            {
+                var word = GetValue(Targets.Event, values).Stated ?? Nameless;
+                LeftOut[word] = LeftOut.GetValueOrDefault(word) + (line == _lastLeftOut ? 0 : 1);
+                _lastLeftOut = line;
+                return null;
+            }
+
+            kind = name is "order" or "refund" ? RecordKind.Orders : kind;
+            if ((kind == RecordKind.Orders || OtherEvents.HasFields(name))
+                && _indexes.TryGetValue(Targets.Properties, out var properties))
+            {
+                values[properties] = null;
+            }
+        }
+
+        if (IsTotalRow(values))
+        {
+            _isTotal = true;
+            return null;
+        }
+
+        var key = kind switch
+        {
+            RecordKind.Products => Value(Targets.Group) ?? Value(Targets.Product),
+            RecordKind.Customers => Value(Targets.CustomerKey) ?? Value(Targets.Customer) ?? Value(Targets.Email),
+            RecordKind.Orders when Mapping.Holds == RecordKind.Orders => ResolveOrder(values),
+            RecordKind.Orders => Value(Targets.Order),
+            _ => null,
+        };
+        return new Record(this, line, kind, key ?? "", values);
+
+        string? Value(string target) => GetValue(target, values).Meant;
+    }
+
+    // Some programs, and spreadsheets with merged cells, give the order number only in the first row.
+    private string? ResolveOrder(string?[] values)
+    {
+        var raw = GetValue(Targets.Order, values).Meant;
+        var continues = raw is null && Has(Targets.Time) && GetValue(Targets.Product, values).Stated is not null
+            && !_orderFields.Any(target => GetValue(target, values).Stated is not null);
+        return _lastOrder = continues ? _lastOrder : raw;
+    }
+
+    // A totals row has neither a time nor a product name.
+    private bool IsTotalRow(string?[] values) =>
+        GetValue(Targets.Time, values).Stated is null && GetValue(Targets.Name, values).Stated is null
+        && (values.Any(CellValues.IsTotal)
+            || (Mapping.Holds == RecordKind.Orders && Has(Targets.Time) && Has(Targets.Product)
+                && GetValue(Targets.Order, values).Stated is null && GetValue(Targets.Product, values).Stated is null
+                && !_orderFields.Any(target => GetValue(target, values).Stated is not null)));
+
+    // Intern the strings, because many lines share few products and customers.
+    private string Intern(ReadOnlySpan<char> value)
+    {
+        if (_pooled.TryGetValue(value, out var known))
+        {
+            return known;
+        }
+
+        if (_pool.Count == MaxPooled)
+        {
+            _pool.Clear();
+        }
+
+        known = value.ToString();
+        _pool.Add(known, known);
+        return known;
+    }
+}

@@ -1,0 +1,37 @@
+using Ecom.Import.Tables;
+
+namespace Ecom.Import.Mappings;
+
+/// <summary>The user's options for reading files.</summary>
+public sealed record ReadingChoice
+{
+    /// <summary>The order of day and month; null to detect it.</summary>
+    public DateOrder? Dates { get; init; }
+
+    /// <summary>The decimal separator; null to detect it.</summary>
+    public char? Point { get; init; }
+
+    /// <summary>Whether an id such as 1,001 means 1001; null to prompt the user.</summary>
+    public bool? IdsAreNumbers { get; init; }
+
+    /// <summary>Whether identical rows of an order count; null leaves it to the mapping.</summary>
+    public RepeatedRows? RepeatedRows { get; init; }
+
+    /// <summary>The text encoding; null to detect it.</summary>
+    public string? Encoding { get; init; }
+
+    /// <summary>The time zone of times without one.</summary>
+    public TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
+
+    /// <summary>The currency of amounts without one; null for the shop's currency.</summary>
+    public string? Currency { get; init; }
+
+    /// <summary>The shop's currency, which is preferred when a currency symbol is ambiguous.</summary>
+    public string? ShopCurrency { get; init; }
+}
+
+/// <summary>An ambiguity in a file that the user must resolve.</summary>
+/// <param name="Text">The prompt, with an example of an ambiguous value.</param>
+/// <param name="Option">The command option that resolves it.</param>
+/// <param name="Answers">The allowed values of the option.</param>
+public sealed record OpenQuestion(string Text, string Option, IReadOnlyList<string> Answers);

@@ -1,0 +1,120 @@
+using System.Collections.Frozen;
+using Ecom.Import.Tables;
+
+namespace Ecom.Import.Mappings;
+
+/// <summary>Parses record values as numbers, times and flags, and reports invalid values as errors.</summary>
+public static class RecordValues
+{
+    private static readonly FrozenDictionary<string, bool> _flags = new (string Words, bool Flag)[]
+    {
+        ("yes true 1 y on active enabled published visible subscribed confirmed ja j wahr aktiv oui vrai actif "
+            + "si activo verdadero attivo vero actief waar tak prawda aktywny sim ativo verdadeiro", true),
+        ("no false 0 n off inactive disabled unpublished hidden unsubscribed nein falsch inaktiv non faux inactif "
+            + "inactivo falso inattivo nee inactief onwaar nie falsz nieaktywny nao inativo", false),
+    }.SelectMany(row => row.Words.Split(' ').Select(word => KeyValuePair.Create(word, row.Flag)))
+        .ToFrozenDictionary();
+
+    /// <summary>Parses a number; null if it is missing or invalid.</summary>
+    public static decimal? Number(this Record row, string target, RowErrors errors)
+    {
+        if (row[target] is not { } text)
+        {
+            return null;
+        }
+
+        if (NumberText.TryRead(text, row.Table.DecimalSeparator, out var number))
+        {
+            return number;
+        }
+
+        errors.Add(row, $"{target} '{text}' is not a number");
+        return null;
+    }
+
+    /// <summary>Parses a time; null if it is missing or invalid.</summary>
+    public static DateTimeOffset? Time(this Record row, string target, RowErrors errors)
+    {
+        if (row[target] is not { } text)
+        {
+            return null;
+        }
+
+        if (TimeText.TryRead(text, row.Table.Dates, row.Table.Zone, out var time))
+        {
+            return time;
+        }
+
+        errors.Add(row, $"{target} '{text}' is not a date");
+        return null;
+    }
+
+    /// <summary>Parses a yes/no value; null if it is neither.</summary>
+    public static bool? Flag(this Record row, string target) =>
+        row[target] is { } text && _flags.TryGetValue(TextFolding.Fold(CellValues.AsCode(text)), out var flag)
+            ? flag : null;
+
+    /// <summary>Parses a yes/no value and reports any other value as an error.</summary>
+    public static bool? Flag(this Record row, string target, RowErrors errors)
+    {
+        var flag = row.Flag(target);
+        if (flag is null && row[target] is { } text)
+        {
+            errors.Add(row, $"{target} '{text}' is neither yes nor no; a mapping says what it means");
+        }
+
+        return flag;
+    }
+
+    /// <summary>ISO 4217 code of the amounts in a row; null: the shop's.</summary>
+    public static string? Currency(this Record row) => row.Table.ResolveCurrency(row[Targets.Currency]);
+
+    /// <summary>ISO 4217 code of the amounts in some rows; null: the shop's.</summary>
+    public static string? Currency(this IReadOnlyList<Record> rows) =>
+        (rows.With(Targets.Currency) ?? rows[0]).Currency();
+
+    /// <summary>Returns the first row with a value for a field; null if there is none.</summary>
+    public static Record? With(this IReadOnlyList<Record> rows, string target)
+    {
+        // Fast path: most files do not have most fields.
+        if (rows[0].Table == rows[^1].Table && !rows[0].Table.Has(target))
+        {
+            return null;
+        }
+
+        foreach (var row in rows)
+        {
+            if (row[target] is not null)
+            {
+                return row;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the first value of a field; null if there is none.</summary>
+    public static string? First(this IReadOnlyList<Record> rows, string target) => rows.With(target)?[target];
+
+    /// <summary>Parses the first value of a field as a number.</summary>
+    public static decimal? Number(this IReadOnlyList<Record> rows, string target, RowErrors errors) =>
+        rows.With(target)?.Number(target, errors);
+
+    /// <summary>
+    /// Parses an order amount. Equal values in several rows count once, and differing values are summed.
+    /// </summary>
+    public static decimal? Amount(this IReadOnlyList<Record> rows, string target, RowErrors errors)
+    {
+        if (rows.With(target) is not { } first)
+        {
+            return null;
+        }
+
+        var isSame = rows.All(row => row[target] is not { } text || text == first[target]);
+        return isSame ? first.Number(target, errors) : rows.Sum(row => row.Number(target, errors) ?? 0);
+    }
+
+    /// <summary>Parses the first value of a field as a time.</summary>
+    public static DateTimeOffset? Time(this IReadOnlyList<Record> rows, string target, RowErrors errors) =>
+        rows.With(target)?.Time(target, errors);
+}

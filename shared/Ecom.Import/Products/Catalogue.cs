@@ -1,0 +1,144 @@
+using System.Text.Json;
+using Ecom.Import.Mappings;
+using Ecom.Import.Orders;
+
+namespace Ecom.Import.Products;
+
+/// <summary>The products of an import, from product files and from orders.</summary>
+public sealed class Catalogue
+{
+    private readonly Dictionary<string, CatalogueItem> _items = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, decimal> _prices = new(StringComparer.Ordinal);
+    private bool _hasUnnamedGoods;
+
+    /// <summary>The prices from product files, used for orders without prices.</summary>
+    public IReadOnlyDictionary<string, decimal> Prices => _prices;
+
+    /// <summary>The number of listed products and of their purchasable variants.</summary>
+    public (int Products, int Variants) Listed { get; private set; }
+
+    /// <summary>The number of listed products that are not for sale.</summary>
+    public int Inactive => _items.Values.Count(item => item.Listed?.GetValueOrDefault("active") is false);
+
+    /// <summary>Adds the rows of one product, each of which may be a variant.</summary>
+    public void AddListing(IReadOnlyList<Record> rows, RowErrors errors)
+    {
+        // A row without a price is the parent of the others, unless it names a variant.
+        var variants = rows
+            .Where(row => row[Targets.Product] is not null
+                && ((row[Targets.Price] ?? row["variant"]) is not null || !row.Table.Has(Targets.Price))).ToArray();
+        if (variants.Length == 0)
+        {
+            variants = [rows.With(Targets.Product) ?? rows[0]];
+        }
+
+        var added = 0;
+        foreach (var row in variants)
+        {
+            var id = row[Targets.Product] ?? row.Key;
+            if (id.Length == 0)
+            {
+                errors.Add(row, "the product has no code");
+                continue;
+            }
+
+            var listed = ListedProduct.Read(id, row, rows, errors);
+            if (errors.Found.Count > 0)
+            {
+                continue;
+            }
+
+            added += GetOrAdd(id).Listed is null ? 1 : 0;
+            GetOrAdd(id).AddListing(listed);
+            if (row.Number(Targets.Price, errors) is { } price)
+            {
+                _prices[id] = price;
+            }
+        }
+
+        // Do not count a product that another file has already listed.
+        if (errors.Found.Count == 0 && added > 0)
+        {
+            Listed = (Listed.Products + 1, Listed.Variants + added);
+        }
+    }
+
+    /// <summary>Adds the product information in an order.</summary>
+    public void AddSale(ShopOrder order)
+    {
+        _hasUnnamedGoods |= !order.HasLines;
+        // In a shop with prices, the name of a free line is a warehouse note.
+        foreach (var line in order.Sold.Where(line => line.Amount > 0 || !line.Row.Table.Has(Targets.Price)))
+        {
+            GetOrAdd(line.Product).AddSale(order, line);
+        }
+    }
+
+    /// <summary>The ids of the products in product files.</summary>
+    public IEnumerable<string> ListedIds =>
+        _items.Where(item => item.Value.Listed is not null).Select(item => item.Key);
+
+    /// <summary>The ids of the products whose name is known only from orders.</summary>
+    public IEnumerable<string> OnlySoldIds =>
+        _items.Where(item => item.Value is { HasName: false, Sales: > 0 }).Select(item => item.Key);
+
+    /// <summary>Returns the objects for <c>PUT /v1/products/bulk</c>, ordered by id.</summary>
+    /// <param name="changedAt">
+    /// The timestamp of products derived from orders, so that the catalogue is not newer than the history.
+    /// </param>
+    /// <param name="shouldSend">Decides whether to send a product that appears only in orders.</param>
+    public IEnumerable<ReadOnlyMemory<byte>> ToJson(DateTimeOffset changedAt, Func<string, bool> shouldSend)
+    {
+        if (_hasUnnamedGoods)
+        {
+            yield return JsonSerializer.SerializeToUtf8Bytes(new Dictionary<string, object?>
+            {
+                ["product_id"] = OrderEvents.UnnamedGoods,
+                ["name"] = "Goods that the file does not name",
+                ["active"] = false,
+                ["backfill"] = true,
+            });
+        }
+
+        var categories = NameCategories.Create(_items.Values.Select(item => item.Name));
+        foreach (var (id, item) in _items.OrderBy(item => item.Key, StringComparer.Ordinal))
+        {
+            if (item.Listed is not null)
+            {
+                yield return item.ListedJson(id, shouldSend);
+            }
+            else if (item.Sales > 0 && shouldSend(id))
+            {
+                yield return item.SoldJson(id, categories, changedAt);
+            }
+        }
+    }
+
+    /// <summary>Returns the products that were sold at a price, ordered by id.</summary>
+    public IReadOnlyList<SoldProduct> ToShop()
+    {
+        var categories = NameCategories.Create(_items.Values.Select(item => item.Name));
+        return
+        [
+            .. _items.Where(item => item.Value is { Sales: > 0, Price: > 0 })
+                .OrderBy(item => item.Key, StringComparer.Ordinal)
+                .Select(item => new SoldProduct(
+                    item.Key,
+                    item.Value.Name ?? item.Key,
+                    item.Value.Brand,
+                    item.Value.Category ?? categories(item.Value.Name),
+                    item.Value.Price,
+                    item.Value.Sales)),
+        ];
+    }
+
+    private CatalogueItem GetOrAdd(string id)
+    {
+        if (!_items.TryGetValue(id, out var item))
+        {
+            _items.Add(id, item = new CatalogueItem());
+        }
+
+        return item;
+    }
+}

@@ -1,0 +1,96 @@
+using System.Text.Json;
+using Ecom.Import.Mappings;
+using Ecom.Import.Orders;
+
+namespace Ecom.Import.Products;
+
+/// <summary>The information on one product from product files and orders.</summary>
+public sealed class CatalogueItem
+{
+    /// <summary>The fields from product files; null if no file lists the product.</summary>
+    public Dictionary<string, object?>? Listed { get; private set; }
+
+    /// <summary>The number of times each name occurs in orders.</summary>
+    public Dictionary<string, int> Names { get; } = new(StringComparer.Ordinal);
+
+    public string? Brand { get; private set; }
+
+    public string? Category { get; private set; }
+
+    public decimal Price { get; private set; }
+
+    public string? Currency { get; private set; }
+
+    public DateTimeOffset SoldAt { get; private set; }
+
+    public int Sales { get; private set; }
+
+    /// <summary>Whether a product file provides the name.</summary>
+    public bool HasName => Listed?.ContainsKey("name") == true;
+
+    /// <summary>The listed name, or else the most frequent name in orders; null if none is known.</summary>
+    public string? Name => Listed?.GetValueOrDefault("name") as string ?? Names
+        .OrderByDescending(name => name.Value).ThenBy(name => name.Key, StringComparer.Ordinal)
+        .Select(name => name.Key).FirstOrDefault();
+
+    /// <summary>Merges the fields from a product file. Other fields from earlier files are kept.</summary>
+    public void AddListing(Dictionary<string, object?> given)
+    {
+        Listed ??= given;
+        foreach (var (member, value) in given.Where(one => one.Value is not null))
+        {
+            Listed[member] = value;
+        }
+    }
+
+    /// <summary>Adds the information in an order line.</summary>
+    public void AddSale(ShopOrder order, ShopLine line)
+    {
+        Sales++;
+        if (order.PlacedAt >= SoldAt)
+        {
+            (SoldAt, Currency) = (order.PlacedAt, order.Currency);
+            Price = decimal.Round(line.Price, 4);
+        }
+
+        Brand ??= line.Row["brand"];
+        Category ??= line.Row["category"];
+        if (line.Row[Targets.Name] is { Length: > 2 } name)
+        {
+            Names[name] = Names.GetValueOrDefault(name) + 1;
+        }
+    }
+
+    /// <summary>Serializes a listed product for <c>PUT /v1/products/bulk</c>.</summary>
+    public byte[] ListedJson(string id, Func<string, bool> shouldSend)
+    {
+        var listed = Listed!;
+        // Fill in a new product's missing fields from orders.
+        if (!HasName && Name is { } name && shouldSend(id))
+        {
+            listed["name"] = name;
+        }
+
+        if (Price > 0 && !listed.ContainsKey("price") && shouldSend(id))
+        {
+            (listed["price"], listed["currency"]) = (Price, Currency);
+        }
+
+        return JsonSerializer.SerializeToUtf8Bytes(listed);
+    }
+
+    /// <summary>Serializes a product that appears only in orders.</summary>
+    public byte[] SoldJson(string id, Func<string?, string?> categories, DateTimeOffset changedAt) =>
+        JsonSerializer.SerializeToUtf8Bytes(new Dictionary<string, object?>
+        {
+            ["product_id"] = id,
+            ["name"] = Name ?? id,
+            ["brand"] = Brand,
+            ["category"] = Category ?? categories(Name),
+            ["price"] = Price > 0 ? Price : null,
+            ["currency"] = Currency,
+            ["active"] = true,
+            ["changed_at"] = changedAt.UtcDateTime,
+            ["backfill"] = true,
+        });
+}

@@ -1,0 +1,134 @@
+using System.Text;
+
+namespace Ecom.Import.Reading;
+
+/// <summary>An external merge sort: items that exceed the memory limit are spilled to disk in sorted parts.</summary>
+/// <param name="compare">A total order in which no two items are equal.</param>
+/// <param name="write">Writes one item.</param>
+/// <param name="read">Reads what <paramref name="write"/> wrote.</param>
+/// <param name="maxInMemory">The maximum number of items in memory.</param>
+public sealed class DiskSort<T>(
+    Comparison<T> compare, Action<BinaryWriter, T> write, Func<BinaryReader, T> read, int maxInMemory) : IDisposable
+{
+    private const int BufferBytes = 1 << 16;
+
+    private readonly List<T> _buffer = [];
+    private readonly List<(FileStream File, int Count)> _parts = [];
+    private bool _isSorted;
+
+    /// <summary>The number of items added.</summary>
+    public int Count { get; private set; }
+
+    /// <summary>Opens an empty file for a part.</summary>
+    public Func<FileStream> OpenPart { get; init; } = OpenUnlinked;
+
+    public void Add(T item)
+    {
+        _buffer.Add(item);
+        _isSorted = false;
+        Count++;
+        if (_buffer.Count == maxInMemory)
+        {
+            Spill();
+        }
+    }
+
+    /// <summary>Returns all items in order. It can be enumerated again once an enumeration has finished.</summary>
+    public IEnumerable<T> Sorted()
+    {
+        if (!_isSorted)
+        {
+            _buffer.Sort(compare);
+            _isSorted = true;
+        }
+
+        return _parts.Count == 0 ? _buffer : Merge();
+    }
+
+    public void Dispose()
+    {
+        foreach (var (file, _) in _parts)
+        {
+            try
+            {
+                file.Dispose();
+            }
+            catch (IOException)
+            {
+                // Closing retries the failed write, and its exception would hide the disk-full message.
+            }
+        }
+    }
+
+    private IEnumerable<T> Merge()
+    {
+        var sources = _parts.Select(Read).Append(_buffer).Select(part => part.GetEnumerator()).ToArray();
+        try
+        {
+            var next = new PriorityQueue<IEnumerator<T>, T>(Comparer<T>.Create(compare));
+            foreach (var source in sources.Where(source => source.MoveNext()))
+            {
+                next.Enqueue(source, source.Current);
+            }
+
+            while (next.TryDequeue(out var source, out var item))
+            {
+                yield return item;
+                if (source.MoveNext())
+                {
+                    next.Enqueue(source, source.Current);
+                }
+            }
+        }
+        finally
+        {
+            Array.ForEach(sources, source => source.Dispose());
+        }
+    }
+
+    // The file holds customer data. Only the owner can read it, and it is unlinked at once, so that a killed import
+    // leaves nothing behind.
+    private static FileStream OpenUnlinked()
+    {
+        var path = Path.Combine(Path.GetTempPath(), $"ecom-import-{Guid.NewGuid():N}");
+        var file = new FileStream(path, new FileStreamOptions
+        {
+            Mode = FileMode.CreateNew,
+            Access = FileAccess.ReadWrite,
+            BufferSize = BufferBytes,
+            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
+        });
+        File.Delete(path);
+        return file;
+    }
+
+    private void Spill()
+    {
+        _buffer.Sort(compare);
+        try
+        {
+            var file = OpenPart();
+            _parts.Add((file, _buffer.Count));
+            using var writer = new BinaryWriter(file, Encoding.UTF8, leaveOpen: true);
+            _buffer.ForEach(item => write(writer, item));
+        }
+        catch (IOException full)
+        {
+            throw new SetupException(
+                $"{Path.GetTempPath()} has no room for a large import ({full.Message}). Set TMPDIR to another folder.",
+                full);
+        }
+
+        _buffer.Clear();
+    }
+
+    private IEnumerable<T> Read((FileStream File, int Count) part)
+    {
+        part.File.Position = 0;
+        using var reader = new BinaryReader(part.File, Encoding.UTF8, leaveOpen: true);
+        for (var at = 0; at < part.Count; at++)
+        {
+            yield return read(reader);
+        }
+    }
+}

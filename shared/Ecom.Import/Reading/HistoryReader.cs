@@ -1,0 +1,166 @@
+using Ecom.Import.Mappings;
+using Ecom.Import.Tables;
+
+namespace Ecom.Import.Reading;
+
+/// <summary>Reads a shop's files into rows, then records, then orders and events.</summary>
+/// <param name="options">The user's options for reading the files.</param>
+/// <param name="prompt">Prompts the user; null if the import is not interactive.</param>
+public sealed class HistoryReader(ReadingChoice options, Func<OpenQuestion, string>? prompt = null) : IDisposable
+{
+    private const int MaxRecordsInMemory = 600_000;
+    private const int RowsPerReport = 500_000;
+
+    private readonly RejectedRows _rejected = new();
+    private readonly List<string> _unresolved = [];
+    private readonly Dictionary<MappedTable, GroupedIds[]> _ids = [];
+    private IReadOnlyList<MappedTable> _tables = [];
+    private DiskSort<Record>? _records;
+
+    /// <summary>The recognised tables.</summary>
+    public IReadOnlyList<MappedTable> Tables => _tables;
+
+    /// <summary>Reads all rows of some files, once.</summary>
+    /// <param name="paths">The files.</param>
+    /// <param name="userMappings">The user's mappings.</param>
+    /// <param name="progress">Receives the number of rows read.</param>
+    /// <exception cref="SetupException">A file is not recognised.</exception>
+    public void Read(IReadOnlyList<string> paths, IReadOnlyList<Mapping> userMappings, Action<int> progress)
+    {
+        _tables = MappingDetector.Detect([.. paths.Select(path => TableFile.Open(path, options.Encoding))], userMappings);
+        _records = NewSort();
+        foreach (var table in _tables)
+        {
+            var before = _records.Count;
+            var ids = _ids[table] = [.. table.Fields.Where(Targets.IsId).Select(target => new GroupedIds(target))];
+            foreach (var record in table.Read((line, reason) => _rejected.Add(table.Number, line, reason)))
+            {
+                _records.Add(record);
+                foreach (var column in record.IsRejected ? [] : ids)
+                {
+                    column.Observe(record.Raw(column.Target));
+                }
+
+                if (_records.Count % RowsPerReport == 0)
+                {
+                    progress(_records.Count);
+                }
+            }
+
+            if (_records.Count == before && table.LeftOut.Keys.SequenceEqual([MappedTable.Nameless]))
+            {
+                throw new SetupException($"{table.Table.Name}: the event column is empty in all rows. Fill it in, "
+                    + "or name the event in a mapping (--map) under \"always\".");
+            }
+        }
+
+        if (_tables.All(table => table.Rows == 0))
+        {
+            throw new SetupException($"{_tables[0].Table.Name}: there are no rows below the header.");
+        }
+
+        if (_records.Count == 0 && _tables.FirstOrDefault(table => table.LeftOut.Count > 0) is { } unused)
+        {
+            throw new SetupException($"{unused.Table.Name}: no row has an event that is imported, only such as "
+                + $"'{unused.LeftOut.Keys.First()}'. A mapping (--map) says what the names mean.");
+        }
+    }
+
+    /// <summary>Resolves the formats of numbers, dates and ids, and prompts the user if they are ambiguous.</summary>
+    /// <exception cref="SetupException">
+    /// A format is ambiguous and prompting is not possible. The message names the options.
+    /// </exception>
+    public void ResolveFormats()
+    {
+        foreach (var table in _tables)
+        {
+            ResolveFormat(table);
+        }
+
+        if (_unresolved.Count > 0)
+        {
+            throw new SetupException(string.Join('\n', _unresolved));
+        }
+
+        var numbers = _tables.SelectMany(table => table.Ungrouped).Select(ids => ids.Target).ToHashSet();
+        if (numbers.Count > 0)
+        {
+            // The same ids in other files must still match, even in a column with mixed formats.
+            foreach (var table in _tables)
+            {
+                table.Ungrouped = Array.FindAll(
+                    _ids[table], ids => ids.Example is not null && numbers.Contains(ids.Target));
+            }
+
+            // Records are sorted by id, so they must be sorted again.
+            using var written = _records!;
+            _records = NewSort();
+            foreach (var record in written.Sorted())
+            {
+                _records.Add(record.Ungrouped());
+            }
+        }
+    }
+
+    /// <summary>Returns the latest time in the records.</summary>
+    public DateTimeOffset? FindLast() =>
+        _records!.Sorted().Max(record => record.IsRejected ? null : record.Time(Targets.Time, new RowErrors()));
+
+    /// <summary>Converts the records to events.</summary>
+    /// <param name="shift">Added to every time.</param>
+    /// <param name="now">The time for records without one.</param>
+    public History Build(TimeSpan shift, DateTimeOffset now) =>
+        History.Create(_records!.Sorted(), _tables, _rejected, shift, now);
+
+    public void Dispose() => _records?.Dispose();
+
+    private DiskSort<Record> NewSort() =>
+        new(Record.Compare, (to, record) => record.Write(to), from => Record.Read(from, _tables), MaxRecordsInMemory);
+
+    private GroupedIds[] FindUngrouped(MappedTable table)
+    {
+        var grouped = Array.FindAll(_ids[table], ids => ids.AreAllGrouped);
+        return grouped is [{ Example: { } example } first, ..] && (options.IdsAreNumbers ?? Prompt(table, new OpenQuestion(
+            $"{first.Target} ids such as {example} have a thousands separator, as spreadsheets add it, and would not "
+                + $"match {GroupedIds.Digits(example)} elsewhere. Are they numbers? If they were imported as written "
+                + "before, keep them so, or everything counts twice.",
+            "--ids", ["numbers", "as-written"])) == "numbers") ? grouped : [];
+    }
+
+    private void ResolveFormat(MappedTable table)
+    {
+        table.Ungrouped = FindUngrouped(table);
+        table.RepeatedRows = options.RepeatedRows ?? table.Mapping.RepeatedRows;
+        table.Currency = options.Currency ?? FindCurrency(table);
+        table.Zone = table.Mapping.TimeZone is { } zone ? TimeZoneInfo.FindSystemTimeZoneById(zone) : options.Zone;
+        var spelling = table.Formats;
+        table.DecimalSeparator = options.Point ?? spelling.DecimalSeparator ?? (Prompt(table, new OpenQuestion(
+            (spelling.AmbiguousNumber is { } number ? $"{number} may be thousands or have a fraction."
+                : "some numbers have a point before the fraction, others a comma.")
+                + " Which is the decimal separator?",
+            "--decimal", ["comma", "point"])) == "comma" ? ',' : '.');
+        table.Dates = options.Dates ?? spelling.Dates ?? table.Mapping.Dates ?? (Prompt(table, new OpenQuestion(
+            (spelling.AmbiguousDate is { } date ? $"{date} may begin with the day or with the month."
+                : "some dates begin with the day, others with the month.") + " Which comes first?",
+            "--dates", ["day-first", "month-first"])) == "day-first" ? DateOrder.DayFirst : DateOrder.MonthFirst);
+    }
+
+    // "$" means USD unless the shop uses another dollar. Crown and yen signs are ambiguous.
+    private string? FindCurrency(MappedTable table) =>
+        table.SharedSign is not { } sign || CurrencySign.Sharing(sign).Contains(options.ShopCurrency) ? null
+            : sign == "$" ? "USD"
+            : Prompt(table, new OpenQuestion(
+                $"amounts are in {sign.ToLowerInvariant()}. Which currency is it?", "--currency",
+                CurrencySign.Sharing(sign)));
+
+    private string? Prompt(MappedTable table, OpenQuestion request)
+    {
+        request = request with { Text = $"{table.Table.Name}: {request.Text}" };
+        if (prompt is null)
+        {
+            _unresolved.Add($"{request.Text} Say {request.Option} {string.Join(" or ", request.Answers)}.");
+        }
+
+        return prompt?.Invoke(request);
+    }
+}

@@ -1,0 +1,136 @@
+using System.Net;
+using System.Net.Http.Headers;
+using System.Text;
+using System.Text.Json;
+
+namespace Ecom.Import.Sending;
+
+/// <summary>Sends prepared events to ingestion, with retries that honour Retry-After.</summary>
+/// <remarks>The events are already serialized. The typed client would parse and serialize each of them again.</remarks>
+public sealed class IngestionGateway(HttpClient http, TimeProvider time)
+{
+    private const int MaxAttempts = 20;
+    private static readonly TimeSpan _maxDelay = TimeSpan.FromSeconds(30);
+    private static readonly MediaTypeHeaderValue _json = new("application/json");
+    private static readonly JsonSerializerOptions _web = new(JsonSerializerDefaults.Web);
+
+    /// <summary>Creates a gateway for the service at an address.</summary>
+    public static IngestionGateway Connect(Uri address, string key, TimeProvider time)
+    {
+        // A minute is far longer than one batch takes to process.
+        var http = new HttpClient { BaseAddress = address, Timeout = TimeSpan.FromMinutes(1) };
+        http.DefaultRequestHeaders.Add("X-Api-Key", key);
+        return new IngestionGateway(http, time);
+    }
+
+    /// <summary>Sends one batch to <c>POST /v1/batch</c>.</summary>
+    /// <returns>The results in the order of the events.</returns>
+    public Task<IReadOnlyList<ItemResult>> SendEventsAsync(
+        IEnumerable<ReadOnlyMemory<byte>> events, CancellationToken cancellation) =>
+        SendAsync(HttpMethod.Post, "v1/batch", "batch", [.. events], cancellation);
+
+    /// <summary>Sends one batch to <c>PUT /v1/products/bulk</c>.</summary>
+    /// <returns>The results in the order of the products.</returns>
+    public Task<IReadOnlyList<ItemResult>> PutProductsAsync(
+        IEnumerable<ReadOnlyMemory<byte>> products, CancellationToken cancellation) =>
+        SendAsync(HttpMethod.Put, "v1/products/bulk", "products", [.. products], cancellation);
+
+    private async Task<IReadOnlyList<ItemResult>> SendAsync(
+        HttpMethod method, string path, string array, ReadOnlyMemory<byte>[] items, CancellationToken cancellation)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            TimeSpan? retryAfter = null;
+            string problem;
+            try
+            {
+                using var request = new HttpRequestMessage(method, path) { Content = Body(array, items) };
+                using var response = await http.SendAsync(request, cancellation);
+                if (response.IsSuccessStatusCode)
+                {
+                    return await ReadResultsAsync(response, items.Length, cancellation);
+                }
+
+                problem = await DescribeAsync(response, cancellation);
+                if (response.StatusCode is not (HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
+                    or HttpStatusCode.BadGateway or HttpStatusCode.GatewayTimeout))
+                {
+                    throw new SetupException($"{http.BaseAddress}{path} rejected the request: {problem}");
+                }
+
+                retryAfter = response.Headers.RetryAfter is { } after
+                    ? after.Delta ?? after.Date - time.GetUtcNow()
+                    : null;
+            }
+            catch (Exception exception) when (exception is HttpRequestException or IOException
+                || (exception is TaskCanceledException && !cancellation.IsCancellationRequested))
+            {
+                problem = exception.Message;
+            }
+
+            if (attempt == MaxAttempts)
+            {
+                throw new SetupException(
+                    $"{http.BaseAddress}{path} does not answer after {attempt} attempts: {problem}");
+            }
+
+            await Task.Delay(GetDelay(retryAfter, attempt), time, cancellation);
+        }
+    }
+
+    private static TimeSpan GetDelay(TimeSpan? retryAfter, int attempt)
+    {
+        var wait = retryAfter ?? TimeSpan.FromMilliseconds(250 * Math.Pow(2, attempt - 1));
+        return TimeSpan.FromTicks(Math.Clamp(wait.Ticks, TimeSpan.FromMilliseconds(50).Ticks, _maxDelay.Ticks));
+    }
+
+    private ByteArrayContent Body(string array, ReadOnlyMemory<byte>[] items)
+    {
+        var head = Encoding.UTF8.GetBytes($$"""{"sentAt":"{{time.GetUtcNow().UtcDateTime:O}}","{{array}}":[""");
+        var body = new byte[head.Length + items.Sum(item => item.Length + 1) + 2];
+        head.CopyTo(body, 0);
+        var at = head.Length;
+        foreach (var item in items)
+        {
+            item.Span.CopyTo(body.AsSpan(at));
+            at += item.Length;
+            body[at++] = (byte)',';
+        }
+
+        // Overwrite the trailing comma, if any.
+        at -= items.Length > 0 ? 1 : 0;
+        body[at++] = (byte)']';
+        body[at++] = (byte)'}';
+        var content = new ByteArrayContent(body, 0, at);
+        content.Headers.ContentType = _json;
+        return content;
+    }
+
+    private async Task<IReadOnlyList<ItemResult>> ReadResultsAsync(
+        HttpResponseMessage response, int sent, CancellationToken cancellation)
+    {
+        try
+        {
+            await using var body = await response.Content.ReadAsStreamAsync(cancellation);
+            var results = (await JsonSerializer.DeserializeAsync<BatchResponse>(body, _web, cancellation))?.Results ?? [];
+            return results.Count == sent
+                ? results
+                : throw new SetupException($"{http.BaseAddress} gave {results.Count} results for {sent} events.");
+        }
+        catch (JsonException exception)
+        {
+            throw new SetupException($"{http.BaseAddress} did not return a list of results.", exception);
+        }
+    }
+
+    private static async Task<string> DescribeAsync(HttpResponseMessage response, CancellationToken cancellation)
+    {
+        var text = await response.Content.ReadAsStringAsync(cancellation);
+        return $"{(int)response.StatusCode} {response.ReasonPhrase} {text[..Math.Min(text.Length, 500)]}".TrimEnd();
+    }
+
+    private sealed record BatchResponse
+    {
+        public IReadOnlyList<ItemResult> Results { get; init; } = [];
+    }
+}

@@ -1,0 +1,15 @@
+namespace Ecom.Import;
+
+/// <summary>A problem with the environment or the user's input. The message says how to fix it.</summary>
+public sealed class SetupException : Exception
+{
+    public SetupException(string message)
+        : base(message)
+    {
+    }
+
+    public SetupException(string message, Exception inner)
+        : base(message, inner)
+    {
+    }
+}

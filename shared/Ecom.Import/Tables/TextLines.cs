@@ -1,0 +1,26 @@
+namespace Ecom.Import.Tables;
+
+/// <summary>Reads the lines of a plain or gzipped text file that is not a table.</summary>
+public static class TextLines
+{
+    /// <summary>Returns the non-blank lines with their one-based numbers.</summary>
+    /// <exception cref="SetupException">The file is missing, incomplete, or of an unknown encoding.</exception>
+    public static IEnumerable<(int Number, string Text)> Read(string path)
+    {
+        var source = ByteSource.FromFile(path).Decompressed();
+        return Read(source, TextEncoding.Of(source));
+    }
+
+    /// <summary>Returns the non-blank lines of a source with a known encoding.</summary>
+    public static IEnumerable<(int Number, string Text)> Read(ByteSource source, TextEncoding encoding)
+    {
+        using var text = encoding.Read(source);
+        for (var number = 1; text.ReadLine() is { } line; number++)
+        {
+            if (!string.IsNullOrWhiteSpace(line))
+            {
+                yield return (number, line);
+            }
+        }
+    }
+}
