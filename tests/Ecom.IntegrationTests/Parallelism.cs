@@ -22,8 +22,7 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
     private static readonly Type[] _longest =
     [
         typeof(FaultTests), typeof(PackageTests), typeof(BackupTests), typeof(ManualTests), typeof(BrokerTests),
-        typeof(RunTests),
-        typeof(RetryTests), typeof(SimulatedRingTests), typeof(FeatureStore.RedisLossTests),
+        typeof(RunTests), typeof(RetryTests), typeof(SimulatedRingTests), typeof(FeatureStore.RedisLossTests),
         typeof(FeatureStore.RedisClusterTests), typeof(RedisLossTests), typeof(KillTests),
         typeof(Recommendation.SeenTests), typeof(Recommendation.ServingTests), typeof(RegistryTests),
         typeof(Recommendation.ExperimentTests), typeof(FraudRunTests), typeof(DatabaseStateTests), typeof(ModelTests),

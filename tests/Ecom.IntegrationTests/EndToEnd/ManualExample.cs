@@ -55,7 +55,8 @@ internal sealed record PrintedResponse(string Status, string Body)
     public static PrintedResponse Parse(string text)
     {
         var parts = text.ReplaceLineEndings("\n").Split("\n\n", 2);
-        return new PrintedResponse(parts[0].Trim().Split(' ')[1], parts is [_, var body] ? body.Trim().TrimStart('\uFEFF') : "");
+        return new PrintedResponse(
+            parts[0].Trim().Split(' ')[1], parts is [_, var body] ? body.Trim().TrimStart('\uFEFF') : "");
     }
 
     /// <summary>

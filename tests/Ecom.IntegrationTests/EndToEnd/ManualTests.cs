@@ -6,6 +6,7 @@ using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Cli.Training;
+using Ecom.Import.Sending;
 using Ecom.Simulator;
 using Ecom.Testing;
 using Xunit;
@@ -100,7 +101,7 @@ public sealed class ManualTests(ITestOutputHelper output) : IAsyncLifetime
     {
         var variables = ServiceDefinition.All.ToDictionary(
             service => ToVariable(service.Name),
-            service => ServiceEnvironment.AddressOf(_instance, service).AbsoluteUri.TrimEnd('/'));
+            service => ServiceEnvironment.GetAddress(_instance, service).AbsoluteUri.TrimEnd('/'));
         variables["WEBHOOK_URL"] = $"{variables["CONSOLE"]}/webhook";
         foreach (var (client, key) in ApiKeyFile.Read(_instance))
         {
