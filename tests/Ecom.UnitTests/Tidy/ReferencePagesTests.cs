@@ -63,6 +63,7 @@ public sealed class ReferencePagesTests
         return commands
             .Where(command => !nested.Contains(command.Name))
             .SelectMany(command => command.Subcommands
+                .Where(child => !child.Hidden)
                 .Select(child => $"{command.Name} {child.Name}")
                 .Append(command.Name));
     }
