@@ -29,7 +29,7 @@ internal static class Composition
         builder.AddRedis();
         builder.Services.AddOptions<FeatureStoreOptions>()
             .BindSettings(FeatureStoreOptions.Section).ValidateDataAnnotations()
-            .Validate(options => options.KeepsEveryWindow, "KeepEventDays must be 0 or at least 396.")
+            .Validate(options => options.CoversEveryWindow, "KeepEventDays must be 0 or at least 396.")
             .ValidateOnStart();
         builder.Services.ConfigureHttpJsonOptions(
             json => json.SerializerOptions.Converters.Add(new JsonStringEnumConverter()));

@@ -24,5 +24,5 @@ internal sealed class FeatureStoreOptions
     public int KeepEventDays { get; init; } = 800;
 
     /// <summary>Whether the retained history covers every feature window.</summary>
-    public bool KeepsEveryWindow => KeepEventDays == 0 || KeepEventDays >= Tiles.LongestWindow.TotalDays + MarginDays;
+    public bool CoversEveryWindow => KeepEventDays == 0 || KeepEventDays >= Tiles.LongestWindow.TotalDays + MarginDays;
 }

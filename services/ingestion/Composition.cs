@@ -33,10 +33,10 @@ internal static class Composition
         builder.Services.AddOptions<IngestionOptions>()
             .BindConfiguration(IngestionOptions.Section).ValidateDataAnnotations()
             .Validate(
-                options => options.KeepsLogLongest,
+                options => options.HasValidRetention,
                 "KeepLogDays must be 0 or at least KeepKeysDays and KeepRejectionsDays.")
             .Validate(
-                options => options.KeepsFitTraits,
+                options => options.HasValidTraits,
                 "Traits may name up to 50 traits of 1 to 50 letters, digits and underscores, no digit first, "
                 + "but none that is personal or always read, such as email, birthday or city.")
             .ValidateOnStart();

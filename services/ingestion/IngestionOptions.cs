@@ -118,11 +118,11 @@ internal sealed partial class IngestionOptions
     /// <summary>
     /// Whether <see cref="Traits"/> lists only traits that may be stored and that conditions can refer to.
     /// </summary>
-    public bool KeepsFitTraits => Traits.Count <= MaxTraits
+    public bool HasValidTraits => Traits.Count <= MaxTraits
         && Traits.All(name => TraitName().IsMatch(name) && TraitReader.MayKeep(name));
 
     /// <summary>Whether the log is retained at least as long as the data that refers to it.</summary>
-    public bool KeepsLogLongest => KeepLogDays == 0 || KeepLogDays >= Math.Max(KeepKeysDays, KeepRejectionsDays);
+    public bool HasValidRetention => KeepLogDays == 0 || KeepLogDays >= Math.Max(KeepKeysDays, KeepRejectionsDays);
 
     [GeneratedRegex(@"^[A-Za-z_][A-Za-z0-9_]{0,49}\z")]
     private static partial Regex TraitName();

@@ -38,7 +38,7 @@ public sealed record CustomerTrainingConfig
         LearningRate = 0.05,
         Leaves = 6,
         Depth = 3,
-        LeastRows = 100,
+        MinLeafRows = 100,
         Rows = 0.6,
         Columns = 0.3,
         Models = 3,
@@ -74,7 +74,7 @@ public sealed record CustomerTrainingConfig
         return Fit(
             examples,
             Math.Clamp(
-                season.IndexOf(nowMs, Days) / origins.Average(origin => season.IndexOf(origin, Days)), 0.5, 2),
+                season.GetIndex(nowMs, Days) / origins.Average(origin => season.GetIndex(origin, Days)), 0.5, 2),
             cancellation);
     }
 

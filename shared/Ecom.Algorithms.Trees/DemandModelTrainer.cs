@@ -35,7 +35,7 @@ public sealed class DemandModelTrainer
         Trees = 100,
         LearningRate = 0.05,
         Leaves = 16,
-        LeastRows = 100,
+        MinLeafRows = 100,
         Rows = 0.7,
         Columns = 0.7,
         Bins = 63,

@@ -147,7 +147,7 @@ public sealed record FraudTrainingConfig
         if (Trees is { } boosting)
         {
             var genuine = Math.Max(MinGenuine, GenuinePerFraud * labels.AsSpan().Count(true));
-            boosting = boosting with { MostNegatives = genuine, Seed = Seed, Threads = Threads };
+            boosting = boosting with { MaxNegatives = genuine, Seed = Seed, Threads = Threads };
             return GradientBoosting.Fit(table.Rows(rows), table.Width, labels, boosting, cancellation);
         }
 

@@ -38,7 +38,7 @@ public static class GradientBoosting
         var all = new TrainingTable(rows, features, row => labels[row] ? 1 : 0, labels.Length);
         return FitAveraged(options, one =>
         {
-            var table = all.WithFewerNegatives(one.MostNegatives, one.Seed);
+            var table = all.WithFewerNegatives(one.MaxNegatives, one.Seed);
             var chosen =
                 CreateOptions<LightGbmBinaryTrainer.Options, BinaryPredictionTransformer<BinaryModel>, BinaryModel>(
                     one, table, TrainingTable.IsPositive);
@@ -121,7 +121,7 @@ public static class GradientBoosting
             NumberOfIterations = options.Trees,
             LearningRate = options.LearningRate,
             NumberOfLeaves = options.Leaves,
-            MinimumExampleCountPerLeaf = options.LeastRows,
+            MinimumExampleCountPerLeaf = options.MinLeafRows,
             MaximumBinCountPerFeature = options.Bins,
             HandleMissingValue = false,
             UseCategoricalSplit = false,
@@ -132,7 +132,7 @@ public static class GradientBoosting
             Booster = new GradientBooster.Options
             {
                 MaximumTreeDepth = options.Depth,
-                MinimumChildWeight = options.LeastWeight,
+                MinimumChildWeight = options.MinLeafWeight,
                 L2Regularization = options.Penalty,
                 SubsampleFraction = options.Rows,
                 SubsampleFrequency = options.Rows < 1 ? 1 : 0,

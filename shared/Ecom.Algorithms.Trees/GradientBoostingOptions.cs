@@ -16,10 +16,10 @@ public sealed record GradientBoostingOptions
     public int Depth { get; init; } = 6;
 
     /// <summary>The minimum sum of second derivatives in a leaf, not negative. Default 1.</summary>
-    public double LeastWeight { get; init; } = 1;
+    public double MinLeafWeight { get; init; } = 1;
 
     /// <summary>The minimum number of rows in a leaf, at least 1. Default 1.</summary>
-    public int LeastRows { get; init; } = 1;
+    public int MinLeafRows { get; init; } = 1;
 
     /// <summary>The maximum number of bins per feature, at least 2. Default 255.</summary>
     public int Bins { get; init; } = 255;
@@ -43,7 +43,7 @@ public sealed record GradientBoostingOptions
     /// For classification, the maximum number of negative rows per model, at least 1. Margins are corrected for the
     /// sampling. Default: all.
     /// </summary>
-    public int MostNegatives { get; init; } = int.MaxValue;
+    public int MaxNegatives { get; init; } = int.MaxValue;
 
     /// <summary>Seed of the samples of rows and columns. Default 1.</summary>
     public int Seed { get; init; } = 1;

@@ -32,14 +32,14 @@ internal sealed class Customer
     public DateTimeOffset? RegisteredAt { get; set; }
 
     /// <summary>The traits that are sent at the first sign-in; null afterwards.</summary>
-    public RegistrationTraits? Unsaid { get; set; }
+    public RegistrationTraits? PendingTraits { get; set; }
 
     /// <summary>Products bought so far: some are bought again.</summary>
     public List<int> Bought { get; } = [];
 }
 
 /// <summary>The details that a customer enters when registering.</summary>
-internal sealed record RegistrationTraits(int BirthYear, string Gender, string City, bool TakesLetters);
+internal sealed record RegistrationTraits(int BirthYear, string Gender, string City, bool MarketingConsent);
 
 /// <summary>A browser on a device, with its IP address.</summary>
 internal sealed record Device(string DeviceId, string AnonymousId, string Ip, string UserAgent, string IpCountry);

@@ -103,7 +103,7 @@ internal sealed class CustomerGenerator(int seed, Catalogue catalogue, DateTimeO
             FavouriteBrand = random.Chance(0.6) ? random.Pick(catalogue.Products).Brand : null,
             VisitsPerDay = visitsPerDay,
             ActiveFrom = kind == CustomerKind.New ? end.AddDays(-random.Uniform(1, Math.Min(40, days))) : start,
-            Unsaid = id is null ? null : Describe(new RandomStream(seed, "self:" + id), country),
+            PendingTraits = id is null ? null : Describe(new RandomStream(seed, "self:" + id), country),
             ChurnedAt = kind == CustomerKind.Churned ? start.AddDays(days * random.Uniform(0.25, 0.75)) : null,
         };
     }

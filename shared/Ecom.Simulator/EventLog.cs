@@ -59,7 +59,7 @@ internal sealed class EventLog(string tag, DateTimeOffset end, bool backfill)
                 json.WriteStartArray("consents");
                 json.WriteStartObject();
                 json.WriteString("purpose", "marketing");
-                json.WriteBoolean("granted", self.TakesLetters);
+                json.WriteBoolean("granted", self.MarketingConsent);
                 json.WriteEndObject();
                 json.WriteEndArray();
             }

@@ -301,8 +301,8 @@ internal sealed class Shopping(
         var customer = session.Customer;
         customer.RegisteredAt ??= session.Clock;
         log.Identify(
-            session.Visit, session.Clock, customer.Email, customer.RegisteredAt.Value, customer.Unsaid);
-        customer.Unsaid = null;
+            session.Visit, session.Clock, customer.Email, customer.RegisteredAt.Value, customer.PendingTraits);
+        customer.PendingTraits = null;
         session.Wait(2, 15);
     }
 

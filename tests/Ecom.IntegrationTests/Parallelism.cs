@@ -34,7 +34,7 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
         typeof(Recommendation.OutcomeTests), typeof(Recommendation.RedisClusterTests),
         typeof(Recommendation.SegmentTests), typeof(Recommendation.ExplanationTests), typeof(Replicas.LeaseTests),
         typeof(Profiling.MissingModelTests), typeof(RequestedRetrainingTests), typeof(ModelFlowTests),
-        typeof(Infrastructure.PrivateInfrastructureTests), typeof(Forecasting.ShopModelTests), typeof(WholeFlowTests),
+        typeof(Infrastructure.PrivateInfrastructureTests), typeof(Forecasting.ShopModelTests), typeof(EventFlowTests),
     ];
 
     /// <inheritdoc />

@@ -192,10 +192,10 @@ internal static class ImportCommand
         }
     }
 
-    private static ReadingChoice GetReadOptions(ParseResult parsed, ShopSettings shop)
+    private static ReadOptions GetReadOptions(ParseResult parsed, ShopSettings shop)
     {
         var zone = parsed.GetValue(_timeZone) ?? shop.TimeZone;
-        return new ReadingChoice
+        return new ReadOptions
         {
             Dates = parsed.GetValue(_dates) switch
             {
@@ -203,7 +203,7 @@ internal static class ImportCommand
                 "day-first" => DateOrder.DayFirst,
                 _ => DateOrder.MonthFirst,
             },
-            Point = parsed.GetValue(_decimal) switch { null => null, "comma" => ',', _ => '.' },
+            DecimalSeparator = parsed.GetValue(_decimal) switch { null => null, "comma" => ',', _ => '.' },
             IdsAreNumbers = parsed.GetValue(_ids) is { } ids ? ids == "numbers" : null,
             RepeatedRows = parsed.GetValue(_repeatedRows) is { } repeated
                 ? Enum.Parse<RepeatedRows>(repeated, ignoreCase: true) : null,
@@ -233,8 +233,8 @@ internal static class ImportCommand
 
     private static bool CanPrompt => AnsiConsole.Profile.Capabilities.Interactive && !Console.IsInputRedirected;
 
-    private static string Prompt(OpenQuestion request) => AnsiConsole.Prompt(
-        new SelectionPrompt<string>().Title(Markup.Escape(request.Text)).AddChoices(request.Answers));
+    private static string Prompt(FormatPrompt request) => AnsiConsole.Prompt(
+        new SelectionPrompt<string>().Title(Markup.Escape(request.Text)).AddChoices(request.Choices));
 
     // Scripts can confirm too: echo y | ./ecom import FILE.
     private static bool Confirm(Uri address)

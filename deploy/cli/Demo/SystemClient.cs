@@ -175,7 +175,7 @@ internal sealed class SystemClient : IDisposable
             var text = await response.Content.ReadAsStringAsync(cancellation);
             var start = text[..Math.Min(500, text.Length)];
             throw new SetupException(
-                $"{response.RequestMessage?.RequestUri} returned {(int)response.StatusCode}: {start}");
+                $"{response.RequestMessage?.RequestUri} says {(int)response.StatusCode}: {start}");
         }
 
         return await response.Content.ReadFromJsonAsync<T>(cancellation);

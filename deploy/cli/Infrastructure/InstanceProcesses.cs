@@ -15,7 +15,7 @@ internal sealed class InstanceProcesses(string instance)
     private const string InstanceVariable = "ECOM_INSTANCE";
     private const string NameVariable = "ECOM_PROCESS";
     private const string FingerprintVariable = "ECOM_FINGERPRINT";
-    private const string KeeperVariable = "ECOM_KEEPER";
+    private const string SupervisorVariable = "ECOM_KEEPER";
     private const string RecoveryVariable = "ECOM_RECOVERY";
     private const int EnvironmentReads = 200;
 
@@ -25,11 +25,11 @@ internal sealed class InstanceProcesses(string instance)
         pause=1
         while :; do
             began=$(date +%s)
-            eval "env -u {KeeperVariable} ${KeeperVariable}"
+            eval "env -u {SupervisorVariable} ${SupervisorVariable}"
             status=$?
             [ $(($(date +%s) - began)) -lt 60 ] || pause=1
             echo "$(date -u +%Y-%m-%dT%H:%M:%S.000Z) ended with status $status, starts again in $pause s"
-            [ -z "${RecoveryVariable}" ] || eval "env -u {KeeperVariable} ${RecoveryVariable} $status"
+            [ -z "${RecoveryVariable}" ] || eval "env -u {SupervisorVariable} ${RecoveryVariable} $status"
             sleep $pause
             pause=$((pause < 30 ? pause * 2 : 60))
         done
@@ -56,7 +56,7 @@ internal sealed class InstanceProcesses(string instance)
     public InstanceProcess? Find(string name) => FindMain(All().Where(process => process.Name == name));
 
     /// <summary>Returns whether the process with this name is restarted when it exits.</summary>
-    public bool IsSupervised(string name) => All().Any(process => process.Name == name && process.IsKeeper);
+    public bool IsSupervised(string name) => All().Any(process => process.Name == name && process.IsSupervisor);
 
     /// <summary>Returns the environment of a process; empty if it has exited.</summary>
     public static IReadOnlyDictionary<string, string> GetEnvironment(InstanceProcess process)
@@ -118,7 +118,7 @@ internal sealed class InstanceProcesses(string instance)
         start.Environment[FingerprintVariable] = options.Fingerprint;
         if (options.AutoRestart)
         {
-            start.Environment[KeeperVariable] = Quote(options.Command);
+            start.Environment[SupervisorVariable] = Quote(options.Command);
             start.Environment[RecoveryVariable] = Quote(options.Recovery);
         }
 
@@ -140,7 +140,7 @@ internal sealed class InstanceProcesses(string instance)
             }
 
             // Kill the supervisor first, or it would restart the process.
-            foreach (var process in left.Where(process => process.IsKeeper || waited >= timeout))
+            foreach (var process in left.Where(process => process.IsSupervisor || waited >= timeout))
             {
                 Signal(process, Kill);
             }
@@ -177,7 +177,7 @@ internal sealed class InstanceProcesses(string instance)
 
     private static InstanceProcess? FindMain(IEnumerable<InstanceProcess> family)
     {
-        var started = family.Where(process => !process.IsKeeper).ToArray();
+        var started = family.Where(process => !process.IsSupervisor).ToArray();
         return started
             .Where(process => started.All(other => other.Id != process.ParentId))
             .MinBy(process => process.StartTicks);
@@ -210,7 +210,7 @@ internal sealed class InstanceProcesses(string instance)
                 Value(variables, NameVariable),
                 ticks,
                 Value(variables, FingerprintVariable),
-                IsKeeper: Value(variables, KeeperVariable).Length > 0);
+                IsSupervisor: Value(variables, SupervisorVariable).Length > 0);
         }
         catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
         {
@@ -269,6 +269,6 @@ internal sealed class InstanceProcesses(string instance)
 /// The kernel's start time. Together with the id, it identifies a process until the next reboot.
 /// </param>
 /// <param name="Fingerprint">Identifies the program and settings it was started with; empty if unused.</param>
-/// <param name="IsKeeper">Whether it is the supervisor that restarts another process of the same name.</param>
+/// <param name="IsSupervisor">Whether it is the supervisor that restarts another process of the same name.</param>
 internal sealed record InstanceProcess(
-    int Id, int ParentId, string Name, long StartTicks, string Fingerprint, bool IsKeeper);
+    int Id, int ParentId, string Name, long StartTicks, string Fingerprint, bool IsSupervisor);

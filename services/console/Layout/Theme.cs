@@ -8,7 +8,7 @@ internal static class Theme
     private const string Cookie = "ecom-theme";
 
     /// <summary>Returns the current theme: "light", "dark" or "auto".</summary>
-    public static string Of(HttpContext? context) =>
+    public static string From(HttpContext? context) =>
         context?.Request.Cookies[Cookie] is "light" or "dark" ? context.Request.Cookies[Cookie]! : "auto";
 
     /// <summary>Returns the theme that the toggle switches to.</summary>

@@ -45,7 +45,7 @@ internal sealed record ServiceState
     /// <summary>Null for a service without an outbox.</summary>
     public OutboxState? Outbox { get; init; }
 
-    public double? AnswerMs { get; init; }
+    public double? LatencyMs { get; init; }
 }
 
 internal enum Readiness

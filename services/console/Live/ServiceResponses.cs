@@ -17,7 +17,7 @@ internal static class ServiceResponses
         {
             Name = name,
             Readiness = Text(health, "status") == "ready" ? Readiness.Ready : Readiness.Unready,
-            AnswerMs = latencyMs,
+            LatencyMs = latencyMs,
             Checks = [.. checks.Select(check => new CheckState
             {
                 Name = Text(check, "name") ?? "?",

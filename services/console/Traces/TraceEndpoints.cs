@@ -42,9 +42,9 @@ internal static class TraceEndpoints
         return TypedResults.Ok(new TraceResponse
         {
             TraceId = id,
-            Spans = [.. spans.Select(SpanResponse.Of)],
-            Linked = [.. linked.Select(SpanResponse.Of)],
-            Logs = [.. logs.Select(LogResponse.Of)],
+            Spans = [.. spans.Select(SpanResponse.From)],
+            Linked = [.. linked.Select(SpanResponse.From)],
+            Logs = [.. logs.Select(LogResponse.From)],
         });
     }
 
@@ -74,7 +74,7 @@ internal static class TraceEndpoints
                 Limit = limit,
             },
             cancellation);
-        return TypedResults.Ok(new TraceListResponse { Traces = [.. found.Select(TraceSummaryResponse.Of)] });
+        return TypedResults.Ok(new TraceListResponse { Traces = [.. found.Select(TraceSummaryResponse.From)] });
     }
 
     private static ValidationProblem Invalid(string field, string message) =>

@@ -52,7 +52,7 @@ internal sealed record SpanResponse
     /// <summary>The span's links, as an array of {traceId, spanId}.</summary>
     public required JsonElement Links { get; init; }
 
-    public static SpanResponse Of(SpanRecord span) => new()
+    public static SpanResponse From(SpanRecord span) => new()
     {
         TraceId = span.TraceId,
         SpanId = span.SpanId,
@@ -88,7 +88,7 @@ internal sealed record LogResponse
     /// <summary>The record's OpenTelemetry attributes by name.</summary>
     public required JsonElement Attributes { get; init; }
 
-    public static LogResponse Of(LogRecord log) => new()
+    public static LogResponse From(LogRecord log) => new()
     {
         SpanId = log.SpanId,
         Service = log.Service,
@@ -133,7 +133,7 @@ internal sealed record TraceSummaryResponse
     /// <summary>The number of failed spans.</summary>
     public required int Errors { get; init; }
 
-    public static TraceSummaryResponse Of(TraceSummary trace) => new()
+    public static TraceSummaryResponse From(TraceSummary trace) => new()
     {
         TraceId = trace.TraceId,
         ByLink = trace.ByLink,

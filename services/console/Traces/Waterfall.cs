@@ -18,7 +18,7 @@ internal sealed record Waterfall
     /// A span whose parent was not received is shown at the top level as an orphan. Spans that form a cycle, which no
     /// correct tracer sends, are shown once, also as orphans. It takes O(n log n) time.
     /// </remarks>
-    public static Waterfall Of(IReadOnlyList<SpanRecord> spans)
+    public static Waterfall From(IReadOnlyList<SpanRecord> spans)
     {
         if (spans.Count == 0)
         {

@@ -52,18 +52,18 @@ internal static class FeatureEndpoints
     }
 
     private static async Task<Results<Ok<IReadOnlyList<EntityFeatures>>, ValidationProblem>> ReadFeatures(
-        FeaturesRequest asked,
+        FeaturesRequest request,
         OnlineFeatures online,
         Generations generations,
         TimeProvider clock,
         CancellationToken cancellation)
     {
-        if (asked.Entities is not { Count: > 0 and <= MaxEntities })
+        if (request.Entities is not { Count: > 0 and <= MaxEntities })
         {
             return EntityQuery.Problem("entities", $"Must be 1 to {MaxEntities}.");
         }
 
-        foreach (var entity in asked.Entities)
+        foreach (var entity in request.Entities)
         {
             // With several kinds, each entity gets the named features that belong to its kind.
             if (Validate(online.Set, entity, null) is { } problem)
@@ -72,25 +72,26 @@ internal static class FeatureEndpoints
             }
         }
 
-        var kinds = asked.Entities.Select(entity => EntityQuery.Kind(entity.Entity)!.Value).Distinct();
+        var kinds = request.Entities.Select(entity => EntityQuery.Kind(entity.Entity)!.Value).Distinct();
         var known = kinds.SelectMany(kind => online.Set.GetFeatures(kind)).Select(feature => feature.Name).ToHashSet();
-        if (asked.Names?.Where(name => !known.Contains(name)).ToArray() is { Length: > 0 } unknown)
+        if (request.Names?.Where(name => !known.Contains(name)).ToArray() is { Length: > 0 } unknown)
         {
             return EntityQuery.UnknownFeatures(unknown);
         }
 
-        return TypedResults.Ok(await ReadAsync(asked.Entities, asked.Names, online, generations, clock, cancellation));
+        return TypedResults.Ok(
+            await ReadAsync(request.Entities, request.Names, online, generations, clock, cancellation));
     }
 
     private static ValidationProblem? Validate(
-        FeatureSet set, RequestedEntity asked, IReadOnlyCollection<string>? names)
+        FeatureSet set, RequestedEntity requested, IReadOnlyCollection<string>? names)
     {
-        if (EntityQuery.Kind(asked.Entity ?? string.Empty) is not { } kind)
+        if (EntityQuery.Kind(requested.Entity ?? string.Empty) is not { } kind)
         {
-            return EntityQuery.UnknownKind(asked.Entity ?? string.Empty);
+            return EntityQuery.UnknownKind(requested.Entity ?? string.Empty);
         }
 
-        if (string.IsNullOrEmpty(asked.Id) || asked.Id.Length > MaxIdLength)
+        if (string.IsNullOrEmpty(requested.Id) || requested.Id.Length > MaxIdLength)
         {
             return EntityQuery.Problem("id", $"Must have 1 to {MaxIdLength} characters.");
         }
@@ -100,7 +101,7 @@ internal static class FeatureEndpoints
     }
 
     private static async Task<IReadOnlyList<EntityFeatures>> ReadAsync(
-        IReadOnlyList<RequestedEntity> asked,
+        IReadOnlyList<RequestedEntity> requested,
         IReadOnlyCollection<string>? names,
         OnlineFeatures online,
         Generations generations,
@@ -109,7 +110,7 @@ internal static class FeatureEndpoints
     {
         var isDegraded = generations.Active.IsLost;
         var store = online.Active;
-        var keys = asked
+        var keys = requested
             .Select(entity => new EntityKey(EntityQuery.Kind(entity.Entity)!.Value, CleanText.ForLookup(entity.Id)))
             .ToArray();
         var states = await store.ReadAsync(keys, cancellation);

@@ -26,7 +26,7 @@ internal static class TrainingSetEndpoints
             .RequireScope(Scopes.Ops);
 
     private static async Task<Results<NdjsonResult<TrainingRow>, ValidationProblem>> CreateTrainingSet(
-        TrainingSetRequest asked,
+        TrainingSetRequest request,
         FeatureSet set,
         EventHistoryReader history,
         TrainingLabelReader labels,
@@ -35,43 +35,43 @@ internal static class TrainingSetEndpoints
         TimeProvider clock,
         CancellationToken cancellation)
     {
-        if (EntityQuery.Kind(asked.Entity ?? string.Empty) is not { } kind)
+        if (EntityQuery.Kind(request.Entity ?? string.Empty) is not { } kind)
         {
-            return EntityQuery.UnknownKind(asked.Entity ?? string.Empty);
+            return EntityQuery.UnknownKind(request.Entity ?? string.Empty);
         }
 
-        var (features, unknown) = EntityQuery.Features(set, kind, asked.Features);
+        var (features, unknown) = EntityQuery.Features(set, kind, request.Features);
         if (unknown.Count > 0)
         {
             return EntityQuery.UnknownFeatures(unknown);
         }
 
-        if (CheckRows(asked, options.Value.MaxTrainingRows) is { } problem)
+        if (CheckRows(request, options.Value.MaxTrainingRows) is { } problem)
         {
             return problem;
         }
 
-        var rows = asked.Rows ?? [.. (await history.EntitiesAsync(kind, asked.At!.Value, cancellation))
-            .Select(id => new RowRequest { Id = id, At = asked.At.Value })];
+        var rows = request.Rows ?? [.. (await history.EntitiesAsync(kind, request.At!.Value, cancellation))
+            .Select(id => new RowRequest { Id = id, At = request.At.Value })];
         var excluded = await objections.ReadExcludedAsync(kind, cancellation);
         return new NdjsonResult<TrainingRow>(
-            RowsAsync(kind, set, features, rows, asked.Labels ?? [], history, labels, clock.GetUtcNow(), cancellation)
+            RowsAsync(kind, set, features, rows, request.Labels ?? [], history, labels, clock.GetUtcNow(), cancellation)
                 .Where(row => !excluded.Contains(row.Id)));
     }
 
-    private static ValidationProblem? CheckRows(TrainingSetRequest asked, int max)
+    private static ValidationProblem? CheckRows(TrainingSetRequest request, int max)
     {
-        if (asked.Rows is null == asked.At is null)
+        if (request.Rows is null == request.At is null)
         {
             return EntityQuery.Problem("rows", "Give either rows, or 'at' for every entity known at that instant.");
         }
 
-        if (asked.Rows is { } rows && (rows.Count > max || rows.Any(row => string.IsNullOrEmpty(row.Id))))
+        if (request.Rows is { } rows && (rows.Count > max || rows.Any(row => string.IsNullOrEmpty(row.Id))))
         {
             return EntityQuery.Problem("rows", $"At most {max} rows, each with an id.");
         }
 
-        return asked.Labels?.Any(label => label.Events is not { Count: > 0 } || label.Window <= TimeSpan.Zero) == true
+        return request.Labels?.Any(label => label.Events is not { Count: > 0 } || label.Window <= TimeSpan.Zero) == true
             ? EntityQuery.Problem("labels", "Each label needs events and a window, for example \"30.00:00:00\".")
             : null;
     }

@@ -127,7 +127,7 @@ internal sealed record CorrectionRequest
             ? ("lastDay", $"1 to {MaxDays} days, not before the first.")
         : Reason is not { Length: >= 1 and <= MaxReasonLength }
             ? ("reason", $"1 to {MaxReasonLength} characters, so that others know why.")
-        : LastDay < today ? ("lastDay", "These days are in the past.")
+        : LastDay < today ? ("lastDay", "These days are over.")
         : unknown.Contains(productId)
             ? ("productId", "No such product: send it to ingestion first (PUT /v1/products).")
         : null;

@@ -40,7 +40,7 @@ internal sealed partial class DayFormat
         // The year is taken as written, because ToDate would read 0001 as 2001.
         return year > 0 && date.ToDate(order.Value) is { } day
             ? (new DateOnly(year, day.Month, day.Day), null)
-            : (default, $"'{text}' is not a valid date.");
+            : (default, $"'{text}' is not a valid calendar date.");
     }
 
     private static DateNumbers? Parse(string text) =>

@@ -66,7 +66,7 @@ internal sealed record AlertRow
 
     public required Guid? MergedInto { get; init; }
 
-    public FraudSeverity Urgency => (FraudSeverity)Severity;
+    public FraudSeverity SeverityLevel => (FraudSeverity)Severity;
 
     public Alert ToAlert() => new()
     {
@@ -75,7 +75,7 @@ internal sealed record AlertRow
         Note = Note,
         Outcome = Outcome,
         DedupKey = AlertKey.Create(DedupBase, WindowStart),
-        Severity = Urgency,
+        Severity = SeverityLevel,
         Decision = Enum.Parse<FraudDecision>(Decision),
         Score = Score,
         Occurrences = Occurrences,
@@ -103,7 +103,7 @@ internal sealed record AlertRow
         Version = Version,
         Change = change,
         DedupKey = AlertKey.Create(DedupBase, WindowStart),
-        Severity = Urgency,
+        Severity = SeverityLevel,
         Decision = Enum.Parse<FraudDecision>(Decision),
         Score = Score,
         Occurrences = Occurrences,

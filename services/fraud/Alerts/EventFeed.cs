@@ -12,7 +12,7 @@ internal sealed class EventFeed(EventLogStore events, StreamSlots slots, ILogger
     private TaskCompletionSource _changed = NewSource();
 
     /// <summary>A task that completes when there are new events. Get it before reading the existing events.</summary>
-    public Task Moved => Volatile.Read(ref _changed).Task;
+    public Task Changed => Volatile.Read(ref _changed).Task;
 
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {

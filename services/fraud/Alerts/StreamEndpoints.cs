@@ -103,7 +103,7 @@ internal static class StreamEndpoints
         await WriteAsync(response, "retry: 2000\n\n", cancellation);
         while (true)
         {
-            var changed = feed.Moved;
+            var changed = feed.Changed;
             var page = await events.ListAsync(position, BatchSize, cancellation);
             var text = new StringBuilder();
             foreach (var one in page.Where(one => EventKinds.Matches(one.Kind, kinds)))

@@ -73,7 +73,7 @@ internal sealed class DecisionStore(NpgsqlDataSource database, ErasedIds erased,
         }
 
         await reader.NextResultAsync(cancellation);
-        var gone = await erasedQuery.ReadAsync(reader, cancellation);
+        var erasures = await erasedQuery.ReadAsync(reader, cancellation);
         await reader.NextResultAsync(cancellation);
         var plans = await ringQuery.ReadAsync(reader, cancellation);
         foreach (var pending in round)
@@ -82,7 +82,7 @@ internal sealed class DecisionStore(NpgsqlDataSource database, ErasedIds erased,
         }
 
         foreach (var anonymized in round.Where(pending =>
-            pending.Decision is null && gone.Covers(pending.CustomerOrVisitor, pending.Payment.AttemptedAt)))
+            pending.Decision is null && erasures.Covers(pending.CustomerOrVisitor, pending.Payment.AttemptedAt)))
         {
             Telemetry.ErasedEvents.Add(1);
             anonymized.Anonymize();

@@ -10,10 +10,10 @@ internal sealed class VectorNames
     private readonly FrozenDictionary<string, int> _indexes;
 
     /// <param name="names">The distinct names.</param>
-    /// <param name="start">The shared names that these begin with, or null if there are none.</param>
-    public VectorNames(IReadOnlyList<string> names, VectorNames? start = null)
+    /// <param name="prefix">The shared names that these begin with, or null if there are none.</param>
+    public VectorNames(IReadOnlyList<string> names, VectorNames? prefix = null)
     {
-        (All, Start) = (names, start ?? this);
+        (All, Start) = (names, prefix ?? this);
         _indexes = names.Index().ToFrozenDictionary(pair => pair.Item, pair => pair.Index, StringComparer.Ordinal);
     }
 

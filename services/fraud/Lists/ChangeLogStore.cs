@@ -62,8 +62,8 @@ internal sealed class ChangeLogStore(NpgsqlDataSource database, TimeProvider clo
 
 /// <summary>The result of a request to change a rule or list.</summary>
 /// <param name="Changed">The updated value, or null if it was not found or the change was rejected.</param>
-/// <param name="Refusal">The reason for the rejection, or null if the value was changed or not found.</param>
-internal readonly record struct ChangeResult<T>(T? Changed, string? Refusal = null)
+/// <param name="Rejection">The reason for the rejection, or null if the value was changed or not found.</param>
+internal readonly record struct ChangeResult<T>(T? Changed, string? Rejection = null)
     where T : class;
 
 /// <summary>An entry in the audit log of a rule or list.</summary>

@@ -134,7 +134,7 @@ internal static class ListEndpoints
         return await lists.AddAsync(name, entry, cancellation) switch
         {
             { Changed: { } added } => TypedResults.Ok(added),
-            { Refusal: { } rejection } => ApiErrors.Conflict(rejection),
+            { Rejection: { } rejection } => ApiErrors.Conflict(rejection),
             _ => NotFound(),
         };
     }

@@ -14,7 +14,7 @@ internal sealed class ListIndex
     private ListIndex(FrozenDictionary<string, Listing[]> byValue) => _byValue = byValue;
 
     public static ListIndex Create(IEnumerable<ListedValue> values) => new(values
-        .GroupBy(value => value.Carried, StringComparer.Ordinal)
+        .GroupBy(value => value.Normalized, StringComparer.Ordinal)
         .ToFrozenDictionary(
             group => group.Key,
             group => group.Select(value => new Listing(value.List, value.ExpiresAt))
@@ -75,6 +75,6 @@ internal sealed record ListedValue
     /// <summary>
     /// The value in the form that payments use. Entries from older releases are stored without normalization.
     /// </summary>
-    public string Carried =>
+    public string Normalized =>
         CleanText.Clean(Value) is { } clean && ListedText.Normalize(Entity, clean) is { } plain ? plain : Value;
 }

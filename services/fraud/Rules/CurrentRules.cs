@@ -24,7 +24,8 @@ internal sealed partial class CurrentRules(
     private volatile RulesSnapshot? _snapshot;
 
     /// <summary>The current snapshot.</summary>
-    public RulesSnapshot Now => _snapshot ?? throw new InvalidOperationException("The rules have not been loaded yet.");
+    public RulesSnapshot Snapshot =>
+        _snapshot ?? throw new InvalidOperationException("The rules have not been loaded yet.");
 
     /// <summary>Applies the configured rules and loads the snapshot before the first payment is assessed.</summary>
     public override async Task StartAsync(CancellationToken cancellationToken)

@@ -78,7 +78,7 @@ internal static class RuleEndpoints
 
     private static Ok<RulesResponse> GetRules(CurrentRules rules, Shop shop)
     {
-        var now = rules.Now;
+        var now = rules.Snapshot;
         return TypedResults.Ok(new RulesResponse
         {
             Version = now.Active.Version,
@@ -276,7 +276,7 @@ internal static class RuleEndpoints
         ChangeResult<StoredRule> result) => result switch
     {
         { Changed: { } rule } => TypedResults.Ok(rule),
-        { Refusal: { } rejection } => ApiErrors.Conflict(rejection),
+        { Rejection: { } rejection } => ApiErrors.Conflict(rejection),
         _ => NotFound(),
     };
 

@@ -24,7 +24,7 @@ internal sealed partial class CurrentModels(
     private string? _currency;
 
     /// <summary>The current snapshot.</summary>
-    public ModelsSnapshot Now =>
+    public ModelsSnapshot Snapshot =>
         _snapshot ?? throw new InvalidOperationException("The models have not been loaded yet.");
 
     /// <summary>
@@ -84,18 +84,22 @@ internal sealed partial class CurrentModels(
         var roles = (await models.ReadRolesAsync(cancellation)).ToDictionary(role => role.Role, StringComparer.Ordinal);
         var champion = roles.GetValueOrDefault("champion");
         var challenger = roles.GetValueOrDefault("challenger");
-        _snapshot = Now with { Policy = policy, Fallback = champion?.SuspendedBecause ?? GetLoadingFallback(champion) };
-        if (champion?.Version != Now.Champion?.Version)
+        _snapshot = Snapshot with
+        {
+            Policy = policy,
+            Fallback = champion?.SuspendedBecause ?? GetLoadingFallback(champion),
+        };
+        if (champion?.Version != Snapshot.Champion?.Version)
         {
             var served = champion is null ? null : await _loaded.LoadAsync(champion.Model, cancellation);
-            _snapshot = Now with { Champion = served, Fallback = champion?.SuspendedBecause };
+            _snapshot = Snapshot with { Champion = served, Fallback = champion?.SuspendedBecause };
             LogServing("champion", served?.Version);
         }
 
-        if (challenger?.Version != Now.Challenger?.Version)
+        if (challenger?.Version != Snapshot.Challenger?.Version)
         {
             var served = challenger is null ? null : await _loaded.LoadAsync(challenger.Model, cancellation);
-            _snapshot = Now with { Challenger = served };
+            _snapshot = Snapshot with { Challenger = served };
             LogServing("challenger", challenger?.Version);
         }
     }
@@ -110,9 +114,9 @@ internal sealed partial class CurrentModels(
 
     // The previous version's suspension stays in effect until this version is loaded.
     private string? GetLoadingFallback(ModelRole? champion) =>
-        champion is null || champion.Version == Now.Champion?.Version ? null
-        : Now.Champion is null ? $"Version {champion.Version} of the model is not loaded."
-        : Now.Fallback;
+        champion is null || champion.Version == Snapshot.Champion?.Version ? null
+        : Snapshot.Champion is null ? $"Version {champion.Version} of the model is not loaded."
+        : Snapshot.Fallback;
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Role} is version {Version} of the model")]
     private partial void LogServing(string role, int? version);

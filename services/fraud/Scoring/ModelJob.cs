@@ -101,7 +101,7 @@ internal sealed partial class ModelJob(
             return;
         }
 
-        var policy = current.Now.Policy;
+        var policy = current.Snapshot.Policy;
         var others = scored.Count(payment => payment.Decision != nameof(FraudDecision.Allow)
             && payment.ModelDecision != nameof(FraudDecision.Review));
         var price = ReviewBudget.ComputePrice(

@@ -207,13 +207,13 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         var score = Math.Max(open.Score, decision.Score);
         var (occurrences, amount) = (open.Occurrences + 1, open.BaseAmount + payment.Amount.BaseAmount);
         var level = Severity.Compute(strictest, score, occurrences, amount, open.BaseCurrency, _options);
-        var isEscalated = level > open.Urgency;
+        var isEscalated = level > open.SeverityLevel;
         var now = await connection.QuerySingleAsync<AlertRow>(
             JoinOpen,
             new
             {
                 open.AlertId,
-                severity = (short)(isEscalated ? level : open.Urgency),
+                severity = (short)(isEscalated ? level : open.SeverityLevel),
                 hardest = strictest.ToString(),
                 score,
                 occurrences,

@@ -117,10 +117,10 @@ internal sealed class FraudEngine
     private Decision Evaluate(PendingPayment pending, NamedVector vector, bool isDegraded)
     {
         var payment = pending.Payment;
-        var rules = _rules.Now;
+        var rules = _rules.Snapshot;
         var texts = PaymentFacts.GetTexts(payment);
         var now = StoredTime.Truncate(_clock.GetUtcNow());
-        var serving = _models.Now;
+        var serving = _models.Snapshot;
         var amount = payment.Amount.BaseAmount;
         var champion = serving.Fallback is null ? serving.Champion?.Assess(vector, serving.Policy, amount) : null;
         var facts = new PaymentFacts

@@ -74,7 +74,7 @@ internal sealed record ReadEvent
     public IReadOnlyList<RejectedLine> RejectedLines { get; init; } = [];
 
     /// <summary>Known values that were ignored because they could not be read.</summary>
-    public IReadOnlyList<Rejection> LeftOut { get; init; } = [];
+    public IReadOnlyList<Rejection> Ignored { get; init; } = [];
 
     /// <summary>
     /// The JSON to store if the event is rejected, with personal values sealed. Null if nothing can be stored.
@@ -92,14 +92,14 @@ internal sealed record ReadEvent
 }
 
 /// <summary>Describes which details of a refund must be taken from its order.</summary>
-/// <param name="IsWhole">Whether the entire order is refunded, with all its lines and its total.</param>
+/// <param name="IsFullRefund">Whether the entire order is refunded, with all its lines and its total.</param>
 /// <param name="HasTotal">Whether the refund provides its total.</param>
 /// <param name="HasCurrency">Whether the refund provides its currency, or the shop has only one.</param>
 /// <param name="Products">The products whose price the refund does not provide.</param>
-internal sealed record FromOrder(bool IsWhole, bool HasTotal, bool HasCurrency, IReadOnlySet<string> Products)
+internal sealed record FromOrder(bool IsFullRefund, bool HasTotal, bool HasCurrency, IReadOnlySet<string> Products)
 {
     /// <summary>Whether the refund cannot be completed without its order.</summary>
-    public bool NeedsOrder => IsWhole || Products.Count > 0;
+    public bool NeedsOrder => IsFullRefund || Products.Count > 0;
 }
 
 /// <summary>A line that was rejected individually.</summary>

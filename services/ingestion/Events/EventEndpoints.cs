@@ -12,8 +12,8 @@ namespace Ecom.Ingestion.Events;
 /// </summary>
 internal static class EventEndpoints
 {
-    private static readonly EventRoute _forAll = new(IsOfLibraries: false);
-    private static readonly EventRoute _forLibraries = new(IsOfLibraries: true);
+    private static readonly EventRoute _forAll = new(IsLibraryOnly: false);
+    private static readonly EventRoute _forLibraries = new(IsLibraryOnly: true);
 
     // Libraries also abbreviate each path to its first letter.
     private static readonly (string Type, string Example)[] _types =

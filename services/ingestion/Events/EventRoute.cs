@@ -7,9 +7,9 @@ namespace Ecom.Ingestion.Events;
 /// Many Segment and RudderStack libraries treat only status 200 as success, and some retry forever until they get it.
 /// All other senders get 202.
 /// </remarks>
-/// <param name="IsOfLibraries">Whether only such libraries call the path.</param>
+/// <param name="IsLibraryOnly">Whether only such libraries call the path.</param>
 /// <param name="KeyParameter">The query parameter that holds the key, if the path has its own.</param>
-internal sealed record EventRoute(bool IsOfLibraries, string? KeyParameter = null)
+internal sealed record EventRoute(bool IsLibraryOnly, string? KeyParameter = null)
 {
     // The user agent prefixes of libraries that use the same paths and authentication as clients that expect 202.
     private static readonly string[] _libraries = ["analytics-", "RudderAnalytics"];
@@ -66,7 +66,7 @@ internal sealed record EventRoute(bool IsOfLibraries, string? KeyParameter = nul
 
     private static bool IsLibrary(HttpContext context) =>
         context.GetEndpoint()?.Metadata.GetMetadata<EventRoute>() is { } route
-        && (route.IsOfLibraries
+        && (route.IsLibraryOnly
             || context.Features.Get<KeyInBody>() is not null
             || IsRudderApp(context.Request)
             || (context.Request.Headers.UserAgent is [{ } userAgent]

@@ -9,8 +9,8 @@ namespace Ecom.Ingestion.Formats;
 /// <summary>Maps the endpoints for events in formats other than Segment's.</summary>
 internal static class FormatEndpoints
 {
-    private static readonly EventRoute _forAll = new(IsOfLibraries: false);
-    private static readonly EventRoute _forGoogle = new(IsOfLibraries: true, KeyParameter: "api_secret");
+    private static readonly EventRoute _forAll = new(IsLibraryOnly: false);
+    private static readonly EventRoute _forGoogle = new(IsLibraryOnly: true, KeyParameter: "api_secret");
 
     public static void MapFormats(this IEndpointRouteBuilder events)
     {

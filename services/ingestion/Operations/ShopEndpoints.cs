@@ -38,13 +38,13 @@ internal static class ShopEndpoints
     private static ShopDescription GetShop(Shop shop) => ShopDescription.From(shop.Description);
 
     private static async Task<Results<Ok<ShopDescription>, ValidationProblem, ProblemHttpResult>> PutShop(
-        ShopDescription stated,
+        ShopDescription requested,
         Shop shop,
         CounterStore counters,
         IConfiguration configuration,
         CancellationToken cancellation)
     {
-        var options = stated.ToOptions();
+        var options = requested.ToOptions();
         var problems = options.Problems().ToDictionary(
             problem => JsonNamingPolicy.CamelCase.ConvertName(problem.Field), problem => new[] { problem.Problem });
         if (problems.Count > 0)
@@ -57,7 +57,7 @@ internal static class ShopEndpoints
             return Conflict("There is no settings file: set Shop__Path for all services, or Shop__TimeZone etc.");
         }
 
-        if (FindOverride(ShopDescription.From(shop.Description), stated, configuration) is { } variable)
+        if (FindOverride(ShopDescription.From(shop.Description), requested, configuration) is { } variable)
         {
             return Conflict($"{variable} is set in the environment of the services, which takes precedence. Start them "
                 + "without it (./ecom up keeps it in .local/config/shop-variables.json), then set it here.");
@@ -78,12 +78,12 @@ internal static class ShopEndpoints
 
         await using (var file = File.Create(path + ".new"))
         {
-            await JsonSerializer.SerializeAsync(file, stated, _file, cancellation);
+            await JsonSerializer.SerializeAsync(file, requested, _file, cancellation);
             file.Flush(flushToDisk: true);
         }
 
         File.Move(path + ".new", path, overwrite: true);
-        return TypedResults.Ok(stated);
+        return TypedResults.Ok(requested);
     }
 
     // Finds a changed setting that the environment overrides, because changing it in the file would have no effect.

@@ -99,7 +99,7 @@ internal sealed class ProductReader(
             ReceivedAt = receipt.ReceivedAt,
             TraceParent = receipt.TraceParent,
             Backfill = product?.Backfill ?? false,
-            LeftOut = errors.Ignored,
+            Ignored = errors.Ignored,
             Payload = Payload(json, isRejected),
         };
     }

@@ -22,7 +22,7 @@ internal static class RefundCompletion
         }
 
         var needsConversion = !rest.HasCurrency && refund.Total.Currency != order.Total.Currency;
-        if (rest.IsWhole)
+        if (rest.IsFullRefund)
         {
             if (needsConversion)
             {

@@ -25,7 +25,7 @@ internal sealed class ReturnedGoodsReader
         const string Refunds = "select body from events where kind = 'OrderRefunded' and subject = any(@orders)";
         const string KnownKeys = "select id from business_keys where kind = 'OrderRefunded' and id = any(@keys)";
 
-        var fullRefunds = events.Where(read => read.FromOrder is { IsWhole: true }).ToArray();
+        var fullRefunds = events.Where(read => read.FromOrder is { IsFullRefund: true }).ToArray();
         var orders = fullRefunds.Select(read => ((OrderRefunded)read.Message!).OrderId!).Distinct().ToArray();
         if (orders.Length == 0)
         {

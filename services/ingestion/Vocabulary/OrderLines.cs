@@ -87,7 +87,7 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
 
         var giftCards = products.EnumerateArray().Take(read.Lines.Count == 0 ? 0 : maxLines)
             .Where(product => new Fields(product, "", new EventErrors(), lenient: true).Flag("gift_card") == true)
-            .Select(product => ReadStatedLine(
+            .Select(product => ReadSentLine(
                 product, new Fields(product, "", new EventErrors()), currency, new HashSet<string>()))
             .Sum(line => line.Price * line.Quantity);
         return (read.Lines, money.FromMinor(giftCards, currency));
@@ -103,7 +103,7 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
         {
             var path = $"{properties.Path}.products[{index++}]";
             var errors = new EventErrors();
-            var line = ReadStatedLine(
+            var line = ReadSentLine(
                 product, new Fields(product, path, errors, unsigned: properties.IsUnsigned), currency, unpriced);
             if (errors.Rejection is { } rejection)
             {
@@ -128,7 +128,7 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
     }
 
     /// <summary>Reads a line and records any error in its fields.</summary>
-    private static SentLine ReadStatedLine(
+    private static SentLine ReadSentLine(
         JsonElement product, Fields fields, EventCurrency currency, ISet<string>? unpriced)
     {
         if (product.ValueKind != JsonValueKind.Object)

@@ -271,17 +271,17 @@ internal static class AudienceEndpoints
             notes.Add($"Today it matches everyone who consented to \"{condition.Purpose}\".");
         }
 
-        foreach (var (what, asked) in Measure.FindAll(condition.Text))
+        foreach (var (measure, measureName) in Measure.FindAll(condition.Text))
         {
-            if (what != CustomerFields.Interest && !await store.HasEventAsync(asked, cancellation))
+            if (measure != CustomerFields.Interest && !await store.HasEventAsync(measureName, cancellation))
             {
-                notes.Add(StandardEvents.Find(asked)?.Kind is nameof(PaymentAttempted) or nameof(PaymentDisputed)
-                    ? $"Audiences cannot count \"{asked}\": profiling receives no payments, so it is always 0."
-                    : $"No event \"{asked}\" was received in the last year: names must match exactly.");
+                notes.Add(StandardEvents.Find(measureName)?.Kind is nameof(PaymentAttempted) or nameof(PaymentDisputed)
+                    ? $"Audiences cannot count \"{measureName}\": profiling receives no payments, so it is always 0."
+                    : $"No event \"{measureName}\" was received in the last year: names must match exactly.");
             }
-            else if (what == CustomerFields.Interest && !await store.IsSoldAsync(asked, cancellation))
+            else if (measure == CustomerFields.Interest && !await store.IsSoldAsync(measureName, cancellation))
             {
-                notes.Add($"No product has the category or brand \"{asked}\": names must match exactly.");
+                notes.Add($"No product has the category or brand \"{measureName}\": names must match exactly.");
             }
         }
 

@@ -30,7 +30,7 @@ internal sealed record LifetimeModels(BetaGeometricModel Buying, SpendModel Spen
             [.. customers.Select(one => new PurchaseHistory(
                 one.Days - 1, (one.Last - one.First) / Week, (Math.Max(today, one.Last) - one.First) / Week))],
             leavesAfterFirst: true);
-        if (buying.Fault is { } failure)
+        if (buying.FitError is { } failure)
         {
             return (null, $"{buying.Name} is {failure}. Only what orders and visits tell is used.");
         }
@@ -41,7 +41,7 @@ internal sealed record LifetimeModels(BetaGeometricModel Buying, SpendModel Spen
         }
 
         var spending = SpendModel.Fit(returned.Select(one => (one.Days, one.Spent / one.Days)));
-        return spending.Fault is { } error
+        return spending.FitError is { } error
             ? (null, $"Gamma-Gamma is {error}.")
             : (new LifetimeModels(buying, spending), null);
     }

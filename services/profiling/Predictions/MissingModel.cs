@@ -7,10 +7,10 @@ namespace Ecom.Profiling.Predictions;
 internal static class MissingModel
 {
     public static ProblemHttpResult Problem(CurrentSegments current) => Create(
-        current.Trouble, "No segmentation yet", "Train one: POST /v1/runs of training with trainer \"segments\".");
+        current.Failure, "No segmentation yet", "Train one: POST /v1/runs of training with trainer \"segments\".");
 
     public static ProblemHttpResult Problem(CurrentPurchases current) => Create(
-        current.Trouble, "No purchase models yet", "Train them: POST /v1/runs of training with trainer \"purchases\".");
+        current.Failure, "No purchase models yet", "Train them: POST /v1/runs of training with trainer \"purchases\".");
 
     private static ProblemHttpResult Create(string? error, string title, string advice) => TypedResults.Problem(
         title: error is null ? title : "Model not loaded",

@@ -108,7 +108,7 @@ internal sealed class ServedRules
 
     /// <summary>Returns the name of a rule's item, or the id of a product that is not in the catalogue.</summary>
     public string GetName(MinedRule rule, string id) => rule.Between == RuleItems.Categories
-        ? CategoryPath.NameOf(id)
+        ? CategoryPath.GetName(id)
         : _products.GetValueOrDefault(id)?.Name ?? id;
 
     /// <summary>Filters rules to those that involve a category or its contents.</summary>

@@ -50,7 +50,7 @@ internal sealed class RunningExperiment
     }
 
     /// <summary>Whether an arm has rules that select products from the catalogue.</summary>
-    public bool LooksForProducts => Array.Exists(_arms, arm => arm.Rules?.LooksForProducts == true);
+    public bool SelectsProducts => Array.Exists(_arms, arm => arm.Rules?.SelectsProducts == true);
 
     public int Number { get; }
 

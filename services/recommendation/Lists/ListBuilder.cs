@@ -20,7 +20,7 @@ internal sealed class ListBuilder(IOptions<RecommendationOptions> options)
     {
         (string Product, float Weight)[] weighted =
         [
-            .. history.Touched
+            .. history.Interactions
                 .Select(one => (one.Product, Weight: GetWeight(one.Interest, model)))
                 .Where(one => one.Weight > 0)
                 .Reverse(),

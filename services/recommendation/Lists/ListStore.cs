@@ -246,7 +246,7 @@ internal sealed partial class ListStore(
 
     private VisitorValues GetLastKnown(string? visitor) =>
         visitor is not null && _lastKnown[GetSlot(visitor)] is { } known && known.Visitor == visitor
-            ? known with { IsAway = true }
+            ? known with { IsUnavailable = true }
             : VisitorValues.Unavailable;
 
     private async Task WriteIfNewerAsync(IEnumerable<(string Key, VisitorValue Value)> values)
@@ -294,7 +294,7 @@ internal sealed record VisitorValues
     public static VisitorValues Nobody { get; } = new();
 
     /// <summary>The values when Redis is unavailable and nothing is cached for the visitor.</summary>
-    public static VisitorValues Unavailable { get; } = new() { IsAway = true };
+    public static VisitorValues Unavailable { get; } = new() { IsUnavailable = true };
 
     public string? Visitor { get; init; }
 
@@ -308,7 +308,7 @@ internal sealed record VisitorValues
     public byte[]? State { get; init; }
 
     /// <summary>Whether Redis is unavailable, so that the values are the last known ones or missing.</summary>
-    public bool IsAway { get; init; }
+    public bool IsUnavailable { get; init; }
 }
 
 /// <summary>The lists in Redis that all visitors share.</summary>

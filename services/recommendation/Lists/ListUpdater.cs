@@ -55,11 +55,11 @@ internal sealed partial class ListUpdater(
     /// <summary>
     /// Writes the visitors' purchases, hidden products, carts and segments. Lists are updated on their next request.
     /// </summary>
-    public async Task WriteStatesAsync(IReadOnlyCollection<string> touched, CancellationToken cancellation)
+    public async Task WriteStatesAsync(IReadOnlyCollection<string> visitorIds, CancellationToken cancellation)
     {
-        if (touched.Count > 0)
+        if (visitorIds.Count > 0)
         {
-            var read = await visitors.ReadAsync(touched, SeenSince, cancellation);
+            var read = await visitors.ReadAsync(visitorIds, SeenSince, cancellation);
             await lists.WriteStatesAsync(read.Visitors.Select(history => EncodeState(history, read.Sequence)));
             await erasure.EraseAgainAsync(read, cancellation);
         }
@@ -106,7 +106,7 @@ internal sealed partial class ListUpdater(
             history.Hidden,
             history.Carried,
             history.Segment,
-            history.Touched.Where(one => one.Interest != Interest.Bought)));
+            history.Interactions.Where(one => one.Interest != Interest.Bought)));
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {

@@ -41,7 +41,7 @@ internal sealed class CurrentSettings(
     {
         var newest = await changes.ReadNewestAsync(cancellation);
         if (newest == _now.Change
-            && (!_now.LooksForProducts || (_sawProducts && clock.GetElapsedTime(_compiledAt) < _recompileInterval)))
+            && (!_now.SelectsProducts || (_sawProducts && clock.GetElapsedTime(_compiledAt) < _recompileInterval)))
         {
             return;
         }
@@ -54,7 +54,7 @@ internal sealed class CurrentSettings(
         var active = await rules.ReadActiveAsync(cancellation);
         var tested = await rules.ReadAsync(
             [.. running.SelectMany(experiment => experiment.Plan.NamedRules)], cancellation);
-        var products = catalogue.Shelf;
+        var products = catalogue.Listed;
         (_compiledAt, _sawProducts) = (clock.GetTimestamp(), products.Length > 0);
         _now = new SettingsSnapshot
         {
@@ -94,8 +94,8 @@ internal sealed record SettingsSnapshot
     public required FrozenDictionary<string, RuleSet> Rules { get; init; }
 
     /// <summary>Whether any rule selects products from the catalogue.</summary>
-    public bool LooksForProducts =>
-        Rules.Values.Any(set => set.LooksForProducts) || Experiments.Values.Any(one => one.LooksForProducts);
+    public bool SelectsProducts =>
+        Rules.Values.Any(set => set.SelectsProducts) || Experiments.Values.Any(one => one.SelectsProducts);
 
     public RuleSet GetRules(string placement) => Rules.GetValueOrDefault(placement, RuleSet.None);
 

@@ -25,7 +25,7 @@ internal sealed class Catalogue(CatalogueStore store, ILogger<Catalogue> logger)
     public int Count => Volatile.Read(ref _count);
 
     /// <summary>The shop's products, ordered by ID. Their facts indicate whether each can be shown now.</summary>
-    public Product[] Shelf => _listed;
+    public Product[] Listed => _listed;
 
     /// <summary>Returns a product, or null if it is not in the catalogue, a model or a list.</summary>
     public Product? Find(string productId) => _products.GetValueOrDefault(productId);

@@ -65,7 +65,7 @@ internal sealed class ProductFacts
         PriceBand = master?.Price is > 0 and var price ? (int)(Math.Log2(price) * BandsPerOctave) : -1;
         JsonId = JsonEncodedText.Encode(id);
         JsonName = master?.Name is { } name ? JsonEncodedText.Encode(name) : null;
-        SpokenName = Encoding.UTF8.GetBytes(master?.Name ?? id);
+        DisplayName = Encoding.UTF8.GetBytes(master?.Name ?? id);
     }
 
     /// <summary>The catalogue entry, or null if the shop never sent the product.</summary>
@@ -97,7 +97,7 @@ internal sealed class ProductFacts
     public JsonEncodedText? JsonName { get; }
 
     /// <summary>The name in UTF-8, or the ID if there is no name.</summary>
-    public byte[] SpokenName { get; }
+    public byte[] DisplayName { get; }
 
     public static ProductFacts Unknown(string id) => new(id, null);
 

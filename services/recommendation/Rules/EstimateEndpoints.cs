@@ -31,7 +31,7 @@ internal static class EstimateEndpoints
         IOptions<RecommendationOptions> options,
         TimeProvider clock,
         string name,
-        EstimateRequest question,
+        EstimateRequest request,
         CancellationToken cancellation)
     {
         if (settings.Now.Find(name) is not { } placement)
@@ -43,13 +43,13 @@ internal static class EstimateEndpoints
         }
 
         var errors = new Dictionary<string, string[]>();
-        foreach (var (path, reasons) in question.Settings?.Validate(options.Value.MaxProductsPerResponse) ?? [])
+        foreach (var (path, reasons) in request.Settings?.Validate(options.Value.MaxProductsPerResponse) ?? [])
         {
             errors[$"settings.{path}"] = reasons;
         }
 
         var now = clock.GetUtcNow();
-        var evaluated = await ReadRulesAsync(rules, question, now, errors, cancellation);
+        var evaluated = await ReadRulesAsync(rules, request, now, errors, cancellation);
         if (errors.Count > 0)
         {
             return TypedResults.ValidationProblem(errors);
@@ -58,8 +58,8 @@ internal static class EstimateEndpoints
         var found = OffPolicyEstimation.Compute(
             await samples.ReadAsync([name], now - SampleStore.Retention, MaxSamples, cancellation),
             placement,
-            question.Settings?.ToPlacement(name, placement.Version) ?? placement,
-            RuleSet.Compile(evaluated.DistinctBy(rule => rule.Number), name, catalogue.Shelf),
+            request.Settings?.ToPlacement(name, placement.Version) ?? placement,
+            RuleSet.Compile(evaluated.DistinctBy(rule => rule.Number), name, catalogue.Listed),
             catalogue,
             now);
         return found.Refusal is null ? TypedResults.Ok(found) : InsufficientData(found);

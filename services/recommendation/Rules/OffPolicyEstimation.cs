@@ -110,7 +110,7 @@ internal sealed record OffPolicyEstimation
         if (found.EffectiveSize < MinEffectiveSize)
         {
             return FormattableString.Invariant(
-                $"The effective sample size is {found.EffectiveSize:0} positions; {MinEffectiveSize} are needed.");
+                $"The sample is worth only {found.EffectiveSize:0} positions; {MinEffectiveSize} are needed.");
         }
 
         return found.MeanWeight is < MinSupport or > (1 / MinSupport)

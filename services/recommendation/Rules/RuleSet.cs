@@ -26,7 +26,7 @@ internal sealed class RuleSet
     {
         _rules = rules;
         _injecting = [.. rules.Index().Where(one => one.Item.InjectsProducts && one.Item.Products.Count > 0)];
-        LooksForProducts = rules.Any(rule => rule.SelectsProducts);
+        SelectsProducts = rules.Any(rule => rule.SelectsProducts);
     }
 
     public static RuleSet None { get; } = new([]);
@@ -60,7 +60,7 @@ internal sealed class RuleSet
     public bool IsEmpty => _rules.Length == 0;
 
     /// <summary>Whether the products that the rules add depend on the catalogue at the time of compilation.</summary>
-    public bool LooksForProducts { get; }
+    public bool SelectsProducts { get; }
 
     /// <summary>
     /// Returns the products that rules pin or promote. They become candidates even if no list contains them.
@@ -93,7 +93,7 @@ internal sealed class RuleSet
     public ulong GetSatisfied(ReadOnlySpan<ulong> ranked)
     {
         var satisfied = 0ul;
-        foreach (var (number, _) in LooksForProducts ? _injecting : [])
+        foreach (var (number, _) in SelectsProducts ? _injecting : [])
         {
             foreach (var matches in ranked)
             {

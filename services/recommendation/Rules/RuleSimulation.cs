@@ -98,8 +98,8 @@ internal sealed record RuleSimulation
         samples.Select(sample => sample.Placement).Distinct().ToDictionary(
             placement => placement,
             placement => (
-                Without: RuleSet.Compile(others, placement, catalogue.Shelf),
-                With: RuleSet.Compile([.. others, rule], placement, catalogue.Shelf)));
+                Without: RuleSet.Compile(others, placement, catalogue.Listed),
+                With: RuleSet.Compile([.. others, rule], placement, catalogue.Listed)));
 
     private static RuleExample CreateExample(ResponseSample sample, string[] before, string[] after) => new()
     {

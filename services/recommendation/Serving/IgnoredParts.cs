@@ -78,7 +78,7 @@ internal sealed class IgnoredParts
         return
         [
             .. (request.Filter?.Parts ?? [])
-                .Where(part => !Array.Exists(catalogue.Shelf, product => part.Only.Matches(product.Facts)))
+                .Where(part => !Array.Exists(catalogue.Listed, product => part.Only.Matches(product.Facts)))
                 .Select(part => part.Text)
                 .Concat(request.Anchors.Where(id => catalogue.Find(id) is null).Select(id => $"cart={id}"))
                 .Concat(request.Exclude.Where(id => catalogue.Find(id) is null).Select(id => $"exclude={id}"))

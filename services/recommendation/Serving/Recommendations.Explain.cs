@@ -67,7 +67,7 @@ internal sealed partial class Recommendations
             Rules = rules,
             ModelVersion = model?.Generation.ModelVersion,
             Ignored = request.Ignored,
-            Degraded = model is null || values.IsAway || current.IsLost,
+            Degraded = model is null || values.IsUnavailable || current.IsLost,
         };
     }
 
@@ -125,13 +125,13 @@ internal sealed partial class Recommendations
             }
         }
 
-        if (Array.IndexOf(catalogue.Shelf, product) is var at and >= 0)
+        if (Array.IndexOf(catalogue.Listed, product) is var at and >= 0)
         {
             found.Add(SourceList.Create(
                 product,
                 ListSource.Catalogue,
                 at,
-                catalogue.Shelf.Length,
+                catalogue.Listed.Length,
                 score: null,
                 because: null,
                 retrieval.State));

@@ -89,7 +89,7 @@ internal sealed partial class Recommendations(
                 places);
         }
 
-        if (visitor is not null && model is not null && !values.IsAway && IsStale(retrieval))
+        if (visitor is not null && model is not null && !values.IsUnavailable && IsStale(retrieval))
         {
             updater.Enqueue([visitor]);
         }
@@ -195,7 +195,7 @@ internal sealed partial class Recommendations(
         retrieval.FromLists(popular, Math.Max(MinCandidates, request.Count * CandidatesPerItem), filter);
         if (candidates.Count < pool)
         {
-            retrieval.FromCatalogue(catalogue.Shelf, pool, filter);
+            retrieval.FromCatalogue(catalogue.Listed, pool, filter);
         }
 
         var unseen = candidates.Count;
@@ -218,7 +218,7 @@ internal sealed partial class Recommendations(
     private double DrawFromCatalogue(
         RecommendationRequest request, CandidateRetrieval retrieval, Candidates candidates, ref SeededRandom random)
     {
-        var products = catalogue.Shelf;
+        var products = catalogue.Listed;
         for (var draw = 0; draw < Selection.Explored && products.Length > 0; draw++)
         {
             var product = products[(int)(random.Next() * products.Length)];
@@ -260,7 +260,7 @@ internal sealed partial class Recommendations(
             ModelAgeSeconds = model?.Generation.SwitchedAt is { } at
                 ? Math.Max(0, (clock.GetUtcNow() - at).TotalSeconds)
                 : 0,
-            DegradedBecause = values.IsAway ? "redis_away"u8
+            DegradedBecause = values.IsUnavailable ? "redis_away"u8
                 : model is null ? "no_model"u8
                 : current.IsLost ? "lists_lost"u8
                 : default,

@@ -95,7 +95,7 @@ internal static class ResponseWriter
             json.WriteStringValueSegment(counts[..length], isFinalSegment: false);
         }
 
-        json.WriteStringValueSegment(isFromSegment ? segment : because?.SpokenName, isFinalSegment: true);
+        json.WriteStringValueSegment(isFromSegment ? segment : because?.DisplayName, isFinalSegment: true);
         if (because is not null)
         {
             json.WriteString("productId"u8, because.JsonId);

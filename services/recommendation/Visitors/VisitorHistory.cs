@@ -22,7 +22,7 @@ internal sealed record VisitorHistory
     public required int[] Interests { get; init; }
 
     /// <summary>The newest of the products, newest first, with the strongest interest in each.</summary>
-    public IEnumerable<(string Product, Interest Interest)> Touched =>
+    public IEnumerable<(string Product, Interest Interest)> Interactions =>
         Products.Zip(Interests, (product, interest) => (product, (Interest)interest)).Take(MaxInteractions);
 
     public required string[] Bought { get; init; }

@@ -56,7 +56,7 @@ internal sealed record InteractionHistory
             }
 
             events.Add(new TimedInteraction(
-                customers.Add(line.Who),
+                customers.Add(line.Visitor),
                 products.Add(line.ProductId),
                 line.At,
                 line.Weight,
@@ -175,7 +175,7 @@ internal sealed record InteractionLine
     public string? AnonymousId { get; init; }
 
     /// <summary>The visitor key. Its prefix prevents collisions between customer IDs and anonymous IDs.</summary>
-    public string Who => CustomerId is not null ? "c:" + CustomerId : "a:" + AnonymousId;
+    public string Visitor => CustomerId is not null ? "c:" + CustomerId : "a:" + AnonymousId;
 
     public required string ProductId { get; init; }
 

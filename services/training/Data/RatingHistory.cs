@@ -15,7 +15,7 @@ internal sealed record RatingLine
     public string? AnonymousId { get; init; }
 
     /// <summary>The visitor key. Its prefix prevents collisions between customer IDs and anonymous IDs.</summary>
-    public string Who => CustomerId is not null ? "c:" + CustomerId : "a:" + AnonymousId;
+    public string Visitor => CustomerId is not null ? "c:" + CustomerId : "a:" + AnonymousId;
 
     public required string ProductId { get; init; }
 
@@ -61,7 +61,7 @@ internal sealed record RatingHistory
         [
             .. ratings.Where(one => one.At >= oldest)
                 .OrderBy(one => one.At)
-                .ThenBy(one => one.Who, StringComparer.Ordinal)
+                .ThenBy(one => one.Visitor, StringComparer.Ordinal)
                 .ThenBy(one => one.ProductId, StringComparer.Ordinal)
                 .ThenBy(one => one.Rating),
         ];
@@ -85,7 +85,7 @@ internal sealed record RatingHistory
         foreach (var one in ratings)
         {
             hash.AppendData(Encoding.UTF8.GetBytes(string.Create(
-                CultureInfo.InvariantCulture, $"{one.Who}\0{one.ProductId}\0{one.At.UtcTicks}\0{one.Rating}\n")));
+                CultureInfo.InvariantCulture, $"{one.Visitor}\0{one.ProductId}\0{one.At.UtcTicks}\0{one.Rating}\n")));
         }
 
         return Convert.ToHexStringLower(hash.GetHashAndReset());

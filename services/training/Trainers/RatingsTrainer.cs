@@ -98,9 +98,9 @@ internal sealed class RatingsTrainer : Trainer
         var (customers, products) = (new IdIndex(), new IdIndex());
         var newest = GetNewest(ratings).ToArray();
         var matrix = Ratings.Create(
-            newest.DistinctBy(one => one.Who).Count(),
+            newest.DistinctBy(one => one.Visitor).Count(),
             newest.DistinctBy(one => one.ProductId).Count(),
-            Array.ConvertAll(newest, one => customers.Add(one.Who)),
+            Array.ConvertAll(newest, one => customers.Add(one.Visitor)),
             Array.ConvertAll(newest, one => products.Add(one.ProductId)),
             Array.ConvertAll(newest, one => one.Rating));
         var settings = new RatingFactorisationOptions
@@ -116,8 +116,8 @@ internal sealed class RatingsTrainer : Trainer
     // Returns the squared error of each rating in the test set.
     private static double[] GetErrors(RatingModel model, RatingLine[] known, RatingLine[] test)
     {
-        var own = GetNewest(known).ToLookup(one => one.Who, one => (one.ProductId, one.Rating));
-        return Array.ConvertAll(test, one => Math.Pow(one.Rating - model.Predict(own[one.Who], one.ProductId), 2));
+        var own = GetNewest(known).ToLookup(one => one.Visitor, one => (one.ProductId, one.Rating));
+        return Array.ConvertAll(test, one => Math.Pow(one.Rating - model.Predict(own[one.Visitor], one.ProductId), 2));
     }
 
     private static Dictionary<string, double> GetMetrics(double[] errors, double[] meanErrors) => new()
@@ -132,7 +132,7 @@ internal sealed class RatingsTrainer : Trainer
         RatingLine[] test, double[] own, double[] champion, double variance, int seed)
     {
         var gains = test.Index()
-            .GroupBy(one => one.Item.Who, one => champion[one.Index] - own[one.Index])
+            .GroupBy(one => one.Item.Visitor, one => champion[one.Index] - own[one.Index])
             .Select(customer => customer.Sum())
             .ToArray();
         var scale = variance > 0 ? gains.Length / (test.Length * variance) : 0;
@@ -141,7 +141,7 @@ internal sealed class RatingsTrainer : Trainer
 
     // Only a customer's newest rating of a product counts.
     private static IEnumerable<RatingLine> GetNewest(RatingLine[] ratings) => ratings
-        .GroupBy(one => (one.Who, one.ProductId))
+        .GroupBy(one => (one.Visitor, one.ProductId))
         .Select(pair => pair.Last())
         .OrderBy(one => one.At);
 }

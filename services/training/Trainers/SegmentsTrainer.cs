@@ -74,8 +74,8 @@ internal sealed class SegmentsTrainer : Trainer
 
     private static SegmentModelOptions ToSettings(SegmentsOptions options) => new()
     {
-        Fewest = options.Fewest,
-        Most = options.Most,
+        MinSegments = options.Fewest,
+        MaxSegments = options.Most,
         Restarts = options.Restarts,
         SilhouetteSample = options.SilhouetteSample,
         Seed = options.Seed,

@@ -27,7 +27,7 @@ internal sealed class BranchSearch(RankedBaskets ranked, ItemSetOptions options,
     public ItemSetNode[] ExpandFrom(int first)
     {
         cancellation.ThrowIfCancellationRequested();
-        var rows = ranked.RowsOf(first);
+        var rows = ranked.GetRows(first);
         (_found, _opened, _words) = (0, 0, (rows.Length + 63) / 64);
         foreach (var row in rows)
         {

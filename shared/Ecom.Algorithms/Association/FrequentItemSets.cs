@@ -67,7 +67,7 @@ public static class FrequentItemSets
         var used = Math.Min(count, ranked.Items.Length);
         for (var rank = 0; rank < used; rank++)
         {
-            nodes[rank] = new ItemSetNode(-1, ranked.Items[rank], ranked.RowsOf(rank).Length);
+            nodes[rank] = new ItemSetNode(-1, ranked.Items[rank], ranked.GetRows(rank).Length);
         }
 
         for (var first = 0; first < branches.Length && used < count; first++)

@@ -54,7 +54,7 @@ internal sealed class RankedBaskets
     }
 
     /// <summary>The baskets that hold the item of a rank.</summary>
-    public ReadOnlySpan<int> RowsOf(int rank) => _rows.AsSpan(_starts[rank].._starts[rank + 1]);
+    public ReadOnlySpan<int> GetRows(int rank) => _rows.AsSpan(_starts[rank].._starts[rank + 1]);
 
     /// <summary>The ranks of a basket that follow <paramref name="rank"/>, which the basket holds; ascending.</summary>
     public ReadOnlySpan<int> After(int row, int rank)

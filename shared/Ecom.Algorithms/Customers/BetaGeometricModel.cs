@@ -53,7 +53,7 @@ public sealed class BetaGeometricModel : ILifetimeModel
     public double LogLikelihood { get; }
 
     /// <inheritdoc/>
-    public string? Fault => _a / (_a + _b) is var leaving && leaving < MinDropoutRate
+    public string? FitError => _a / (_a + _b) is var leaving && leaving < MinDropoutRate
         ? "degenerate: by this fit no customer ever leaves"
         : leaving > 1 - MinDropoutRate ? "degenerate: by this fit every customer leaves at once" : null;
 

@@ -16,7 +16,7 @@ public interface ILifetimeModel
     double LogLikelihood { get; }
 
     /// <summary>The reason why the fit is unusable; null if it is valid.</summary>
-    string? Fault { get; }
+    string? FitError { get; }
 
     /// <summary>Returns the probability that a customer has not churned.</summary>
     double ProbabilityAlive(PurchaseHistory history);

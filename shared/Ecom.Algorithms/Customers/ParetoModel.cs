@@ -38,7 +38,7 @@ public sealed class ParetoModel : ILifetimeModel
     public double LogLikelihood { get; }
 
     /// <inheritdoc/>
-    public string? Fault => 1 - Math.Pow(_beta / (_beta + _maxAge), _s) < MinDropoutRate
+    public string? FitError => 1 - Math.Pow(_beta / (_beta + _maxAge), _s) < MinDropoutRate
         ? "degenerate: by this fit no customer ever leaves" : null;
 
     /// <summary>Fits by maximum likelihood.</summary>

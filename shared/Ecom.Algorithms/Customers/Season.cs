@@ -47,7 +47,7 @@ public sealed class Season
     }
 
     /// <summary>The mean index of the days from an instant on.</summary>
-    public double IndexOf(long fromMs, int days)
+    public double GetIndex(long fromMs, int days)
     {
         var (sum, last) = (0.0, _before.Length - 2);
         for (var day = ToDay(fromMs) - _firstDay; day < ToDay(fromMs) - _firstDay + days; day++)
@@ -58,7 +58,7 @@ public sealed class Season
                 known -= Year;
             }
 
-            sum += known >= 0 ? IndexOf(known) : DefaultIndex(day)
+            sum += known >= 0 ? GetIndex(known) : DefaultIndex(day)
                 * (1 + (Excess(last) * Math.Exp((last - day) / DecayDays)) + (Excess(0) * Math.Exp(known / DecayDays)));
         }
 
@@ -66,9 +66,9 @@ public sealed class Season
     }
 
     // How much busier a known day was than the default profile predicts.
-    private double Excess(long day) => (IndexOf(day) / DefaultIndex(day)) - 1;
+    private double Excess(long day) => (GetIndex(day) / DefaultIndex(day)) - 1;
 
-    private double IndexOf(long day)
+    private double GetIndex(long day)
     {
         var (first, end) = ClampToHistory(day - (Year / 2), day + (Year / 2) + 1);
         var (from, until) = ClampToHistory(day - 3, day + 4);

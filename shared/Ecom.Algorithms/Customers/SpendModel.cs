@@ -31,7 +31,7 @@ public sealed class SpendModel
     public double LogLikelihood { get; }
 
     /// <summary>The reason why the fit is unusable; null if it is valid.</summary>
-    public string? Fault => _q <= 1 ? "degenerate: by this fit the mean purchase is infinite" : null;
+    public string? FitError => _q <= 1 ? "degenerate: by this fit the mean purchase is infinite" : null;
 
     /// <summary>Restores a fitted model.</summary>
     /// <param name="parameters">Its <see cref="Parameters"/>.</param>

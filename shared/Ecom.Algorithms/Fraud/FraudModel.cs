@@ -140,9 +140,9 @@ public sealed class FraudModel
             return version == Version ? ReadParts(reader)
                 : throw new InvalidDataException($"Fraud model format {version} is not known; this is {Version}.");
         }
-        catch (EndOfStreamException cut)
+        catch (EndOfStreamException truncated)
         {
-            throw new InvalidDataException("The fraud model is cut short.", cut);
+            throw new InvalidDataException("The fraud model is cut short.", truncated);
         }
         catch (ArgumentException error)
         {

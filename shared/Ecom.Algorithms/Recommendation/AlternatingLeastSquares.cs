@@ -113,7 +113,7 @@ public sealed class AlternatingLeastSquares : IRecommender
         var (solver, vectors) = (RentSolver(), new float[users.Length * _length]);
         for (var at = 0; at < users.Length; at++)
         {
-            var history = histories.Of(users[at]);
+            var history = histories.Get(users[at]);
             if (history.Length > 0)
             {
                 FoldIn(solver, history).CopyTo(vectors, at * _length);

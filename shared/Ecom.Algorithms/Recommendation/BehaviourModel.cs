@@ -81,7 +81,7 @@ public sealed class BehaviourModel : IRecommender
         var (items, weights, starts) = (new List<int>(), new List<float>(), new int[users.Length + 1]);
         for (var at = 0; at < users.Length; at++)
         {
-            var read = Read(histories.Of(users[at]));
+            var read = Read(histories.Get(users[at]));
             items.AddRange(read.Items);
             weights.AddRange(read.Weights);
             starts[at + 1] = items.Count;

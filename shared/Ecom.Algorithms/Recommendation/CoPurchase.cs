@@ -58,7 +58,7 @@ public sealed class CoPurchase : IRecommender
     {
         ArgumentNullException.ThrowIfNull(units);
         ArgumentNullException.ThrowIfNull(options);
-        ArgumentOutOfRangeException.ThrowIfLessThan(options.LeastTogether, 1, nameof(options));
+        ArgumentOutOfRangeException.ThrowIfLessThan(options.MinTogether, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Neighbours, 1, nameof(options));
         var ids = Popularity.CheckedIds(itemIds, units.ItemCount);
         var byItem = units.Transpose();
@@ -195,7 +195,7 @@ public sealed class CoPurchase : IRecommender
 
     private static float Value(PairEvidence pair, CoPurchaseOptions options)
     {
-        if (pair.Together < options.LeastTogether || pair.Lift <= 1)
+        if (pair.Together < options.MinTogether || pair.Lift <= 1)
         {
             return 0;
         }
@@ -219,7 +219,7 @@ public sealed record CoPurchaseOptions
     public CoPurchaseMeasure Measure { get; init; } = CoPurchaseMeasure.Cosine;
 
     /// <summary>The minimum number of co-purchases per pair, at least 1. Default 2.</summary>
-    public int LeastTogether { get; init; } = 2;
+    public int MinTogether { get; init; } = 2;
 
     /// <summary>Partners kept for each item, at least 1. Default 100.</summary>
     public int Neighbours { get; init; } = 100;

@@ -25,7 +25,7 @@ public sealed class HistorySet
     public bool IsOrdered { get; }
 
     /// <summary>Creates unordered histories, one per matrix row.</summary>
-    public static HistorySet Of(Interactions interactions)
+    public static HistorySet From(Interactions interactions)
     {
         ArgumentNullException.ThrowIfNull(interactions);
         return new HistorySet(interactions.Starts, interactions.Items, interactions.Weights, isOrdered: false);
@@ -83,7 +83,7 @@ public sealed class HistorySet
     public HistorySet Decay(float recency) => new(_starts, _items, _weights, IsOrdered, _recency * recency);
 
     /// <summary>One user's history.</summary>
-    public History Of(int user) => History.FromDistinct(
+    public History Get(int user) => History.FromDistinct(
         _items.AsSpan(_starts[user], _starts[user + 1] - _starts[user]),
         _weights.AsSpan(_starts[user], _starts[user + 1] - _starts[user])).Decay(_recency);
 }

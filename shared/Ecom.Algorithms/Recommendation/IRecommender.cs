@@ -31,7 +31,7 @@ public interface IRecommender
         var items = ItemIds.Count;
         for (var at = 0; at < users.Length; at++)
         {
-            Score(histories.Of(users[at]), scores.Slice(at * items, items));
+            Score(histories.Get(users[at]), scores.Slice(at * items, items));
         }
     }
 

@@ -96,7 +96,7 @@ public sealed class SpectralFilter : IRecommender
         var vectors = new float[users.Length * _length];
         for (var at = 0; at < users.Length; at++)
         {
-            FoldIn(histories.Of(users[at]), vectors.AsSpan(at * _length, _length));
+            FoldIn(histories.Get(users[at]), vectors.AsSpan(at * _length, _length));
         }
 
         scores.Clear();

@@ -34,13 +34,13 @@ public sealed record SegmentModel
     {
         ArgumentNullException.ThrowIfNull(rows);
         ArgumentNullException.ThrowIfNull(options);
-        ArgumentOutOfRangeException.ThrowIfLessThan(options.Fewest, 2, nameof(options));
-        ArgumentOutOfRangeException.ThrowIfLessThan(options.Most, options.Fewest, nameof(options));
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(options.Most, SegmentNames.MaximumCount, nameof(options));
+        ArgumentOutOfRangeException.ThrowIfLessThan(options.MinSegments, 2, nameof(options));
+        ArgumentOutOfRangeException.ThrowIfLessThan(options.MaxSegments, options.MinSegments, nameof(options));
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(options.MaxSegments, SegmentNames.MaximumCount, nameof(options));
 
         var scaling = RfmScaling.Fit(rows);
         var points = scaling.Transform(rows);
-        var fitted = Enumerable.Range(options.Fewest, options.Most - options.Fewest + 1)
+        var fitted = Enumerable.Range(options.MinSegments, options.MaxSegments - options.MinSegments + 1)
             .Select(count => Try(points, count, options))
             .ToArray();
         var best = fitted.MaxBy(one => one.Choice.Silhouette);
@@ -164,12 +164,12 @@ public sealed record SegmentModel
 public sealed record SegmentModelOptions
 {
     /// <summary>The minimum number of segments to try, at least 2. Default 3.</summary>
-    public int Fewest { get; init; } = 3;
+    public int MinSegments { get; init; } = 3;
 
     /// <summary>
     /// The maximum number of segments to try, at most <see cref="SegmentNames.MaximumCount"/>. Default 8.
     /// </summary>
-    public int Most { get; init; } = 8;
+    public int MaxSegments { get; init; } = 8;
 
     /// <summary>The number of customers sampled to measure the silhouette. Default 2,000.</summary>
     public int SilhouetteSample { get; init; } = 2_000;

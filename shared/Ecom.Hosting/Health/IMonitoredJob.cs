@@ -4,5 +4,5 @@ namespace Ecom.Hosting.Health;
 public interface IMonitoredJob
 {
     /// <summary>A sentence that says what is failing, without the cause; null while the job works.</summary>
-    string? Trouble { get; }
+    string? Failure { get; }
 }

@@ -11,7 +11,7 @@ internal sealed class JobCheck(IEnumerable<IHostedService> work) : IHealthCheck
     public Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context, CancellationToken cancellationToken = default)
     {
-        var failures = work.OfType<IMonitoredJob>().Select(job => job.Trouble).OfType<string>().ToArray();
+        var failures = work.OfType<IMonitoredJob>().Select(job => job.Failure).OfType<string>().ToArray();
         return Task.FromResult(failures.Length == 0
             ? HealthCheckResult.Healthy()
             : HealthCheckResult.Degraded($"{string.Join(' ', failures)} The service's log says why."));

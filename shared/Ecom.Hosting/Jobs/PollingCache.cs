@@ -22,7 +22,7 @@ public abstract partial class PollingCache(string what, TimeSpan interval, ILogg
     /// <summary>
     /// A sentence that names the stale state without the cause, or null if the last refresh succeeded.
     /// </summary>
-    public virtual string? Trouble => _outage.IsOngoing ? $"Cannot read {what}." : null;
+    public virtual string? Failure => _outage.IsOngoing ? $"Cannot read {what}." : null;
 
     /// <summary>The number of completed refreshes, including failed ones.</summary>
     internal long Cycles { get; private set; }

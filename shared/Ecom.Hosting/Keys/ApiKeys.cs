@@ -23,7 +23,7 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
     /// <summary>
     /// Reports that the file cannot be read or names its invalid entries. Null if there is no problem.
     /// </summary>
-    public override string? Trouble => base.Trouble ?? _badEntries;
+    public override string? Failure => base.Failure ?? _badEntries;
 
     /// <summary>Finds a key in constant time, regardless of which hash matches.</summary>
     /// <returns>Null if no client has this key.</returns>

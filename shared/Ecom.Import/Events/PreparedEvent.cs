@@ -14,7 +14,7 @@ public sealed record PreparedEvent(ReadOnlyMemory<byte> Json, int Lines)
     public ulong Content { get; init; }
 
     /// <summary>Whether this is an order or a refund, which may differ in a later export.</summary>
-    public bool IsOfOrder { get; init; }
+    public bool IsOrderEvent { get; init; }
 
     /// <summary>The source rows, starting with those of its products in order.</summary>
     public IReadOnlyList<SourceRow> Rows { get; init; } = [];
@@ -34,7 +34,7 @@ public sealed record PreparedEvent(ReadOnlyMemory<byte> Json, int Lines)
         to.Write(item.Id);
         to.Write(item.At.UtcTicks);
         to.Write(item.Content);
-        to.Write(item.IsOfOrder);
+        to.Write(item.IsOrderEvent);
         to.Write(item.Rows.Count);
         foreach (var row in item.Rows)
         {
@@ -51,7 +51,7 @@ public sealed record PreparedEvent(ReadOnlyMemory<byte> Json, int Lines)
             Id = from.ReadString(),
             At = new DateTimeOffset(from.ReadInt64(), TimeSpan.Zero),
             Content = from.ReadUInt64(),
-            IsOfOrder = from.ReadBoolean(),
+            IsOrderEvent = from.ReadBoolean(),
             Rows = ReadRows(from),
         };
     }

@@ -97,7 +97,7 @@ public sealed class OrderIntake(
         people.Facts.Add(order.Actor.Customer, rows, order.PlacedAt);
         foreach (var item in _events.Create(order, rows))
         {
-            add(item with { IsOfOrder = true });
+            add(item with { IsOrderEvent = true });
         }
 
         if (payment is not null)

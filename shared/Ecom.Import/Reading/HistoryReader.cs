@@ -6,7 +6,7 @@ namespace Ecom.Import.Reading;
 /// <summary>Reads a shop's files into rows, then records, then orders and events.</summary>
 /// <param name="options">The user's options for reading the files.</param>
 /// <param name="prompt">Prompts the user; null if the import is not interactive.</param>
-public sealed class HistoryReader(ReadingChoice options, Func<OpenQuestion, string>? prompt = null) : IDisposable
+public sealed class HistoryReader(ReadOptions options, Func<FormatPrompt, string>? prompt = null) : IDisposable
 {
     private const int MaxRecordsInMemory = 600_000;
     private const int RowsPerReport = 500_000;
@@ -122,7 +122,7 @@ public sealed class HistoryReader(ReadingChoice options, Func<OpenQuestion, stri
     {
         var grouped = Array.FindAll(_ids[table], ids => ids.AreAllGrouped);
         return grouped is [{ Example: { } example } first, ..]
-            && (options.IdsAreNumbers ?? Prompt(table, new OpenQuestion(
+            && (options.IdsAreNumbers ?? Prompt(table, new FormatPrompt(
                 $"{first.Target} ids such as {example} have a thousands separator, as spreadsheets add it, "
                     + $"and would not match {GroupedIds.Digits(example)} elsewhere. Are they numbers? "
                     + "If they were imported as written before, keep them so, or everything counts twice.",
@@ -136,12 +136,13 @@ public sealed class HistoryReader(ReadingChoice options, Func<OpenQuestion, stri
         table.Currency = options.Currency ?? FindCurrency(table);
         table.Zone = table.Mapping.TimeZone is { } zone ? TimeZoneInfo.FindSystemTimeZoneById(zone) : options.Zone;
         var spelling = table.Formats;
-        table.DecimalSeparator = options.Point ?? spelling.DecimalSeparator ?? (Prompt(table, new OpenQuestion(
-            (spelling.AmbiguousNumber is { } number ? $"{number} may be thousands or have a fraction."
-                : "some numbers have a point before the fraction, others a comma.")
-                + " Which is the decimal separator?",
-            "--decimal", ["comma", "point"])) == "comma" ? ',' : '.');
-        table.Dates = options.Dates ?? spelling.Dates ?? table.Mapping.Dates ?? (Prompt(table, new OpenQuestion(
+        table.DecimalSeparator = options.DecimalSeparator ?? spelling.DecimalSeparator
+            ?? (Prompt(table, new FormatPrompt(
+                (spelling.AmbiguousNumber is { } number ? $"{number} may be thousands or have a fraction."
+                    : "some numbers have a point before the fraction, others a comma.")
+                    + " Which is the decimal separator?",
+                "--decimal", ["comma", "point"])) == "comma" ? ',' : '.');
+        table.Dates = options.Dates ?? spelling.Dates ?? table.Mapping.Dates ?? (Prompt(table, new FormatPrompt(
             (spelling.AmbiguousDate is { } date ? $"{date} may begin with the day or with the month."
                 : "some dates begin with the day, others with the month.") + " Which comes first?",
             "--dates", ["day-first", "month-first"])) == "day-first" ? DateOrder.DayFirst : DateOrder.MonthFirst);
@@ -151,16 +152,16 @@ public sealed class HistoryReader(ReadingChoice options, Func<OpenQuestion, stri
     private string? FindCurrency(MappedTable table) =>
         table.SharedSign is not { } sign || CurrencySign.Sharing(sign).Contains(options.ShopCurrency) ? null
             : sign == "$" ? "USD"
-            : Prompt(table, new OpenQuestion(
+            : Prompt(table, new FormatPrompt(
                 $"amounts are in {sign.ToLowerInvariant()}. Which currency is it?", "--currency",
                 CurrencySign.Sharing(sign)));
 
-    private string? Prompt(MappedTable table, OpenQuestion request)
+    private string? Prompt(MappedTable table, FormatPrompt request)
     {
         request = request with { Text = $"{table.Table.Name}: {request.Text}" };
         if (prompt is null)
         {
-            _unresolved.Add($"{request.Text} Say {request.Option} {string.Join(" or ", request.Answers)}.");
+            _unresolved.Add($"{request.Text} Say {request.Option} {string.Join(" or ", request.Choices)}.");
         }
 
         return prompt?.Invoke(request);

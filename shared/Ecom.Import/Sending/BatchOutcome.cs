@@ -12,7 +12,7 @@ public static partial class BatchOutcome
         var tally = batch.Tally();
         var duplicates = batch.Results.Where(one => one.Verdict.Status == ItemResult.Duplicate).ToArray();
         tally.ChangedEvents = duplicates.Count(one => sentBefore.HasChanged(one.Event));
-        sentBefore.Add(batch.Results.Where(one => one.Verdict.Status != ItemResult.Rejected && one.Event.IsOfOrder)
+        sentBefore.Add(batch.Results.Where(one => one.Verdict.Status != ItemResult.Rejected && one.Event.IsOrderEvent)
             .Select(one => (one.Event.Id, one.Event.Content)));
         return tally;
     }

@@ -31,7 +31,7 @@ public sealed class ShopImport(
         bool moveToPresent, Action<string, int, int> progress, CancellationToken cancellation)
     {
         using var reader = new HistoryReader(
-            new ReadingChoice
+            new ReadOptions
             {
                 Zone = TimeZoneInfo.FindSystemTimeZoneById(shop.TimeZone),
                 ShopCurrency = shop.Currency,

@@ -89,10 +89,10 @@ public static class TableFile
             ['<', ..] when text.Contains("<html", StringComparison.OrdinalIgnoreCase) => throw new SetupException(
                 $"{name} is a web page, not an export. Log in and download it again."),
             ['<', ..] => [new XmlTable(source) { Name = name }],
-            ['{' or '[', ..] => [new JsonTable(source, TextEncoding.Of(source, encoding)) { Name = name }],
+            ['{' or '[', ..] => [new JsonTable(source, TextEncoding.Resolve(source, encoding)) { Name = name }],
             ['/' or '#' or '`', ..] when text.Split('\n') is [_, ['{' or '[', ..], ..] =>
                 throw new SetupException($"{name} line 1: this is not JSON, as the lines below are. Delete it."),
-            _ => [new TextTable(source, TextEncoding.Of(source, encoding)) { Name = name }],
+            _ => [new TextTable(source, TextEncoding.Resolve(source, encoding)) { Name = name }],
         };
     }
 

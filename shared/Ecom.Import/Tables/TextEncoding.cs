@@ -36,7 +36,7 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
     /// Returns the given encoding, or else detects it from the byte order mark or as UTF-8, UTF-16 or cp1252.
     /// </summary>
     /// <exception cref="SetupException">The encoding cannot be detected, or the given name is unknown.</exception>
-    public static TextEncoding Of(ByteSource source, string? name = null)
+    public static TextEncoding Resolve(ByteSource source, string? name = null)
     {
         if (name is not null)
         {

@@ -8,7 +8,7 @@ public static class TextLines
     public static IEnumerable<(int Number, string Text)> Read(string path)
     {
         var source = ByteSource.FromFile(path).Decompressed();
-        return Read(source, TextEncoding.Of(source));
+        return Read(source, TextEncoding.Resolve(source));
     }
 
     /// <summary>Returns the non-blank lines of a source with a known encoding.</summary>

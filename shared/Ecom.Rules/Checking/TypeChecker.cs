@@ -226,7 +226,7 @@ internal sealed class TypeChecker(FeatureSchema schema)
         {
             Fail(
                 expression, "type",
-                $"{by} expects a {TypeName(expected)} here, "
+                $"{by} wants a {TypeName(expected)} here, "
                 + $"'{ExpressionText.Write(expression)}' is a {TypeName(type.Value)}.");
         }
 

@@ -33,7 +33,7 @@ public static class CategoryPath
     }
 
     /// <summary>Returns "Lights" for "Home / Lights".</summary>
-    public static string NameOf(string path) => path.Split(Separator)[^1];
+    public static string GetName(string path) => path.Split(Separator)[^1];
 
     /// <summary>Returns whether a path is a category or lies below it: "Home / Lights" is within "home".</summary>
     public static bool IsWithin(string? path, string category) => path is not null && StartsWithLevels(path, category);

@@ -49,7 +49,7 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     /// A sentence that names the failed job without the cause, or null if its last run on this replica did not fail.
     /// </summary>
     /// <remarks>A run may last for months, so one that has been running for a while counts as healthy.</remarks>
-    public string? Trouble =>
+    public string? Failure =>
         _outage.IsOngoing && !(_runTimer?.Elapsed > RetryAfter) ? $"Job {name} failed." : null;
 
     /// <summary>

@@ -158,14 +158,14 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
     {
         using var client = new SystemClient(instance);
         var events = Enumerable.Range(0, 40)
-            .SelectMany(i => EventsOf($"{name}-{i}", $"c-{name[^1]}-{i}", $"p-{i % 7}")).ToArray();
+            .SelectMany(i => CreateEvents($"{name}-{i}", $"c-{name[^1]}-{i}", $"p-{i % 7}")).ToArray();
         var response = await client.PostAsync("ingestion", "/v1/batch", new { batch = events }, cancellation);
         Assert.All(
             response!["results"]!.AsArray(), one => Assert.Equal("accepted", one!["status"]!.GetValue<string>()));
         return events.Length;
     }
 
-    private static IEnumerable<object> EventsOf(string id, string customer, string product)
+    private static IEnumerable<object> CreateEvents(string id, string customer, string product)
     {
         yield return Track("Product Viewed", new { product_id = product });
         yield return Track("Order Completed", new
@@ -253,13 +253,13 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         var bytes = await File.ReadAllBytesAsync(file);
         bytes[^1] ^= 1;
         await File.WriteAllBytesAsync(file, bytes);
-        await RefusedAsync("is damaged");
+        await AssertRejectedAsync("is damaged");
         bytes[^1] ^= 1;
         await File.WriteAllBytesAsync(file, bytes[..^1]);
-        await RefusedAsync("bytes instead of");
+        await AssertRejectedAsync("bytes instead of");
         await File.WriteAllBytesAsync(file, bytes);
 
-        async Task RefusedAsync(string reason)
+        async Task AssertRejectedAsync(string reason)
         {
             var rejected = await Assert.ThrowsAsync<SetupException>(
                 () => new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Log, default));

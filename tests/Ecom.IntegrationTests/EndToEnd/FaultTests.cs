@@ -27,7 +27,7 @@ public sealed class FaultTests(ITestOutputHelper output)
                 Events = 4_000,
                 Rate = 400,
                 Faults = ["broker", "feature-store", "fraud", "postgres"],
-                MostSeconds = 180,
+                MaxSeconds = 180,
                 Built = true,
                 Keep = true,
             });

@@ -92,10 +92,10 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
     // Without further steps, features with enough data are served, and the others report what is missing.
     private static async Task ImportAsync(SystemClient client)
     {
-        var said = await EcomAsync("import", await WriteOrdersAsync("o"), "--yes");
+        var output = await EcomAsync("import", await WriteOrdersAsync("o"), "--yes");
 
-        Assert.Matches("The shop can use now: .*forecasts.*segments", said);
-        Assert.Matches("fraud checks that learn: trainer fraud-trees: .*frauds are known", said);
+        Assert.Matches("The shop can use now: .*forecasts.*segments", output);
+        Assert.Matches("fraud checks that learn: trainer fraud-trees: .*frauds are known", output);
         Assert.Equal(1, (int?)(await client.GetAsync("profiling", "/v1/segments", default))!["modelVersion"]);
         Assert.NotNull(await client.GetAsync("forecasting", "/v1/products/tea-0/forecast", default));
     }
@@ -104,13 +104,13 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
     {
         var file = Path.Combine(_packages, "demo.json");
 
-        var said = await EcomAsync("demo", "--data", await WriteOrdersAsync("d"), "--keep-dates", "--json", file);
+        var output = await EcomAsync("demo", "--data", await WriteOrdersAsync("d"), "--keep-dates", "--json", file);
 
         var summary = JsonNode.Parse(await File.ReadAllTextAsync(file))!;
         Assert.NotEmpty(summary["recommendations"]!["items"]!.AsArray());
         Assert.NotEmpty(summary["forecasts"]!.AsArray());
         Assert.NotNull(summary["profile"]);
-        Assert.Contains("segments of the champion are there", said, StringComparison.Ordinal);
+        Assert.Contains("segments of the champion are there", output, StringComparison.Ordinal);
     }
 
     private static async Task<string> WriteOrdersAsync(string name)

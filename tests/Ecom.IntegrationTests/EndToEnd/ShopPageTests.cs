@@ -66,10 +66,10 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
             Assert.True(taken.IsSuccessStatusCode, await taken.Content.ReadAsStringAsync());
         }
 
-        using (var asking = recommendation.CreateClient())
+        using (var queryClient = recommendation.CreateClient())
         {
             // The catalogue arrives over the bus.
-            await Eventually.BeTrueAsync(async () => (await asking.GetStringAsync(
+            await Eventually.BeTrueAsync(async () => (await queryClient.GetStringAsync(
                 $"/v1/recommendations?writeKey={Key}&count=5")).Contains("\"position\":5", StringComparison.Ordinal));
         }
 

@@ -208,8 +208,9 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
             await _redis.StartAsync();
             await PublishAsync(10);
 
-            var whole = await EqualsExpectedAsync();
-            Assert.True(whole == generation || !hasPosition, $"Generation {generation} was replaced for no reason.");
+            var recovered = await EqualsExpectedAsync();
+            Assert.True(
+                recovered == generation || !hasPosition, $"Generation {generation} was replaced for no reason.");
         }
     }
 

@@ -56,8 +56,8 @@ public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
         await shop.PassAsync(days: 30);
         await shop.ForecastAllAsync();
 
-        var judged = Assert.Single(await shop.ReadAsync<List<Evaluation>>("/v1/corrections"));
-        Assert.Equal(new Evaluation(new(2026, 11, 21), new(2026, 12, 18), 280, 560, 500, true), judged);
+        var evaluation = Assert.Single(await shop.ReadAsync<List<Evaluation>>("/v1/corrections"));
+        Assert.Equal(new Evaluation(new(2026, 11, 21), new(2026, 12, 18), 280, 560, 500, true), evaluation);
     }
 
     private static async Task SellAsync(RunningForecasting shop, params (int Day, int Units)[] orders)

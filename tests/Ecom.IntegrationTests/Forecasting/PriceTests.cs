@@ -15,7 +15,7 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
 {
     private const int Days = 112;
 
-    private static readonly Dictionary<string, int> _unitsOf = new()
+    private static readonly Dictionary<string, int> _unitsByProduct = new()
     {
         ["tea"] = 10, ["green"] = 6, ["mint"] = 2, ["pen"] = 8, ["ink"] = 4,
     };
@@ -30,11 +30,11 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
         await Shop.RestartAsync("Forecasting:RefreshInterval", "30.00:00:00");
         await Task.WhenAll(Enumerable.Range(0, Days).SelectMany(SoldOn).Select(Shop.PublishAsync));
 
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("order_lines") == _unitsOf.Count * Days);
+        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("order_lines") == _unitsByProduct.Count * Days);
 
         // List prices that arrive after the orders and the first forecast still apply to those orders.
         await Shop.ForecastAllAsync();
-        foreach (var product in _unitsOf.Keys)
+        foreach (var product in _unitsByProduct.Keys)
         {
             await Shop.PublishAsync(Shop.Product(product, stock: 100) with
             {
@@ -44,7 +44,7 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
             });
         }
 
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("price_changes") == _unitsOf.Count);
+        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("price_changes") == _unitsByProduct.Count);
         await Shop.ForecastAllAsync();
     }
 
@@ -54,7 +54,7 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
     {
         // Tea was on promotion one week in four.
         var isSale = daysBack % 28 is >= 14 and < 21;
-        foreach (var (product, units) in _unitsOf)
+        foreach (var (product, units) in _unitsByProduct)
         {
             var isCheap = isSale && product is not ("pen" or "ink");
             var order = Order(
@@ -198,12 +198,13 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
             await Shop.PublishAsync(Order($"later-{day}", "tea", 7, LastDay.AddDays(day)));
         }
 
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("order_lines") == (_unitsOf.Count * Days) + 28);
+        await Eventually.BeTrueAsync(
+            async () => await Shop.CountAsync("order_lines") == (_unitsByProduct.Count * Days) + 28);
         await Shop.PassAsync(28);
         await Shop.ForecastAllAsync();
         var rows = await Eventually.ReadAsync(
             () => Shop.ReadAsync<JsonElement>("/v1/accuracy?by=product"),
-            response => response.GetArrayLength() == _unitsOf.Count);
+            response => response.GetArrayLength() == _unitsByProduct.Count);
 
         var tea = rows[0];
         Assert.Equal(("tea", 196), (tea.GetProperty("group").GetString(), tea.GetProperty("sold").GetInt32()));

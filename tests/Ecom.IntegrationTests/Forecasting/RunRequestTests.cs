@@ -13,7 +13,7 @@ public sealed class RunRequestTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task A_request_succeeds_even_if_a_run_ends_at_the_same_moment()
     {
-        const string EndAtOnce = """
+        const string EndImmediately = """
             create function end_runs() returns trigger language plpgsql as $$
             begin
                 update forecast_runs set state = 'succeeded', finished_at = now() where state <> 'succeeded';
@@ -23,7 +23,8 @@ public sealed class RunRequestTests(Backends backends) : IClassFixture<Backends>
             """;
         await using var shop = await RunningForecasting.StartAsync(backends);
         var services = shop.Service.Services;
-        await services.GetRequiredService<NpgsqlDataSource>().ExecuteAsync(EndAtOnce, null, CancellationToken.None);
+        await services.GetRequiredService<NpgsqlDataSource>()
+            .ExecuteAsync(EndImmediately, null, CancellationToken.None);
 
         var run = await services.GetRequiredService<ForecastStore>().RequestRunAsync(CancellationToken.None);
 

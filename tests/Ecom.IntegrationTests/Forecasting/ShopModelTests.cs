@@ -20,9 +20,9 @@ public sealed class ShopModelTests(Backends backends) : IClassFixture<Backends>
 
         Backtest[] all = [forecast.Backtest, .. forecast.OtherBacktests];
         Assert.Equal(7, all.Length);
-        Assert.True(RmseOf("boosted-mean") < RmseOf("mean"));
+        Assert.True(GetRmse("boosted-mean") < GetRmse("mean"));
 
-        double? RmseOf(string method) => all.Single(one => one.Method == method).Rmse;
+        double? GetRmse(string method) => all.Single(one => one.Method == method).Rmse;
     }
 
     // Every second product grows by a percent a day, the others shrink; all sold ten a day in the middle.

@@ -187,9 +187,9 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
         Assert.Equal(13, Rounded(await Shop.ReadAsync<JsonElement>(Supply), "coverDays"));
         await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 79));
         await PutAsync(Supply, new { leadTimeDays = 27 });
-        using var asked = await Shop.Service.CreateClient("ops").PutAsJsonAsync(
+        using var updated = await Shop.Service.CreateClient("ops").PutAsJsonAsync(
             Supply, new { leadTimeDays = 14, coverDays = 14 });
-        Assert.Contains("and cover are 29 days", await asked.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Contains("and cover are 29 days", await updated.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
     private async Task SellAsync(int stock, long? cost = 600, DateTimeOffset? until = null)

@@ -339,11 +339,11 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
     // Loads the in-memory caches that decisions need.
     private async Task RefreshCachesAsync()
     {
-        foreach (var follower in Get<IEnumerable<IHostedService>>()
+        foreach (var cache in Get<IEnumerable<IHostedService>>()
             .Where(one => one is GenerationWatch or CurrentRules or CurrentModels))
         {
-            await follower.StartAsync(default);
-            await follower.StopAsync(default);
+            await cache.StartAsync(default);
+            await cache.StopAsync(default);
         }
     }
 

@@ -54,7 +54,7 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
                     .Rule.When.StartsWith(condition, StringComparison.Ordinal);
             });
             var models = fixture.Second.Services.GetRequiredService<CurrentModels>();
-            await Eventually.BeTrueAsync(() => Task.FromResult(models.Now.Policy.ReviewCost == reviewCost));
+            await Eventually.BeTrueAsync(() => Task.FromResult(models.Snapshot.Policy.ReviewCost == reviewCost));
         }
     }
 
@@ -116,7 +116,7 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         Assert.Equal(1, second.Features["device_customers_7d_with_this"]);
         Assert.Equal(1, second.Features["amount_over_customer_mean"]);
         var stored = await DecisionAsync("early-2");
-        var again = fixture.Second.Services.GetRequiredService<CurrentRules>().Now.Active.Evaluate(new PaymentFacts
+        var again = fixture.Second.Services.GetRequiredService<CurrentRules>().Snapshot.Active.Evaluate(new PaymentFacts
         {
             Vector = stored.Features,
             Texts = stored.Texts,

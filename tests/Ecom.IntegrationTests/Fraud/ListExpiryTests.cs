@@ -38,7 +38,7 @@ public sealed class ListExpiryTests(Backends backends) : IClassFixture<Backends>
         await PostAsync("/v1/lists/stolen/entries", new { value = "f-1", reason = "For a moment", expiresAt = end });
         var newest = await fraud.Services.GetRequiredService<ChangeLogStore>().ReadNewestAsync(default);
         await Eventually.BeTrueAsync(() => Task.FromResult(
-            fraud.Services.GetRequiredService<CurrentRules>().Now.Change >= newest));
+            fraud.Services.GetRequiredService<CurrentRules>().Snapshot.Change >= newest));
 
         clock.Now = end.AddSeconds(-1);
         Assert.Equal("Block", await DecideAsync("before"));

@@ -38,7 +38,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     [Fact]
     public async Task Served_vectors_equal_replayed_ones_exactly_and_a_lost_payment_is_detected()
     {
-        var (whole, lacking) = (new FeatureMemory(FraudFeatures.Set), new FeatureMemory(FraudFeatures.Set));
+        var (complete, incomplete) = (new FeatureMemory(FraudFeatures.Set), new FeatureMemory(FraudFeatures.Set));
         var (options, rings) = (new RingOptions(), new RingMemory(new RingOptions()));
         var (differing, differingIfLost) = (0, 0);
         for (var i = 0; i < 40; i++)
@@ -48,12 +48,12 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
             var shopEvent = PaymentVector.ToEvent(payment);
             var plan = RingPayment.From(payment, options) is { } tied ? rings.Add(tied) : null;
             var ring = RingFeatures.Compute(plan, options.Window);
-            differing += Same(decision.Vector, Replayed(whole, shopEvent, ring)) ? 0 : 1;
-            differingIfLost += Same(decision.Vector, Replayed(lacking, shopEvent, ring)) ? 0 : 1;
-            whole.Add(shopEvent);
+            differing += Same(decision.Vector, Replayed(complete, shopEvent, ring)) ? 0 : 1;
+            differingIfLost += Same(decision.Vector, Replayed(incomplete, shopEvent, ring)) ? 0 : 1;
+            complete.Add(shopEvent);
             if (i != 5)
             {
-                lacking.Add(shopEvent);
+                incomplete.Add(shopEvent);
             }
 
             if (i % 4 == 3)
@@ -64,8 +64,8 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
                 await CountedAsync(label.PaymentId);
                 var known = PaymentVector.ToLabelEvent(
                     PaymentVector.ToEvent(Payment("live", i - 2)), label.Fraud, label.KnownAt);
-                whole.Add(known);
-                lacking.Add(known);
+                complete.Add(known);
+                incomplete.Add(known);
             }
         }
 

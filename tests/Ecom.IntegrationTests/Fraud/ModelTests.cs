@@ -84,7 +84,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
         await Eventually.BeTrueAsync(async () => await ScalarAsync(
             "select count(*) from model_roles where role = 'challenger' and version = 202") == 1);
         await Eventually.BeTrueAsync(() => Task.FromResult(
-            fixture.First.Services.GetRequiredService<CurrentModels>().Now.Challenger?.Version == 202));
+            fixture.First.Services.GetRequiredService<CurrentModels>().Snapshot.Challenger?.Version == 202));
 
         var decision = await DecideAsync("challenged-1", Harmless);
 
@@ -153,9 +153,9 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
         var fallback = Models(fixture.First).Fallback!;
         Assert.Contains(DeviceFeature, fallback, StringComparison.Ordinal);
         Assert.Equal(fallback, (await DecideAsync("drift-rules", Suspicious)).Fallback);
-        var asked = await fixture.ReceiveAsync<TrainModel>(request => request.RequestedAt >= _now);
-        Assert.True(asked.Retrain);
-        Assert.Equal(("fraud-trees", "drift"), (asked.Trainer, asked.Reason));
+        var trainRequest = await fixture.ReceiveAsync<TrainModel>(request => request.RequestedAt >= _now);
+        Assert.True(trainRequest.Retrain);
+        Assert.Equal(("fraud-trees", "drift"), (trainRequest.Trainer, trainRequest.Reason));
         Assert.Equal(1, await ScalarAsync(
             $"select count(*) from model_changes where version = 501 and made_by = '{ModelStore.Guard}'"));
 
@@ -275,7 +275,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
     private FraudModel Model(float from = 10_000) => PlantedFraudModel.Create(from, 0.99, 0.001, _now.AddDays(-10));
 
     private static ModelsSnapshot Models(ServiceHost host) =>
-        host.Services.GetRequiredService<CurrentModels>().Now;
+        host.Services.GetRequiredService<CurrentModels>().Snapshot;
 
     private async Task ServeAsync(int version, FraudModel model)
     {

@@ -146,14 +146,14 @@ public sealed class OrdinaryShopTests(DefaultFixture fixture) : IClassFixture<De
         };
         listener.SetMeasurementEventCallback<long>((_, count, _, _) => Interlocked.Add(ref counted, count));
         listener.Start();
-        var asked = new
+        var request = new
         {
             payment_id = "names-1", amount = 4_500, currency = "GBP", card_number = "4111111111111111",
             ip_country = "NG", cardd_country = "GB",
         };
 
-        var response = await AssessAsync(asked);
-        var rejected = await _client.PostAsJsonAsync("/v1/assess?strict=true", asked with { payment_id = "names-2" });
+        var response = await AssessAsync(request);
+        var rejected = await _client.PostAsJsonAsync("/v1/assess?strict=true", request with { payment_id = "names-2" });
 
         Assert.Equal(
             ["cardd_country"], response.GetProperty("ignored").EnumerateArray().Select(one => one.GetString()));
@@ -184,8 +184,8 @@ public sealed class OrdinaryShopTests(DefaultFixture fixture) : IClassFixture<De
     {
         var document = await _client.GetFromJsonAsync<JsonElement>("/openapi/v1.json");
 
-        var asked = document.GetProperty("paths").GetProperty("/v1/assess").GetProperty("post");
-        Assert.EndsWith(nameof(AssessRequest), asked.GetProperty("requestBody").GetProperty("content")
+        var request = document.GetProperty("paths").GetProperty("/v1/assess").GetProperty("post");
+        Assert.EndsWith(nameof(AssessRequest), request.GetProperty("requestBody").GetProperty("content")
             .GetProperty("application/json").GetProperty("schema").GetProperty("$ref").GetString());
     }
 

@@ -308,14 +308,14 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     private async Task<Dictionary<string, byte[]>> FilesWithPositionAsync()
     {
         var last = await ScalarAsync("select last_value from positions");
-        var noted = await Eventually.ReadAsync(
+        var checkpoint = await Eventually.ReadAsync(
             async () => (string?)await _redis.GetDatabase().StringGetAsync("fraud:g1:position"),
             position => position is not null
                 && long.Parse(position.Split(' ')[0], CultureInfo.InvariantCulture) > last);
         return await Eventually.ReadAsync(
             () => Task.FromResult(_server.ReadFiles()),
             files => files.Values.Any(
-                bytes => Encoding.Latin1.GetString(bytes).Contains(noted!, StringComparison.Ordinal)));
+                bytes => Encoding.Latin1.GetString(bytes).Contains(checkpoint!, StringComparison.Ordinal)));
     }
 
     private async Task<bool> IsRecoveredAsync() =>

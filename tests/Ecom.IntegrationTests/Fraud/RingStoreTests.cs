@@ -59,16 +59,16 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
         {
             var name = $"chain{round}";
             await Task.WhenAll(
-                Enumerable.Range(0, 2 * Rings).Select(i => DecideAsync(Of(i, i / 2, "a", 9), i)));
+                Enumerable.Range(0, 2 * Rings).Select(i => DecideAsync(Payment(i, i / 2, "a", 9), i)));
             Assert.Equal(Rings, (await SetsAsync(name)).Length);
 
             // Each payment has a different customer and the device of the next ring, so no two share a lock.
             await Task.WhenAll(
-                Enumerable.Range(0, Rings - 1).Select(i => DecideAsync(Of(2 * i, i + 1, "b", 1), i)));
+                Enumerable.Range(0, Rings - 1).Select(i => DecideAsync(Payment(2 * i, i + 1, "b", 1), i)));
 
             Assert.Equal(2 * Rings, Assert.Single(await SetsAsync(name)).Length);
 
-            PaymentAttempted Of(int customer, int device, string part, int minutesAgo) => FraudFixture.Payment(
+            PaymentAttempted Payment(int customer, int device, string part, int minutesAgo) => FraudFixture.Payment(
                 $"{name}-{part}{customer}", $"{name}-c{customer}", "", _now.AddMinutes(-minutesAgo)) with
             {
                 Source = new() { DeviceId = $"{name}-d{device}" },

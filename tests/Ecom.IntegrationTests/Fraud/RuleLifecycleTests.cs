@@ -220,7 +220,7 @@ public sealed class RuleLifecycleTests(FraudFixture fixture) : IClassFixture<Fra
         Assert.Equal(HttpStatusCode.NotFound, (await _author.DeleteAsync($"{Entries}/{entry.Position}")).StatusCode);
         await WaitForRefreshAsync();
         Assert.Equal(FraudDecision.Allow, (await AssessAsync("list-3", 500, card: "f-1")).Decision);
-        var lists = fixture.First.Services.GetRequiredService<CurrentRules>().Now.Lists;
+        var lists = fixture.First.Services.GetRequiredService<CurrentRules>().Snapshot.Lists;
         Assert.Single(lists.FindHits(listed.Texts, end.AddSeconds(-1)));
         Assert.Empty(lists.FindHits(listed.Texts, end.AddSeconds(1)));
 
@@ -351,7 +351,7 @@ public sealed class RuleLifecycleTests(FraudFixture fixture) : IClassFixture<Fra
         foreach (var host in new[] { fixture.First, fixture.Second })
         {
             await Eventually.BeTrueAsync(() => Task.FromResult(
-                host.Services.GetRequiredService<CurrentRules>().Now.Change >= newest));
+                host.Services.GetRequiredService<CurrentRules>().Snapshot.Change >= newest));
         }
     }
 

@@ -34,13 +34,13 @@ public sealed class SampleConsumerTests(FraudFixture fixture) : IClassFixture<Fr
         }
 
         var handled = new List<string>();
-        var wasAway = false;
+        var wasUnavailable = false;
         var broker = fixture.First.Services.GetRequiredService<IConfiguration>().GetConnectionString("RabbitMq")!;
         var consumer = new AlertConsumer(new Uri(broker), (alert, _) =>
         {
-            if (!wasAway)
+            if (!wasUnavailable)
             {
-                wasAway = true;
+                wasUnavailable = true;
                 return Task.FromResult(Handling.TryAgain);
             }
 
@@ -53,7 +53,7 @@ public sealed class SampleConsumerTests(FraudFixture fixture) : IClassFixture<Fr
         });
         using var stop = new CancellationTokenSource();
         var running = consumer.RunAsync(stop.Token);
-        await Eventually.BeTrueAsync(() => Task.FromResult(CountOf(handled) == 3));
+        await Eventually.BeTrueAsync(() => Task.FromResult(GetCount(handled) == 3));
         await using (var connection = new NpgsqlConnection(fixture.Database.ConnectionString))
         {
             await connection.ExecuteAsync("update alert_events set published_at = null where routing_key is not null");
@@ -64,7 +64,7 @@ public sealed class SampleConsumerTests(FraudFixture fixture) : IClassFixture<Fr
             new { alertId = Guid.NewGuid(), version = 1, paymentId = "last" });
         await channel.BasicPublishAsync(
             "", AlertConsumer.Queue, mandatory: true, new BasicProperties { Type = "Sentinel" }, sentinel);
-        await Eventually.BeTrueAsync(() => CountOf(handled) > 3);
+        await Eventually.BeTrueAsync(() => GetCount(handled) > 3);
         Assert.Equal(
             ["FraudAlertRaised 1 s-3", "FraudAlertRaised 1 s-4", "FraudAlertUpdated 2 s-5", "Sentinel 1 last"],
             handled.Order());
@@ -83,7 +83,7 @@ public sealed class SampleConsumerTests(FraudFixture fixture) : IClassFixture<Fr
             "select count(*) from alert_events where published_at is null and routing_key is not null");
     }
 
-    private static int CountOf(List<string> handled)
+    private static int GetCount(List<string> handled)
     {
         lock (handled)
         {

@@ -32,8 +32,8 @@ public sealed class StreamLimitTests(Backends backends) : IClassFixture<Backends
         using var reader = new StreamReader(await open.Content.ReadAsStreamAsync());
         Assert.Equal("retry: 2000", await reader.ReadLineAsync());
         Assert.Equal("", await reader.ReadLineAsync());
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(3));
-        Assert.Equal(": still here", await reader.ReadLineAsync(patience.Token));
+        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(3));
+        Assert.Equal(": still here", await reader.ReadLineAsync(timeout.Token));
         var rest = reader.ReadToEndAsync();
         var stopping = fraud.DisposeAsync().AsTask();
 

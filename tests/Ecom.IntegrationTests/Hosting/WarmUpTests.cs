@@ -33,7 +33,7 @@ public sealed class WarmUpTests(Backends backends) : IClassFixture<Backends>
             """;
         var callers = new ConcurrentQueue<string>();
         Task<HealthStatus> atStart = null!;
-        var rehearsed = new TaskCompletionSource<Task>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var warmedUp = new TaskCompletionSource<Task>(TaskCreationOptions.RunContinuationsAsynchronously);
 
         await using var fraud = await ServiceHost.StartAsync(
             builder => builder.AddFraud(),
@@ -47,7 +47,7 @@ public sealed class WarmUpTests(Backends backends) : IClassFixture<Backends>
                 });
                 app.WarmUpAtStart("/health/live", (services, cancellation) =>
                 {
-                    rehearsed.SetResult(AssessmentWarmUp.RunAsync(services, cancellation));
+                    warmedUp.SetResult(AssessmentWarmUp.RunAsync(services, cancellation));
                     return Task.CompletedTask;
                 });
                 atStart = StatusAsync(app.Services);
@@ -58,7 +58,7 @@ public sealed class WarmUpTests(Backends backends) : IClassFixture<Backends>
                 ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
                 ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
             });
-        await await rehearsed.Task.WaitAsync(TimeSpan.FromMinutes(1));
+        await await warmedUp.Task.WaitAsync(TimeSpan.FromMinutes(1));
 
         Assert.Equal(["client-admin /health/live"], callers);
         Assert.Equal(HealthStatus.Unhealthy, await atStart);

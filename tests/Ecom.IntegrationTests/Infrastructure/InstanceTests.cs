@@ -132,15 +132,15 @@ public sealed class InstanceTests : IDisposable
         var hashed = instance.Load<HashedKeys>("config/keys.json")!.Keys;
         var leaked = hashed.Single(key => key.Client == "admin");
         instance.Save("config/keys.json", new HashedKeys { Keys = [.. hashed.Except([leaked])] });
-        var said = new List<string>();
+        var output = new List<string>();
 
         _ = BackupSecrets.From(instance);
-        var again = ApiKeyFile.Ensure(instance, said.Add);
+        var again = ApiKeyFile.Ensure(instance, output.Add);
 
         var now = instance.Load<HashedKeys>("config/keys.json")!.Keys;
         Assert.NotEqual(leaked.Sha256, now.Single(key => key.Client == "admin").Sha256);
         Assert.Equal("admin", Assert.Single(again.Except(clear)).Key);
-        Assert.StartsWith("the key of admin was revoked", Assert.Single(said), StringComparison.Ordinal);
+        Assert.StartsWith("the key of admin was revoked", Assert.Single(output), StringComparison.Ordinal);
         Assert.Equal(again, ApiKeyFile.Ensure(instance));
     }
 

@@ -52,7 +52,7 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
     [InlineData("", true)]
     [InlineData("aof-load-truncated yes", false)]
     public async Task Only_a_file_that_may_hold_half_a_transaction_is_rewritten_before_a_checkpoint(
-        string settings, bool isNotedAtOnce)
+        string settings, bool isRecordedImmediately)
     {
         var redis = await backends.StartOwnRedisAsync();
         await redis.KillAsync();
@@ -64,7 +64,7 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
         var checkpoints = new CheckpointStore(client, epochs);
         Task<bool> NoteAsync() => checkpoints.TrySaveAsync("position", 7, epoch);
 
-        Assert.Equal(isNotedAtOnce, await NoteAsync());
+        Assert.Equal(isRecordedImmediately, await NoteAsync());
         await Eventually.BeTrueAsync(NoteAsync);
         var saved = Assert.Single(await checkpoints.LoadAsync("position", await epochs.ReadPrimariesAsync()));
         Assert.Equal(new Checkpoint(7, epoch), saved);

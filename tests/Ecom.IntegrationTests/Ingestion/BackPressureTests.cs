@@ -107,12 +107,12 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
         };
         large.Headers.TransferEncodingChunked = true;
 
-        using var whole = await client.PostAsync("/v1/batch", Json(body));
+        using var complete = await client.PostAsync("/v1/batch", Json(body));
         using var inChunks = await client.SendAsync(chunked);
         using var tooLarge = await client.PostAsync("/v1/batch", Json(body.PadRight(1_100_000)));
         using var tooLargeInChunks = await client.SendAsync(large);
 
-        Assert.Equal(HttpStatusCode.Accepted, whole.StatusCode);
+        Assert.Equal(HttpStatusCode.Accepted, complete.StatusCode);
         Assert.Equal(HttpStatusCode.Accepted, inChunks.StatusCode);
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, tooLarge.StatusCode);
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, tooLargeInChunks.StatusCode);
@@ -245,9 +245,9 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
         for (var attempt = 1; ; attempt++)
         {
             var socket = await OpenAsync(alone.Service, bodyBytes: 90_000);
-            for (var look = 0; look < 20; look++)
+            for (var poll = 0; poll < 20; poll++)
             {
-                var json = IngestionFixture.View($"look-{attempt}-{look}").PadRight(20_000);
+                var json = IngestionFixture.View($"look-{attempt}-{poll}").PadRight(20_000);
                 if ((await alone.SendAsync(json)).Status == 503)
                 {
                     return socket;

@@ -42,7 +42,7 @@ public sealed class BusinessKeyMigrationTests(IngestionFixture ingestion) : ICla
             {"event":"Order Completed","userId":"u","properties":{"order_id":"old","products":[
              {"product_id":"a","price":5}]}}
             """;
-        const string Whole = """{"event":"Order Refunded","userId":"u","properties":{"order_id":"old"}}""";
+        const string FullRefund = """{"event":"Order Refunded","userId":"u","properties":{"order_id":"old"}}""";
         var database = await ingestion.CreateDatabaseAsync();
         await using (var before = await ingestion.StartOnAsync(database))
         {
@@ -62,7 +62,7 @@ public sealed class BusinessKeyMigrationTests(IngestionFixture ingestion) : ICla
             """));
 
         await using var after = await ingestion.StartOnAsync(database);
-        var refund = await IngestionFixture.SendAsync(after, "/v1/track", Whole);
+        var refund = await IngestionFixture.SendAsync(after, "/v1/track", FullRefund);
         await IngestionFixture.SendAsync(after, "/v1/products/a", """{"stock":3}""", method: HttpMethod.Put);
 
         Assert.Equal(202, refund.Status);

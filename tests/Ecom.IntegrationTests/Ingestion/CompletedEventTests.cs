@@ -18,10 +18,10 @@ public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixt
     public async Task A_refund_with_only_an_order_id_refunds_the_full_order_once()
     {
         await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(Order));
-        string Whole(string id) => Refund(id, "back-1", "");
+        string FullRefund(string id) => Refund(id, "back-1", "");
 
-        var first = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(Whole("whole-1")));
-        var again = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(Whole("whole-2")));
+        var first = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(FullRefund("whole-1")));
+        var again = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(FullRefund("whole-2")));
 
         Assert.Equal(("accepted", "duplicate"), (first.GetStatus(0), again.GetStatus(0)));
         var refund = await MessageAsync<OrderRefunded>("whole-1");
@@ -165,13 +165,13 @@ public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixt
 
         var first = await StockTimeAfterAsync(Mug);
         var priced = await StockTimeAfterAsync("""{"price":6}""");
-        var whole = await StockTimeAfterAsync(Mug);
+        var afterFullRefund = await StockTimeAfterAsync(Mug);
         var alone = await StockTimeAfterAsync("""{"stock":9}""");
         var again = await StockTimeAfterAsync(Mug);
         var both = await StockTimeAfterAsync("""{"price":7,"stock":9}""");
 
         Assert.NotNull(first);
-        Assert.Equal((first, first), (priced, whole));
+        Assert.Equal((first, first), (priced, afterFullRefund));
         Assert.True(first < alone && alone < again && again < both, $"{first:O}, {alone:O}, {again:O}, {both:O}");
     }
 

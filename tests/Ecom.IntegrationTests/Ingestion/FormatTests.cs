@@ -38,12 +38,13 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
     [Fact]
     public async Task A_google_event_identifies_a_known_user_and_only_denied_withdraws_consent()
     {
-        const string Said = """
+        const string Provided = """
             "user_properties":{"city":{"value":"Cork"},"gender":"odd"},"events":[{"name":"view_cart"}],
             "consent":{"ad_user_data":"GRANTED","ad_personalization":"DENIED","other":7}
             """;
 
-        var known = await new SentRequest(Google, $$"""{"user_id":"google-cy",{{Said}}}""").ToAsync(ingestion.Service);
+        var known = await new SentRequest(Google, $$"""{"user_id":"google-cy",{{Provided}}}""")
+            .ToAsync(ingestion.Service);
 
         Assert.Equal((200, "accepted", "accepted"), (known.Status, known.GetStatus(0), known.GetStatus(1)));
         var identified = await BodyAsync("google-cy", "CustomerIdentified");

@@ -199,7 +199,7 @@ public sealed class IngestionPlanTests(Backends backends)
                 PartitionKey = "o",
             },
             BusinessId = "r",
-            FromOrder = new FromOrder(IsWhole: true, HasTotal: false, HasCurrency: false, new HashSet<string>()),
+            FromOrder = new FromOrder(IsFullRefund: true, HasTotal: false, HasCurrency: false, new HashSet<string>()),
         };
         await RefundedOrderReader.CompleteAsync(connection, [refund], default);
         await AliasStore.CheckAsync(

@@ -146,13 +146,13 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
     [Fact]
     public async Task A_rejected_event_returns_an_error_that_the_library_can_read()
     {
-        const string Refused = """{"event":"Order Completed","userId":"u","writeKey":"test-ingest"}""";
+        const string Invalid = """{"event":"Order Completed","userId":"u","writeKey":"test-ingest"}""";
 
-        var one = await new SentRequest("/v1/t", Refused).ToAsync(ingestion.Service);
-        var all = await new SentRequest("/v1/b", $$"""{"batch":[{{Refused}}],"writeKey":"{{Key}}"}""")
+        var one = await new SentRequest("/v1/t", Invalid).ToAsync(ingestion.Service);
+        var all = await new SentRequest("/v1/b", $$"""{"batch":[{{Invalid}}],"writeKey":"{{Key}}"}""")
             .ToAsync(ingestion.Service);
         var some = await new SentRequest(
-            "/v1/b", $$"""{"batch":[{{Refused}},{{IngestionFixture.View("some")}}],"writeKey":"{{Key}}"}""")
+            "/v1/b", $$"""{"batch":[{{Invalid}},{{IngestionFixture.View("some")}}],"writeKey":"{{Key}}"}""")
             .ToAsync(ingestion.Service);
 
         Assert.Equal((422, 422, 200), (one.Status, all.Status, some.Status));

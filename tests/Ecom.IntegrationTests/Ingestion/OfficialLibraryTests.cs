@@ -101,7 +101,7 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
         var failures = transport.Length == 0 ? _serverOnly.Length : 0;
         await Eventually.ReadAsync(
             async () => (await ReadAsync("select kind from events union all select kind from rejections")).Count(),
-            judged => judged >= calls);
+            validated => validated >= calls);
         var reports = await ReportsAsync(calls + failures);
 
         var taken = Reported("sent", reports);

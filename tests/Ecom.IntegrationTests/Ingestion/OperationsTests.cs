@@ -19,12 +19,12 @@ public sealed class OperationsTests(IngestionFixture ingestion) : IClassFixture<
         var item = listed.GetProperty("items").EnumerateArray().First(i => i.GetProperty("id").GetGuid() == id);
         var body = item.GetProperty("payload").GetRawText()
             .Replace("produkt", "product", StringComparison.Ordinal);
-        var mended = await ingestion.SendAsync($"/v1/rejected/{id}/replay", body, "ops");
+        var repaired = await ingestion.SendAsync($"/v1/rejected/{id}/replay", body, "ops");
         var again = await ingestion.SendAsync($"/v1/rejected/{id}/replay", body, "ops");
 
         Assert.Equal(422, asItWas.Status);
-        Assert.Equal(202, mended.Status);
-        Assert.Equal("accepted", mended.Body.GetProperty("result").GetProperty("status").GetString());
+        Assert.Equal(202, repaired.Status);
+        Assert.Equal("accepted", repaired.Body.GetProperty("result").GetProperty("status").GetString());
         Assert.Equal(409, again.Status);
         Assert.Equal("client-ingest", await ingestion.ScalarAsync<string>(
             "select client from events where message_id = 'typo'"));
@@ -36,11 +36,11 @@ public sealed class OperationsTests(IngestionFixture ingestion) : IClassFixture<
         var rejected = await ingestion.SendAsync("/v1/page", """{"messageId":"page-1"}""");
         var id = rejected.Body.GetProperty("eventId").GetGuid();
 
-        var mended = await ingestion.SendAsync(
+        var repaired = await ingestion.SendAsync(
             $"/v1/rejected/{id}/replay", """{"type":"page","messageId":"page-1","userId":"u"}""", "ops");
         var payload = await ingestion.ScalarAsync<string>("select payload from rejections where id = @id", new { id });
 
-        Assert.Equal(202, mended.Status);
+        Assert.Equal(202, repaired.Status);
         Assert.Contains("\"type\":\"page\"", payload, StringComparison.Ordinal);
     }
 

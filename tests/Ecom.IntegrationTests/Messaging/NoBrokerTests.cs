@@ -26,8 +26,8 @@ public sealed class NoBrokerTests(Backends backends) : IClassFixture<Backends>
             Assert.Equal(HttpStatusCode.OK, ready.StatusCode);
             Assert.Contains("RabbitMQ cannot be reached", await ready.Content.ReadAsStringAsync());
             var probe = await service.GetAsync("/health/ready?brief=true");
-            var asked = probe.GetProperty("checks").EnumerateArray().Select(check => check.GetProperty("name"));
-            Assert.Equal(["jobs", "postgres"], asked.Select(name => name.GetString()).Order());
+            var checkNames = probe.GetProperty("checks").EnumerateArray().Select(check => check.GetProperty("name"));
+            Assert.Equal(["jobs", "postgres"], checkNames.Select(name => name.GetString()).Order());
         }
 
         await broker.StartAsync();

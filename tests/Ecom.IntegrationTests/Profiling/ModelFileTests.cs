@@ -14,12 +14,12 @@ public sealed class ModelFileTests(Backends backends) : ProfilingFixture(backend
     public async Task A_truncated_copy_is_downloaded_again()
     {
         var file = await ServeAsync(1);
-        var whole = await File.ReadAllBytesAsync(file);
+        var intact = await File.ReadAllBytesAsync(file);
 
-        await RestartServiceAsync(() => File.WriteAllBytes(file, whole[..(whole.Length / 2)]));
+        await RestartServiceAsync(() => File.WriteAllBytes(file, intact[..(intact.Length / 2)]));
 
         await WaitForAsync("Segment 1");
-        Assert.Equal(whole, await File.ReadAllBytesAsync(file));
+        Assert.Equal(intact, await File.ReadAllBytesAsync(file));
     }
 
     [Fact]

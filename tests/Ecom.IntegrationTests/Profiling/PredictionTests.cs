@@ -20,11 +20,11 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
     {
         var now = TimeProvider.System.GetUtcNow();
         using var client = Service.CreateClient("read");
-        Assert.Contains("No purchase models yet", await RefusalAsync("ann"), StringComparison.Ordinal);
+        Assert.Contains("No purchase models yet", await ReadRejectionAsync("ann"), StringComparison.Ordinal);
 
         await PromoteAsync("purchases", 3, Learn(now.ToUnixTimeMilliseconds()));
         await Eventually.BeTrueAsync(async () =>
-            (await RefusalAsync("ann")).Contains("no order of this customer", StringComparison.Ordinal));
+            (await ReadRejectionAsync("ann")).Contains("no order of this customer", StringComparison.Ordinal));
 
         // One customer has ordered every week until now, and one stopped half a year ago.
         for (var week = 0; week < 12; week++)
@@ -43,8 +43,8 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
         Assert.Equal(3, bob.GetProperty("reasons").GetArrayLength());
         Assert.Equal("less likely", bob.GetProperty("reasons")[0].GetProperty("makes").GetString());
         var customers = new CustomerClient(client);
-        var asked = await customers.GetPredictionsAsync("ann");
-        Assert.Equal(Number(ann, "buysWithin30Days"), asked.BuysWithin30Days, 0.05);
+        var fromClient = await customers.GetPredictionsAsync("ann");
+        Assert.Equal(Number(ann, "buysWithin30Days"), fromClient.BuysWithin30Days, 0.05);
         await Eventually.BeTrueAsync(async () => (await customers.GetProfileAsync("ann")).Orders == 12);
 
         // Customers at risk of churn are listed first. Predictions are computed for all with each new model, and
@@ -76,7 +76,7 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
         async Task<JsonElement> ReadAsync(string customer) =>
             await client.GetFromJsonAsync<JsonElement>($"/v1/customers/{customer}/predictions");
 
-        async Task<string> RefusalAsync(string customer)
+        async Task<string> ReadRejectionAsync(string customer)
         {
             using var response = await client.GetAsync($"/v1/customers/{customer}/predictions");
             Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);

@@ -77,7 +77,7 @@ public sealed class ProfileRepairTests(Backends backends) : ProfilingFixture(bac
         await Task.WhenAll(_customers.Select(customer => redis.GetDatabase().StringSetAsync(GetKey(customer), Stale)));
         await Eventually.ReadAsync(
             () => redis.GetDatabase().StringGetAsync("profiling:position"),
-            noted => long.TryParse(noted.ToString().Split(' ')[0], out var number) && number > position);
+            checkpoint => long.TryParse(checkpoint.ToString().Split(' ')[0], out var number) && number > position);
         return _own.ReadFiles();
     }
 

@@ -30,14 +30,14 @@ internal sealed class RandomShop(Random random, DateTimeOffset now)
 
     /// <summary>Returns whether the customer's latest marketing consent is granted.</summary>
     public bool Consents(string customer) => All<CustomerIdentified>()
-        .Where(said => said.CustomerId == customer).SelectMany(said => said.Consents)
-        .OrderByDescending(said => said.At).FirstOrDefault()?.Granted == true;
+        .Where(identified => identified.CustomerId == customer).SelectMany(identified => identified.Consents)
+        .OrderByDescending(identified => identified.At).FirstOrDefault()?.Granted == true;
 
     /// <summary>Fields of a customer by name: a number, a text, or null.</summary>
     public IReadOnlyDictionary<string, object?> Facts(string customer, DateTimeOffset hour)
     {
-        var traits = All<CustomerIdentified>().Where(said => said.CustomerId == customer).ToArray();
-        var browsers = traits.Select(said => said.AnonymousId).OfType<string>().ToHashSet();
+        var traits = All<CustomerIdentified>().Where(identified => identified.CustomerId == customer).ToArray();
+        var browsers = traits.Select(identified => identified.AnonymousId).OfType<string>().ToHashSet();
         bool Own(string? id, string? browser) => id == customer || (id is null && browsers.Contains(browser ?? ""));
         double? Days(DateTimeOffset? at) => at is null ? null : Math.Max(0, (hour - at.Value).Days);
 
@@ -51,7 +51,8 @@ internal sealed class RandomShop(Random random, DateTimeOffset now)
             .Where(visit => Own(visit.CustomerId, visit.AnonymousId)).ToArray();
         DateTimeOffset? seen = visits.Length == 0 ? null : visits.Max(visit => visit.OccurredAt);
         DateTimeOffset? ordered = orders.Length == 0 ? null : orders.Max(order => order.PlacedAt);
-        var level = traits.Select(said => said.Traits.GetValueOrDefault("level")).OfType<string>().FirstOrDefault();
+        var level = traits.Select(identified => identified.Traits.GetValueOrDefault("level"))
+            .OfType<string>().FirstOrDefault();
         return new Dictionary<string, object?>
         {
             ["orders"] = (double)orders.Length,
@@ -61,9 +62,10 @@ internal sealed class RandomShop(Random random, DateTimeOffset now)
             ["days_since_order"] = Days(ordered),
             ["days_since_visit"] = Days(seen),
             ["days_inactive"] = Days(new[] { seen, ordered }.Max()),
-            ["birth_year"] = (double?)traits.Select(said => said.BirthYear).FirstOrDefault(year => year is not null),
-            ["country"] = traits.Select(said => said.Country).FirstOrDefault(text => text is not null),
-            ["gender"] = traits.Select(said => said.Gender).FirstOrDefault(text => text is not null),
+            ["birth_year"] = (double?)traits.Select(identified => identified.BirthYear)
+                .FirstOrDefault(year => year is not null),
+            ["country"] = traits.Select(identified => identified.Country).FirstOrDefault(text => text is not null),
+            ["gender"] = traits.Select(identified => identified.Gender).FirstOrDefault(text => text is not null),
             ["trait_level"] = level,
             ["number_level"] = double.TryParse(level, out var number) ? number : null,
         };

@@ -151,8 +151,8 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
         using var client = Service.CreateClient("ops");
         for (var run = 0; run < 2; run++)
         {
-            using var asked = await client.PostAsync("/v1/rule-runs", null);
-            var id = (await asked.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("runId").GetInt64();
+            using var requested = await client.PostAsync("/v1/rule-runs", null);
+            var id = (await requested.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("runId").GetInt64();
             await Eventually.BeTrueAsync(async () => await CountAsync(
                 $"rule_runs where run_id = {id} and state = 'succeeded'") == 1);
             await Eventually.BeTrueAsync(() => Task.FromResult(

@@ -40,29 +40,29 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
         var client = provider.GetRequiredService<RecommendationClient>();
 
         Assert.Equal(["p5"], (await client.GetAsync(_everything)).Items.Select(item => item.ProductId));
-        Assert.Equal(["p4", "p5"], await AskAsync(_everything with { Exclude = [] }));
-        Assert.Equal(["p2x", "p5"], await AskAsync(_everything with { Brands = [] }));
-        Assert.Equal(["p5", "p6"], await AskAsync(_everything with { Categories = [] }));
-        Assert.Equal(["p5", "p9"], await AskAsync(_everything with { Attributes = [] }));
-        Assert.Equal(["p5", "p8"], await AskAsync(_everything with { PriceMin = null }));
-        Assert.Equal(["p5", "p7"], await AskAsync(_everything with { PriceMax = null }));
-        Assert.Equal(["p 2", "p&3", "p5"], await AskAsync(_everything with { Cart = [] }));
-        Assert.Equal(["p1", "p5"], await AskAsync(_everything with { ProductId = null }));
+        Assert.Equal(["p4", "p5"], await QueryAsync(_everything with { Exclude = [] }));
+        Assert.Equal(["p2x", "p5"], await QueryAsync(_everything with { Brands = [] }));
+        Assert.Equal(["p5", "p6"], await QueryAsync(_everything with { Categories = [] }));
+        Assert.Equal(["p5", "p9"], await QueryAsync(_everything with { Attributes = [] }));
+        Assert.Equal(["p5", "p8"], await QueryAsync(_everything with { PriceMin = null }));
+        Assert.Equal(["p5", "p7"], await QueryAsync(_everything with { PriceMax = null }));
+        Assert.Equal(["p 2", "p&3", "p5"], await QueryAsync(_everything with { Cart = [] }));
+        Assert.Equal(["p1", "p5"], await QueryAsync(_everything with { ProductId = null }));
         var relaxed = await client.GetAsync(_everything with { Strict = false });
         Assert.Equal(("relaxed", 1, 3), (relaxed.Filtered, relaxed.Fitting, relaxed.Items.Count));
         Assert.Equal(AnswerOrigin.Platform, relaxed.Origin);
         Assert.Equal((true, "no_model"), (relaxed.Degraded, relaxed.DegradedBecause));
 
         await client.SendFeedbackAsync(new RecommendationFeedback { CustomerId = "ann ö&=", ProductId = "p5" });
-        Assert.Empty(await AskAsync(_everything));
+        Assert.Empty(await QueryAsync(_everything));
         var why = await client.ExplainAsync(_everything, "p5");
         Assert.Equal(("hidden", "hidden"), (why.NotShownBecause, why.Exclusion));
         Assert.Equal("anchor", (await client.ExplainAsync(_everything, "p1")).Exclusion);
         await client.SendFeedbackAsync(
             new RecommendationFeedback { CustomerId = "ann ö&=", ProductId = "p5", Undo = true });
-        Assert.Equal(["p5"], await AskAsync(_everything));
+        Assert.Equal(["p5"], await QueryAsync(_everything));
 
-        async Task<string[]> AskAsync(RecommendationQuestion request) =>
+        async Task<string[]> QueryAsync(RecommendationQuestion request) =>
             [.. (await client.GetAsync(request)).Items.Select(item => item.ProductId).Order(StringComparer.Ordinal)];
     }
 

@@ -35,8 +35,8 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
         {
             await Eventually.ReadAsync(
                 async () => (
-                    Live: await AskAsync(host, query, "live"),
-                    Imported: await AskAsync(host, query, "imported")),
+                    Live: await QueryAsync(host, query, "live"),
+                    Imported: await QueryAsync(host, query, "imported")),
                 responses => responses.Live == responses.Imported);
         }
 
@@ -95,7 +95,7 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
             Act(InteractionKind.ProductViewed, browser, product, null, at.AddMinutes(-1)) with { Backfill = true };
     }
 
-    private static async Task<string> AskAsync(RecommendationHost host, string query, string name) =>
+    private static async Task<string> QueryAsync(RecommendationHost host, string query, string name) =>
         string.Join('\n', (await host.QueryAsync(string.Format(null, query, name))).Items);
 
     private async Task<RecommendationHost> StartAsync(string pause)

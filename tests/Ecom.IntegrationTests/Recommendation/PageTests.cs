@@ -48,10 +48,10 @@ public sealed class PageTests(Backends backends) : IClassFixture<Backends>
                 Act(InteractionKind.ProductViewed, "own", "a", null, DateTimeOffset.UtcNow) with { CustomerId = "ann" },
             ],
         });
-        const string Question = "customerId=ann&count=4";
-        await host.QueryAsync(Question, response => response.Items.Exists(IsPersonal));
+        const string Query = "customerId=ann&count=4";
+        await host.QueryAsync(Query, response => response.Items.Exists(IsPersonal));
 
-        using var response = await RecommendAsync(host, "https://shop.example", Question);
+        using var response = await RecommendAsync(host, "https://shop.example", Query);
 
         Assert.DoesNotContain((await response.Content.ReadFromJsonAsync<Recommended>())!.Items, IsPersonal);
     }

@@ -16,7 +16,7 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
     private const int Products = 50;
 
     // The visitor action that each reason implies, for reasons about another product and about the product itself.
-    private static readonly Dictionary<string, ShopAction> _becauseOf = new()
+    private static readonly Dictionary<string, ShopAction> _actionByReason = new()
     {
         ["because_you_bought"] = ShopAction.Bought,
         ["because_you_rated"] = ShopAction.Liked,
@@ -73,7 +73,7 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
             }
         }
 
-        Assert.Superset(new HashSet<string>([.. _becauseOf.Keys, "seen"]), codes);
+        Assert.Superset(new HashSet<string>([.. _actionByReason.Keys, "seen"]), codes);
     }
 
     private static void Check(ResponseItem item, Func<string, ShopAction[]> actionsOn, string placement)
@@ -82,9 +82,9 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
         Assert.NotEqual(item.ProductId, reason.ProductId);
         Assert.DoesNotContain(ShopAction.Disliked, own);
         Assert.True(placement == "again" || own.Length == 0, $"{item.ProductId} was touched: {reason.Text}");
-        if (_becauseOf.TryGetValue(reason.Code, out var said))
+        if (_actionByReason.TryGetValue(reason.Code, out var expectedAction))
         {
-            Assert.Contains(said, actionsOn(reason.ProductId!));
+            Assert.Contains(expectedAction, actionsOn(reason.ProductId!));
             Assert.DoesNotContain(ShopAction.Disliked, actionsOn(reason.ProductId!));
             Assert.EndsWith($" Product {reason.ProductId}", reason.Text, StringComparison.Ordinal);
         }

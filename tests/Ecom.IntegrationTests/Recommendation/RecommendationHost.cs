@@ -145,7 +145,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
         var catalogue = Service.Services.GetRequiredService<Catalogue>();
         var lists = Service.Services.GetRequiredService<PopularLists>();
         await Eventually.BeTrueAsync(() => Task.FromResult(products.All(sent =>
-            catalogue.Shelf.Any(one => one.Id == sent.ProductId)
+            catalogue.Listed.Any(one => one.Id == sent.ProductId)
             && lists.Popular.Any(one => one.Product.Id == sent.ProductId))));
         await QueryAsync("placement=trending&count=50", response => response.Items.Count >= products.Length);
     }

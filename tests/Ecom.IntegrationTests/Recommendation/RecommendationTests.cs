@@ -266,7 +266,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
     private Task<Response> QueryAsync(string query, Func<Response, bool> fits, ServiceHost? replica = null)
     {
         var client = (replica ?? Service).CreateClient("read");
-        return Eventually.ReadAsync(Read, answer => answer is not null && fits(answer))!;
+        return Eventually.ReadAsync(Read, candidate => candidate is not null && fits(candidate))!;
 
         // A product in the request may not have reached the catalogue yet.
         async Task<Response?> Read()

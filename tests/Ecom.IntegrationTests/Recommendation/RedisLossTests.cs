@@ -168,12 +168,12 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         _redis.ReplaceFiles(_copy);
         await _redis.StartAsync();
         var epoch = await Eventually.ReadAsync(Get<RedisEpoch>().TryReadAsync, now => now is not null && now != before);
-        var whole = await Eventually.ReadAsync(
+        var recovered = await Eventually.ReadAsync(
             () => Get<GenerationStore>().ReadCurrentAsync(default),
             current => current?.Epoch == CompactList.VersionedEpoch(epoch!));
         await Eventually.BeTrueAsync(() => Task.FromResult(
-            Get<CurrentModel>() is { IsLost: false } model && model.Served?.Generation.Number == whole!.Number));
-        return whole!.Number;
+            Get<CurrentModel>() is { IsLost: false } model && model.Served?.Generation.Number == recovered!.Number));
+        return recovered!.Number;
     }
 
     private async Task EraseAsync(string id)

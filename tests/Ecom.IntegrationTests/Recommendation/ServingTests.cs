@@ -267,7 +267,7 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
         // A read that waited for Redis would not complete synchronously.
         var read = host.Service.Services.GetRequiredService<ListStore>().ReadAsync(null, "c:ann", []);
         Assert.True(read.IsCompleted);
-        Assert.True((await read).IsAway);
+        Assert.True((await read).IsUnavailable);
     }
 
     private async Task<RecommendationHost> StartWithProductsAsync(int count)

@@ -56,12 +56,12 @@ public sealed class LeasedJobTests(Backends backends) : IClassFixture<Backends>
             await ConfigureAsync());
         var job = host.Services.GetRequiredService<WakingJob>();
 
-        await Eventually.BeTrueAsync(() => Task.FromResult(job.Looks >= 3));
+        await Eventually.BeTrueAsync(() => Task.FromResult(job.Runs >= 3));
 
         // A job with a short interval shows when a further cycle would have come.
         await JobCycle.WaitAsync<ProfileJob>(host);
 
-        Assert.Equal(3, job.Looks);
+        Assert.Equal(3, job.Runs);
     }
 
     private async Task<Dictionary<string, string?>> ConfigureAsync() => new()
@@ -76,11 +76,11 @@ public sealed class LeasedJobTests(Backends backends) : IClassFixture<Backends>
     private sealed class WakingJob(Leases leases, ILogger<WakingJob> logger)
         : LeasedJob("waking", TimeSpan.FromDays(1), leases, logger)
     {
-        public int Looks { get; private set; }
+        public int Runs { get; private set; }
 
         protected override Task RunAsync(CancellationToken cancellation)
         {
-            if (++Looks < 3)
+            if (++Runs < 3)
             {
                 Wake();
             }

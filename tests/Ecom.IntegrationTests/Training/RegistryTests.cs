@@ -132,16 +132,16 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
         using var none = await client.GetAsync("/v1/models/recommendation/champion");
         Assert.Equal(HttpStatusCode.NotFound, none.StatusCode);
 
-        await AssertRefusedAsync("promote", new { version = 9, reason = "x" }, HttpStatusCode.NotFound);
-        await AssertRefusedAsync("promote", new { version = 1, reason = " " }, HttpStatusCode.BadRequest);
-        await AssertRefusedAsync("rollback", new { reason = "x" }, HttpStatusCode.Conflict);
+        await AssertRejectedAsync("promote", new { version = 9, reason = "x" }, HttpStatusCode.NotFound);
+        await AssertRejectedAsync("promote", new { version = 1, reason = " " }, HttpStatusCode.BadRequest);
+        await AssertRejectedAsync("rollback", new { reason = "x" }, HttpStatusCode.Conflict);
         (await training.PostAsync("/v1/models/recommendation/promote", new { version = 1, reason = "x" })).Dispose();
         await training.TrainAsync("item-knn");
-        await AssertRefusedAsync("promote", new { version = 1, reason = "x" }, HttpStatusCode.Conflict);
-        await AssertRefusedAsync("rollback", new { reason = "x", toVersion = 2 }, HttpStatusCode.Conflict);
+        await AssertRejectedAsync("promote", new { version = 1, reason = "x" }, HttpStatusCode.Conflict);
+        await AssertRejectedAsync("rollback", new { reason = "x", toVersion = 2 }, HttpStatusCode.Conflict);
         Assert.Equal(1, await training.ChampionAsync());
 
-        async Task AssertRefusedAsync(string path, object body, HttpStatusCode status)
+        async Task AssertRejectedAsync(string path, object body, HttpStatusCode status)
         {
             using var response = await training.PostAsync($"/v1/models/recommendation/{path}", body);
             Assert.Equal(status, response.StatusCode);

@@ -224,14 +224,14 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
             ("""{"trainer":"als"}""", null, HttpStatusCode.Unauthorized, ""),
         ];
         await using var training = await TrainingFixture.StartAsync(backends);
-        foreach (var (body, scope, status, says) in cases)
+        foreach (var (body, scope, status, expectedText) in cases)
         {
             using var client = training.Service.CreateClient(scope);
             using var content = new StringContent(body, System.Text.Encoding.UTF8, "application/json");
             using var response = await client.PostAsync("/v1/runs", content);
             Assert.Equal((body, status), (body, response.StatusCode));
             Assert.Equal("application/problem+json", response.Content.Headers.ContentType?.MediaType);
-            Assert.Contains(says, await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+            Assert.Contains(expectedText, await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
             Assert.Empty((await training.GetAsync("/v1/runs")).GetProperty("runs").EnumerateArray());
         }
     }

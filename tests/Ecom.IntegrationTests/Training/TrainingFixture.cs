@@ -130,12 +130,12 @@ internal sealed class TrainingFixture : IAsyncDisposable
     {
         var seen = await Eventually.ReadAsync(
             () => GetAsync($"/v1/runs/{run}"),
-            response => StateOf(response) == state || StateOf(response) is "succeeded" or "failed" or "cancelled",
+            response => GetState(response) == state || GetState(response) is "succeeded" or "failed" or "cancelled",
             RunSeconds);
-        Assert.True(StateOf(seen) == state, seen.ToString());
+        Assert.True(GetState(seen) == state, seen.ToString());
         return seen;
 
-        static string? StateOf(JsonElement response) => response.GetProperty("state").GetString();
+        static string? GetState(JsonElement response) => response.GetProperty("state").GetString();
     }
 
     /// <summary>Trains and waits for the version.</summary>

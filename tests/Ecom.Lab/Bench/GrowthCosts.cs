@@ -55,10 +55,10 @@ internal sealed record GrowthCosts
             ],
         };
 
-        double MedianCost(IReadOnlyList<Turn> turns) => Math.Round(Median.Of(turns.Select(cost)));
+        double MedianCost(IReadOnlyList<Turn> turns) => Math.Round(Median.Compute(turns.Select(cost)));
 
         // Compare within each round, because the machine's speed changes between rounds.
         double MedianGrowth(IReadOnlyList<Turn> turns, double min) => Math.Round(
-            Median.Of(turns.Select(turn => Math.Max(min, cost(turn)) / Math.Max(min, turn.Short))), 2);
+            Median.Compute(turns.Select(turn => Math.Max(min, cost(turn)) / Math.Max(min, turn.Short))), 2);
     }
 }

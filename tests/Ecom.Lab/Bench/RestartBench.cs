@@ -156,7 +156,7 @@ internal sealed class RestartBench(
     }
 
     private static double GetMedian(List<Round> rounds, Func<Round, double> of) =>
-        Math.Round(Median.Of(rounds.Select(of)), 1);
+        Math.Round(Median.Compute(rounds.Select(of)), 1);
 
     private sealed record RebuildComparison(int Compared, int Differing);
 

@@ -30,7 +30,7 @@ internal static class CustomerCommands
             Description = "Items in a set.",
             DefaultValueFactory = _ => int.MaxValue,
         };
-        var most = new Option<int>("--max-itemsets")
+        var maxItemsets = new Option<int>("--max-itemsets")
         {
             Description = "Item sets at which the search stops.",
             DefaultValueFactory = _ => 5_000_000,
@@ -38,7 +38,7 @@ internal static class CustomerCommands
         return With(
             new Command("rules", "Counts the item sets and rules of a file of baskets.")
             {
-                baskets, support, confidence, length, most,
+                baskets, support, confidence, length, maxItemsets,
             },
             (parsed, run) => new RulesEvaluation(
                 parsed.GetRequiredValue(baskets).FullName,
@@ -47,7 +47,7 @@ internal static class CustomerCommands
                     Support = Within(parsed.GetValue(support), "--support"),
                     Confidence = parsed.GetValue(confidence) is { } min ? Within(min, "--confidence") : null,
                     MaximumLength = AtLeastOne(parsed.GetValue(length), "--max-length"),
-                    MaximumItemSets = AtLeastOne(parsed.GetValue(most), "--max-itemsets"),
+                    MaximumItemSets = AtLeastOne(parsed.GetValue(maxItemsets), "--max-itemsets"),
                     Threads = run.Threads,
                 },
                 Report,

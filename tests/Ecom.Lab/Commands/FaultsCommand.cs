@@ -71,7 +71,7 @@ internal static class FaultsCommand
                 Rounds = parsed.GetValue(_rounds),
                 History = parsed.GetValue(_history),
                 Rate = parsed.GetValue(_rate),
-                MostSeconds = parsed.GetValue(_maxSeconds),
+                MaxSeconds = parsed.GetValue(_maxSeconds),
                 Seed = parsed.GetValue(_seed),
                 Clean = parsed.GetValue(_clean),
                 InboxOff = parsed.GetValue(_inboxOff),

@@ -15,7 +15,7 @@ internal static class FaultsDisplay
         foreach (var fault in result.Faults)
         {
             faults.AddRow(
-                fault.Fault, Number(fault.Seconds), Number(fault.WholeSeconds), Markup.Escape(fault.Failure ?? ""));
+                fault.Fault, Number(fault.Seconds), Number(fault.RecoveredSeconds), Markup.Escape(fault.Failure ?? ""));
         }
 
         AnsiConsole.Write(faults);
@@ -49,7 +49,7 @@ internal static class FaultsDisplay
             .ToDictionary(count => count.Key, count => (double)count.Value)
             .Concat(result.Faults.Select(fault => KeyValuePair.Create($"{fault.Fault}Seconds", fault.Seconds)))
             .Concat(result.Faults.Select(
-                fault => KeyValuePair.Create($"{fault.Fault}WholeSeconds", fault.WholeSeconds)))
+                fault => KeyValuePair.Create($"{fault.Fault}WholeSeconds", fault.RecoveredSeconds)))
             .Concat(ComparisonMetrics(result.Comparison))
             .Append(KeyValuePair.Create("events", (double)result.Events))
             .Append(KeyValuePair.Create("busMessages", (double)result.Messages))

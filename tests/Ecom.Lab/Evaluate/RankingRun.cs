@@ -44,14 +44,14 @@ internal sealed class RankingRun(
             data.Known,
             data.Validation,
             data.ExcludedWhileTuning,
-            options with { Brake = () => TimeProvider.System.GetElapsedTime(started) > limit },
+            options with { ShouldStop = () => TimeProvider.System.GetElapsedTime(started) > limit },
             new Reported(report),
             cancellation);
         report($"tuned in {meter.WallSeconds:F1} s, {meter.CpuSeconds:F1} s of processor time");
         foreach (var single in tuned.Single)
         {
             rows.Add(Measure(
-                "tuned " + single.Recipe, () => WithRecency(single.Recipe, tuned.Recency), single.Recipe.Parameters));
+                "tuned " + single.Config, () => WithRecency(single.Config, tuned.Recency), single.Config.Parameters));
         }
 
         meter = new Meter();

@@ -18,7 +18,7 @@ public sealed class ConsumerTests
         """;
 
     [Fact]
-    public void Consumers_have_their_shape_name_and_place() => Guard.Holds(Violations(ServiceTypes.InServices));
+    public void Consumers_have_their_shape_and_name() => Guard.Holds(Violations(ServiceTypes.InServices));
 
     [Fact]
     public void The_page_on_messages_names_every_consumer() =>
@@ -41,19 +41,11 @@ public sealed class ConsumerTests
             ("sealed class PlacedConsumer : Of<OrderPlaced>;", "OrderPlacedConsumer"),
             ("sealed class OrderPlacedConsumer : Of<OrderPlaced>, IConsumer<OrderCancelled>"
                 + " { public Task Consume(ConsumeContext<OrderCancelled> c) => Task.CompletedTask; }", "one message"),
-            ("sealed class Translation;", "no consumer"),
+            ("sealed class TranslationConsumer;", "no consumer"),
             ("sealed class OrderPlacedConsumer : Of<OrderPlaced>; sealed class B : Of<OrderPlaced>;", "exactly one"),
         ];
-        using var planted = new PlantedAssembly("Ecom.Fraud", "Consumers", cases.Select(one => Using + one.Source));
+        using var planted = new PlantedAssembly("Ecom.Fraud", "Orders", cases.Select(one => Using + one.Source));
         Assert.All(cases, (one, i) => AssertCaught(one.Because, planted.Types(i)));
-    }
-
-    [Fact]
-    public void A_consumer_in_another_place_is_caught()
-    {
-        using var planted = new PlantedAssembly(
-            "Ecom.Fraud", "Orders", [Using + "sealed class OrderPlacedConsumer : Of<OrderPlaced>;"]);
-        AssertCaught("namespace Consumers", planted.Types(0));
     }
 
     [Theory]
@@ -63,7 +55,7 @@ public sealed class ConsumerTests
     public void A_consumer_that_the_page_does_not_name_is_caught(string row, int violations)
     {
         using var planted = new PlantedAssembly(
-            "Ecom.Fraud", "Consumers", [Using + "sealed class OrderPlacedConsumer : Of<OrderPlaced>;"]);
+            "Ecom.Fraud", "Orders", [Using + "sealed class OrderPlacedConsumer : Of<OrderPlaced>;"]);
         Assert.Equal(violations, Unlisted(planted.Types(0), $"## Messages\n{row}").Count());
     }
 
@@ -74,7 +66,7 @@ public sealed class ConsumerTests
     public void A_consumer_that_only_the_page_names_is_caught(string row, int violations)
     {
         using var planted = new PlantedAssembly(
-            "Ecom.Fraud", "Consumers", [Using + "sealed class OrderPlacedConsumer : Of<OrderPlaced>;"]);
+            "Ecom.Fraud", "Orders", [Using + "sealed class OrderPlacedConsumer : Of<OrderPlaced>;"]);
         Assert.Equal(violations, Nonexistent(planted.Types(0), $"## Messages\n{row}").Count());
     }
 
@@ -105,9 +97,9 @@ public sealed class ConsumerTests
         }
 
         foreach (var other in consumers[false]
-            .Where(type => IsInConsumers(type) && !type.IsNested && !IsDefinition(type)))
+            .Where(type => type.Name.EndsWith("Consumer", StringComparison.Ordinal)))
         {
-            yield return $"{other}: no consumer; what it is for decides where it belongs.";
+            yield return $"{other}: no consumer, but named like one.";
         }
 
         foreach (var many in consumers[true].SelectMany(type => Consumed(type).Select(message => (type, message)))
@@ -135,11 +127,6 @@ public sealed class ConsumerTests
         {
             yield return $"name it {consumed[0].Name}Consumer: its queue is named after it.";
         }
-
-        if (!IsInConsumers(type))
-        {
-            yield return "a consumer belongs to the namespace Consumers of its service.";
-        }
     }
 
     private static Type[] Consumed(Type type) =>
@@ -149,14 +136,6 @@ public sealed class ConsumerTests
             .Select(message => message.IsGenericType && message.GetGenericTypeDefinition() == typeof(Batch<>)
                 ? message.GetGenericArguments()[0]
                 : message)];
-
-    private static bool IsInConsumers(Type type) =>
-        type.Namespace?.Split('.') is [_, _, "Consumers", ..];
-
-    private static bool IsDefinition(Type type) =>
-        type.BaseType is { IsGenericType: true } parent
-        && parent.GetGenericTypeDefinition() == typeof(ConsumerDefinition<>)
-        && type.Name == $"{parent.GetGenericArguments()[0].Name}Definition";
 
     private static IEnumerable<string> Unlisted(IEnumerable<Type> types, string page)
     {

@@ -49,12 +49,12 @@ public sealed class FirstModelsTests : IAsyncLifetime
     public async Task A_model_without_a_champion_is_not_reported_as_ready()
     {
         using var client = new SystemClient(await _system.StartAsync());
-        var said = new List<string>();
+        var output = new List<string>();
 
-        await new FirstDecisions(client).PrepareAsync(said.Add, default);
+        await new FirstDecisions(client).PrepareAsync(output.Add, default);
 
-        Assert.Contains("no segments: there is no champion yet", said);
-        Assert.DoesNotContain("segments of the champion are there", said);
+        Assert.Contains("no segments: there is no champion yet", output);
+        Assert.DoesNotContain("segments of the champion are there", output);
     }
 
     [Fact]

@@ -16,11 +16,11 @@ public sealed class PortAllocatorTests
     public async Task A_port_that_is_still_held_for_a_moment_is_waited_for()
     {
         var assigned = new Dictionary<string, int> { ["redis"] = 21_234 };
-        var looks = 0;
+        var checks = 0;
 
-        var port = await new PortAllocator(assigned, "here", _ => ++looks > 3).AssignAsync("redis", default);
+        var port = await new PortAllocator(assigned, "here", _ => ++checks > 3).AssignAsync("redis", default);
 
-        Assert.Equal((21_234, 4), (port, looks));
+        Assert.Equal((21_234, 4), (port, checks));
     }
 
     [Fact]

@@ -110,11 +110,11 @@ public sealed class ShopTruthTests
         Assert.Empty(comparison.Differences);
 
         comparison.AddSales("forecasting", "p", "units sold", 5, 4);
-        var whole = new Comparison();
-        whole.AddSales("forecasting", "p", "units sold", 5, 7);
+        var overcounted = new Comparison();
+        overcounted.AddSales("forecasting", "p", "units sold", 5, 7);
 
         Assert.Single(comparison.Differences);
-        Assert.Single(whole.Differences);
+        Assert.Single(overcounted.Differences);
     }
 
     private static OrderPlaced Order(string id, long amount, string? customer = null, string? browser = null) => new()

@@ -25,7 +25,7 @@ public sealed class RecommendationClientTests
 
         Assert.Equal((500, true), (error.Status, error.IsTransient));
         Assert.Equal(2, platform.CallCount);
-        platform.Then = asked => asked == 3 ? Status(HttpStatusCode.BadGateway) : Response("a", "b");
+        platform.Then = attempt => attempt == 3 ? Status(HttpStatusCode.BadGateway) : Response("a", "b");
         Assert.Equal(AnswerOrigin.Platform, (await client.GetAsync(_home)).Origin);
         Assert.Equal(4, platform.CallCount);
     }
@@ -175,7 +175,7 @@ public sealed class RecommendationClientTests
         await client.GetAsync(_home);
         platform.Then = _ => throw new HttpRequestException("refused");
 
-        for (var asked = 0; asked < 40; asked++)
+        for (var attempt = 0; attempt < 40; attempt++)
         {
             Assert.Equal(AnswerOrigin.LastKnown, (await client.GetAsync(_home)).Origin);
         }
@@ -188,7 +188,8 @@ public sealed class RecommendationClientTests
     {
         using var platform = new Platform
         {
-            Then = asked => asked == 4 ? Response() : ResponseWith($"\"next\":\"page{asked + 1}\"", $"p{asked}"),
+            Then = attempt =>
+                attempt == 4 ? Response() : ResponseWith($"\"next\":\"page{attempt + 1}\"", $"p{attempt}"),
         };
         await using var provider = Register(platform);
         var seen = new List<string>();
@@ -209,7 +210,7 @@ public sealed class RecommendationClientTests
         await using var provider = Register(platform, settings => settings.FallbackCacheSize = 1);
         var client = provider.GetRequiredService<RecommendationClient>();
         await client.GetAsync(_home with { Brands = ["Acme"] });
-        platform.Then = asked => Status(asked == 2 ? HttpStatusCode.BadGateway : HttpStatusCode.NoContent);
+        platform.Then = attempt => Status(attempt == 2 ? HttpStatusCode.BadGateway : HttpStatusCode.NoContent);
 
         await client.SendFeedbackAsync(new RecommendationFeedback { CustomerId = "ann", ProductId = "a" });
 
@@ -224,7 +225,7 @@ public sealed class RecommendationClientTests
     {
         using var platform = new Platform
         {
-            Then = asked => asked > 1 ? Status(HttpStatusCode.BadGateway) : Response("a"),
+            Then = attempt => attempt > 1 ? Status(HttpStatusCode.BadGateway) : Response("a"),
         };
         var log = new LogLines();
         await using var provider = Register(platform, log: log);

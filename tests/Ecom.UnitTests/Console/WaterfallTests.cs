@@ -10,7 +10,7 @@ public sealed class WaterfallTests
     [Fact]
     public void Children_follow_their_parent_in_the_order_of_their_starts()
     {
-        var layout = Waterfall.Of(
+        var layout = Waterfall.From(
         [
             Span("c", parent: "a", startMs: 50, lengthMs: 10),
             Span("d", parent: "b", startMs: 20, lengthMs: 5),
@@ -28,7 +28,7 @@ public sealed class WaterfallTests
     [Fact]
     public void A_consumer_that_works_after_its_parent_ended_lengthens_the_axis()
     {
-        var layout = Waterfall.Of(
+        var layout = Waterfall.From(
         [
             Span("request", parent: null, startMs: 0, lengthMs: 10),
             Span("consumer", parent: "request", startMs: 90, lengthMs: 10),
@@ -41,7 +41,7 @@ public sealed class WaterfallTests
     [Fact]
     public void An_orphaned_span_is_shown_at_the_top_level_and_marked()
     {
-        var layout = Waterfall.Of([Span("b", parent: "never received", startMs: 0, lengthMs: 1)]);
+        var layout = Waterfall.From([Span("b", parent: "never received", startMs: 0, lengthMs: 1)]);
 
         var row = Assert.Single(layout.Rows);
         Assert.True(row.IsOrphan);
@@ -51,7 +51,7 @@ public sealed class WaterfallTests
     [Fact]
     public void Spans_in_a_cycle_are_shown_once()
     {
-        var layout = Waterfall.Of(
+        var layout = Waterfall.From(
         [
             Span("a", parent: "b", startMs: 0, lengthMs: 1),
             Span("b", parent: "a", startMs: 1, lengthMs: 1),
@@ -64,8 +64,8 @@ public sealed class WaterfallTests
     [Fact]
     public void An_empty_trace_and_one_without_duration_have_an_axis()
     {
-        Assert.Empty(Waterfall.Of([]).Rows);
-        Assert.Equal(1, Waterfall.Of([Span("a", parent: null, startMs: 0, lengthMs: 0)]).DurationUs);
+        Assert.Empty(Waterfall.From([]).Rows);
+        Assert.Equal(1, Waterfall.From([Span("a", parent: null, startMs: 0, lengthMs: 0)]).DurationUs);
     }
 
     [Fact]
@@ -76,7 +76,7 @@ public sealed class WaterfallTests
                 .Select((span, index) => Span($"{index}", parent: $"{span.Item1}", span.Item2, span.Item3))
                 .ToArray();
 
-            var rows = Waterfall.Of(spans).Rows;
+            var rows = Waterfall.From(spans).Rows;
 
             Assert.Equal(
                 spans.Select(span => span.SpanId).Order(), rows.Select(row => row.Span.SpanId).Order());

@@ -98,11 +98,11 @@ public sealed class EntityStateTests
     {
         var at = Given.Noon.AddSeconds(30);
 
-        Assert.Equal(1, OrdersOf(Given.Noon.AddMinutes(-10)));
-        Assert.Equal(0, OrdersOf(Given.Noon.AddMinutes(-10).AddMilliseconds(-1)));
-        Assert.Equal(0, OrdersOf(Given.Noon.AddMinutes(1)));
+        Assert.Equal(1, CountOrders(Given.Noon.AddMinutes(-10)));
+        Assert.Equal(0, CountOrders(Given.Noon.AddMinutes(-10).AddMilliseconds(-1)));
+        Assert.Equal(0, CountOrders(Given.Noon.AddMinutes(1)));
 
-        double? OrdersOf(DateTimeOffset placedAt) =>
+        double? CountOrders(DateTimeOffset placedAt) =>
             Given.Read(Given.CreateState(_set, Given.Order(placedAt)), "orders_10m", at).Number;
     }
 

@@ -35,20 +35,20 @@ public sealed class FeatureSetTests
     [Fact]
     public void A_field_is_summed_or_counted_according_to_its_value_in_the_event()
     {
-        var whole = new ShopEvent { Kind = ShopEventKind.ProductBought, Id = Guid.Empty, AtMs = 0 };
+        var bought = new ShopEvent { Kind = ShopEventKind.ProductBought, Id = Guid.Empty, AtMs = 0 };
         foreach (var property in typeof(ShopEvent).GetProperties().Where(property => property.CanWrite))
         {
             var type = property.PropertyType;
             property.SetValue(
-                whole,
+                bought,
                 type == typeof(string) ? "text" : type == typeof(long?) ? 1L : type == typeof(bool?) ? true
-                    : property.GetValue(whole));
+                    : property.GetValue(bought));
         }
 
         Assert.All(Enum.GetValues<EventField>(), field =>
         {
-            Assert.Equal(whole.Number(field) is not null, Fits(Aggregation.Sum, field));
-            Assert.Equal(whole.Text(field) is not null, Fits(Aggregation.Distinct, field));
+            Assert.Equal(bought.Number(field) is not null, Fits(Aggregation.Sum, field));
+            Assert.Equal(bought.Text(field) is not null, Fits(Aggregation.Distinct, field));
         });
 
         static bool Fits(Aggregation aggregation, EventField field)
@@ -194,16 +194,16 @@ public sealed class FeatureSetTests
         for (var minutes = 1.0; minutes < 150 * 24 * 60; minutes *= 1.02)
         {
             var order = Given.Order(Given.Noon.AddMinutes(-minutes), 7, "d1");
-            var whole = Given.CreateState(set, order);
+            var bought = Given.CreateState(set, order);
 
             var lean = set.Fold([new(Guid.NewGuid(), [order])], readFrom: Given.Noon) is [var delta]
                 ? delta.Partial
                 : Given.CreateState(set);
 
-            Assert.Equal(whole.Read(Given.Noon), lean.Read(Given.Noon));
-            whole.AgeTo(Given.Noon);
+            Assert.Equal(bought.Read(Given.Noon), lean.Read(Given.Noon));
+            bought.AgeTo(Given.Noon);
             lean.AgeTo(Given.Noon);
-            Assert.Equal(whole.Fields(), lean.Fields());
+            Assert.Equal(bought.Fields(), lean.Fields());
         }
     }
 }

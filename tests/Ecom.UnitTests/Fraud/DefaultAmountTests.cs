@@ -51,9 +51,9 @@ public sealed class DefaultAmountTests
         var policy = new CostOptions { InsultCost = 7 }.ToPolicy(0, "SEK");
 
         Assert.Equal((15_000, 7, 3_000), (policy.DisputeFee, policy.InsultCost, policy.ReviewCost));
-        Assert.Equal(FraudSeverity.Low, SeverityOf(999_999, new AlertOptions()));
-        Assert.Equal(FraudSeverity.Medium, SeverityOf(1_000_000, new AlertOptions()));
-        Assert.Equal(FraudSeverity.Medium, SeverityOf(500, new AlertOptions { LargeAmount = 500 }));
+        Assert.Equal(FraudSeverity.Low, GetSeverity(999_999, new AlertOptions()));
+        Assert.Equal(FraudSeverity.Medium, GetSeverity(1_000_000, new AlertOptions()));
+        Assert.Equal(FraudSeverity.Medium, GetSeverity(500, new AlertOptions { LargeAmount = 500 }));
     }
 
     [Fact]
@@ -69,7 +69,7 @@ public sealed class DefaultAmountTests
         Assert.Equal(options.Rules.Keys, rules.Keys);
     }
 
-    private static FraudSeverity SeverityOf(long amount, AlertOptions options) =>
+    private static FraudSeverity GetSeverity(long amount, AlertOptions options) =>
         Severity.Compute(FraudDecision.Review, 0.5, 1, amount, "SEK", options);
 
     private static PaymentAttempted Payment(string id, string currency, long amount)

@@ -25,9 +25,9 @@ public sealed class PendingPaymentTests
     public void The_decision_time_has_the_precision_of_the_database()
     {
         var at = new DateTimeOffset(2026, 11, 30, 12, 0, 0, TimeSpan.Zero);
-        var asked = Create("p1", "c1", "d1", at.AddTicks(47));
+        var requested = Create("p1", "c1", "d1", at.AddTicks(47));
 
-        Assert.Equal(at.AddTicks(40), asked.Payment.AttemptedAt);
+        Assert.Equal(at.AddTicks(40), requested.Payment.AttemptedAt);
     }
 
     private static PendingPayment Create(

@@ -27,12 +27,12 @@ public sealed class ReleasedModelTests
             ["amount_over_customer_mean"] = overMean,
         };
 
-        var said = new ServedModel(1, _model, "GBP").Assess(vector, new CostOptions().ToPolicy(0, "GBP"), amount);
+        var assessment = new ServedModel(1, _model, "GBP").Assess(vector, new CostOptions().ToPolicy(0, "GBP"), amount);
 
-        Assert.Equal(score, said.Prediction.Score, 1e-12);
-        Assert.Equal(anomaly, said.Prediction.Anomaly);
-        Assert.Equal(reason, said.Reasons()[0].Code);
-        Assert.Equal(contribution, said.Reasons()[0].Contribution!.Value, 1e-12);
+        Assert.Equal(score, assessment.Prediction.Score, 1e-12);
+        Assert.Equal(anomaly, assessment.Prediction.Anomaly);
+        Assert.Equal(reason, assessment.Reasons()[0].Code);
+        Assert.Equal(contribution, assessment.Reasons()[0].Contribution!.Value, 1e-12);
     }
 
     // A removed feature would silently be served as missing.

@@ -94,14 +94,14 @@ public sealed class RingTests
     public void A_link_expires_after_its_window_and_an_address_link_sooner()
     {
         var options = new RingOptions();
-        Assert.True(IsTied(TimeSpan.FromDays(29.9), Pay("p", "c", 0, "d")));
-        Assert.False(IsTied(TimeSpan.FromDays(30), Pay("p", "c", 0, "d")));
-        Assert.True(IsTied(TimeSpan.FromDays(2.9), Pay("p", "c", 0, ip: "i")));
-        Assert.False(IsTied(TimeSpan.FromDays(3), Pay("p", "c", 0, ip: "i")));
-        Assert.True(IsTied(TimeSpan.FromDays(-2.9), Pay("p", "c", 0, ip: "i")));
-        Assert.False(IsTied(TimeSpan.FromDays(-3), Pay("p", "c", 0, ip: "i")));
+        Assert.True(IsLinked(TimeSpan.FromDays(29.9), Pay("p", "c", 0, "d")));
+        Assert.False(IsLinked(TimeSpan.FromDays(30), Pay("p", "c", 0, "d")));
+        Assert.True(IsLinked(TimeSpan.FromDays(2.9), Pay("p", "c", 0, ip: "i")));
+        Assert.False(IsLinked(TimeSpan.FromDays(3), Pay("p", "c", 0, ip: "i")));
+        Assert.True(IsLinked(TimeSpan.FromDays(-2.9), Pay("p", "c", 0, ip: "i")));
+        Assert.False(IsLinked(TimeSpan.FromDays(-3), Pay("p", "c", 0, ip: "i")));
 
-        bool IsTied(TimeSpan later, RingPayment payment)
+        bool IsLinked(TimeSpan later, RingPayment payment)
         {
             var rings = new RingMemory(options);
             rings.Add(payment with { Customer = "other", PaymentId = "first" });

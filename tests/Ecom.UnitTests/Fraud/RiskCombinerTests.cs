@@ -49,21 +49,21 @@ public sealed class RiskCombinerTests
     [Fact]
     public void A_reason_says_what_is_usual_and_adds_up_to_the_log_odds()
     {
-        var asked = Predict(Amount);
-        var reason = Assert.Single(asked.Reasons());
+        var predicted = Predict(Amount);
+        var reason = Assert.Single(predicted.Reasons());
 
         Assert.Equal("200 GBP; usual here: 49.99 GBP.", reason.Text);
         Assert.Equal((20_000, 4_999), (reason.Value, reason.Threshold));
-        var logOdds = Math.Log(asked.Prediction.Score / (1 - asked.Prediction.Score));
+        var logOdds = Math.Log(predicted.Prediction.Score / (1 - predicted.Prediction.Score));
         Assert.Equal(logOdds - Math.Log(0.001 / 0.999), reason.Contribution!.Value, 9);
     }
 
     [Fact]
     public void A_feature_absent_from_the_vector_is_missing()
     {
-        var asked = _model.Assess(new Dictionary<string, double?>(), _policy, Amount);
+        var predicted = _model.Assess(new Dictionary<string, double?>(), _policy, Amount);
 
-        Assert.Equal(_model.Model.Score([float.NaN, float.NaN, float.NaN]), asked.Prediction.Score);
+        Assert.Equal(_model.Model.Score([float.NaN, float.NaN, float.NaN]), predicted.Prediction.Score);
         Assert.Equal([float.NaN, 2, float.NaN], _model.ToRow(new Dictionary<string, double?>
         {
             ["customer_payments_1d"] = 2,

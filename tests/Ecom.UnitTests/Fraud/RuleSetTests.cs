@@ -112,14 +112,14 @@ public sealed class RuleSetTests
     public void Shipping_to_another_country_counts_as_elsewhere_without_street_addresses(
         string code, double amount, double isNew, double isCardAbroad)
     {
-        RiskResult Judge(double isOtherCountry) => ByDefault().Evaluate(Facts(
+        RiskResult EvaluateCountry(double isOtherCountry) => ByDefault().Evaluate(Facts(
             ("amount", amount), ("customer_is_new", isNew), ("card_payments_30d", 0),
             ("customer_payments_365d", isNew == 1 ? 0 : 5), ("amount_over_customer_habit", isNew == 1 ? null : 4),
             ("device_is_new_to_customer", 1), ("card_country_differs_from_ip", isCardAbroad),
             ("shipping_country_differs_from_billing", isOtherCountry)));
 
-        Assert.Equal((FraudDecision.Review, code), (Judge(1).Decision, Judge(1).Reasons[0].Code));
-        Assert.Equal(FraudDecision.Allow, Judge(0).Decision);
+        Assert.Equal((FraudDecision.Review, code), (EvaluateCountry(1).Decision, EvaluateCountry(1).Reasons[0].Code));
+        Assert.Equal(FraudDecision.Allow, EvaluateCountry(0).Decision);
     }
 
     [Fact]

@@ -50,14 +50,14 @@ internal static class ThresholdRules
     {
         var texts = written.Rules.ToDictionary(rule => rule.Code, rule => rule.Rule.Text);
         var innocence = 1.0;
-        var least = FraudDecision.Allow;
+        var minDecision = FraudDecision.Allow;
         var reasons = new List<FraudReason>();
         foreach (var rule in _rules)
         {
             if (vector[rule.Feature] >= rule.AtLeast && rule.Also?.Invoke(vector) != false)
             {
                 innocence *= 1 - rule.Weight;
-                least = rule.Action > least ? rule.Action : least;
+                minDecision = rule.Action > minDecision ? rule.Action : minDecision;
                 var value = vector[rule.Feature]!.Value;
                 reasons.Add(new FraudReason
                 {
@@ -74,7 +74,7 @@ internal static class ThresholdRules
         var byScore = score >= 0.9 ? FraudDecision.Block
             : score >= 0.5 ? FraudDecision.Review
             : FraudDecision.Allow;
-        return new RiskResult(least > byScore ? least : byScore, score, reasons);
+        return new RiskResult(minDecision > byScore ? minDecision : byScore, score, reasons);
     }
 
     private sealed record Threshold(

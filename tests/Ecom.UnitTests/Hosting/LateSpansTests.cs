@@ -102,10 +102,10 @@ public sealed class LateSpansTests
         var members = new[] { span, span };
         var stop = KeyValuePair.Create<string, object?>("Microsoft.AspNetCore.Hosting.HttpRequestIn.Stop", context);
 
-        Assert.Equal(0, BytesOf(() => requests.OnNext(stop)));
-        Assert.Equal(0, BytesOf(() => GroupSpan.Start(members, member => member)));
+        Assert.Equal(0, MeasureBytes(() => requests.OnNext(stop)));
+        Assert.Equal(0, MeasureBytes(() => GroupSpan.Start(members, member => member)));
 
-        static long BytesOf(Action work)
+        static long MeasureBytes(Action work)
         {
             work();
             var before = GC.GetAllocatedBytesForCurrentThread();

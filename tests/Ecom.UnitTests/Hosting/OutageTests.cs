@@ -17,11 +17,11 @@ public sealed class OutageTests : ILogger
     [Fact]
     public async Task A_polling_cache_logs_its_failure_once_and_its_recovery_once()
     {
-        using var follower = new Flaky(this, [false, true, true, true, false, false, true]);
+        using var cache = new Flaky(this, [false, true, true, true, false, false, true]);
 
-        await follower.StartAsync(default);
-        await follower.Done.Task;
-        await follower.StopAsync(default);
+        await cache.StartAsync(default);
+        await cache.Done.Task;
+        await cache.StopAsync(default);
 
         const string Failed = "Cannot read the rules, keeping the last known state: away";
         Assert.Equal([Failed, "Can read the rules again", Failed], _lines);
@@ -30,10 +30,10 @@ public sealed class OutageTests : ILogger
     [Fact]
     public async Task A_polling_cache_whose_first_read_hangs_logs_it_and_lets_the_service_start()
     {
-        using var follower = new Flaky(this, []);
+        using var cache = new Flaky(this, []);
 
-        await follower.StartAsync(default).WaitAsync(TimeSpan.FromMinutes(1));
-        await follower.StopAsync(default);
+        await cache.StartAsync(default).WaitAsync(TimeSpan.FromMinutes(1));
+        await cache.StopAsync(default);
 
         Assert.Equal(["Still reading the rules: the service starts without waiting"], _lines);
     }
@@ -49,9 +49,9 @@ public sealed class OutageTests : ILogger
             ActivityStopped = span => ended.TrySetResult(span),
         };
         ActivitySource.AddActivityListener(listener);
-        await using var away = NpgsqlDataSource.Create(
+        await using var unavailable = NpgsqlDataSource.Create(
             $"Host=127.0.0.1;Port={new Uri(AbsentService.Address).Port}");
-        using var job = new Idle(new Leases(away, new ServiceIdentity("trial")), this);
+        using var job = new Idle(new Leases(unavailable, new ServiceIdentity("trial")), this);
 
         await job.StartAsync(default);
         var failure = await ended.Task.WaitAsync(TimeSpan.FromSeconds(30));

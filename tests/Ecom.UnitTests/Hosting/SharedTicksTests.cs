@@ -7,14 +7,14 @@ public sealed class SharedTicksTests
     [Fact]
     public void Short_timers_tick_together_whenever_they_started()
     {
-        var (half, whole) = (new SharedTicks(TimeSpan.FromSeconds(0.5)), new SharedTicks(TimeSpan.FromSeconds(1)));
+        var (half, full) = (new SharedTicks(TimeSpan.FromSeconds(0.5)), new SharedTicks(TimeSpan.FromSeconds(1)));
 
-        var tick = whole.NextAfter(70_123);
+        var tick = full.NextAfter(70_123);
 
         Assert.InRange(tick, 70_124, 71_123);
-        Assert.Equal(tick, whole.NextAfter(tick - 777));
+        Assert.Equal(tick, full.NextAfter(tick - 777));
         Assert.Equal(tick, half.NextAfter(tick - 1));
-        Assert.Equal(tick + 1_000, whole.NextAfter(tick));
+        Assert.Equal(tick + 1_000, full.NextAfter(tick));
     }
 
     [Fact]

@@ -29,6 +29,6 @@ public sealed class ShopFileTests : IDisposable
         await Eventually.BeTrueAsync(() => file.Cycles >= 2);
         await file.StopAsync(default);
 
-        Assert.Equal("Cannot read the shop's file.", file.Trouble);
+        Assert.Equal("Cannot read the shop's file.", file.Failure);
     }
 }

@@ -43,7 +43,7 @@ public sealed class AcceptanceTests : IDisposable
         {
             Assert.Null(item.Rejection);
             Assert.Empty(item.RejectedLines);
-            Assert.Empty(item.LeftOut);
+            Assert.Empty(item.Ignored);
         });
         Assert.Equal(7, read.Length);
         var order = read.Select(item => item.Message).OfType<OrderPlaced>().First();

@@ -109,7 +109,7 @@ public sealed class FormatDetectorTests : IDisposable
         Assert.Contains("--decimal comma or point", failure.Message, StringComparison.Ordinal);
         Assert.Contains("--dates day-first or month-first", failure.Message, StringComparison.Ordinal);
 
-        var history = _files.Read(Text, new ReadingChoice { Dates = DateOrder.MonthFirst, Point = ',' });
+        var history = _files.Read(Text, new ReadOptions { Dates = DateOrder.MonthFirst, DecimalSeparator = ',' });
         Assert.Equal(1_274m, ShopFiles.Report(history).Revenue);
         Assert.Equal(5, history.Figures.First!.Value.Month);
     }

@@ -9,7 +9,7 @@ namespace Ecom.UnitTests.Import;
 public sealed class GroupedIdTests : IDisposable
 {
     private const string Header = "InvoiceNo;StockCode;Description;Quantity;InvoiceDate;UnitPrice;CustomerID;Country\n";
-    private static readonly ReadingChoice _numbers = new() { IdsAreNumbers = true };
+    private static readonly ReadOptions _numbers = new() { IdsAreNumbers = true };
 
     private readonly ShopFiles _files = new();
 
@@ -44,7 +44,7 @@ public sealed class GroupedIdTests : IDisposable
 
     [Fact]
     public void As_written_they_keep_the_message_ids_of_earlier_imports() => Assert.Contains(
-        ShopFiles.Events(_files.Read(Orders(","), new ReadingChoice { IdsAreNumbers = false })),
+        ShopFiles.Events(_files.Read(Orders(","), new ReadOptions { IdsAreNumbers = false })),
         item => item.GetProperty("messageId").GetString() == "online-retail-1,001");
 
     [Theory]

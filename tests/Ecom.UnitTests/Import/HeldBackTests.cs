@@ -42,9 +42,9 @@ public sealed class HeldBackTests : IDisposable
     {
         const string Mug = "1,2026-03-14,ann@x.example,MUG,1,5\n";
         var cut = _files.Write("january.csv", $"{Header}{Mug}1,2026-03-14,ann@x.example,PEN");
-        var whole = _files.Write("february.csv", $"{Header}{Mug}1,2026-03-14,ann@x.example,PEN,1,2\n");
+        var complete = _files.Write("february.csv", $"{Header}{Mug}1,2026-03-14,ann@x.example,PEN,1,2\n");
 
-        Assert.Equal(7m, ShopFiles.Report(_files.Read([cut, whole])).Revenue);
+        Assert.Equal(7m, ShopFiles.Report(_files.Read([cut, complete])).Revenue);
     }
 
     [Fact]

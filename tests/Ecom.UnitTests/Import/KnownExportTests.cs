@@ -281,7 +281,7 @@ public sealed class KnownExportTests : IDisposable
             ch_2,2026-03-02 10:00:00,7.00,eur,Failed,f2,fail,,
 
             """,
-            new ReadingChoice { Zone = TimeZoneInfo.FindSystemTimeZoneById("Asia/Tokyo") });
+            new ReadOptions { Zone = TimeZoneInfo.FindSystemTimeZoneById("Asia/Tokyo") });
 
         var payments = ShopFiles.Events(history, "Payment Attempted");
         Assert.Equal("2026-03-01T10:00:00Z", payments[0].GetProperty("timestamp").GetString());

@@ -76,21 +76,21 @@ public sealed class MalformedFileTests : IDisposable
         // Corrected, it is imported by itself.
         File.WriteAllText(path, File.ReadAllText(path).Replace("n/a", "1", StringComparison.Ordinal)
             .Replace(",-,", ",5.00,", StringComparison.Ordinal));
-        var mended = _files.Read([path]);
-        Assert.Equal(17.50m, ShopFiles.Report(mended).Revenue);
-        Assert.Equal(0, mended.Rejected.Count);
-        Assert.Contains("=Mug, \"L\"", mended.Catalogue.ToShop().Select(product => product.Name));
+        var repaired = _files.Read([path]);
+        Assert.Equal(17.50m, ShopFiles.Report(repaired).Revenue);
+        Assert.Equal(0, repaired.Rejected.Count);
+        Assert.Contains("=Mug, \"L\"", repaired.Catalogue.ToShop().Select(product => product.Name));
     }
 
     [Fact]
     public void A_truncated_file_is_rejected_for_that_reason()
     {
-        var whole = Compress(Header + string.Concat(Enumerable.Range(0, 500).Select(i => $"{i}{Line}")));
+        var intact = Compress(Header + string.Concat(Enumerable.Range(0, 500).Select(i => $"{i}{Line}")));
 
-        var failure = Assert.Throws<SetupException>(() => _files.Read([_files.Write("a.csv.gz", whole[..^40])]));
+        var failure = Assert.Throws<SetupException>(() => _files.Read([_files.Write("a.csv.gz", intact[..^40])]));
 
         Assert.Contains("incomplete", failure.Message, StringComparison.Ordinal);
-        Assert.Equal(500, _files.Read([_files.Write("b.csv.gz", whole)]).Figures.Orders);
+        Assert.Equal(500, _files.Read([_files.Write("b.csv.gz", intact)]).Figures.Orders);
         byte[] parts = [.. Compress(Header + Line), .. Compress("2" + Line)];
         Assert.Equal(2, _files.Read([_files.Write("c.csv.gz", parts)]).Figures.Orders);
     }

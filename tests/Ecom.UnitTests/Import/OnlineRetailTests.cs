@@ -122,7 +122,7 @@ public sealed class OnlineRetailTests : IDisposable
             C3,10001,RED LAMP,-1,2010-12-02T08:00,2.00,5,France
             C3,POST,POSTAGE,-1,2010-12-02T08:00,9.00,5,France
 
-            """, new ReadingChoice { RepeatedRows = RepeatedRows.Drop });
+            """, new ReadOptions { RepeatedRows = RepeatedRows.Drop });
 
         var report = ShopFiles.Report(history);
         Assert.Equal((7, 2, 1), (report.Lines, report.DuplicateLinesInFile, report.LinesNotSent));

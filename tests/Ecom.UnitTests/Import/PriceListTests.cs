@@ -68,7 +68,7 @@ public sealed class PriceListTests : IDisposable
     {
         var history = _files.Read(
             $"Order ID,Date,SKU,Qty,Price\n1,2026-03-05,BAG,1,{sign}22.00\n",
-            new ReadingChoice { ShopCurrency = shop });
+            new ReadOptions { ShopCurrency = shop });
 
         Assert.Equal(currency, ImportReport.Create("shop", history, shop).Currency);
     }

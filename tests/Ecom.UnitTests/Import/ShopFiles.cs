@@ -41,13 +41,13 @@ internal sealed class ShopFiles : IDisposable
     }
 
     /// <summary>Reads one file, given by its text.</summary>
-    public History Read(string text, ReadingChoice? choice = null) => Read([Write("shop.csv", text)], choice);
+    public History Read(string text, ReadOptions? choice = null) => Read([Write("shop.csv", text)], choice);
 
     public History Read(
-        IReadOnlyList<string> paths, ReadingChoice? choice = null, IReadOnlyList<Mapping>? own = null,
+        IReadOnlyList<string> paths, ReadOptions? choice = null, IReadOnlyList<Mapping>? own = null,
         TimeSpan shift = default)
     {
-        var reader = new HistoryReader(choice ?? new ReadingChoice());
+        var reader = new HistoryReader(choice ?? new ReadOptions());
         _open.Add(reader);
         reader.Read(paths, own ?? [], _ => { });
         reader.ResolveFormats();

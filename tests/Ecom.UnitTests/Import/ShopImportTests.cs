@@ -223,8 +223,8 @@ public sealed class ShopImportTests : IDisposable
         private string GetStatus(JsonElement item)
         {
             Last = item;
-            var isRefused = Rejects is { } part && item.GetRawText().Contains(part, StringComparison.Ordinal);
-            return isRefused ? "rejected"
+            var isRejected = Rejects is { } part && item.GetRawText().Contains(part, StringComparison.Ordinal);
+            return isRejected ? "rejected"
                 : _known.Add(item.GetProperty("messageId").GetString()!) ? "accepted" : "duplicate";
         }
 

@@ -14,7 +14,7 @@ public sealed class TextEncodingTests
     {
         var source = Saved(text, saved);
 
-        var found = TextEncoding.Of(source);
+        var found = TextEncoding.Resolve(source);
 
         using var reader = found.Read(source);
         Assert.Equal((name, text), (found.Name, reader.ReadToEnd()));
@@ -29,9 +29,9 @@ public sealed class TextEncodingTests
     {
         var source = Saved(text, saved);
 
-        Assert.Contains("--encoding", Assert.Throws<SetupException>(() => TextEncoding.Of(source)).Message);
+        Assert.Contains("--encoding", Assert.Throws<SetupException>(() => TextEncoding.Resolve(source)).Message);
 
-        using var reader = TextEncoding.Of(source, saved).Read(source);
+        using var reader = TextEncoding.Resolve(source, saved).Read(source);
         Assert.Equal(text, reader.ReadToEnd());
     }
 

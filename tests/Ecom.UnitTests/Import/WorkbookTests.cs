@@ -61,9 +61,9 @@ public sealed class WorkbookTests : IDisposable
     [Fact]
     public void A_truncated_workbook_is_rejected_for_that_reason()
     {
-        var whole = File.ReadAllBytes(Write(("Orders", [Header])));
+        var intact = File.ReadAllBytes(Write(("Orders", [Header])));
 
-        var failure = Assert.Throws<SetupException>(() => _files.Read([_files.Write("cut.xlsx", whole[..^60])]));
+        var failure = Assert.Throws<SetupException>(() => _files.Read([_files.Write("cut.xlsx", intact[..^60])]));
 
         Assert.Contains("incomplete or damaged", failure.Message, StringComparison.Ordinal);
     }

@@ -23,7 +23,7 @@ public sealed class AttributionTests
         var read = Read.Json($$"""{"type":"page","userId":"u","context":{{context}},"properties":{{properties}}}""");
 
         Assert.Equal(expected, read.ValuesAt(MessageJson.Attribution));
-        Assert.Empty(read.LeftOut);
+        Assert.Empty(read.Ignored);
     }
 
     [Fact]
@@ -37,7 +37,7 @@ public sealed class AttributionTests
         var read = Track("Friend Invited", """ "referrer":"Ann","url":"https://a.example/?utm_source=invite" """);
 
         Assert.Equal("||Ann", read.ValuesAt("source.campaign source.referrerHost properties.referrer"));
-        Assert.Empty(read.LeftOut);
+        Assert.Empty(read.Ignored);
     }
 
     [Theory]
@@ -70,7 +70,7 @@ public sealed class AttributionTests
         var read = Track(name, $"{Order},\"total\":20,\"query\":\"mug\",\"{property}\":{value}");
 
         Assert.Equal("||||", read.ValuesAt("tax shipping affiliation resultCount source.referrerHost"));
-        Assert.Equal($"$.properties.{property}", Assert.Single(read.LeftOut).Path);
+        Assert.Equal($"$.properties.{property}", Assert.Single(read.Ignored).Path);
     }
 
     [Theory]
@@ -83,7 +83,7 @@ public sealed class AttributionTests
         var read = Read.Json($$"""{"event":"Cart Viewed","userId":"u","context":{{context}}}""");
 
         Assert.Equal("|", read.ValuesAt("source.campaign source.referrerHost"));
-        Assert.Single(read.LeftOut);
+        Assert.Single(read.Ignored);
     }
 
     [Theory]

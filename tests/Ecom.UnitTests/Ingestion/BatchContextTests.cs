@@ -41,11 +41,11 @@ public sealed class BatchContextTests
         var rejected = First(
             """{"batch":[EVENT],"context":CONTEXT}""", Shared, """{"event":"Order Teleported","userId":"\ud800"}""");
 
-        var mended = rejected.Payload!.Replace("Order Teleported", "Cart Viewed", StringComparison.Ordinal)
+        var repaired = rejected.Payload!.Replace("Order Teleported", "Cart Viewed", StringComparison.Ordinal)
             .Replace("***", "u", StringComparison.Ordinal);
         Assert.DoesNotContain("203.0.113.9", rejected.Payload, StringComparison.Ordinal);
         Assert.Equal(
-            Read.Personal.Ip("203.0.113.9")!.Hash, Read.Message<Interaction>(Read.Json(mended)).Source.IpHash);
+            Read.Personal.Ip("203.0.113.9")!.Hash, Read.Message<Interaction>(Read.Json(repaired)).Source.IpHash);
     }
 
     [Theory]
@@ -63,7 +63,7 @@ public sealed class BatchContextTests
             """{"batch":[EVENT],"context":CONTEXT}""", context, """{"event":"Cart Viewed","userId":"u"}""");
 
         Assert.Null(Read.Message<Interaction>(read).Source.IpCountry);
-        var leftOut = Assert.Single(read.LeftOut);
+        var leftOut = Assert.Single(read.Ignored);
         Assert.Equal(("$.context", reason), (leftOut.Path, leftOut.Reason));
     }
 

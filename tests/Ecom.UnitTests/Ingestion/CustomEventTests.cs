@@ -41,7 +41,7 @@ public sealed class CustomEventTests
                 "products=a, b", "seats=3", "sizes=S, M", "sorts=price:desc",
             ],
             custom.Properties.Select(one => $"{one.Key}={one.Value}").Order(StringComparer.Ordinal));
-        Assert.Empty(read.LeftOut);
+        Assert.Empty(read.Ignored);
         Assert.NotNull(read.Link);
     }
 
@@ -64,7 +64,7 @@ public sealed class CustomEventTests
         Assert.Equal(("4006381333931", "1766102400000"), (custom.Properties["barcode"], custom.Properties["at"]));
         Assert.Equal(
             ["$.properties.address", "$.properties.first_name", "$.properties.password"],
-            read.LeftOut.Select(value => value.Path).Order(StringComparer.Ordinal));
+            read.Ignored.Select(value => value.Path).Order(StringComparer.Ordinal));
     }
 
     [Fact]
@@ -87,8 +87,8 @@ public sealed class CustomEventTests
         var custom = Read.Message<CustomEvent>(read);
         Assert.Equal(50, custom.Properties.Count);
         Assert.All(custom.Properties.Values, value => Assert.Equal(500, value.Length));
-        Assert.Equal(11, read.LeftOut.Count);
-        Assert.All(read.LeftOut, value => Assert.Equal("property_not_kept", value.Reason));
+        Assert.Equal(11, read.Ignored.Count);
+        Assert.All(read.Ignored, value => Assert.Equal("property_not_kept", value.Reason));
     }
 
     [Fact]
@@ -124,11 +124,11 @@ public sealed class CustomEventTests
             },
         });
 
-        var said = Read.Message<CustomEvent>(read);
-        Assert.Equal(("identify", null, "a"), (said.Name, said.CustomerId, said.AnonymousId));
+        var customEvent = Read.Message<CustomEvent>(read);
+        Assert.Equal(("identify", null, "a"), (customEvent.Name, customEvent.CustomerId, customEvent.AnonymousId));
         Assert.Equal(
             ["consent_marketing=true", "country=FR", $"email={Read.Personal.Email("jo@example.org")!.Hash}",
                 "email_domain=example.org", "newsletter=weekly"],
-            said.Properties.Select(one => $"{one.Key}={one.Value}").Order(StringComparer.Ordinal));
+            customEvent.Properties.Select(one => $"{one.Key}={one.Value}").Order(StringComparer.Ordinal));
     }
 }

@@ -213,9 +213,9 @@ public sealed class EnvelopeTests
 
         const string Wrong = "2040-01-01T00:00:00Z";
         const string Right = "2026-03-02T11:00:00Z";
-        string Mend(string json) => json.Replace(Wrong, Right, StringComparison.Ordinal);
-        var again = Read.Message<CustomerIdentified>(Read.Json(Mend(rejected.Payload)));
-        var direct = Read.Message<CustomerIdentified>(Read.Json(Mend(Json)));
+        string Repair(string json) => json.Replace(Wrong, Right, StringComparison.Ordinal);
+        var again = Read.Message<CustomerIdentified>(Read.Json(Repair(rejected.Payload)));
+        var direct = Read.Message<CustomerIdentified>(Read.Json(Repair(Json)));
         Assert.Empty(again.Traits);
         Assert.Equal(direct with { EventId = again.EventId, Traits = again.Traits }, again);
         Assert.Equal("example.org", again.EmailDomain);

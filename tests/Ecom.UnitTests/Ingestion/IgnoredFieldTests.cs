@@ -96,8 +96,8 @@ public sealed class IgnoredFieldTests
     [Fact]
     public void A_fully_readable_event_reports_nothing() =>
         Assert.Empty(
-            Read.Track("Product Viewed", new { product_id = "p", price = 0, brand = 1, colour = "red" }).LeftOut);
+            Read.Track("Product Viewed", new { product_id = "p", price = 0, brand = 1, colour = "red" }).Ignored);
 
     private static IEnumerable<string> Ignored(ReadEvent read) =>
-        read.LeftOut.Select(value => $"{value.Path} {value.Reason}").Order(StringComparer.Ordinal);
+        read.Ignored.Select(value => $"{value.Path} {value.Reason}").Order(StringComparer.Ordinal);
 }

@@ -31,7 +31,7 @@ public sealed class LinePriceTests
         var read = Read.Json(Order($$"""{"product_id":"p","price":8,"{{field}}":{{value}}}"""));
 
         Assert.Null(Assert.Single(Read.Message<OrderPlaced>(read).Lines).ListPrice);
-        Assert.Equal(path, Assert.Single(read.LeftOut).Path);
+        Assert.Equal(path, Assert.Single(read.Ignored).Path);
     }
 
     [Fact]

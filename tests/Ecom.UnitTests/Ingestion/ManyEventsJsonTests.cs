@@ -17,8 +17,8 @@ public sealed class ManyEventsJsonTests
 
         var together = ManyEventsJson.Write("interactions", interactions.Select(Outbox.Serialize));
 
-        var whole = Outbox.Serialize(new InteractionsRecorded { Interactions = interactions });
-        Assert.Equal(Encoding.UTF8.GetString(whole), Encoding.UTF8.GetString(together));
+        var expectedJson = Outbox.Serialize(new InteractionsRecorded { Interactions = interactions });
+        Assert.Equal(Encoding.UTF8.GetString(expectedJson), Encoding.UTF8.GetString(together));
     }
 
     private static Interaction Interaction(int number) => new()

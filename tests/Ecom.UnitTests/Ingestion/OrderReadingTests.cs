@@ -103,15 +103,15 @@ public sealed class OrderReadingTests
     [Fact]
     public void A_refund_leaves_omitted_fields_to_its_order()
     {
-        var whole = Read.Track("Order Refunded", new { order_id = "o1" });
-        Assert.True(whole.FromOrder!.IsWhole);
-        Assert.NotNull(whole.Payload);
+        var fullRefund = Read.Track("Order Refunded", new { order_id = "o1" });
+        Assert.True(fullRefund.FromOrder!.IsFullRefund);
+        Assert.NotNull(fullRefund.Payload);
         var goods = Read.Track("Order Refunded", new { order_id = "o1", products = new object[]
         {
             new { product_id = "a", quantity = 2 }, new { product_id = "b", price = 3 },
         } });
 
-        Assert.Equal((false, false), (goods.FromOrder!.IsWhole, goods.FromOrder.HasTotal));
+        Assert.Equal((false, false), (goods.FromOrder!.IsFullRefund, goods.FromOrder.HasTotal));
         Assert.Equal(["a"], goods.FromOrder.Products);
         Assert.Equal(300, Read.Message<OrderRefunded>(goods).Total.Amount);
         var priced = Read.Track("Order Refunded", new { order_id = "o1", currency = "GBP", products = new[]
@@ -204,7 +204,7 @@ public sealed class OrderReadingTests
             """);
 
         Assert.Equal("clerk", Read.Message<OrderPlaced>(read).CustomerId);
-        Assert.Equal(ignored, read.LeftOut.Count(one => one.Path == "$.context.traits.id"));
+        Assert.Equal(ignored, read.Ignored.Count(one => one.Path == "$.context.traits.id"));
     }
 
     [Fact]
@@ -261,7 +261,7 @@ public sealed class OrderReadingTests
             """);
 
         Assert.Empty(Read.Message<OrderRefunded>(read).Lines);
-        Assert.True(read.FromOrder!.IsWhole);
+        Assert.True(read.FromOrder!.IsFullRefund);
     }
 
     [Fact]

@@ -93,7 +93,7 @@ public sealed class OrdinarySenderTests
         var alone = Read.Json("""{"event":"Cart Viewed","userId":0}""");
 
         Assert.Equal((null, "a"), (Read.Message<Interaction>(browser).CustomerId, browser.AnonymousId));
-        Assert.Equal("$.userId", Assert.Single(browser.LeftOut).Path);
+        Assert.Equal("$.userId", Assert.Single(browser.Ignored).Path);
         Assert.Null(browser.Link);
         Assert.Equal("0", Read.Message<Interaction>(alone).CustomerId);
     }
@@ -107,7 +107,7 @@ public sealed class OrdinarySenderTests
             var read = Read.Track("Payment Attempted", new { payment_id = "p", amount = 5, card_fingerprint = text });
 
             Assert.Null(Read.Message<PaymentAttempted>(read).CardHash);
-            Assert.Equal("card_number_invalid", Assert.Single(read.LeftOut).Reason);
+            Assert.Equal("card_number_invalid", Assert.Single(read.Ignored).Reason);
         }
 
         Assert.All(["fp_1111", "xxxx", "5e90a2a3078abfa7", "card 1"], text => Assert.NotNull(Read.Personal.Card(text)));

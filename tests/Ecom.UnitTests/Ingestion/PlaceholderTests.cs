@@ -99,8 +99,8 @@ public sealed class PlaceholderTests
                 "$.anonymousId", "$.context.device.id", "$.messageId", "$.properties.product_id",
                 "$.properties.session_id",
             ],
-            read.LeftOut.Select(value => value.Path).Order(StringComparer.Ordinal));
-        Assert.All(read.LeftOut, value => Assert.Equal("placeholder_id", value.Reason));
+            read.Ignored.Select(value => value.Path).Order(StringComparer.Ordinal));
+        Assert.All(read.Ignored, value => Assert.Equal("placeholder_id", value.Reason));
     }
 
     [Fact]

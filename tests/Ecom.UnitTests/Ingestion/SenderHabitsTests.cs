@@ -60,7 +60,7 @@ public sealed class SenderHabitsTests
         Assert.Equal(["MUG"], Read.Message<Interaction>(read).ProductIds);
         Assert.Equal(
             ["$.properties.products[1].product_id", "$.properties.products[2].product_id"],
-            read.LeftOut.Select(one => one.Path));
+            read.Ignored.Select(one => one.Path));
     }
 
     [Fact]
@@ -70,7 +70,7 @@ public sealed class SenderHabitsTests
     [Fact]
     public void An_order_with_an_unknown_name_is_a_custom_event_and_the_result_says_so() => Assert.Contains(
         Read.Track("Order Placed", new { order_id = "o1", products = new[] { new { sku = "MUG", price = 5 } } })
-            .LeftOut,
+            .Ignored,
         one => one is { Path: "$.event", Reason: "value_unknown" });
 
     [Theory]
@@ -82,7 +82,7 @@ public sealed class SenderHabitsTests
     [InlineData("shipping")]
     [InlineData("tax")]
     public void An_update_reports_what_it_leaves_unchanged(string name) => Assert.Contains(
-        Read.Track("Order Updated", new Dictionary<string, object> { ["order_id"] = "o1", [name] = 30 }).LeftOut,
+        Read.Track("Order Updated", new Dictionary<string, object> { ["order_id"] = "o1", [name] = 30 }).Ignored,
         one => one.Path == $"$.properties.{name}");
 
     [Theory]
@@ -126,9 +126,9 @@ public sealed class SenderHabitsTests
              {"name":"refund","timestamp_micros":1773220503000000,"params":{"transaction_id":"T1","value":20}}]}
             """u8.ToArray();
 
-        Assert.Equal(IdOf(), IdOf());
+        Assert.Equal(ReadId(), ReadId());
 
-        string? IdOf() => JsonElement.Parse(GoogleAnalytics.Translate(body, 10).Events[0].Span)
+        string? ReadId() => JsonElement.Parse(GoogleAnalytics.Translate(body, 10).Events[0].Span)
             .GetProperty("messageId").GetString();
     }
 

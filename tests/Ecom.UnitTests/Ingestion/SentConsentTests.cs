@@ -21,8 +21,8 @@ public sealed class SentConsentTests
         Assert.Equal(
             [("a", true), ("b", false)],
             Read.Message<CustomerIdentified>(read).Consents.Select(one => (one.Purpose, one.Granted)));
-        Assert.Equal(["$.consent.c", "$.consent.d", "$.consent.e"], read.LeftOut.Select(one => one.Path));
-        Assert.All(read.LeftOut, one => Assert.Equal("value_unknown", one.Reason));
+        Assert.Equal(["$.consent.c", "$.consent.d", "$.consent.e"], read.Ignored.Select(one => one.Path));
+        Assert.All(read.Ignored, one => Assert.Equal("value_unknown", one.Reason));
     }
 
     [Fact]
@@ -36,7 +36,7 @@ public sealed class SentConsentTests
         var kept = Read.Message<CustomEvent>(read);
         Assert.Equal(("identify", "41.17"), (kept.Name, kept.AnonymousId));
         Assert.Equal(("Cork", "false"), (kept.Properties["city"], kept.Properties["consent_ad_user_data"]));
-        Assert.Equal(["$.traits.shoe", "$.traits.phone"], read.LeftOut.Select(one => one.Path));
+        Assert.Equal(["$.traits.shoe", "$.traits.phone"], read.Ignored.Select(one => one.Path));
     }
 
     [Fact]
@@ -48,13 +48,13 @@ public sealed class SentConsentTests
     [InlineData(""" "user_properties":[{"city":"Cork"}] """, "$.traits.user_properties")]
     [InlineData(""" "user_properties":{"city":{"string_value":"Cork"}} """, "$.traits.city")]
     public void Consent_in_another_format_is_reported(string sent, string path) =>
-        Assert.Equal(path, Assert.Single(Google($""" "user_id":"u",{sent}""").LeftOut).Path);
+        Assert.Equal(path, Assert.Single(Google($""" "user_id":"u",{sent}""").Ignored).Path);
 
     [Theory]
     [InlineData("page", """{"traits":{"consents":[{"purpose":"a","granted":true}]}}""", "$.context.traits.consents")]
     [InlineData("identify", """{"consent":{"categoryPreferences":{"Advertising":true}}}""", "$.context.consent")]
     public void Consent_where_it_has_no_effect_is_reported(string type, string context, string path) => Assert.Equal(
-        path, Assert.Single(Read.Json($$"""{"type":"{{type}}","userId":"u","context":{{context}} }""").LeftOut).Path);
+        path, Assert.Single(Read.Json($$"""{"type":"{{type}}","userId":"u","context":{{context}} }""").Ignored).Path);
 
     [Fact]
     public void The_data_of_a_cloud_event_that_identifies_may_be_its_traits()
@@ -68,7 +68,7 @@ public sealed class SentConsentTests
 
         var sent = Read.Message<CustomerIdentified>(read);
         Assert.Equal(("Cork", false), (sent.City, Assert.Single(sent.Consents).Granted));
-        Assert.Empty(read.LeftOut);
+        Assert.Empty(read.Ignored);
     }
 
     private static ReadEvent Google(string fields) => Read.Json(Encoding.UTF8.GetString(Assert.Single(

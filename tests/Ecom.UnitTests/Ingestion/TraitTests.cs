@@ -35,7 +35,7 @@ public sealed class TraitTests
             identified.Consents);
         Assert.Equal(
             new Dictionary<string, string> { ["loyalty_level"] = "gold", ["newsletter"] = "true" }, identified.Traits);
-        Assert.Empty(read.LeftOut);
+        Assert.Empty(read.Ignored);
     }
 
     [Theory]
@@ -59,7 +59,7 @@ public sealed class TraitTests
 
         var identified = Read.Message<CustomerIdentified>(read);
         Assert.Equal(((int?)null, "Brest"), (identified.BirthYear, identified.City));
-        Assert.Equal([new Rejection("birth_year_invalid", "$.traits.birthday", why)], read.LeftOut);
+        Assert.Equal([new Rejection("birth_year_invalid", "$.traits.birthday", why)], read.Ignored);
     }
 
     [Fact]
@@ -77,7 +77,7 @@ public sealed class TraitTests
                 "$.traits.address.street trait_not_kept", "$.traits.gender gender_unknown",
                 "$.traits.name trait_not_kept", "$.traits.newsletter not_text", "$.traits.shoe_size trait_not_kept",
             ],
-            read.LeftOut.Select(value => $"{value.Path} {value.Reason}").Order(StringComparer.Ordinal));
+            read.Ignored.Select(value => $"{value.Path} {value.Reason}").Order(StringComparer.Ordinal));
     }
 
     [Fact]
@@ -85,8 +85,8 @@ public sealed class TraitTests
     {
         var read = Identify(Enumerable.Range(0, 3_000).ToDictionary(i => $"t{i}", i => i));
 
-        Assert.Equal(51, read.LeftOut.Count);
-        Assert.Equal("and 2950 more that are not kept", read.LeftOut[^1].Detail);
+        Assert.Equal(51, read.Ignored.Count);
+        Assert.Equal("and 2950 more that are not kept", read.Ignored[^1].Detail);
     }
 
     [Theory]
@@ -105,7 +105,7 @@ public sealed class TraitTests
 
         var identified = Read.Message<CustomerIdentified>(read);
         Assert.Equal("Brest", identified.City);
-        Assert.Contains(read.LeftOut, value => (value.Reason, value.Path) == (reason, path));
+        Assert.Contains(read.Ignored, value => (value.Reason, value.Path) == (reason, path));
         Assert.All(identified.Consents, one => Assert.True(!one.Granted || one.At <= Read.Now));
     }
 
@@ -118,7 +118,7 @@ public sealed class TraitTests
         var read = Read.Json($$$"""{"type":"identify","userId":"u","traits":{"consents":{{{consents}}}}}""");
 
         Assert.Equal(withdrawn, Read.Message<CustomerIdentified>(read).Consents.Count(one => !one.Granted));
-        Assert.NotEmpty(read.LeftOut);
+        Assert.NotEmpty(read.Ignored);
     }
 
     [Fact]
@@ -128,14 +128,14 @@ public sealed class TraitTests
             {"type":"identify","traits":{"city":"Brest","loyalty_level":"gold",
              "consents":[{"purpose":"marketing","granted":false}]}}
             """);
-        var mended = "{\"userId\":\"u\"," + rejected.Payload![1..];
+        var repaired = "{\"userId\":\"u\"," + rejected.Payload![1..];
 
-        var read = Read.Json(mended);
+        var read = Read.Json(repaired);
 
         var identified = Read.Message<CustomerIdentified>(read);
         Assert.Equal(((string?)null, 0), (identified.City, identified.Traits.Count));
         Assert.Equal(("marketing", false), (identified.Consents[0].Purpose, identified.Consents[0].Granted));
-        Assert.Equal(["$.traits.city", "$.traits.loyalty_level"], read.LeftOut.Select(value => value.Path).Order());
+        Assert.Equal(["$.traits.city", "$.traits.loyalty_level"], read.Ignored.Select(value => value.Path).Order());
     }
 
     [Theory]
@@ -145,7 +145,7 @@ public sealed class TraitTests
     [InlineData("first_name", false)]
     [InlineData("shoe-size", false)]
     public void Settings_cannot_keep_a_trait_that_is_personal_or_has_an_invalid_name(string name, bool fits) =>
-        Assert.Equal(fits, new IngestionOptions { Traits = [name] }.KeepsFitTraits);
+        Assert.Equal(fits, new IngestionOptions { Traits = [name] }.HasValidTraits);
 
     private static ReadEvent Identify(object traits) => Read.Event(new { type = "identify", userId = "u", traits });
 }

@@ -209,7 +209,7 @@ public sealed class VocabularyTests
         Assert.Equal(4000, payment.GiftCards!.Amount);
         Assert.Equal(
             ["$.properties.products[2].product_id product_id_missing", "$.properties.three_ds_result value_unknown"],
-            read.LeftOut.Select(value => $"{value.Path} {value.Reason}").Order(StringComparer.Ordinal));
+            read.Ignored.Select(value => $"{value.Path} {value.Reason}").Order(StringComparer.Ordinal));
     }
 
     [Theory]

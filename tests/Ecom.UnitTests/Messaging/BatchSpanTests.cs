@@ -45,13 +45,13 @@ public sealed class BatchSpanTests
     // Returns the span in which the messages are written. They accumulate while an earlier message is being written.
     private static async Task<Activity?> WriteTogetherAsync(params Activity[] messages)
     {
-        var (running, gathered) = (new TaskCompletionSource(), new TaskCompletionSource());
+        var (running, batched) = (new TaskCompletionSource(), new TaskCompletionSource());
         Activity? current = null;
         var groups = new MessageBatcher<int>(64, (_, _) =>
         {
             current = Activity.Current;
             running.TrySetResult();
-            return gathered.Task;
+            return batched.Task;
         });
         Activity.Current = null;
         List<Task> writing = [groups.WriteAsync(0, default)];
@@ -62,7 +62,7 @@ public sealed class BatchSpanTests
             writing.Add(groups.WriteAsync(1, default));
         }
 
-        gathered.SetResult();
+        batched.SetResult();
         await Task.WhenAll(writing);
         return current;
     }

@@ -170,8 +170,8 @@ public sealed class MessageBatcherTests
     [Fact]
     public async Task A_message_of_several_keys_waits_for_all_and_keeps_its_place()
     {
-        IReadOnlyList<long> KeysOf(int message) => message == 12 ? [1, 2] : [message % 10];
-        var groups = new MessageBatcher<int>(64, WriteAsync, KeysOf);
+        IReadOnlyList<long> GetKeys(int message) => message == 12 ? [1, 2] : [message % 10];
+        var groups = new MessageBatcher<int>(64, WriteAsync, GetKeys);
         var first = groups.WriteAsync(1, default);
         await _firstIsRunning.Task;
         var others = new[] { 2, 12, 22, 3 }.Select(message => groups.WriteAsync(message, default)).ToArray();

@@ -31,11 +31,11 @@ public sealed class RebuildTests
 
         // This was long ago, so it must not count.
         throttle.RecordLiveWork();
-        var (read, noted, max) = (0, 0L, 0L);
+        var (read, recorded, max) = (0, 0L, 0L);
         var groups = live.ToAsyncEnumerable().Select(work =>
         {
             clock.Milliseconds += milliseconds;
-            max = Math.Max(max, ++read - noted);
+            max = Math.Max(max, ++read - recorded);
             if (work == 'L')
             {
                 throttle.RecordLiveWork();
@@ -45,7 +45,11 @@ public sealed class RebuildTests
         });
 
         var done = await throttle.ApplyBatchesAsync(
-            groups, _ => Task.FromResult(1L), (sum, _) => Task.FromResult((noted = sum) > 0), () => isUrgent, default);
+            groups,
+            _ => Task.FromResult(1L),
+            (sum, _) => Task.FromResult((recorded = sum) > 0),
+            () => isUrgent,
+            default);
 
         Assert.Equal(live.Length, done);
         Assert.Equal(pauses, string.Join(' ', clock.Pauses));
@@ -74,7 +78,7 @@ public sealed class RebuildTests
     [InlineData(4_000L, "1,000 of 4,000 records, time left unknown", 500, 1_000, 1_000, 1_000)]
     [InlineData(4_000L, "4,100 records, time left unknown", 3_000, 4_100)]
     public void The_time_left_follows_from_the_recent_rate_however_old_the_rebuild_is(
-        long? expected, string said, params int[] doneEveryTenSeconds)
+        long? expected, string expectedText, params int[] doneEveryTenSeconds)
     {
         var estimate = new RebuildEstimate();
         var readings = doneEveryTenSeconds
@@ -85,8 +89,8 @@ public sealed class RebuildTests
         var result = RebuildCheck.CreateResult(readings[^1]);
 
         Assert.Equal(HealthStatus.Degraded, result.Status);
-        Assert.Equal($"Building generation 2: {said}.", result.Description);
-        Assert.Equal(said.Contains("about", StringComparison.Ordinal), result.Data.ContainsKey("secondsLeft"));
+        Assert.Equal($"Building generation 2: {expectedText}.", result.Description);
+        Assert.Equal(expectedText.Contains("about", StringComparison.Ordinal), result.Data.ContainsKey("secondsLeft"));
     }
 
     /// <summary>Records each pause and completes it immediately.</summary>

@@ -42,16 +42,16 @@ public sealed class ProfileJsonTests
     [InlineData(false)]
     public async Task The_response_from_stored_JSON_equals_that_of_the_profile(bool isScored)
     {
-        var whole = _ann with { Predictions = isScored ? _scored : null };
+        var complete = _ann with { Predictions = isScored ? _scored : null };
         var stored = ProfileJson.From(
             ProfileJson.Write(_ann), isScored ? ProfileJson.Write(_scored) : ReadOnlyMemory<byte>.Empty);
 
-        Assert.Equal(await RenderAsync(TypedResults.Ok(whole)), await RenderAsync(stored!));
-        Assert.Equal(await RenderAsync(TypedResults.Ok(whole)), await RenderAsync(ProfileJson.From(whole)));
-        Assert.Equal(JsonSerializer.Serialize(whole), JsonSerializer.Serialize(stored!.Read() with
+        Assert.Equal(await RenderAsync(TypedResults.Ok(complete)), await RenderAsync(stored!));
+        Assert.Equal(await RenderAsync(TypedResults.Ok(complete)), await RenderAsync(ProfileJson.From(complete)));
+        Assert.Equal(JsonSerializer.Serialize(complete), JsonSerializer.Serialize(stored!.Read() with
         {
             // Not part of the response.
-            Purposes = whole.Purposes,
+            Purposes = complete.Purposes,
         }));
     }
 

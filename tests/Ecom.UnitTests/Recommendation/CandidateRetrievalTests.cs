@@ -83,22 +83,22 @@ public sealed class CandidateRetrievalTests
     {
         _popular.Replace([Item(7, 9), Item(2, 8), Item(8, 1)], []);
         _popular.Replace([Segment(3, "Big \"spenders\"", Item(2, 5), Item(9, 4)), Segment(4, "Gone", Item(1, 1))]);
-        var asked = CreateRequest(["personal", "segment", "popular"]);
+        var sourcesRequest = CreateRequest(["personal", "segment", "popular"]);
 
-        Assert.Equal("2:segment 9:segment 7:popular 8:popular", Retrieve(asked, In(3)));
-        Assert.Equal("1:segment 7:popular 2:popular 8:popular", Retrieve(asked, In(4)));
-        Assert.Equal("7:popular 2:popular 8:popular", Retrieve(asked, In(0)));
-        Assert.Equal("7:popular 2:popular 8:popular", Retrieve(asked, In(5)));
+        Assert.Equal("2:segment 9:segment 7:popular 8:popular", Retrieve(sourcesRequest, In(3)));
+        Assert.Equal("1:segment 7:popular 2:popular 8:popular", Retrieve(sourcesRequest, In(4)));
+        Assert.Equal("7:popular 2:popular 8:popular", Retrieve(sourcesRequest, In(0)));
+        Assert.Equal("7:popular 2:popular 8:popular", Retrieve(sourcesRequest, In(5)));
 
         var candidates = Candidates.Begin(_catalogue.Count);
-        var gathering = CreateRetrieval(asked, In(3), candidates);
-        gathering.FromLists(_popular, Enough, null);
+        var retrieval = CreateRetrieval(sourcesRequest, In(3), candidates);
+        retrieval.FromLists(_popular, Enough, null);
         var head = new ResponseHead
         {
             Arm = null,
             Placement = "home"u8,
             Personalised = false,
-            Segment = gathering.Segment!.Utf8Name,
+            Segment = retrieval.Segment!.Utf8Name,
             Model = null,
             ModelAgeSeconds = 0,
             DegradedBecause = default,
@@ -106,7 +106,7 @@ public sealed class CandidateRetrievalTests
             Matching = 4,
             Cursor = null,
         };
-        var text = ResponseWriter.Write(head, candidates.Items, [0, 2], gathering.State).ToString();
+        var text = ResponseWriter.Write(head, candidates.Items, [0, 2], retrieval.State).ToString();
         var items = JsonDocument.Parse(text).RootElement.GetProperty("items");
         Assert.Equal("segment", items[0].GetProperty("source").GetString());
         Assert.Equal(
@@ -155,14 +155,14 @@ public sealed class CandidateRetrievalTests
         };
 
         Assert.Equal("5:personal 9:personal", Retrieve(request, values));
-        var gathering = new CandidateRetrieval(request, _model, values, Candidates.Begin(_catalogue.Count), true);
+        var retrieval = new CandidateRetrieval(request, _model, values, Candidates.Begin(_catalogue.Count), true);
         string[] verdicts =
         [
             "Bought", "Hidden", "InCart", "NotSold", "NotSold", "Fits", "Anchor", "Excluded", "ShownBefore", "Fits",
         ];
         for (var item = 0; item < 10; item++)
         {
-            Assert.Equal(verdicts[item], gathering.Evaluate(
+            Assert.Equal(verdicts[item], retrieval.Evaluate(
                 _model.Products[item], _model.Products[item].Facts, null).ToString());
         }
 
@@ -185,9 +185,9 @@ public sealed class CandidateRetrievalTests
         Assert.Equal("2:personal", Retrieve(request, values, new ProductFilter { PriceMin = 501 }));
 
         var candidates = Candidates.Begin(_catalogue.Count);
-        var gathering = new CandidateRetrieval(request, _model, values, candidates, true);
-        gathering.FromLists(_popular, Enough, new ProductFilter { Brands = ["Bolt"] });
-        gathering.FromLists(_popular, Enough, null);
+        var retrieval = new CandidateRetrieval(request, _model, values, candidates, true);
+        retrieval.FromLists(_popular, Enough, new ProductFilter { Brands = ["Bolt"] });
+        retrieval.FromLists(_popular, Enough, null);
         Assert.Equal("1:personal 0:personal 2:personal 3:personal", Format(candidates));
     }
 
@@ -213,11 +213,11 @@ public sealed class CandidateRetrievalTests
         _popular.Replace([Item(7, 9), Item(2, 8), Item(8, 1)], []);
         var candidates = Candidates.Begin(_catalogue.Count);
         var request = CreateRequest(["personal", "popular"]);
-        var gathering = new CandidateRetrieval(request, _model, List(3, new ModelItem(2, 2, -1)), candidates, true);
-        gathering.FromLists(_popular, 2, null);
+        var retrieval = new CandidateRetrieval(request, _model, List(3, new ModelItem(2, 2, -1)), candidates, true);
+        retrieval.FromLists(_popular, 2, null);
         Assert.Equal("2:personal 7:popular", Format(candidates));
 
-        gathering.FromCatalogue(_model.Products, 4, null);
+        retrieval.FromCatalogue(_model.Products, 4, null);
         Assert.Equal("2:personal 7:popular 0:catalogue 1:catalogue", Format(candidates));
         Assert.True(candidates.Items[1].Relevance > candidates.Items[2].Relevance);
     }
@@ -227,13 +227,13 @@ public sealed class CandidateRetrievalTests
     {
         AddProduct("item-5", stock: 0);
         var candidates = Candidates.Begin(_catalogue.Count);
-        var gathering = new CandidateRetrieval(
+        var retrieval = new CandidateRetrieval(
             CreateRequest(["personal"]), _model, List(3, new ModelItem(2, 2, -1)), candidates, true);
-        gathering.FromLists(_popular, Enough, null);
+        retrieval.FromLists(_popular, Enough, null);
 
-        Assert.Equal(0, gathering.TryInclude(_model.Products[2]));
-        Assert.Equal(1, gathering.TryInclude(_model.Products[4]));
-        Assert.Equal(-1, gathering.TryInclude(_model.Products[5]));
+        Assert.Equal(0, retrieval.TryInclude(_model.Products[2]));
+        Assert.Equal(1, retrieval.TryInclude(_model.Products[4]));
+        Assert.Equal(-1, retrieval.TryInclude(_model.Products[5]));
         Assert.Equal("2:personal 4:catalogue", Format(candidates));
     }
 

@@ -35,8 +35,8 @@ public sealed class VisitorTests
     public void A_state_holds_the_interest_in_each_product_unless_it_was_stored_without()
     {
         var interests = Enumerable.Range(0, 300).Select(number => (Interest)(number % (int)Interest.Bought)).ToArray();
-        var touched = interests.Index().Select(one => ($"p {one.Index}", one.Item));
-        var value = VisitorState.Encode(9, ["bought"], ["hidden"], ["p 1"], 7, touched);
+        var interacted = interests.Index().Select(one => ($"p {one.Index}", one.Item));
+        var value = VisitorState.Encode(9, ["bought"], ["hidden"], ["p 1"], 7, interacted);
 
         var state = new VisitorState(value);
         Assert.Equal(interests, interests.Index().Select(one => GetInterest(value, $"p {one.Index}")!.Value));

@@ -15,7 +15,7 @@ public sealed class PropertyTests
     public void The_evaluator_agrees_with_the_reference_evaluator()
     {
         var language = new RuleLanguage(Vector.Schema, _wide);
-        var (judged, held) = (0, 0);
+        var (evaluated, held) = (0, 0);
         for (var seed = 0; seed < Rules; seed++)
         {
             var random = new RandomRules(seed);
@@ -34,14 +34,14 @@ public sealed class PropertyTests
                     ReferenceEvaluator.Holds(tree, vector) == holds,
                     $"Seed {seed}: {ExpressionText.Write(tree)} should not be {holds}.");
                 Assert.Equal(holds, rule.Explain(vector.ToFeatures()).Holds);
-                judged++;
+                evaluated++;
                 held += holds ? 1 : 0;
             }
         }
 
         // Both results must be common, or the agreement would prove little.
-        Assert.True(judged > Rules * VectorsPerRule / 2, $"Only {judged} were judged.");
-        Assert.InRange((double)held / judged, 0.2, 0.8);
+        Assert.True(evaluated > Rules * VectorsPerRule / 2, $"Only {evaluated} were judged.");
+        Assert.InRange((double)held / evaluated, 0.2, 0.8);
     }
 
     [Fact]

@@ -20,7 +20,7 @@ internal static class ReferenceEvaluator
             case BooleanLiteral literal:
                 return literal.Value;
             case FeatureReference feature:
-                return vector[feature.Name] is int whole ? (double)whole : vector[feature.Name];
+                return vector[feature.Name] is int integer ? (double)integer : vector[feature.Name];
             case Negation negation:
                 return -(double?)Value(negation.Operand, vector);
             case Inversion inversion:

@@ -40,6 +40,6 @@ public sealed class CategoryPathTests
         Assert.Equal(["Home", "Home / Lights", "Home / Lights / Lamps"], CategoryPath.Unfold("Home / Lights / Lamps"));
         Assert.Empty(CategoryPath.Unfold(""));
         Assert.Equal("Home / Lights", CategoryPath.Clean(" Home>Lights/"));
-        Assert.Equal("Lights", CategoryPath.NameOf("Home / Lights"));
+        Assert.Equal("Lights", CategoryPath.GetName("Home / Lights"));
     }
 }

@@ -11,12 +11,12 @@ public sealed class ShopCurrencyTests
     [Fact]
     public void The_shops_currency_counts_where_a_service_has_none_of_its_own()
     {
-        string Of(string service) =>
+        string ReadCurrency(string service) =>
             Build("JPY", service, "--Fraud:BaseCurrency=EUR").Services.GetRequiredService<Shop>().BaseCurrency;
 
-        Assert.Equal("JPY", Of("ingestion"));
-        Assert.Equal("JPY", Of("forecasting"));
-        Assert.Equal("EUR", Of("fraud"));
+        Assert.Equal("JPY", ReadCurrency("ingestion"));
+        Assert.Equal("JPY", ReadCurrency("forecasting"));
+        Assert.Equal("EUR", ReadCurrency("fraud"));
     }
 
     [Fact]

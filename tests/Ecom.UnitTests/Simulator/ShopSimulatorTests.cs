@@ -101,10 +101,11 @@ public sealed class ShopSimulatorTests
             .Select(customer => customer.Where(traits => traits.TryGetProperty("birthYear", out _)).ToArray())
             .ToArray();
 
-        Assert.All(sayings, said => Assert.Single(said));
-        Assert.All(sayings, said => Assert.InRange(_end.Year - said[0].GetProperty("birthYear").GetInt32(), 18, 86));
+        Assert.All(sayings, statements => Assert.Single(statements));
+        Assert.All(sayings, statements =>
+            Assert.InRange(_end.Year - statements[0].GetProperty("birthYear").GetInt32(), 18, 86));
         Assert.InRange(
-            sayings.Count(said => said[0].GetProperty("consents")[0].GetProperty("granted").GetBoolean()),
+            sayings.Count(statements => statements[0].GetProperty("consents")[0].GetProperty("granted").GetBoolean()),
             sayings.Length / 2,
             sayings.Length * 7 / 10);
     }

@@ -57,7 +57,7 @@ internal sealed class BlendTrainer : RecommenderTrainer
             ToTuning(own) with
             {
                 Threads = threads,
-                Brake = () => TimeProvider.System.GetElapsedTime(started) > limit,
+                ShouldStop = () => TimeProvider.System.GetElapsedTime(started) > limit,
             },
             new CallbackProgress(report),
             cancellation);
@@ -76,7 +76,7 @@ internal sealed class BlendTrainer : RecommenderTrainer
     private static TuningOptions ToTuning(BlendOptions options) => new()
     {
         Budget = TimeSpan.FromSeconds(options.SearchSeconds),
-        MostBytes = options.MostMegabytes * 1024L * 1024,
+        MaxBytes = options.MostMegabytes * 1024L * 1024,
         Seed = options.Seed,
     };
 

@@ -17,7 +17,7 @@ internal static class Blending
         CancellationToken cancellation)
     {
         var configs = MembersFrom(
-            singles.ConvertAll(single => single.Recipe), known.Attributes is not null, known.Kinds, behaviours);
+            singles.ConvertAll(single => single.Config), known.Attributes is not null, known.Kinds, behaviours);
         var members = MethodConfig.FitAll(configs, known, options.Threads, options.Seed, cancellation);
         progress?.Report($"learning the weights of {members.Length} members on {heldOut.Users.Count} users");
         var candidates = BlendWeights.Collect(members, heldOut, options.Threads, cancellation);

@@ -1,11 +1,11 @@
 namespace Ecom.Algorithms.Recommendation.Tuning;
 
 /// <summary>A tuned configuration and its result on held-out users.</summary>
-/// <param name="Recipe">The configuration.</param>
+/// <param name="Config">The configuration.</param>
 /// <param name="Ndcg">Mean NDCG@20.</param>
 /// <param name="Tried">Settings that were tried for it.</param>
 /// <param name="Work">Their cost according to <see cref="MethodCosts"/>, as time on one reference core.</param>
-public sealed record TunedMethod(MethodConfig Recipe, double Ndcg, int Tried, TimeSpan Work);
+public sealed record TunedMethod(MethodConfig Config, double Ndcg, int Tried, TimeSpan Work);
 
 /// <summary>Tunes one method's hyperparameters by coordinate ascent.</summary>
 /// <remarks>

@@ -28,7 +28,7 @@ public static class RecommenderTuning
     {
         ArgumentNullException.ThrowIfNull(known);
         ArgumentNullException.ThrowIfNull(options);
-        var heldOut = new HeldOut(known, targets, excluded, options.MostUsers, options.Seed);
+        var heldOut = new HeldOut(known, targets, excluded, options.MaxUsers, options.Seed);
         if (heldOut.Users.Count == 0)
         {
             throw new ArgumentException("No user has an item in the held-out part.", nameof(targets));
@@ -37,12 +37,12 @@ public static class RecommenderTuning
         var recency = known.Histories.IsOrdered ? TuneRecency(known, heldOut, options, cancellation) : 1;
         progress?.Report($"recency {recency}");
         heldOut = heldOut.WithRecency(recency);
-        var stop = new StopSignal(options.Brake);
+        var stop = new StopSignal(options.ShouldStop);
         var behaviours = known.Kinds.Count > 1
             ? TuneBehaviourWeights(known, heldOut, options, stop, progress, cancellation)
             : null;
         var singles = TuneMethods(known, heldOut, behaviours, options, stop, progress, cancellation);
-        var blendUsers = new HeldOut(known, targets, excluded, options.MostBlendUsers, options.Seed)
+        var blendUsers = new HeldOut(known, targets, excluded, options.MaxBlendUsers, options.Seed)
             .WithRecency(recency);
         var blend = Blending.Fit(known, blendUsers, singles, behaviours, options, progress, cancellation);
         if (stop.WasTriggered)
@@ -63,10 +63,10 @@ public static class RecommenderTuning
     public static IReadOnlyList<ModelCost> EstimateCost(DataShape shape, TuningOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
-        var spaces = SearchSpaces.Create(shape, options.MostBytes);
+        var spaces = SearchSpaces.Create(shape, options.MaxBytes);
         var starts = spaces.Select(space => space.Start).ToList();
         var members = Blending.MembersFrom(starts, hasAttributes: true, [], null);
-        var users = Math.Min(options.MostBlendUsers, shape.Users);
+        var users = Math.Min(options.MaxBlendUsers, shape.Users);
         var candidates = members.Aggregate(
             // A member's best of each user, with the scores of all members.
             new TrainingCost(0, (long)users * BlendWeights.MaxCandidatesPerMember * members.Count * members.Count * 4),
@@ -75,7 +75,7 @@ public static class RecommenderTuning
         var search = new TrainingCost(
             Math.Min(
                 options.Budget.TotalSeconds * TrainingCost.ReferenceSpeed,
-                spaces.Sum(space => ParameterSearch.EstimateWork(space, shape, options.MostUsers))),
+                spaces.Sum(space => ParameterSearch.EstimateWork(space, shape, options.MaxUsers))),
             0);
         return
         [
@@ -116,8 +116,8 @@ public static class RecommenderTuning
         var search = new ParameterSearch(known, known.Shape(), heldOut, options, stop, cancellation);
         var tuned = search.Tune(
             BehaviourSpaces.Weights(known.Kinds), options.Budget.TotalSeconds * TrainingCost.ReferenceSpeed * 0.2);
-        progress?.Report($"learnt weights: {tuned.Recipe}, NDCG@20 {tuned.Ndcg:F4}");
-        return tuned.Recipe;
+        progress?.Report($"learnt weights: {tuned.Config}, NDCG@20 {tuned.Ndcg:F4}");
+        return tuned.Config;
     }
 
     private static List<TunedMethod> TuneMethods(
@@ -130,7 +130,7 @@ public static class RecommenderTuning
         CancellationToken cancellation)
     {
         var shape = known.Shape();
-        var spaces = SearchSpaces.Create(shape, options.MostBytes).Select(space => behaviours is null
+        var spaces = SearchSpaces.Create(shape, options.MaxBytes).Select(space => behaviours is null
             ? space
             : BehaviourSpaces.Widen(space, known.Kinds, behaviours)).ToList();
         // The blend gets a fifth.
@@ -144,7 +144,7 @@ public static class RecommenderTuning
             var tuned = search.Tune(spaces[at], budget);
             left -= tuned.Work;
             singles.Add(tuned);
-            progress?.Report($"{tuned.Recipe}: NDCG@20 {tuned.Ndcg:F4}, {tuned.Tried} settings, "
+            progress?.Report($"{tuned.Config}: NDCG@20 {tuned.Ndcg:F4}, {tuned.Tried} settings, "
                 + $"{tuned.Work.TotalSeconds:F1} s of work");
         }
 
@@ -165,16 +165,16 @@ public sealed record TuningOptions
     /// Called before each fit; returning true stops the search early, which is reported because the result is then not
     /// reproducible. It lets callers enforce a deadline on slow machines. Default null.
     /// </summary>
-    public Func<bool>? Brake { get; init; }
+    public Func<bool>? ShouldStop { get; init; }
 
     /// <summary>The maximum number of validation users for tuning. Default 2,000.</summary>
-    public int MostUsers { get; init; } = 2_000;
+    public int MaxUsers { get; init; } = 2_000;
 
     /// <summary>The maximum number of validation users for learning the blend's weights. Default 6,000.</summary>
-    public int MostBlendUsers { get; init; } = 6_000;
+    public int MaxBlendUsers { get; init; } = 6_000;
 
     /// <summary>Methods that would need more memory are left out. Default 1.5 GiB.</summary>
-    public long MostBytes { get; init; } = 3L << 29;
+    public long MaxBytes { get; init; } = 3L << 29;
 
     /// <summary>The random seed. Default 1.</summary>
     public int Seed { get; init; } = 1;

@@ -15,7 +15,7 @@ public sealed record TrainingSet(Interactions Matrix, HistorySet Histories, IRea
 
     /// <summary>Creates a training set without timestamps.</summary>
     public static TrainingSet Create(Interactions matrix, IReadOnlyList<string> itemIds) =>
-        new(matrix, HistorySet.Of(matrix), itemIds);
+        new(matrix, HistorySet.From(matrix), itemIds);
 
     /// <summary>Returns the data with the kinds of behaviour weighted and merged into one.</summary>
     /// <param name="weights">The weight of one event of each kind; 0 excludes the kind.</param>

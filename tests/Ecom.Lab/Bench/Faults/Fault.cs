@@ -56,7 +56,7 @@ internal sealed record FaultOutcome
     public required double Seconds { get; init; }
 
     /// <summary>The seconds from the kill until every service was ready and nothing was degraded.</summary>
-    public required double WholeSeconds { get; init; }
+    public required double RecoveredSeconds { get; init; }
 
     /// <summary>The reason why recovery failed; null if it succeeded.</summary>
     public string? Failure { get; init; }
@@ -69,8 +69,8 @@ internal sealed record FaultOutcome
         .. outcomes.GroupBy(outcome => outcome.Fault).Select(rounds => new FaultOutcome
         {
             Fault = rounds.Key,
-            Seconds = Median.Of(rounds.Select(round => round.Seconds)),
-            WholeSeconds = Median.Of(rounds.Select(round => round.WholeSeconds)),
+            Seconds = Median.Compute(rounds.Select(round => round.Seconds)),
+            RecoveredSeconds = Median.Compute(rounds.Select(round => round.RecoveredSeconds)),
             Failure = rounds.Select(round => round.Failure).FirstOrDefault(failure => failure is not null),
         }),
     ];

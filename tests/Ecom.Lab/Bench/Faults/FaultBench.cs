@@ -20,7 +20,7 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
     private static readonly TimeSpan _drainTimeout = TimeSpan.FromMinutes(4);
 
     private readonly TimeSpan _timeout = TimeSpan.FromSeconds(
-        Math.Max(90, options.MostSeconds)
+        Math.Max(90, options.MaxSeconds)
         + ((options.History + ((double)options.Events * options.Rounds)) / SlowestRebuildPerSecond));
 
     /// <summary>The event time at which the stream starts.</summary>
@@ -160,17 +160,17 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         report($"{fault.Name}: {(serving is null ? "does not serve" : $"serves after {serving:N1} s")}");
         await starting;
         var recovery = new RecoveryProbe(trial.Client, "c-1", clock);
-        var whole = await MeasureAsync(watch, recovery.WaitAsync, cancellation) - RecoveryProbe.Stable.TotalSeconds;
-        report($"{fault.Name}: {(whole is null ? "did not recover" : $"recovered after {whole:N1} s")}");
+        var recovered = await MeasureAsync(watch, recovery.WaitAsync, cancellation) - RecoveryProbe.Stable.TotalSeconds;
+        report($"{fault.Name}: {(recovered is null ? "did not recover" : $"recovered after {recovered:N1} s")}");
         await load;
         return new FaultOutcome
         {
             Fault = fault.Name,
             Seconds = Math.Round(serving ?? _timeout.TotalSeconds, 1),
-            WholeSeconds = Math.Round(whole ?? _timeout.TotalSeconds, 1),
-            Failure = serving is null || whole is null
+            RecoveredSeconds = Math.Round(recovered ?? _timeout.TotalSeconds, 1),
+            Failure = serving is null || recovered is null
                 ? $"no recovery within {_timeout.TotalSeconds:N0} s.\n{trial.Instance.LogTail(fault.Process)}"
-                : serving > options.MostSeconds ? $"{serving:N1} s, allowed are {options.MostSeconds}" : null,
+                : serving > options.MaxSeconds ? $"{serving:N1} s, allowed are {options.MaxSeconds}" : null,
         };
     }
 

@@ -43,7 +43,7 @@ internal sealed record FaultOptions
     public bool Keep { get; init; }
 
     /// <summary>The maximum recovery time.</summary>
-    public int MostSeconds { get; init; } = 30;
+    public int MaxSeconds { get; init; } = 30;
 
     /// <summary>Whether the services are already built.</summary>
     public bool Built { get; init; }

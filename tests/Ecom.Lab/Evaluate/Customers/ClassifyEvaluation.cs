@@ -16,7 +16,7 @@ internal sealed class ClassifyEvaluation(
         LearningRate = 0.02,
         Leaves = 16,
         Depth = 5,
-        LeastRows = 50,
+        MinLeafRows = 50,
         Rows = 0.7,
         Columns = 0.8,
         Models = 5,

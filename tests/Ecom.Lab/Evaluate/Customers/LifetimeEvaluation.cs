@@ -57,8 +57,8 @@ internal sealed class LifetimeEvaluation(string name, IReadOnlyList<Purchase> pu
         var meter = new Meter();
         var model = fit();
         var (wall, cpu) = (meter.WallSeconds, meter.CpuSeconds);
-        ReportFit(model.Name, model.Parameters, model.LogLikelihood, model.Fault);
-        if (model.Fault is null)
+        ReportFit(model.Name, model.Parameters, model.LogLikelihood, model.FitError);
+        if (model.FitError is null)
         {
             usable.Add(model.Name);
         }
@@ -75,7 +75,7 @@ internal sealed class LifetimeEvaluation(string name, IReadOnlyList<Purchase> pu
     private void EvaluateSpend(Customer[] customers)
     {
         var spend = SpendModel.Fit(customers.Select(one => (one.History.Repeats, one.MeanOfRepeats)));
-        ReportFit("Gamma-Gamma", spend.Parameters, spend.LogLikelihood, spend.Fault);
+        ReportFit("Gamma-Gamma", spend.Parameters, spend.LogLikelihood, spend.FitError);
     }
 
     private void ReportFit(

@@ -28,7 +28,7 @@ internal sealed class PlannedEvaluation(
         LearningRate = 0.07,
         Leaves = 31,
         Depth = 10,
-        LeastRows = 30,
+        MinLeafRows = 30,
         Rows = 0.8,
         Columns = 0.7,
         Models = 3,

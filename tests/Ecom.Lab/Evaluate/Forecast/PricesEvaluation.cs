@@ -51,9 +51,9 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
                 ["products"] = pairs.Length,
                 ["in 90 %"] = Within(pairs, Inner),
                 ["in 95 %"] = Within(pairs, Outer),
-                ["error"] = Median.Of(pairs.Select(
+                ["error"] = Median.Compute(pairs.Select(
                     pair => Math.Abs(pair.Learnt.Elasticity - pair.Truth.Elasticity))),
-                ["promotions off by"] = Median.Of(pairs.SelectMany(pair => _discounts.Select(
+                ["promotions off by"] = Median.Compute(pairs.SelectMany(pair => _discounts.Select(
                     discount => UpliftError(pair.Truth, pair.Learnt, discount)))),
                 [Margin] = pairs.Sum(pair => Earned(pair.Truth, BestRatio(pair.Learnt.Elasticity)))
                     / pairs.Sum(pair => BestEarned(pair.Truth)),

@@ -40,14 +40,14 @@ public sealed class GradientBoostingTests
         // One in a hundred of the first half is positive, one in ten of the second.
         float[] rows = [.. Enumerable.Range(0, 20_000).Select(row => row < 10_000 ? 1f : 2f)];
         bool[] labels = [.. rows.Select((value, row) => row % (value == 1 ? 100 : 10) == 0)];
-        var options = new GradientBoostingOptions { Trees = 20, LearningRate = 0.5, MostNegatives = 2_000 };
-        double MarginOf(float value, int seed) =>
+        var options = new GradientBoostingOptions { Trees = 20, LearningRate = 0.5, MaxNegatives = 2_000 };
+        double GetMargin(float value, int seed) =>
             GradientBoosting.Fit(rows, 1, labels, options with { Seed = seed }).Margin([value]);
 
-        Assert.Equal(Math.Log(1 / 99.0), MarginOf(1, seed: 1), tolerance: 0.1);
-        Assert.Equal(Math.Log(1 / 9.0), MarginOf(2, seed: 1), tolerance: 0.1);
-        Assert.Equal(MarginOf(1, seed: 1), MarginOf(1, seed: 1));
-        Assert.NotEqual(MarginOf(1, seed: 1), MarginOf(1, seed: 2));
+        Assert.Equal(Math.Log(1 / 99.0), GetMargin(1, seed: 1), tolerance: 0.1);
+        Assert.Equal(Math.Log(1 / 9.0), GetMargin(2, seed: 1), tolerance: 0.1);
+        Assert.Equal(GetMargin(1, seed: 1), GetMargin(1, seed: 1));
+        Assert.NotEqual(GetMargin(1, seed: 1), GetMargin(1, seed: 2));
     }
 
     [Theory]

@@ -79,13 +79,13 @@ public sealed class CustomerModelTests
         CustomerActivity[] shop = [.. Enumerable.Range(0, 900).Select(CreateVisitor)];
         var model = _config.Fit(shop, Now);
         var last = Now - Day;
-        CustomerVisit[] looked = [new(last, last, 5, 1, 1)];
+        CustomerVisit[] visited = [new(last, last, 5, 1, 1)];
         double Buys(params CustomerVisit[] visits) => model.Score(shop[1].Orders, visits, Now)!.Buys;
 
-        Assert.True(Buys(looked) > 2 * Buys(), $"{Buys(looked)} {Buys()}");
-        Assert.Equal(Buys(), Buys(looked[0] with { KnownMs = Now + Day }));
-        Assert.Equal(Buys(), Buys(looked[0] with { AtMs = Now }));
-        Assert.Equal(Buys(looked), CustomerModel.FromBytes(model.ToBytes()).Score(shop[1].Orders, looked, Now)!.Buys);
+        Assert.True(Buys(visited) > 2 * Buys(), $"{Buys(visited)} {Buys()}");
+        Assert.Equal(Buys(), Buys(visited[0] with { KnownMs = Now + Day }));
+        Assert.Equal(Buys(), Buys(visited[0] with { AtMs = Now }));
+        Assert.Equal(Buys(visited), CustomerModel.FromBytes(model.ToBytes()).Score(shop[1].Orders, visited, Now)!.Buys);
         Assert.Equal(CustomerRow.OrderFeatureCount, _model.Width);
     }
 
@@ -97,9 +97,9 @@ public sealed class CustomerModelTests
             day => Enumerable.Repeat(day * Day, day % 364 >= 304 ? 20 : 10))];
         var season = new Season(orders, 660 * Day);
 
-        Assert.InRange(season.IndexOf(668 * Day, 50), 1.6, 1.8);
-        Assert.InRange(season.IndexOf(500 * Day, 50), 0.9, 0.97);
-        Assert.InRange(new Season(orders, 330 * Day).IndexOf(330 * Day, 20), 1.2, 1.6);
+        Assert.InRange(season.GetIndex(668 * Day, 50), 1.6, 1.8);
+        Assert.InRange(season.GetIndex(500 * Day, 50), 0.9, 0.97);
+        Assert.InRange(new Season(orders, 330 * Day).GetIndex(330 * Day, 20), 1.2, 1.6);
     }
 
     // The same number of orders each day from January to August.
@@ -108,8 +108,8 @@ public sealed class CustomerModelTests
     {
         var season = new Season([.. Enumerable.Range(0, 240).Select(day => day * Day)], 240 * Day);
 
-        Assert.Equal(season.IndexOf(100 * Day, 50), season.IndexOf(240 * Day, 30), 9);
-        Assert.Equal(1.19 / 0.94, season.IndexOf(273 * Day, 90) / season.IndexOf(100 * Day, 50), 9);
+        Assert.Equal(season.GetIndex(100 * Day, 50), season.GetIndex(240 * Day, 30), 9);
+        Assert.Equal(1.19 / 0.94, season.GetIndex(273 * Day, 90) / season.GetIndex(100 * Day, 50), 9);
     }
 
     private static CustomerModel Fit(CustomerOrder[][] shop) =>

@@ -51,7 +51,7 @@ public sealed class LifetimeModelTests
         {
             var expected = histories.Sum(history => model.ExpectedPurchases(history, Weeks));
 
-            Assert.Null(model.Fault);
+            Assert.Null(model.FitError);
             Assert.InRange(expected / later, 0.9, 1.1);
         }
     }
@@ -61,7 +61,7 @@ public sealed class LifetimeModelTests
     {
         var (histories, _) = Cohort(seed: 5, customers: 2_000, leaves: false);
 
-        Assert.All(FitAll(histories), model => Assert.Contains("no customer ever leaves", model.Fault));
+        Assert.All(FitAll(histories), model => Assert.Contains("no customer ever leaves", model.FitError));
     }
 
     [Fact]

@@ -13,12 +13,12 @@ public sealed class SeveralSeasonsTests
         var random = new Random(5);
         double[] series = [.. Enumerable.Range(0, 3 * 365).Select(day => Truth(day) + (4 * random.NextDouble()) - 2)];
 
-        var both = ErrorOf(new SeveralSeasons(365, 7));
+        var both = ComputeError(new SeveralSeasons(365, 7));
 
         Assert.InRange(both, 0, 4);
-        Assert.InRange(ErrorOf(new SeveralSeasons(7)), 3 * both, double.MaxValue);
+        Assert.InRange(ComputeError(new SeveralSeasons(7)), 3 * both, double.MaxValue);
 
-        double ErrorOf(SeveralSeasons method) => method.Forecast(series, 180).Index()
+        double ComputeError(SeveralSeasons method) => method.Forecast(series, 180).Index()
             .Average(step => Math.Abs(step.Item - Truth(series.Length + step.Index)));
     }
 

@@ -55,9 +55,9 @@ public sealed class IsolationForestTests
         {
             labels[row] = row < Anomalies;
             var angle = 2 * Math.PI * random.NextDouble();
-            var away = labels[row] ? 6 : Math.Sqrt(-2 * Math.Log(1 - random.NextDouble()));
-            rows[2 * row] = (float)(10 + (away * Math.Cos(angle)));
-            rows[(2 * row) + 1] = (float)(10 + (away * Math.Sin(angle)));
+            var distance = labels[row] ? 6 : Math.Sqrt(-2 * Math.Log(1 - random.NextDouble()));
+            rows[2 * row] = (float)(10 + (distance * Math.Cos(angle)));
+            rows[(2 * row) + 1] = (float)(10 + (distance * Math.Sin(angle)));
         }
 
         return (rows, labels);

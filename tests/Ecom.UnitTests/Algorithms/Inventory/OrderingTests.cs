@@ -61,13 +61,13 @@ public sealed class OrderingTests
         // Simulates each pair of levels with the same demand.
         var random = new Random(5);
         var units = Enumerable.Range(0, 200_000).Select(_ => Draw(demand, random.NextDouble())).ToArray();
-        Assert.Equal(best.Cost, CostOf(best.ReorderPoint, best.OrderUpTo), best.Cost * 0.02);
+        Assert.Equal(best.Cost, ComputeCost(best.ReorderPoint, best.OrderUpTo), best.Cost * 0.02);
         foreach (var (low, high) in new[] { (-1, 0), (1, 0), (0, -2), (0, 2) })
         {
-            Assert.True(CostOf(best.ReorderPoint + low, best.OrderUpTo + high) > best.Cost * 0.985);
+            Assert.True(ComputeCost(best.ReorderPoint + low, best.OrderUpTo + high) > best.Cost * 0.985);
         }
 
-        double CostOf(int reorderPoint, int upTo)
+        double ComputeCost(int reorderPoint, int upTo)
         {
             var (stock, cost) = (upTo, 0.0);
             foreach (var one in units)

@@ -77,9 +77,9 @@ public sealed class BehaviourModelTests
 
         back.ScoreMany(_shop.Histories, [4, 1], together);
 
-        model.Score(_shop.Histories.Of(1), alone);
+        model.Score(_shop.Histories.Get(1), alone);
         Assert.Equal(alone, together[3..]);
-        model.Score(_shop.Histories.Of(4), alone);
+        model.Score(_shop.Histories.Get(4), alone);
         Assert.Equal(alone, together[..3]);
     }
 

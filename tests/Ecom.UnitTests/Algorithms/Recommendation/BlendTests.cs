@@ -38,7 +38,7 @@ public sealed class BlendTests
         var together = new float[users.Length * 20];
         var alone = new float[20];
 
-        blend.ScoreMany(HistorySet.Of(data), users, together);
+        blend.ScoreMany(HistorySet.From(data), users, together);
 
         for (var at = 0; at < users.Length; at++)
         {
@@ -86,7 +86,7 @@ public sealed class BlendTests
         var slowed = RecommenderTuning.Tune(data, wanted, excluded: null, options with
         {
             Threads = 2,
-            Brake = () =>
+            ShouldStop = () =>
             {
 #pragma warning disable RS0030 // The slowness is the input of this test.
                 Thread.Sleep(2);
@@ -122,7 +122,7 @@ public sealed class BlendTests
             TrainingSet.Create(known, SampleShops.Ids(20)),
             wanted,
             excluded: null,
-            new TuningOptions { Threads = 1, Brake = () => true },
+            new TuningOptions { Threads = 1, ShouldStop = () => true },
             new Listener(reports));
 
         Assert.True(tuned.WasCutShort);
@@ -141,7 +141,7 @@ public sealed class BlendTests
         {
             Users = 9_000, Items = 4_500, Entries = 180_000, PairsByUser = 5e6, PairsByItem = 2e7,
         };
-        var options = new TuningOptions { MostBytes = 100 << 20 };
+        var options = new TuningOptions { MaxBytes = 100 << 20 };
 
         var few = RecommenderTuning.EstimateCost(small, options);
         var many = RecommenderTuning.EstimateCost(large, options);
@@ -168,12 +168,12 @@ public sealed class BlendTests
         {
             Users = 90_000, Items = 45_000, Entries = 2_000_000, PairsByUser = 2e8, PairsByItem = 5e8,
         };
-        TrainingCost CostOf(DataShape shape, int minutes) => RecommenderTuning.EstimateCost(
+        TrainingCost Estimate(DataShape shape, int minutes) => RecommenderTuning.EstimateCost(
             shape, new TuningOptions { Budget = TimeSpan.FromMinutes(minutes) })[^1].Cost;
 
-        Assert.Equal(CostOf(small, 5), CostOf(small, 2));
-        Assert.InRange(CostOf(small, 5).ReferenceTime.TotalSeconds, 0.5, 60);
-        var more = CostOf(large, 5).ReferenceTime - CostOf(large, 2).ReferenceTime;
+        Assert.Equal(Estimate(small, 5), Estimate(small, 2));
+        Assert.InRange(Estimate(small, 5).ReferenceTime.TotalSeconds, 0.5, 60);
+        var more = Estimate(large, 5).ReferenceTime - Estimate(large, 2).ReferenceTime;
         Assert.Equal(3, more.TotalMinutes, 1e-3);
     }
 
@@ -182,15 +182,15 @@ public sealed class BlendTests
     {
         var data = TrainingSet.Create(SampleShops.TwoTastes(1), SampleShops.Ids(20));
         var plain = new MethodConfig("spectral", new Dictionary<string, double> { ["rank"] = 4 });
-        MethodConfig[] recipes = [plain, plain.With("power", 4).With("exponent", 0), plain.With("rank", 5)];
+        MethodConfig[] configs = [plain, plain.With("power", 4).With("exponent", 0), plain.With("rank", 5)];
 
-        var members = MethodConfig.FitAll(recipes, data, 1, 1, CancellationToken.None);
+        var members = MethodConfig.FitAll(configs, data, 1, 1, CancellationToken.None);
 
-        for (var at = 0; at < recipes.Length; at++)
+        for (var at = 0; at < configs.Length; at++)
         {
             var (shared, alone) = (new float[20], new float[20]);
             members[at].Score(SampleShops.History(3, 5, 12), shared);
-            recipes[at].Fit(data, 1, 1).Score(SampleShops.History(3, 5, 12), alone);
+            configs[at].Fit(data, 1, 1).Score(SampleShops.History(3, 5, 12), alone);
             Assert.Equal(alone, shared);
         }
     }

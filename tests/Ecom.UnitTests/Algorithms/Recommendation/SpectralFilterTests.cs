@@ -44,7 +44,7 @@ public sealed class SpectralFilterTests
         model.Contributions(SampleShops.History(3, 5, 12), 7, parts);
         Assert.Equal(alone[7], parts.Sum(), 1e-5);
 
-        model.ScoreMany(HistorySet.Of(data), [9, 2], together);
+        model.ScoreMany(HistorySet.From(data), [9, 2], together);
         model.Score(History.Create(data, 2), alone);
         Assert.All(alone.Zip(together[20..]), pair => Assert.Equal(pair.First, pair.Second, 1e-5));
     }

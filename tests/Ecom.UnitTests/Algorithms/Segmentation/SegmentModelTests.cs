@@ -96,7 +96,7 @@ public sealed class SegmentModelTests
                     }),
                 ];
                 var model = SegmentModel.Train(
-                    rows, new SegmentModelOptions { NewDays = 30, Restarts = 1, Most = 5 });
+                    rows, new SegmentModelOptions { NewDays = 30, Restarts = 1, MaxSegments = 5 });
 
                 foreach (var row in rows)
                 {

@@ -18,5 +18,5 @@ public sealed class FaultOutcomeTests
     }
 
     private static FaultOutcome Outcome(string fault, double seconds) =>
-        new() { Fault = fault, Seconds = seconds, WholeSeconds = seconds * 2 };
+        new() { Fault = fault, Seconds = seconds, RecoveredSeconds = seconds * 2 };
 }

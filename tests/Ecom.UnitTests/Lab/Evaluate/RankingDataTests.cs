@@ -53,7 +53,7 @@ public sealed class RankingDataTests : IDisposable
         string Id(int item) => data.All.ItemIds[item];
         Assert.Equal("d", Id(data.Test.GetItems(0)[0]));
         Assert.Equal("c", Id(data.Validation.GetItems(0)[0]));
-        Assert.Equal(["a", "b", "c"], data.All.Histories.Of(0).Items.ToArray().Select(Id));
+        Assert.Equal(["a", "b", "c"], data.All.Histories.Get(0).Items.ToArray().Select(Id));
         Assert.Empty(data.Test.GetItems(1).ToArray());
     }
 
@@ -81,7 +81,7 @@ public sealed class RankingDataTests : IDisposable
             $"buy={buy},view={view}", Write("valid", Lines(user => [Of(user, 3)])), Write("test", Lines(
                 user => [Of(user, 4)])));
         // Allow only enough memory for neighbour models, because factor models are slow in unoptimised builds.
-        var options = new TuningOptions { Threads = 1, Budget = TimeSpan.FromSeconds(1), MostBytes = 30_000 };
+        var options = new TuningOptions { Threads = 1, Budget = TimeSpan.FromSeconds(1), MaxBytes = 30_000 };
 
         var bought = Value(data.BuysOnly);
         var all = Value(data.AllKinds);

@@ -19,13 +19,13 @@ public sealed class FraudEvaluationTests
         var week = new FraudWeek(file, _firstDay);
         var model = training.Calibrated(week);
         var scores = Array.ConvertAll(week.Test, at => model.Score(matrix.Row(at)));
-        var judged = week.Evaluator.Probabilities(scores);
+        var evaluated = week.Evaluator.Probabilities(scores);
         var constant = week.Evaluator.Probabilities(
             Array.ConvertAll(week.Test, _ => training.BaseRate(week)), scores);
 
-        Assert.InRange(judged["ap"], 0.7, 1);
-        Assert.True(judged["logLoss"] < constant["logLoss"]);
-        Assert.True(judged[FraudEvaluator.TopError] < 0.3 * constant[FraudEvaluator.TopError]);
+        Assert.InRange(evaluated["ap"], 0.7, 1);
+        Assert.True(evaluated["logLoss"] < constant["logLoss"]);
+        Assert.True(evaluated[FraudEvaluator.TopError] < 0.3 * constant[FraudEvaluator.TopError]);
     }
 
     [Fact]

@@ -3,13 +3,13 @@ using Ecom.Import.Tables;
 namespace Ecom.Import.Mappings;
 
 /// <summary>The user's options for reading files.</summary>
-public sealed record ReadingChoice
+public sealed record ReadOptions
 {
     /// <summary>The order of day and month; null to detect it.</summary>
     public DateOrder? Dates { get; init; }
 
     /// <summary>The decimal separator; null to detect it.</summary>
-    public char? Point { get; init; }
+    public char? DecimalSeparator { get; init; }
 
     /// <summary>Whether an id such as 1,001 means 1001; null to prompt the user.</summary>
     public bool? IdsAreNumbers { get; init; }
@@ -33,5 +33,5 @@ public sealed record ReadingChoice
 /// <summary>An ambiguity in a file that the user must resolve.</summary>
 /// <param name="Text">The prompt, with an example of an ambiguous value.</param>
 /// <param name="Option">The command option that resolves it.</param>
-/// <param name="Answers">The allowed values of the option.</param>
-public sealed record OpenQuestion(string Text, string Option, IReadOnlyList<string> Answers);
+/// <param name="Choices">The allowed values of the option.</param>
+public sealed record FormatPrompt(string Text, string Option, IReadOnlyList<string> Choices);

@@ -77,8 +77,8 @@ internal sealed record EventResult(
         outcome.Status == OutcomeStatus.Duplicate
             ? []
             : [.. read.RejectedLines.Select(line => new LineResult(line.Path, line.Reason))],
-        outcome.Status == OutcomeStatus.Accepted && read.LeftOut.Count > 0
-            ? [.. read.LeftOut.Select(value =>
+        outcome.Status == OutcomeStatus.Accepted && read.Ignored.Count > 0
+            ? [.. read.Ignored.Select(value =>
                 new IgnoredField(ErrorText.Shorten(value.Path), value.Reason, ErrorText.Shorten(value.Detail)))]
             : null);
 }

@@ -15,7 +15,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.EndToEnd;
 
 /// <summary>Follows one storefront batch through five services, each with its own database, on one broker.</summary>
-public sealed class WholeFlowTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class EventFlowTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private static readonly string[] _subscribers =
     [
