@@ -24,7 +24,7 @@ public sealed class RecommendationClient
     private static readonly TimeSpan _maxPause = TimeSpan.FromMinutes(1);
 
     private readonly HttpClient _pages;
-    private readonly HttpClient _longTimeout;
+    private readonly HttpClient _background;
     private readonly FallbackCache _cache;
     private readonly TimeProvider _clock;
     private long _pausedUntil = long.MinValue;
@@ -43,7 +43,7 @@ public sealed class RecommendationClient
     {
         ArgumentNullException.ThrowIfNull(pages);
         _pages = pages;
-        _longTimeout = patient ?? pages;
+        _background = patient ?? pages;
         _clock = clock ?? TimeProvider.System;
         _cache = new FallbackCache(settings ?? new EcomClientOptions(), _clock);
     }
@@ -123,7 +123,7 @@ public sealed class RecommendationClient
         _cache.RemoveVisitor(feedback.CustomerId, feedback.AnonymousId);
         using var body = JsonContent.Create(feedback, options: JsonSerializerOptions.Web);
         using var request = new HttpRequestMessage(HttpMethod.Post, "v1/feedback") { Content = body };
-        using var response = await SendAsync(_longTimeout, request, cancellation);
+        using var response = await SendAsync(_background, request, cancellation);
     }
 
     /// <summary>Explains why a product is or is not recommended, stage by stage.</summary>
@@ -137,7 +137,7 @@ public sealed class RecommendationClient
         RecommendationQuestion question, string productId, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(question);
-        return ReadAsync<RecommendationExplanation>(_longTimeout, question.ToExplainPath(productId), cancellation);
+        return ReadAsync<RecommendationExplanation>(_background, question.ToExplainPath(productId), cancellation);
     }
 
     private async Task<T> ReadAsync<T>(HttpClient http, string path, CancellationToken cancellation)

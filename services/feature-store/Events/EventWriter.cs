@@ -156,7 +156,7 @@ internal sealed class EventWriter
         {
             return await WriteAsync(connection, messages, cancellation);
         }
-        catch (PostgresException erased) when (erased.SqlState == PostgresErrorCodes.CheckViolation)
+        catch (PostgresException error) when (error.SqlState == PostgresErrorCodes.CheckViolation)
         {
             _months.ClearCache();
             throw;

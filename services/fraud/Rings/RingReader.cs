@@ -14,21 +14,21 @@ internal sealed class RingReader(NpgsqlDataSource database)
     private const string Columns = "ring_id, position, customers, formed_at, grown_at";
 
     /// <summary>Returns the rings after a position, in the order of their latest growth.</summary>
-    /// <param name="min">The minimum number of customers.</param>
+    /// <param name="minCustomers">The minimum number of customers.</param>
     /// <param name="after">The position of the last ring of the previous page, or 0 for the first page.</param>
     /// <param name="limit">The maximum number of rings.</param>
     /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<Ring>> ListAsync(
-        int min, long after, int limit, CancellationToken cancellation)
+        int minCustomers, long after, int limit, CancellationToken cancellation)
     {
         const string Sql = $"""
             select {Columns} from rings
-            where position > @after and customers >= @min and merged_into is null
+            where position > @after and customers >= @minCustomers and merged_into is null
             order by position
             limit @limit
             """;
 
-        return await database.ReadFilteredAsync<Ring>(Sql, new { min, after, limit }, cancellation);
+        return await database.ReadFilteredAsync<Ring>(Sql, new { minCustomers, after, limit }, cancellation);
     }
 
     /// <summary>

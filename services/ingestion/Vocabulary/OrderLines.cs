@@ -192,14 +192,14 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
     {
         if (Amount(fields, "list_price", currency) is not { } list)
         {
-            var combined = price + Amount(fields, "discount", currency);
-            if (combined > MaxMinorPrice)
+            var listPrice = price + Amount(fields, "discount", currency);
+            if (listPrice > MaxMinorPrice)
             {
                 fields.Fail(Reasons.OutOfRange, "discount");
                 return null;
             }
 
-            return combined;
+            return listPrice;
         }
 
         if (list < price)

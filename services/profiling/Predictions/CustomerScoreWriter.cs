@@ -97,8 +97,8 @@ internal sealed class CustomerScoreWriter(
         }
 
         // Read under the lock. A customer who is not erased by now is deleted after this commit.
-        var removed = await erased.FindAsync(connection, ids, cancellation);
-        var scored = await ScoreAsync(connection, [.. ids.Where(id => !removed.Contains(id))], cancellation);
+        var erasedIds = await erased.FindAsync(connection, ids, cancellation);
+        var scored = await ScoreAsync(connection, [.. ids.Where(id => !erasedIds.Contains(id))], cancellation);
         await cache.WriteAsync([.. scored.Values]);
         await transaction.CommitAsync(cancellation);
         return scored.Count;

@@ -123,11 +123,11 @@ internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProv
     /// are old enough are counted.
     /// </summary>
     /// <param name="days">The number of days allowed for a second order.</param>
-    /// <param name="min">The minimum number of buyers for a product to be listed.</param>
+    /// <param name="minBuyers">The minimum number of buyers for a product to be listed.</param>
     /// <param name="cancellation">Cancels the query.</param>
     /// <returns>The totals for all first orders, with a null product id, followed by the products.</returns>
     public Task<IReadOnlyList<FirstProduct>> ReadSecondOrdersAsync(
-        int days, int min, CancellationToken cancellation)
+        int days, int minBuyers, CancellationToken cancellation)
     {
         const string Sql = """
             with own as (
@@ -156,7 +156,7 @@ internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProv
             left join products using (product_id)
             """;
 
-        return ReadAsync<FirstProduct>(Sql, new { days, min, now = clock.GetUtcNow() }, cancellation);
+        return ReadAsync<FirstProduct>(Sql, new { days, minBuyers, now = clock.GetUtcNow() }, cancellation);
     }
 
     private string Zone => shop.TimeZone.Id;

@@ -59,10 +59,10 @@ internal sealed class MetricStore(NpgsqlDataSource database, Outbox outbox)
     /// responses or a day has passed.
     /// </summary>
     /// <param name="until">The end of the last hour whose clicks have arrived.</param>
-    /// <param name="min">The minimum number of responses for a measurement before a day has passed.</param>
+    /// <param name="minResponses">The minimum number of responses for a measurement before a day has passed.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     /// <returns>The number of measurements published.</returns>
-    public async Task<int> MeasureAsync(DateTimeOffset until, int min, CancellationToken cancellation)
+    public async Task<int> MeasureAsync(DateTimeOffset until, int minResponses, CancellationToken cancellation)
     {
         const string Open = """
             select model_version as version, min(hour) as from, sum(answers)::bigint as answers,
@@ -73,7 +73,7 @@ internal sealed class MetricStore(NpgsqlDataSource database, Outbox outbox)
                   (select max(to_at) from measurements made where made.model_version = answer_hours.model_version),
                   '-infinity')
             group by model_version
-            having sum(answers) >= @min or (min(hour) <= @DayBefore and sum(answers) > 0)
+            having sum(answers) >= @minResponses or (min(hour) <= @DayBefore and sum(answers) > 0)
             """;
         const string Insert = """
             insert into measurements (model_version, from_at, to_at, answers)
@@ -83,7 +83,7 @@ internal sealed class MetricStore(NpgsqlDataSource database, Outbox outbox)
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         var open = await connection.QueryAsync<OpenWindow>(
-            Open, new { until, min, DayBefore = until - TimeSpan.FromDays(1) }, cancellation);
+            Open, new { until, minResponses, DayBefore = until - TimeSpan.FromDays(1) }, cancellation);
         foreach (var window in open)
         {
             await connection.ExecuteAsync(

@@ -36,7 +36,7 @@ internal sealed class ArimaModel
         var hasSeason = order.SeasonalAr + order.SeasonalMa > 0;
         _backcastLength = order.Count == 0 ? 0 : PeriodsBefore + (hasSeason ? SeasonsBefore * season : 0);
         _padding = Math.Max(
-            order.Ar + (season * order.SeasonalAr), order.Errors + (season * order.SeasonalMa));
+            order.Ar + (season * order.SeasonalAr), order.Ma + (season * order.SeasonalMa));
         _coefficients = new double[order.Count];
         if (order.HasMean)
         {
@@ -203,8 +203,8 @@ internal sealed class ArimaModel
     private ((int, double)[] Own, (int, double)[] Errors) Terms(double[] at)
     {
         var own = at.AsSpan(0, _order.Ar);
-        var errors = at.AsSpan(_order.Ar, _order.Errors);
-        var seasonal = at.AsSpan(_order.Ar + _order.Errors);
+        var errors = at.AsSpan(_order.Ar, _order.Ma);
+        var seasonal = at.AsSpan(_order.Ar + _order.Ma);
         return (Product(own, seasonal[.._order.SeasonalAr], -1),
             Product(errors, seasonal.Slice(_order.SeasonalAr, _order.SeasonalMa), 1));
     }
@@ -240,7 +240,7 @@ internal sealed class ArimaModel
     {
         var (max, determinant, from) = (0.0, 0.0, 0);
         foreach (var (count, isOwn, lag) in ((int, bool, int)[])[
-            (_order.Ar, true, 1), (_order.Errors, false, 1),
+            (_order.Ar, true, 1), (_order.Ma, false, 1),
             (_order.SeasonalAr, true, _season), (_order.SeasonalMa, false, _season)])
         {
             double[] weights = [.. at.Skip(from).Take(count).Select(weight => isOwn ? weight : -weight)];
@@ -271,12 +271,12 @@ internal sealed class ArimaModel
 
 /// <summary>The order of a seasonal ARMA model.</summary>
 /// <param name="Ar">The number of autoregressive terms.</param>
-/// <param name="Errors">The number of moving-average terms.</param>
+/// <param name="Ma">The number of moving-average terms.</param>
 /// <param name="SeasonalAr">The number of seasonal autoregressive terms.</param>
 /// <param name="SeasonalMa">The number of seasonal moving-average terms.</param>
 /// <param name="HasMean">Whether the model has a non-zero mean.</param>
-internal readonly record struct ArimaOrder(int Ar, int Errors, int SeasonalAr, int SeasonalMa, bool HasMean)
+internal readonly record struct ArimaOrder(int Ar, int Ma, int SeasonalAr, int SeasonalMa, bool HasMean)
 {
     /// <summary>The number of coefficients.</summary>
-    public int Count => Ar + Errors + SeasonalAr + SeasonalMa + (HasMean ? 1 : 0);
+    public int Count => Ar + Ma + SeasonalAr + SeasonalMa + (HasMean ? 1 : 0);
 }

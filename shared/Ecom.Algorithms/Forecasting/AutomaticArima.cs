@@ -48,10 +48,10 @@ public sealed class AutomaticArima(int season) : IForecaster
             return Array.ConvertAll(FitAndForecast(series, known, horizon), value => Math.Max(0, value));
         }
 
-        var max = Math.Log(series.Max()) + MaxGrowth;
+        var maxLogValue = Math.Log(series.Max()) + MaxGrowth;
         return Array.ConvertAll(
             FitAndForecast(Array.ConvertAll(series, value => Math.Log(value)), known, horizon),
-            value => Math.Exp(Math.Min(value, max)));
+            value => Math.Exp(Math.Min(value, maxLogValue)));
     }
 
     /// <summary>The best model that the search finds for a series without trend.</summary>
@@ -60,7 +60,7 @@ public sealed class AutomaticArima(int season) : IForecaster
     /// <param name="mayHaveMean">Whether a mean is tried too.</param>
     internal static ArimaModel Search(double[] series, int season, bool mayHaveMean)
     {
-        var max = Math.Min(MaxTerms, series.Length / 3);
+        var maxTerms = Math.Min(MaxTerms, series.Length / 3);
         var maxSeasonal = season > 1 ? Math.Min(MaxSeasonTerms, series.Length / 3 / season) : 0;
         var far = Math.Min(1, maxSeasonal);
         var order = new ArimaOrder(0, 0, 0, 0, mayHaveMean);
@@ -86,8 +86,8 @@ public sealed class AutomaticArima(int season) : IForecaster
 
         bool Try(ArimaOrder next)
         {
-            if (Math.Min(Math.Min(next.Ar, next.Errors), Math.Min(next.SeasonalAr, next.SeasonalMa)) < 0
-                || Math.Max(next.Ar, next.Errors) > max
+            if (Math.Min(Math.Min(next.Ar, next.Ma), Math.Min(next.SeasonalAr, next.SeasonalMa)) < 0
+                || Math.Max(next.Ar, next.Ma) > maxTerms
                 || Math.Max(next.SeasonalAr, next.SeasonalMa) > maxSeasonal
                 || !tried.Add(next))
             {
@@ -107,7 +107,7 @@ public sealed class AutomaticArima(int season) : IForecaster
         foreach (var (own, errors) in _moves)
         {
             yield return order with { SeasonalAr = order.SeasonalAr + own, SeasonalMa = order.SeasonalMa + errors };
-            yield return order with { Ar = order.Ar + own, Errors = order.Errors + errors };
+            yield return order with { Ar = order.Ar + own, Ma = order.Ma + errors };
         }
 
         if (mayHaveMean)

@@ -184,23 +184,23 @@ public static partial class PaymentRisk
         /// </summary>
         public (double Km, double KmPerHour) Travel(Feature countriesSeen, TimeSpan window)
         {
-            var (max, fastest) = (double.NaN, double.NaN);
+            var (maxKm, fastest) = (double.NaN, double.NaN);
             if (countries is null || payment.IpCountry is not { } here || Find(EntityKind.Customer) is not { } state)
             {
-                return (max, fastest);
+                return (maxKm, fastest);
             }
 
             var from = payment.AtMs - (long)window.TotalMilliseconds;
             foreach (var (there, seenMs) in state.Seen(countriesSeen, from, payment.AtMs - 1))
             {
                 var km = countries.DistanceKm(there, here);
-                if (!double.IsNaN(km) && !(km <= max))
+                if (!double.IsNaN(km) && !(km <= maxKm))
                 {
-                    (max, fastest) = (km, km * TimeSpan.MillisecondsPerHour / (payment.AtMs - seenMs));
+                    (maxKm, fastest) = (km, km * TimeSpan.MillisecondsPerHour / (payment.AtMs - seenMs));
                 }
             }
 
-            return (max, fastest);
+            return (maxKm, fastest);
         }
 
         private bool Has(EntityKind kind) =>

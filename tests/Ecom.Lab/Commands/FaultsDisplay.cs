@@ -28,7 +28,7 @@ internal static class FaultsDisplay
                 CultureInfo.InvariantCulture,
                 $"{comparison.Changed:N0} of {comparison.Payments:N0} decisions differ from a clean run "
                 + $"({comparison.Degraded:N0} of them marked degraded), "
-                + $"{comparison.MaxChanged:N0} of the others may be"));
+                + $"{comparison.MaxChanged:N0} of the others may differ"));
         }
 
         foreach (var line in result.Findings.Lines.Concat(result.Comparison?.Lines ?? []))
