@@ -82,7 +82,11 @@ public static class ServiceDefaults
         app.MapHealth();
         app.MapPrometheusScrapingEndpoint("/metrics").AllowAnonymous();
         app.MapOpenApi().AllowAnonymous();
-        app.MapScalarApiReference("/docs", reference => reference.DisableDefaultFonts()).AllowAnonymous();
+
+        // The page must not offer or call Scalar's hosted services.
+        app.MapScalarApiReference("/docs", reference => reference
+                .DisableDefaultFonts().DisableAgent().DisableMcp().DisableTelemetry().HideDeveloperTools())
+            .AllowAnonymous();
         foreach (var endpoints in app.Services.GetServices<DefaultEndpoints>())
         {
             endpoints.Map(app);

@@ -58,7 +58,7 @@ public abstract partial class RebuildJob(
     /// </summary>
     /// <param name="building">The generation.</param>
     /// <param name="progress">Records progress. The fill must stop when it returns false.</param>
-    /// <param name="cancellation">Cancels the repair, which is then retried.</param>
+    /// <param name="cancellation">Cancels the fill, which is then resumed.</param>
     /// <returns>The number of records applied, or null if the fill did not finish.</returns>
     protected abstract Task<long?> FillAsync(
         Generation building, Func<RebuildProgress, Task<bool>> progress, CancellationToken cancellation);

@@ -50,9 +50,11 @@ internal sealed class InstanceDirectory
 
     public string GetLogPath(string process) => Path.Combine(Logs, process + ".log");
 
+    /// <summary>Returns the end of a log, without stack frames, which would push the error out of view.</summary>
     public string LogTail(string process, int lines = 15) =>
         File.Exists(GetLogPath(process))
-            ? ExternalCommand.Tail(File.ReadAllText(GetLogPath(process)), lines)
+            ? string.Join('\n', File.ReadLines(GetLogPath(process))
+                .Where(line => !line.TrimStart().StartsWith("at ", StringComparison.Ordinal)).TakeLast(lines))
             : "(no log)";
 
     /// <summary>

@@ -73,7 +73,7 @@ internal sealed class FailedMessages(SystemClient client)
         await client.PostAsync(service, $"/v1/errors/{id}/discard", new { reason }, cancellation);
 
     /// <summary>Discards the parked messages of a service.</summary>
-    /// <returns>The number of messages replayed.</returns>
+    /// <returns>The number of messages discarded.</returns>
     public Task<long> DiscardAsync(
         string service, FailedFilter filter, string reason, CancellationToken cancellation) => RepeatAsync(
         service, filter, "/v1/errors/discard", new { queue = filter.Queue, type = filter.Type, reason }, cancellation);

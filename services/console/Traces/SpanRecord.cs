@@ -57,7 +57,7 @@ internal enum SpanKind : short
     Consumer = 5,
 }
 
-/// <summary>The span kinds, with their OTLP numbers.</summary>
+/// <summary>The span statuses, with their OTLP numbers.</summary>
 internal enum SpanStatus : short
 {
     Unset = 0,

@@ -73,7 +73,7 @@ internal sealed class EventHistoryReader(NpgsqlDataSource database)
     /// vacuuming of every table until it ends. Events recorded in the meantime may be included.
     /// </remarks>
     /// <param name="kinds">The kinds of events.</param>
-    /// <param name="from">The start of the range, inclusive. Identifications are included regardless of it.</param>
+    /// <param name="from">The earliest event time, inclusive. Identifications are included regardless of it.</param>
     /// <param name="after">The message id to continue after, or an empty id to start at the beginning.</param>
     /// <param name="page">The number of events per page. The last message of a page is always read completely.</param>
     /// <param name="cancellation">The cancellation token.</param>

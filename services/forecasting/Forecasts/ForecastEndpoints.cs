@@ -41,6 +41,10 @@ internal static class ForecastEndpoints
         app.MapGet("/v1/forecasts", GetForecasts)
             .WithName(nameof(GetForecasts))
             .WithSummary("Lists the forecasts of products.")
+            .WithParameter("category", "A category path in any letter case. Its subcategories are included.")
+            .WithParameter("search", "A part of a product's ID or name.")
+            .WithParameter("sort", "One of `units`, `revenue`, `name` and `productId`.")
+            .WithParameter("limit", $"The maximum number of forecasts to return, from 1 to {MaxPageSize}.")
             .WithDescription("Filter by `category`, or use `search` to match part of a product's ID or name. A "
                 + "category that has no products is rejected. `sort` is units (default), revenue, name or productId; "
                 + "numbers are sorted in descending order. `format=csv` returns a CSV file with one line per product "

@@ -118,7 +118,7 @@ internal sealed record ProductForecast
     /// <summary>The product name, joined from the catalogue when the forecast is read.</summary>
     public string? Name { get; init; }
 
-    /// <summary>The product name, joined from the catalogue when the forecast is read.</summary>
+    /// <summary>The category, joined from the catalogue when the forecast is read.</summary>
     public string? Category { get; init; }
 
     /// <summary>The run that made it.</summary>

@@ -96,7 +96,7 @@ internal sealed record MergeRequest
     [Required]
     public IReadOnlyList<Guid>? Cases { get; init; }
 
-    /// <summary>The expected version of the case. Omit it to accept any version.</summary>
+    /// <summary>The expected version of the target case. Omit it to accept any version.</summary>
     public int? Version { get; init; }
 }
 

@@ -148,7 +148,9 @@ internal sealed record DraftRequest
     [Required]
     public string? Code { get; init; }
 
-    /// <summary>The rule's contribution to the risk score, from 0 to 1.</summary>
+    /// <summary>
+    /// The rule's contribution to the risk score, from 0 to 1. It must be above 0 for the default action, Score.
+    /// </summary>
     public double Weight { get; init; }
 
     /// <summary>An additional action when the rule matches. By default there is none and the score decides.</summary>

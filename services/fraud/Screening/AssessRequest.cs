@@ -111,7 +111,7 @@ internal sealed record AssessRequest
     public string? BillingAddressHash { get; init => field = CleanText.Clean(value); }
 
     /// <summary>
-    /// The billing address as one string of at most 500 characters. Only letters and digits are compared.
+    /// The shipping address as one string of at most 500 characters. Only letters and digits are compared.
     /// </summary>
     public string? ShippingAddress { get; init => field = CleanText.Clean(value); }
 

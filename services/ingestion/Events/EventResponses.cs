@@ -86,7 +86,7 @@ internal sealed record EventResult(
 /// <summary>A known field that could not be read.</summary>
 /// <param name="Path">JSON path inside the event.</param>
 /// <param name="Reason">The reason code for ignoring the field.</param>
-/// <param name="Detail">Details that help to correct the event; may be null.</param>
+/// <param name="Detail">Details that help to correct the field; may be null.</param>
 internal sealed record IgnoredField(string Path, string Reason, string? Detail);
 
 /// <summary>A rejected order or refund line.</summary>

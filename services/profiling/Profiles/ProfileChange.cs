@@ -17,7 +17,7 @@ internal sealed record ProfileCause
 {
     public required string CustomerId { get; init; }
 
-    /// <summary>Whether the change is a live event that other services may react to.</summary>
+    /// <summary>Whether there was a live event that other services may react to.</summary>
     public bool IsLive { get; init; }
 
     /// <summary>Whether there was a visit.</summary>

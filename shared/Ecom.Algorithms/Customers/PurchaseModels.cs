@@ -100,6 +100,6 @@ public readonly record struct PurchaseEstimate(double Soon, double Later, double
 
 /// <summary>A customer's predicted purchases.</summary>
 /// <param name="Soon">The prediction for the short horizon.</param>
-/// <param name="Later">The probability of an order within the long horizon.</param>
+/// <param name="Later">The prediction for the long horizon.</param>
 /// <param name="DaysUntilNext">The median number of days until the next order; null if it is beyond two years.</param>
 public sealed record PurchaseOutlook(CustomerForecast Soon, CustomerForecast Later, double? DaysUntilNext);

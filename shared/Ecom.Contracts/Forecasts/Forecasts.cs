@@ -88,6 +88,6 @@ public sealed record ReorderWithdrawn
     /// <summary>Product id.</summary>
     public required string ProductId { get; init; }
 
-    /// <summary>When the reorder was recommended, in UTC.</summary>
+    /// <summary>When the proposal was withdrawn, in UTC.</summary>
     public required DateTimeOffset WithdrawnAt { get; init; }
 }

@@ -82,7 +82,7 @@ public sealed record ModelRolledBack
     /// <summary>The reason provided by the caller.</summary>
     public required string Reason { get; init; }
 
-    /// <summary>When the version was promoted, in UTC.</summary>
+    /// <summary>When the model was rolled back, in UTC.</summary>
     public required DateTimeOffset RolledBackAt { get; init; }
 }
 

@@ -76,7 +76,7 @@ public sealed record CustomerLeftSegment
     /// <summary>Version of the segmentation model.</summary>
     public required int ModelVersion { get; init; }
 
-    /// <summary>When the customer entered the segment, in UTC.</summary>
+    /// <summary>When the customer left the segment, in UTC.</summary>
     public required DateTimeOffset LeftAt { get; init; }
 }
 
@@ -100,7 +100,7 @@ public sealed record CustomerEnteredAudience
     /// </summary>
     public required string Cause { get; init; }
 
-    /// <summary>When the customer entered the segment, in UTC.</summary>
+    /// <summary>When the customer entered the audience, in UTC.</summary>
     public required DateTimeOffset EnteredAt { get; init; }
 }
 
@@ -124,6 +124,6 @@ public sealed record CustomerLeftAudience
     /// </summary>
     public required string Cause { get; init; }
 
-    /// <summary>When the customer entered the segment, in UTC.</summary>
+    /// <summary>When the customer left the audience, in UTC.</summary>
     public required DateTimeOffset LeftAt { get; init; }
 }

@@ -23,6 +23,9 @@ public static class SettingsExtensions
         var settings = configuration.GetSection(section).AsEnumerable()
             .Where(setting => setting.Value is not null)
             .ToDictionary(StringComparer.OrdinalIgnoreCase);
+
+        // A section has no value of its own. An unrelated environment variable, such as FRAUD, can give it one.
+        settings.Remove(section);
         foreach (var (former, current) in FindRenamedKeys(typeof(T), section))
         {
             if (settings.Remove(former, out var value))

@@ -113,7 +113,7 @@ internal sealed class Scene
     }
 
     /// <summary>Refunds some of a shopper's orders before the week of the situations.</summary>
-    /// <param name="shopper">The payer.</param>
+    /// <param name="shopper">The shopper.</param>
     /// <param name="share">The probability that each order is refunded.</param>
     public void RefundOrders(Shopper shopper, double share)
     {

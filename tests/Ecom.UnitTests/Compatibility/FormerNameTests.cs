@@ -51,6 +51,14 @@ public sealed class FormerNameTests
         Assert.Equal(value, ReadSetting(key, (key, value), (formerKey, "ignored")));
     }
 
+    [Theory]
+    [InlineData("Fraud:Rings:MaxCustomers")]
+    [InlineData("Profiling:MaxAudiences")]
+    [InlineData("Recommendation:RedisTimeout")]
+    [InlineData("Training:RunTimeout")]
+    public void A_variable_that_is_named_like_a_section_is_ignored(string key) =>
+        Assert.Equal(ReadSetting(key), ReadSetting(key, (key.Split(':')[0].ToUpperInvariant(), "http://127.0.0.1:1")));
+
     [Fact]
     public void Fraud_still_rejects_an_unknown_setting()
     {
