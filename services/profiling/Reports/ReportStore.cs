@@ -151,7 +151,7 @@ internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProv
                 join orders using (order_id)
                 cross join lateral (select distinct unnest(products) as product_id) bought
                 group by product_id
-                having count(*) >= @min
+                having count(*) >= @minBuyers
             ) by_product
             left join products using (product_id)
             """;
