@@ -1,4 +1,5 @@
 using Ecom.Hosting.Http;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http;
@@ -7,7 +8,10 @@ using StackExchange.Redis;
 
 namespace Ecom.Storage;
 
-/// <summary>Responds with 503 when PostgreSQL or Redis is unavailable, and 400 for text they cannot store.</summary>
+/// <summary>
+/// Responds with 503 when PostgreSQL or Redis is unavailable, 400 for text they cannot store, and 412 for an edit
+/// conflict.
+/// </summary>
 internal sealed class StorageExceptionHandler(IProblemDetailsService problems, NpgsqlDataSource database)
     : IExceptionHandler
 {
@@ -18,6 +22,15 @@ internal sealed class StorageExceptionHandler(IProblemDetailsService problems, N
         {
             return await BadRequestHandler.TryWriteAsync(
                 problems, httpContext, new BadHttpRequestException("Text must not contain the character NUL."));
+        }
+
+        if (exception is EditConflictException)
+        {
+            await TypedResults.Problem(
+                title: "Changed by someone else",
+                detail: exception.Message,
+                statusCode: StatusCodes.Status412PreconditionFailed).ExecuteAsync(httpContext);
+            return true;
         }
 
         if (PostgresFailure.IsReadOnly(exception))

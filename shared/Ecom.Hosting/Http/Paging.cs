@@ -15,6 +15,9 @@ public class Paging
     /// <summary>The description of the parameters that <c>cursor</c> replaces.</summary>
     public const string Deprecated = "Deprecated. Use cursor.";
 
+    /// <summary>The response header with the number of items on all pages.</summary>
+    public const string TotalHeader = "X-Total-Count";
+
     private static readonly string[] _startParameters = ["cursor", "skip", "after", "before"];
 
     /// <summary>The current request and its response.</summary>
@@ -29,6 +32,10 @@ public class Paging
     /// <summary>Returns the validation errors by parameter name. It is empty if the request is valid.</summary>
     public virtual Dictionary<string, string[]> Validate(int limit, int maxLimit = 500) =>
         limit >= 1 && limit <= maxLimit ? [] : new() { [nameof(limit)] = [$"Must be between 1 and {maxLimit}."] };
+
+    /// <summary>States the number of items on all pages.</summary>
+    public void SetTotal(long total) =>
+        Context.Response.Headers[TotalHeader] = total.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Links to the page after the last item, if this page is full.</summary>
     /// <returns>The cursor of the next page, or null if this page is the last.</returns>

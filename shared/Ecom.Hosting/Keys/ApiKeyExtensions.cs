@@ -17,7 +17,9 @@ internal static class ApiKeyExtensions
         builder.Services.AddWebEncoders()
             .AddAuthenticationCore(options => options.DefaultScheme = ApiKeyHandler.SchemeName);
         new AuthenticationBuilder(builder.Services)
-            .AddScheme<AuthenticationSchemeOptions, ApiKeyHandler>(ApiKeyHandler.SchemeName, null);
+            .AddScheme<AuthenticationSchemeOptions, ApiKeyHandler>(
+                ApiKeyHandler.SchemeName, scheme => scheme.ForwardDefaultSelector = ConsoleTokens.SelectScheme)
+            .AddConsoleTokens();
         builder.Services.AddAuthorizationBuilder()
             .SetFallbackPolicy(new AuthorizationPolicyBuilder().RequireAuthenticatedUser().Build());
         builder.Services.AddSingleton<ClientRateLimiter>();

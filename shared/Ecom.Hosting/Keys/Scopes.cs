@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Builder;
 
 namespace Ecom.Hosting.Keys;
 
-/// <summary>The permissions that a key can have.</summary>
+/// <summary>The permissions that a key or a person can have.</summary>
 public static class Scopes
 {
     /// <summary>Type of the claim that carries a scope; one claim per scope.</summary>
@@ -20,7 +20,7 @@ public static class Scopes
     /// </summary>
     public const string Collect = "collect";
 
-    /// <summary>Read decisions and features.</summary>
+    /// <summary>Read decisions, features, the event log and models.</summary>
     public const string Read = "read";
 
     /// <summary>Only assess payments. This is the scope for a checkout.</summary>
@@ -29,16 +29,47 @@ public static class Scopes
     /// <summary>Assess payments, handle alerts, and write and approve rules.</summary>
     public const string Fraud = "fraud";
 
-    /// <summary>Monitor and operate: rejected events, jobs, models and traces.</summary>
+    /// <summary>Operate the system and change plans, audiences, placements and models.</summary>
     public const string Ops = "ops";
+
+    /// <summary>Request recommendations for any visitor from a shop's server.</summary>
+    public const string Recommend = "recommend";
+
+    /// <summary>Read reports, products, plans, placements and model results, but no individual customer.</summary>
+    public const string View = "view";
+
+    /// <summary>Find individual customers and read their profiles.</summary>
+    public const string Customers = "customers";
+
+    /// <summary>Change purchase orders, suppliers, promotions, prices and forecasts.</summary>
+    public const string Planning = "planning";
+
+    /// <summary>Build and export audiences.</summary>
+    public const string Marketing = "marketing";
+
+    /// <summary>Preview recommendations, and change placements, their rules and experiments.</summary>
+    public const string Merchandising = "merchandising";
+
+    /// <summary>Train, promote and roll back models.</summary>
+    public const string Models = "models";
+
+    /// <summary>Monitor and repair the system: rejected events, failed messages, jobs and traces.</summary>
+    public const string System = "system";
+
+    /// <summary>Export and erase a customer's data.</summary>
+    public const string Privacy = "privacy";
 
     /// <summary>Everything, erasure included. Implies all other scopes.</summary>
     public const string Admin = "admin";
 
     /// <summary>Every scope.</summary>
-    public static IReadOnlyList<string> All { get; } = [Ingest, Collect, Read, Assess, Fraud, Ops, Admin];
+    public static IReadOnlyList<string> All { get; } =
+    [
+        Ingest, Collect, Read, Assess, Fraud, Ops, Recommend, View, Customers, Planning, Marketing, Merchandising,
+        Models, System, Privacy, Admin,
+    ];
 
-    /// <summary>Returns whether the caller's key has the scope or admin.</summary>
+    /// <summary>Returns whether the caller has the scope or admin.</summary>
     public static bool HasScope(this ClaimsPrincipal caller, string scope)
     {
         ArgumentNullException.ThrowIfNull(caller);
@@ -55,7 +86,7 @@ public static class Scopes
             .RequireClaim(ApiKeyHandler.ScopeClaim, [.. scopes, Admin]));
 
     /// <summary>Returns the scopes that grant access to an endpoint, given its metadata.</summary>
-    internal static string[] GetRequired(IEnumerable<object> metadata) =>
+    public static string[] GetRequired(IEnumerable<object> metadata) =>
     [
         .. metadata.OfType<AuthorizationPolicy>()
             .SelectMany(policy => policy.Requirements.OfType<ClaimsAuthorizationRequirement>())

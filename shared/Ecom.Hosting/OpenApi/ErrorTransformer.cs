@@ -19,7 +19,7 @@ internal sealed class ErrorTransformer : IOpenApiOperationTransformer
         [404] = "The resource does not exist, or has not been computed yet.",
         [408] = "The body arrived too slowly. Send it again.",
         [409] = "The current state does not allow this change. `detail` says why.",
-        [412] = "The version in the `If-Match` header is out of date. Read the resource again.",
+        [412] = "The resource has changed since the version in `If-Match` or the time in `X-Read-At`.",
         [413] = "The body is too large. Send smaller batches.",
         [415] = "The content type or encoding of the body is not supported.",
         [422] = "The request is well-formed but cannot be processed. `detail` says why.",

@@ -2,7 +2,9 @@ using System.Diagnostics;
 using System.Reflection;
 using Dapper;
 using Ecom.Hosting;
+using Ecom.Hosting.Http;
 using Ecom.Shops.Privacy;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Jobs;
 using Microsoft.AspNetCore.Builder;
@@ -20,7 +22,7 @@ public static class PostgresExtensions
     /// <summary>
     /// Adds the data source for <c>ConnectionStrings:Postgres</c>, with at most 10 connections unless the string sets a
     /// limit. Runs the assembly's embedded <c>Migrations/*.sql</c> at startup under an advisory lock. Also adds the
-    /// inbox, outbox and leases, and their pruning.
+    /// audit log, and the inbox, outbox and leases with their pruning.
     /// </summary>
     /// <param name="builder">The service's builder.</param>
     /// <param name="migrations">Assembly with the migrations.</param>
@@ -49,6 +51,8 @@ public static class PostgresExtensions
             Convert.FromBase64String(services.GetRequiredService<IOptions<PrivacyOptions>>().Value.HashKey)));
         builder.Services.AddSingleton<ErasedIds>();
         builder.Services.AddExceptionHandler<StorageExceptionHandler>();
+        builder.Services.AddSingleton<AuditStore>();
+        builder.Services.AddSingleton(new DefaultEndpoints(AuditEndpoints.Map));
         builder.Services.AddSingleton<Leases>();
         builder.Services.AddOptions<RetentionOptions>()
             .BindConfiguration(RetentionOptions.Section).ValidateDataAnnotations().ValidateOnStart();

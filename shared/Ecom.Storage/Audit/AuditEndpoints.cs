@@ -1,0 +1,48 @@
+using System.ComponentModel;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Storage.Audit;
+
+/// <summary>Lists the changes that people and keys made in this service.</summary>
+internal static class AuditEndpoints
+{
+    public static void Map(WebApplication app)
+    {
+        app.Use(AuditContext.FlowAsync);
+        app.MapGet("/v1/audit", ListAuditRecords).WithName(nameof(ListAuditRecords)).WithTags("Audit")
+            .RequireScope(
+                Scopes.Fraud, Scopes.Ops, Scopes.Planning, Scopes.Marketing, Scopes.Merchandising, Scopes.Models,
+                Scopes.System, Scopes.Privacy)
+            .WithSummary("Lists the changes made in this service, newest first.")
+            .WithDescription("The scope admin sees every record. Other scopes see the changes that they could make.");
+    }
+
+    private static async Task<Results<Ok<IReadOnlyList<AuditRecord>>, ValidationProblem>> ListAuditRecords(
+        AuditStore store,
+        [Description("A kind and id such as supplier:acme, or only a kind such as supplier.")] string? subject,
+        [Description("A person's e-mail address, or the name of a key.")] string? actor,
+        [Description("The earliest time, inclusive.")] DateTimeOffset? from,
+        [Description("The latest time, exclusive.")] DateTimeOffset? to,
+        [AsParameters] OffsetPaging paging,
+        CancellationToken cancellation,
+        int limit = 50)
+    {
+        if (paging.Validate(limit) is { Count: > 0 } errors)
+        {
+            return TypedResults.ValidationProblem(errors);
+        }
+
+        var caller = paging.Context.User;
+        string[]? scopes = caller.HasScope(Scopes.Admin)
+            ? null
+            : [.. caller.FindAll(Scopes.ClaimType).Select(claim => claim.Value)];
+        var (records, total) = await store.ListAsync(
+            new AuditFilter(subject, actor, from, to, scopes), paging.Offset, limit, cancellation);
+        paging.SetTotal(total);
+        return TypedResults.Ok(paging.Page(records, limit));
+    }
+}

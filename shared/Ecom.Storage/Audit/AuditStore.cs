@@ -1,0 +1,72 @@
+using System.Text.Json;
+using Ecom.Shops.Privacy;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Storage.Audit;
+
+/// <summary>Selects audit records. Scopes is null for a caller who may read all of them.</summary>
+internal sealed record AuditFilter(
+    string? Subject, string? Actor, DateTimeOffset? From, DateTimeOffset? To, string[]? Scopes);
+
+/// <summary>Reads audit records.</summary>
+internal sealed class AuditStore(NpgsqlDataSource database, PersonalData personal)
+{
+    private const string Matching = """
+        from audit_records
+        where (@Subject::text is null or subject = @Subject or @Kind and starts_with(subject, @Subject || ':'))
+          and (@Actor::text is null or actor = @Actor)
+          and (@From::timestamptz is null or at >= @From) and (@To::timestamptz is null or at < @To)
+          and (@Scopes::text[] is null or scopes && @Scopes)
+        """;
+
+    public async Task<(IReadOnlyList<AuditRecord> Records, long Total)> ListAsync(
+        AuditFilter filter, int offset, int limit, CancellationToken cancellation)
+    {
+        var arguments = new
+        {
+            Subject = filter.Subject is null ? null : AuditContext.GetStoredSubject(filter.Subject, personal),
+            Kind = filter.Subject?.Contains(':', StringComparison.Ordinal) == false,
+            filter.Actor,
+            From = filter.From?.ToUniversalTime(),
+            To = filter.To?.ToUniversalTime(),
+            filter.Scopes,
+            offset,
+            limit,
+        };
+        var rows = await database.QueryAsync<AuditRow>(
+            $"""
+            select id, at, actor, is_person, action, subject, before::text, after::text, reason {Matching}
+            order by id desc offset @offset limit @limit
+            """,
+            arguments,
+            cancellation);
+        var total = await database.ExecuteScalarAsync<long>($"select count(*) {Matching}", arguments, cancellation);
+        return ([.. rows.Select(row => row.ToRecord())], total);
+    }
+
+    private sealed record AuditRow(
+        long Id,
+        DateTime At,
+        string Actor,
+        bool IsPerson,
+        string Action,
+        string Subject,
+        string? Before,
+        string? After,
+        string? Reason)
+    {
+        public AuditRecord ToRecord() => new()
+        {
+            Id = Id,
+            At = At,
+            Actor = Actor,
+            IsPerson = IsPerson,
+            Action = Action,
+            Subject = Subject,
+            Before = Before is null ? null : JsonElement.Parse(Before),
+            After = After is null ? null : JsonElement.Parse(After),
+            Reason = Reason,
+        };
+    }
+}
