@@ -48,6 +48,7 @@ internal static class Composition
         services.AddSingleton<EventPartitionStore>();
         services.AddSingleton<CounterStore>();
         services.AddSingleton<RejectionStore>();
+        services.AddSingleton<CatalogueReader>();
         services.AddSingleton<LogReader>();
         services.AddSingleton<RecentEventReader>();
         services.AddSingleton<CustomerDataStore>();
@@ -67,6 +68,7 @@ internal static class Composition
     {
         app.MapServiceDefaults(KeyInBody.Use);
         app.MapEvents();
+        app.MapCatalogue();
         app.MapSettings();
         app.MapLog();
         app.MapRejections();
