@@ -1,6 +1,9 @@
+using Ecom.Console.Api;
+using Ecom.Console.Components;
 using Ecom.Console.Layout;
 using Ecom.Console.Live;
 using Ecom.Console.Otlp;
+using Ecom.Console.Products;
 using Ecom.Console.Sessions;
 using Ecom.Console.Traces;
 using Ecom.Hosting;
@@ -8,9 +11,9 @@ using Ecom.Hosting.Keys;
 using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
-using Microsoft.AspNetCore.Components.Authorization;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.Extensions.Options;
+using MudBlazor.Services;
 using OpenTelemetry.Instrumentation.AspNetCore;
 
 namespace Ecom.Console;
@@ -38,11 +41,7 @@ internal static class Composition
         builder.Services.AddHosted<LiveFeed>();
 
         builder.AddSessions();
-        builder.Services.AddRazorComponents().AddInteractiveServerComponents();
-
-        // When run from build output, the assets are still in the project and packages. After publishing they are in
-        // wwwroot.
-        builder.WebHost.UseStaticWebAssets();
+        builder.AddPages();
         return builder;
     }
 
@@ -54,10 +53,30 @@ internal static class Composition
         app.MapOtlp();
         app.MapTraces();
         app.MapSessions();
+        TokenIssuer.MapPublicKey(app);
         app.MapStaticAssets("Ecom.Console.staticwebassets.endpoints.json").AllowAnonymous();
         app.MapRazorComponents<App>().AddInteractiveServerRenderMode(
             server => server.ContentSecurityFrameAncestorsPolicy = null);
         return app;
+    }
+
+    private static void AddPages(this WebApplicationBuilder builder)
+    {
+        builder.Services.AddRazorComponents().AddInteractiveServerComponents()
+            .AddHubOptions(hub => hub.MaximumReceiveMessageSize = 512 * 1024);
+        builder.Services.AddMudServices();
+        builder.Services.AddHttpClient(nameof(ServiceApi), http => http.Timeout = TimeSpan.FromMinutes(1))
+            .ConfigurePrimaryHttpMessageHandler(
+                () => new SocketsHttpHandler { ConnectTimeout = TimeSpan.FromSeconds(5), UseCookies = false });
+        builder.Services.AddScoped<ServiceApi>();
+        builder.Services.AddScoped<ProductNames>();
+        builder.Services.AddScoped<Downloads>();
+        builder.Services.AddScoped<Toasts>();
+        builder.Services.AddSingleton<Format>();
+
+        // When run from build output, the assets are still in the project and packages. After publishing they are in
+        // wwwroot.
+        builder.WebHost.UseStaticWebAssets();
     }
 
     private static void AddSessions(this WebApplicationBuilder builder)
@@ -71,7 +90,7 @@ internal static class Composition
                 cookie.Cookie.SameSite = SameSiteMode.Strict;
                 cookie.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
                 cookie.LoginPath = "/login";
-                cookie.AccessDeniedPath = "/login";
+                cookie.AccessDeniedPath = "/no-access";
                 cookie.ReturnUrlParameter = "returnUrl";
                 cookie.Events.OnValidatePrincipal = Session.ValidateAsync;
             });
@@ -82,16 +101,16 @@ internal static class Composition
                 cookie.SlidingExpiration = true;
             });
         builder.Services.PostConfigure<AuthenticationOptions>(schemes => schemes.DefaultScheme = KeyOrSession);
-        builder.Services.AddAuthorizationBuilder()
-            .AddPolicy(Session.View, policy => policy.RequireClaim(Scopes.ClaimType, Session.ViewScopes))
-            .AddPolicy(Session.Operate, policy => policy.RequireClaim(Scopes.ClaimType, Session.OperateScopes));
+        builder.Services.AddAuthorization(Access.AddPolicies);
         builder.Services.AddAntiforgery(antiforgery =>
         {
             antiforgery.Cookie.Name = "ecom-form";
             antiforgery.Cookie.SameSite = SameSiteMode.Strict;
         });
         builder.Services.AddCascadingAuthenticationState();
-        builder.Services.AddScoped<AuthenticationStateProvider, SessionWatch>();
+        builder.Services.AddScoped<CurrentUser>();
+        builder.Services.AddSingleton<SigningKeyStore>();
+        builder.Services.AddSingleton<TokenIssuer>();
         builder.Services.AddSingleton<LoginLimit>();
 
         var protection = builder.Services.AddDataProtection().SetApplicationName("ecom-console");
@@ -102,7 +121,7 @@ internal static class Composition
         }
     }
 
-    // The API accepts only keys, so a browser's cookie can never be used against it. Pages accept only sessions.
+    // The API accepts only keys and tokens, so a browser's cookie can never be used against it. Pages accept only sessions.
     private static string SelectScheme(HttpContext context) =>
         context.Request.Path.StartsWithSegments("/v1") ? ApiKeys.Scheme : Session.Scheme;
 

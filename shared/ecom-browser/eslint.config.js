@@ -4,6 +4,6 @@ import typescript from "typescript-eslint";
 export default typescript.config(
   { ignores: ["dist"] },
   js.configs.recommended,
-  { files: ["src/**/*.ts"], extends: [typescript.configs.strict, typescript.configs.stylistic] },
+  { files: ["**/*.ts"], extends: [typescript.configs.strict, typescript.configs.stylistic] },
   { files: ["test/**/*.js"], languageOptions: { globals: { Response: false, URL: false, setImmediate: false } } },
 );

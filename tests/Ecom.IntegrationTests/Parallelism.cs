@@ -41,10 +41,12 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
     protected override ITestFrameworkExecutor CreateExecutor(AssemblyName assemblyName) =>
         new Executor(assemblyName, SourceInformationProvider, DiagnosticMessageSink);
 
-    // The others follow with the most tests first.
+    // The browser tests run one after the other, so they lead. Unlisted classes follow with the most tests first.
     private static (int Place, int Tests) GetRank(IGrouping<ITestCollection, IXunitTestCase> tests) =>
-        (_longest.TakeWhile(type => type.FullName != tests.First().TestMethod.TestClass.Class.Name).Count(),
-            -tests.Count());
+        tests.Key.DisplayName == nameof(ConsoleTasks.DemoShop)
+            ? (-1, 0)
+            : (_longest.TakeWhile(type => type.FullName != tests.First().TestMethod.TestClass.Class.Name).Count(),
+                -tests.Count());
 
     private sealed class Executor(AssemblyName name, ISourceInformationProvider sources, IMessageSink diagnostics)
         : XunitTestFrameworkExecutor(name, sources, diagnostics)

@@ -4,8 +4,9 @@ namespace Ecom.Console.Sessions;
 internal static class SecurityHeaders
 {
     private const string Pages =
-        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; "
-        + "connect-src 'self'; form-action 'self'; base-uri 'self'; frame-ancestors 'none'";
+        "default-src 'none'; script-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; "
+        + "img-src 'self' data:; font-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'self'; "
+        + "frame-ancestors 'none'";
 
     // The API reference page is configured by an inline script.
     private const string Reference =

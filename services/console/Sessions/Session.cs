@@ -14,25 +14,13 @@ internal static class Session
     /// <summary>The name of the cookie authentication scheme.</summary>
     public const string Scheme = "Session";
 
-    /// <summary>The policy for pages that show figures but no individual customer's traces.</summary>
-    public const string View = "view";
-
-    /// <summary>The policy for pages that show traces.</summary>
-    public const string Operate = "operate";
-
     private const string KeyClaim = "key";
-
-    /// <summary>The scopes that allow signing in to the console.</summary>
-    public static IReadOnlyList<string> ViewScopes { get; } = [Scopes.Read, Scopes.Ops, Scopes.Admin];
-
-    /// <summary>The scopes that allow access to the operations pages.</summary>
-    public static IReadOnlyList<string> OperateScopes { get; } = [Scopes.Ops, Scopes.Admin];
 
     /// <summary>Creates the principal for a user who signs in with a key.</summary>
     /// <returns>Null if the key is unknown or has no scope that allows signing in.</returns>
     public static ClaimsPrincipal? Begin(ApiKeys keys, string presented)
     {
-        if (keys.Find(presented) is not { } key || !key.Scopes.Intersect(ViewScopes).Any())
+        if (keys.Find(presented) is not { } key)
         {
             return null;
         }
@@ -42,7 +30,8 @@ internal static class Session
         identity.AddClaim(new Claim(
             KeyClaim, Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(presented)))));
         identity.AddClaims(key.Scopes.Select(scope => new Claim(Scopes.ClaimType, scope)));
-        return new ClaimsPrincipal(identity);
+        var user = new ClaimsPrincipal(identity);
+        return Access.AllowsAnything(user) ? user : null;
     }
 
     /// <summary>Returns whether the key is still valid and still has the scopes that it had at sign-in.</summary>

@@ -1,4 +1,3 @@
-using Ecom.Console.Layout;
 using Ecom.Hosting.Keys;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -14,7 +13,6 @@ internal static class SessionEndpoints
         var forms = app.MapGroup("").ExcludeFromDescription();
         forms.MapPost("/login", Login).AllowAnonymous();
         forms.MapPost("/logout", Logout).AllowAnonymous();
-        forms.MapPost("/theme", ChooseTheme).AllowAnonymous();
     }
 
     private static async Task<RedirectHttpResult> Login(
@@ -38,13 +36,6 @@ internal static class SessionEndpoints
     {
         await context.SignOutAsync(Session.Scheme);
         return BackToLogin(null, returnUrl);
-    }
-
-    private static RedirectHttpResult ChooseTheme(
-        [FromForm] string? theme, [FromForm] string? returnUrl, HttpContext context)
-    {
-        Theme.Remember(context, theme);
-        return TypedResults.LocalRedirect(LocalPath(returnUrl));
     }
 
     private static RedirectHttpResult BackToLogin(string? reason, string? returnUrl)

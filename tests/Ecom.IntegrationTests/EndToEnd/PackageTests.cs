@@ -111,6 +111,11 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.NotEmpty(summary["forecasts"]!.AsArray());
         Assert.NotNull(summary["profile"]);
         Assert.Contains("segments of the champion are there", output, StringComparison.Ordinal);
+
+        var screen = output[output.IndexOf("The demo is ready", StringComparison.Ordinal)..].TrimEnd().Split('\n');
+        Assert.InRange(screen.Length, 10, 24);
+        Assert.All(screen, line => Assert.InRange(line.Length, 0, DemoDisplay.Width));
+        Assert.Single(screen, line => line.Trim().StartsWith($"{summary["console"]}", StringComparison.Ordinal));
     }
 
     private static async Task<string> WriteOrdersAsync(string name)

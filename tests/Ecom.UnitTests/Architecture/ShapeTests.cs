@@ -163,7 +163,8 @@ public sealed class ShapeTests
 
     private static IEnumerable<string> OpenToAll(Type type)
     {
-        if (type.IsVisible)
+        // Razor makes components public, and with them the types of their parameters.
+        if (type.IsVisible && type.Assembly.GetName().Name != "Ecom.Console")
         {
             yield return $"{type} is public: types of a service are internal.";
         }

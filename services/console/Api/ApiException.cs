@@ -1,0 +1,55 @@
+using System.Net;
+using System.Text.Json;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Ecom.Console.Api;
+
+/// <summary>A service rejected a request or is unavailable. The message is written for the person who asked.</summary>
+public sealed class ApiException(HttpStatusCode status, string message) : Exception(message)
+{
+    public HttpStatusCode Status => status;
+
+    /// <summary>The validation messages, each starting with the name of its field.</summary>
+    public IReadOnlyList<string> Details { get; init; } = [];
+
+    public static ApiException Unavailable(string service) => new(
+        HttpStatusCode.ServiceUnavailable,
+        $"The {service.Replace('-', ' ')} service is unavailable. Try again in a moment.");
+
+    public static async Task<ApiException> FromAsync(
+        HttpResponseMessage response, string service, CancellationToken cancellation)
+    {
+        var problem = await ReadProblemAsync(response, cancellation);
+        var details = problem.Errors.SelectMany(
+            error => error.Value, (error, text) => error.Key is "" ? text : $"{Format.Words(error.Key)}: {text}");
+        var message = response.StatusCode switch
+        {
+            HttpStatusCode.Unauthorized => $"The {service} service does not accept the console's sign-in. "
+                + "Its setting Services:Console must name this console.",
+            HttpStatusCode.Forbidden when problem.Extensions.ContainsKey("requiredScopes") =>
+                "Your role does not allow this. Ask an administrator for access.",
+            HttpStatusCode.PreconditionFailed =>
+                $"{problem.Detail} Submit it again to overwrite theirs, or cancel to see it.",
+            _ when problem.Errors.Count > 0 => "Correct the following, then try again.",
+
+            // Such a detail tells a program which request to send next.
+            HttpStatusCode.NotFound when problem.Detail?.Contains("/v1/", StringComparison.Ordinal) != false =>
+                $"{problem.Title?.TrimEnd('.') ?? "Not found"}.",
+            _ => problem.Detail ?? problem.Title ?? Unavailable(service).Message,
+        };
+        return new ApiException(response.StatusCode, message) { Details = [.. details] };
+    }
+
+    private static async Task<ValidationProblemDetails> ReadProblemAsync(
+        HttpResponseMessage response, CancellationToken cancellation)
+    {
+        try
+        {
+            return await response.Content.ReadFromJsonAsync<ValidationProblemDetails>(cancellation) ?? new();
+        }
+        catch (JsonException)
+        {
+            return new ValidationProblemDetails { Title = null };
+        }
+    }
+}

@@ -1,0 +1,111 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Ecom.Shops;
+using Ecom.Shops.Tables;
+
+namespace Ecom.Console;
+
+/// <summary>Formats values for people: money in the shop's currency, and times in the shop's time zone.</summary>
+public sealed partial class Format(Shop shop, TimeProvider clock)
+{
+    /// <summary>Stands for a value that is not known.</summary>
+    public const string None = "–";
+
+    private static readonly CultureInfo _culture = CultureInfo.InvariantCulture;
+
+    private static readonly Dictionary<string, string> _symbols = new()
+    {
+        ["GBP"] = "£",
+        ["EUR"] = "€",
+        ["USD"] = "$",
+        ["JPY"] = "¥",
+        ["INR"] = "₹",
+    };
+
+    public string Currency => shop.BaseCurrency;
+
+    public DateOnly Today => shop.GetDay(clock.GetUtcNow());
+
+    public static string Count(double? value) => value?.ToString("N0", _culture) ?? None;
+
+    /// <summary>Formats a count with its noun, such as "1 order" or "1,200 orders".</summary>
+    public static string Count(long value, string noun, string? plural = null) =>
+        $"{Count(value)} {(value == 1 ? noun : plural ?? $"{noun}s")}";
+
+    public static string Number(double? value, int digits = 1) => value?.ToString($"N{digits}", _culture) ?? None;
+
+    public static string Percent(double? share, int digits = 0) =>
+        share is null ? None : $"{Number(100 * share, digits)}%";
+
+    public static string Day(DateOnly? day) => day?.ToString("d MMM yyyy", _culture) ?? None;
+
+    public static string Duration(TimeSpan? duration) => duration switch
+    {
+        null => None,
+        { TotalMilliseconds: < 10 and var value } => $"{Number(value, 2)} ms",
+        { TotalMilliseconds: < 1_000 and var value } => $"{Count(value)} ms",
+        { TotalSeconds: < 60 and var value } => $"{Number(value)} s",
+        { TotalMinutes: < 60 and var value } => $"{Count(value)} min",
+        { TotalHours: < 48 and var value } => $"{Count(value)} h",
+        { TotalDays: var value } => $"{Count(value)} days",
+    };
+
+    /// <summary>Turns a name such as "leadTimeDays" or "sold_out" into "Lead time days" or "Sold out".</summary>
+    public static string Words(string? name) =>
+        WordBoundary().Replace(name ?? "", " ").Trim().ToLowerInvariant() is [var first, .. var rest]
+            ? char.ToUpperInvariant(first) + rest
+            : None;
+
+    /// <summary>Formats minor units, such as "£1,200.50" or "CHF 4.50". The default currency is the shop's.</summary>
+    public string Money(double? minor, string? currency = null)
+    {
+        currency ??= Currency;
+        var symbol = _symbols.GetValueOrDefault(currency, $"{currency}\u00a0");
+        return minor is not { } amount
+            ? None
+            : (amount < 0 ? "−" : "") + symbol
+                + ToMajor(Math.Abs(amount), currency).ToString($"N{GetDigits(currency)}", _culture);
+    }
+
+    public decimal ToMajor(double minor, string? currency = null) =>
+        (decimal)Math.Round(minor) / (decimal)Math.Pow(10, GetDigits(currency));
+
+    public long ToMinor(decimal major) =>
+        (long)Math.Round(major * (decimal)Math.Pow(10, shop.MinorDigits), MidpointRounding.AwayFromZero);
+
+    public int GetDigits(string? currency = null) => Currencies.MinorDigits(currency ?? Currency) ?? 2;
+
+    public DateTimeOffset ToLocal(DateTimeOffset at) => TimeZoneInfo.ConvertTime(at, shop.TimeZone);
+
+    /// <summary>Returns the instant at which a day of the shop begins.</summary>
+    public DateTimeOffset GetStart(DateOnly day) =>
+        new(day, TimeOnly.MinValue, shop.TimeZone.GetUtcOffset(day.ToDateTime(TimeOnly.MinValue)));
+
+    /// <summary>Formats an instant, such as "3 Mar 2026, 14:05".</summary>
+    public string Time(DateTimeOffset? at, string pattern = "d MMM yyyy, HH:mm") =>
+        at is { } known ? ToLocal(known).ToString(pattern, _culture) : None;
+
+    /// <summary>Formats an instant relative to now, such as "5 min ago" or "in 3 h".</summary>
+    public string Ago(DateTimeOffset? at) => (clock.GetUtcNow() - at) switch
+    {
+        null => None,
+        { TotalMinutes: > -1 and < 1 } => "just now",
+        { Ticks: > 0 } past => $"{Duration(past)} ago",
+        { } future => $"in {Duration(-future)}",
+    };
+
+    /// <summary>Formats a value according to its type.</summary>
+    public string Any(object? value) => value switch
+    {
+        null or "" => None,
+        DateTimeOffset at => Time(at),
+        DateOnly day => Day(day),
+        TimeSpan duration => Duration(duration),
+        bool flag => flag ? "Yes" : "No",
+        int or long or float or double or decimal => string.Create(_culture, $"{value:#,0.##}"),
+        _ => Convert.ToString(value, _culture) ?? None,
+    };
+
+    [GeneratedRegex(@"[_.\-]+|(?<=[a-z])(?=[A-Z0-9])")]
+    private static partial Regex WordBoundary();
+}

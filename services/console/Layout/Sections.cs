@@ -1,0 +1,100 @@
+using Ecom.Console.Sessions;
+using Ecom.Hosting.Keys;
+using MudBlazor;
+
+namespace Ecom.Console.Layout;
+
+/// <summary>An entry of the side bar, with the pages that appear as its tabs.</summary>
+internal sealed record Section(string Title, string Icon, params Tab[] Tabs);
+
+/// <summary>A page of a section. Pages below its path, such as those of single items, belong to it.</summary>
+internal sealed record Tab(string Title, string Path, string Access);
+
+/// <summary>The console's navigation.</summary>
+internal static class Sections
+{
+    public static IReadOnlyList<Section> All { get; } =
+    [
+        new(
+            "Fraud",
+            Icons.Material.Outlined.Shield,
+            new("Queue", "/fraud", Access.Fraud),
+            new("Payments", "/fraud/payments", Access.Fraud),
+            new("Rules", "/fraud/rules", Access.Fraud),
+            new("Lists", "/fraud/lists", Access.Fraud),
+            new("Results", "/fraud/results", Access.Fraud)),
+
+        new(
+            "Stock",
+            Icons.Material.Outlined.Inventory2,
+            new("Reorder", "/stock", Access.View),
+            new("Orders", "/stock/orders", Access.View),
+            new("Stock health", "/stock/health", Access.View),
+            new("Products", "/products", Access.View),
+            new("Promotions", "/stock/promotions", Access.View),
+            new("Suppliers", "/stock/suppliers", Access.View),
+            new("Accuracy", "/stock/accuracy", Access.View)),
+
+        new(
+            "Customers",
+            Icons.Material.Outlined.People,
+            new("Overview", "/customer-reports", Access.View),
+            new("Customers", "/customers", Access.Customers),
+            new("Audiences", "/audiences", Access.View)),
+
+        new(
+            "Recommendations",
+            Icons.Material.Outlined.AutoAwesome,
+            new("Preview", "/recommendations", Access.Merchandising),
+            new("Placements", "/recommendations/placements", Access.View),
+            new("Experiments", "/recommendations/experiments", Access.View),
+            new("Results", "/recommendations/results", Access.View)),
+
+        new(
+            "Models",
+            Icons.Material.Outlined.Insights,
+            new("Models", "/models", Access.View),
+            new("Training runs", "/runs", Access.View),
+            new("Features", "/features", Access.View)),
+
+        new(
+            "System",
+            Icons.Material.Outlined.MonitorHeart,
+            new("Status", "/system", Access.System),
+            new("Rejected events", "/system/rejected", Access.System),
+            new("Failed messages", "/system/messages", Access.System),
+            new("Metrics", "/system/metrics", Access.System),
+            new("Traces", "/traces", Access.System)),
+
+        new(
+            "Settings",
+            Icons.Material.Outlined.Settings,
+            new("Shop", "/settings", Access.Admin),
+            new("People", "/settings/people", Access.Admin),
+            new("API keys", "/settings/keys", Access.Admin),
+            new("Webhooks", "/settings/webhooks", Access.Admin),
+            new("Audit log", "/settings/audit", Access.Admin)),
+    ];
+
+    private static readonly (string Access, string Path)[] _startPages =
+    [
+        (Access.System, "/system"),
+        (Access.Fraud, "/fraud"),
+        (Access.Planning, "/stock"),
+        (Access.Marketing, "/customer-reports"),
+        (Access.Merchandising, "/recommendations"),
+        (Access.Models, "/models"),
+    ];
+
+    /// <summary>Returns the page on which the user's work starts.</summary>
+    public static string GetStartPage(CurrentUser user) => user.Principal.HasScope(Scopes.Admin)
+        ? "/customer-reports"
+        : _startPages.Where(page => user.Can(page.Access)).Select(page => page.Path)
+            .FirstOrDefault("/customer-reports");
+
+    /// <summary>Returns the tab that a path belongs to, or null.</summary>
+    public static Tab? FindTab(PathString path) => All
+        .SelectMany(section => section.Tabs)
+        .Where(tab => path.StartsWithSegments(tab.Path))
+        .MaxBy(tab => tab.Path.Length);
+}

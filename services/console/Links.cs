@@ -1,0 +1,24 @@
+using System.Globalization;
+using Ecom.Console.Api;
+
+namespace Ecom.Console;
+
+/// <summary>The addresses of the pages that other pages link to.</summary>
+internal static class Links
+{
+    public static string Product(string id) => Escape($"/products/{id}");
+
+    public static string Customer(string id) => Escape($"/customers/{id}");
+
+    public static string Payment(string id) => Escape($"/fraud/payments/{id}");
+
+    public static string Case(object id) => Escape($"/fraud/cases/{id}");
+
+    public static string Model(string name) => Escape($"/models/{name}");
+
+    public static string Trace(string id) => Escape($"/traces/{id}");
+
+    /// <summary>Formats an address, escaping each of its values.</summary>
+    public static string Escape(FormattableString address) => string.Format(
+        CultureInfo.InvariantCulture, address.Format, [.. address.GetArguments().Select(Resource.Escape)]);
+}

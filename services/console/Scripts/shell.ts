@@ -1,0 +1,136 @@
+// Runs before the page is drawn: the theme, downloads, keyboard shortcuts and charts.
+
+interface DotNetStream {
+  arrayBuffer(): Promise<ArrayBuffer>;
+}
+
+interface DotNetObject {
+  invokeMethodAsync(method: string, ...values: unknown[]): Promise<unknown>;
+}
+
+interface EChart {
+  setOption(option: object, settings: { notMerge: boolean }): void;
+  on(event: "click", handler: (click: { data?: { id?: string } | null }) => void): void;
+  resize(): void;
+  dispose(): void;
+}
+
+declare const echarts: {
+  init(element: HTMLElement, theme: object, settings: { renderer: "svg" }): EChart;
+  getInstanceByDom(element: HTMLElement): EChart | undefined;
+};
+
+const themeKey = "ecom-theme";
+const prefersDark = matchMedia("(prefers-color-scheme: dark)");
+
+function applyTheme(): void {
+  document.documentElement.dataset.theme = localStorage.getItem(themeKey) ?? (prefersDark.matches ? "dark" : "light");
+}
+
+applyTheme();
+prefersDark.addEventListener("change", applyTheme);
+
+document.addEventListener("click", (click) => {
+  if (click.target instanceof Element && click.target.closest("[data-switch-theme]")) {
+    localStorage.setItem(themeKey, document.documentElement.dataset.theme === "dark" ? "light" : "dark");
+    applyTheme();
+  }
+});
+
+// A key presses the control that names it in data-shortcut, unless the user is typing or a dialog is open.
+document.addEventListener("keydown", (press) => {
+  const isTyping = press.target instanceof Element && press.target.closest("input, textarea, select") !== null;
+  if (isTyping || press.repeat || press.ctrlKey || press.metaKey || press.altKey || document.querySelector(".mud-dialog")) {
+    return;
+  }
+
+  const selector = press.key === "/" ? ".search input" : `[data-shortcut="${CSS.escape(press.key.toLowerCase())}"]`;
+  const control = document.querySelector<HTMLElement>(selector);
+  if (control) {
+    press.preventDefault();
+    control.focus();
+    control.click();
+  }
+});
+
+async function saveFile(name: string, stream: DotNetStream): Promise<void> {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(new Blob([await stream.arrayBuffer()]));
+  link.download = name;
+  link.click();
+  URL.revokeObjectURL(link.href);
+}
+
+// Charts are SVG, so the variables follow the theme without drawing again.
+const chartText = { color: "var(--muted)", fontSize: 12 };
+const chartAxis = {
+  axisLine: { lineStyle: { color: "var(--line)" } },
+  axisTick: { show: false },
+  axisLabel: { ...chartText, hideOverlap: true },
+  nameTextStyle: chartText,
+  splitLine: { lineStyle: { color: "var(--line)" } },
+};
+const chartTheme = {
+  color: ["#6c63ff", "#0ea5b7", "#e8912d", "#d9548f", "#3fa66b", "#8792a2", "#3b82f6", "#a16207"],
+  animation: false,
+  useUTC: true,
+  textStyle: { fontFamily: "Inter, system-ui, sans-serif" },
+  grid: { left: 4, right: 12, top: 36, bottom: 4 },
+  legend: { top: 0, left: 0, bottom: "auto", type: "scroll", icon: "circle", itemWidth: 8, textStyle: chartText },
+  tooltip: {
+    confine: true,
+    backgroundColor: "var(--surface)",
+    borderColor: "var(--line)",
+    textStyle: { color: "var(--text)", fontSize: 13 },
+  },
+  line: { showSymbol: false, symbol: "circle" },
+  bar: { barMaxWidth: 28 },
+  categoryAxis: { ...chartAxis, splitLine: { show: false } },
+  timeAxis: { ...chartAxis, splitLine: { show: false } },
+  valueAxis: { ...chartAxis, axisLine: { show: false } },
+  logAxis: chartAxis,
+};
+
+let chartLibrary: Promise<unknown> | undefined;
+
+function loadChartLibrary(): Promise<unknown> {
+  return (chartLibrary ??= new Promise((resolve, reject) => {
+    const script = document.createElement("script");
+    script.src = "_content/Vizor.ECharts/js/vizor-echarts-bundle-min.js";
+    script.onload = resolve;
+    script.onerror = reject;
+    document.head.append(script);
+  }));
+}
+
+function createChart(element: HTMLElement, owner: DotNetObject): EChart {
+  const chart = echarts.init(element, chartTheme, { renderer: "svg" });
+  chart.on("click", (click) => {
+    if (click.data?.id !== undefined) {
+      void owner.invokeMethodAsync("SelectAsync", click.data.id);
+    }
+  });
+
+  // Removing the element also changes its size.
+  const observer = new ResizeObserver(() => {
+    if (element.isConnected) {
+      chart.resize();
+    } else {
+      observer.disconnect();
+      chart.dispose();
+    }
+  });
+  observer.observe(element);
+  return chart;
+}
+
+// An option is JSON, so it has no formatter functions, and ECharts escapes every name and value in a tooltip.
+async function drawChart(element: HTMLElement | null, option: string, owner: DotNetObject): Promise<void> {
+  await loadChartLibrary();
+  if (element?.isConnected) {
+    const chart = echarts.getInstanceByDom(element) ?? createChart(element, owner);
+    chart.setOption({ animation: false, useUTC: true, ...(JSON.parse(option) as object) }, { notMerge: true });
+  }
+}
+
+Object.assign(window, { saveFile, drawChart });

@@ -1,0 +1,164 @@
+using System.Collections.Concurrent;
+using Deque.AxeCore.Commons;
+using Deque.AxeCore.Playwright;
+using Ecom.Cli.Infrastructure;
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace Ecom.IntegrationTests.ConsoleTasks;
+
+/// <summary>
+/// A browser tab with the console. Disposing it fails the test if a script failed, a page crashed or a request left the
+/// machine.
+/// </summary>
+public sealed class ConsoleTab : IAsyncDisposable
+{
+    /// <summary>Long enough for a busy machine. ECOM_TEST_TIMEOUT shortens it while a test is being written.</summary>
+    public static readonly int TimeoutMilliseconds =
+        int.TryParse(Environment.GetEnvironmentVariable("ECOM_TEST_TIMEOUT"), out var given) ? given : 120_000;
+
+    private const string FindCutContent = """
+        () => [document.documentElement, ...document.querySelectorAll(".table")]
+            .filter(box => box.scrollWidth > box.clientWidth + 1)
+            .map(box => `${box.getAttribute("aria-label") ?? "The page"} is ${box.scrollWidth} pixels wide`)
+        """;
+
+    private readonly ConcurrentQueue<string> _faults = [];
+
+    private ConsoleTab(IPage page) => Page = page;
+
+    public IPage Page { get; }
+
+    /// <summary>The open dialog.</summary>
+    public ILocator Dialog => Page.GetByRole(AriaRole.Dialog);
+
+    /// <summary>Opens a tab that has the given cookies, or is not signed in.</summary>
+    public static async Task<ConsoleTab> OpenAsync(DemoShop shop, string? storageState = null)
+    {
+        var context = await shop.Browser.NewContextAsync(new()
+        {
+            BaseURL = shop.Console.AbsoluteUri,
+            StorageState = storageState,
+            ViewportSize = new() { Width = 1400, Height = 900 },
+        });
+        context.SetDefaultTimeout(TimeoutMilliseconds);
+        var tab = new ConsoleTab(await context.NewPageAsync());
+        context.WebError += (_, error) => tab._faults.Enqueue(error.Error);
+        context.Console += (_, message) =>
+        {
+            if (message.Type == "error")
+            {
+                tab._faults.Enqueue($"{message.Text} ({message.Location})");
+            }
+        };
+        context.Request += (_, request) =>
+        {
+            if (new Uri(request.Url) is { Scheme: "http" or "https", IsLoopback: false })
+            {
+                tab._faults.Enqueue($"A request left the machine: {request.Url}");
+            }
+        };
+        return tab;
+    }
+
+    /// <summary>Opens a page and waits until its data has loaded.</summary>
+    public async Task GoToAsync(string path)
+    {
+        await Page.GotoAsync(path);
+        await WaitUntilLoadedAsync();
+    }
+
+    public async Task WaitUntilLoadedAsync()
+    {
+        await Page.WaitForFunctionAsync(
+            """
+            () => document.querySelector("h1") && !document.querySelector("[data-loading], .chart:empty")
+            """);
+        await Expect(Page.Locator("[data-page-error]")).ToHaveCountAsync(0, new() { Timeout = 1_000 });
+    }
+
+    /// <summary>Finds a button of the page, or within a part of it.</summary>
+    public ILocator Button(string name, ILocator? within = null) =>
+        (within ?? Page.Locator("main")).GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
+
+    public ILocator Card(string title) => Page.GetByRole(AriaRole.Region, new() { Name = title, Exact = true });
+
+    public ILocator Row(string text) => Page.Locator("tbody tr").Filter(new() { HasText = text });
+
+    /// <summary>Types into the field whose label starts with a text, and leaves the field.</summary>
+    public async Task FillAsync(string label, string value, ILocator? within = null)
+    {
+        var field = (within ?? Page.Locator("main"))
+            .GetByLabel(new System.Text.RegularExpressions.Regex($"^{label}"))
+            .And(Page.Locator("input, textarea")).First;
+        await field.FillAsync(value);
+        await field.BlurAsync();
+    }
+
+    /// <summary>Submits the open dialog and waits until it closes.</summary>
+    public async Task SubmitAsync()
+    {
+        await Dialog.Locator("[type=submit]").ClickAsync();
+        await Expect(Dialog).ToHaveCountAsync(0);
+    }
+
+    /// <summary>Waits until a text is visible.</summary>
+    public Task SeeAsync(string text, ILocator? within = null) =>
+        Expect((within ?? Page.Locator("body")).GetByText(text).Filter(new() { Visible = true }).First)
+            .ToBeVisibleAsync();
+
+    /// <summary>Waits until an action has reported its outcome. The message may have faded since.</summary>
+    public Task SeeToastAsync(string text) => Expect(Page.Locator(".toast")).ToContainTextAsync(text);
+
+    /// <summary>Presses a button and returns the text of the file that it downloads.</summary>
+    public async Task<string> DownloadAsync(ILocator button)
+    {
+        var download = await Page.RunAndWaitForDownloadAsync(() => button.ClickAsync());
+        return await File.ReadAllTextAsync(await download.PathAsync());
+    }
+
+    /// <summary>
+    /// Checks the page at 1,400 pixels in the light theme and at 390 in the dark one: nothing is cut off, and axe finds
+    /// nothing serious. Saves both screenshots in artifacts/screenshots.
+    /// </summary>
+    public async Task CheckLayoutAsync(string name)
+    {
+        await WaitUntilLoadedAsync();
+        var faults = new List<string>();
+        foreach (var (width, scheme) in new[] { (390, ColorScheme.Dark), (1400, ColorScheme.Light) })
+        {
+            await Page.SetViewportSizeAsync(width, 900);
+            await Page.EmulateMediaAsync(new() { ColorScheme = scheme });
+            await SaveScreenshotAsync($"{name}-{width}");
+            faults.AddRange((await Page.EvaluateAsync<string[]>(FindCutContent)).Select(cut => $"{width}: {cut}"));
+            var axe = await Page.RunAxe(new AxeRunOptions { ResultTypes = [ResultType.Violations] });
+            faults.AddRange(axe.Violations
+                .Where(violation => violation.Impact is "serious" or "critical")
+                .Select(violation => $"{width}: {violation.Id}: {violation.Nodes[0].Html}"));
+        }
+
+        Assert.True(faults.Count == 0, $"{name}:\n{string.Join('\n', faults)}");
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        var hasCrashed = await Page.Locator("[data-page-error]").CountAsync() > 0;
+        if (Environment.GetEnvironmentVariable("ECOM_TEST_TIMEOUT") is not null)
+        {
+            await SaveScreenshotAsync($"last{new Uri(Page.Url).AbsolutePath.Replace('/', '-')}");
+        }
+
+        string[] faults = [.. _faults];
+        await Page.Context.DisposeAsync();
+        Assert.False(hasCrashed, "The page failed. The console's log has the cause.");
+        Assert.True(faults.Length == 0, string.Join('\n', faults));
+    }
+
+    private Task<byte[]> SaveScreenshotAsync(string name) => Page.ScreenshotAsync(new()
+    {
+        Path = Path.Combine(Repository.Root, "artifacts", "screenshots", $"{name}.png"),
+        FullPage = true,
+        Animations = ScreenshotAnimations.Disabled,
+    });
+}

@@ -1,0 +1,174 @@
+using System.Security.Claims;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json.Nodes;
+using Ecom.Cli.Demo;
+using Ecom.Cli.Import;
+using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
+using Ecom.Cli.Training;
+using Ecom.Console.Sessions;
+using Ecom.Hosting.Keys;
+using Ecom.Import.Sending;
+using Ecom.Simulator;
+using Ecom.Testing;
+using Microsoft.Playwright;
+using Npgsql;
+using Xunit;
+
+namespace Ecom.IntegrationTests.ConsoleTasks;
+
+/// <summary>The tests that share one demo shop. They run one after the other, in any order.</summary>
+[CollectionDefinition(nameof(DemoShop))]
+public sealed class DemoShopTests : ICollectionFixture<DemoShop>;
+
+/// <summary>All eight services with a small demo shop, and a browser to use their console.</summary>
+/// <remarks>
+/// ECOM_TEST_SHOP names a folder in which the shop keeps running between test runs. ECOM_TEST_CONSOLE, ECOM_TEST_FRAUD
+/// and so on name other replicas of that shop's services to test.
+/// </remarks>
+public sealed class DemoShop : IAsyncLifetime
+{
+    private static readonly string? _keptFolder = Environment.GetEnvironmentVariable("ECOM_TEST_SHOP");
+
+    private readonly Dictionary<string, string> _signIns = [];
+    private IPlaywright _playwright = null!;
+    private NpgsqlDataSource _consoleDatabase = null!;
+    private TokenIssuer _tokens = null!;
+
+    public IBrowser Browser { get; private set; } = null!;
+
+    public Uri Console => GetAddress("console");
+
+    internal InstanceDirectory Instance { get; } =
+        new(_keptFolder ?? Path.Combine(Repository.OwnTestInstances, "console"));
+
+    /// <summary>Returns the name under which services record a test user.</summary>
+    public static string GetName(string role, int number = 1) => $"{role}{number}@shop.example";
+
+    /// <summary>Returns an id that no other test or earlier run has used.</summary>
+    public static string NewId(string prefix) => $"{prefix}-{Guid.NewGuid().ToString("N")[..8]}";
+
+    public async Task InitializeAsync()
+    {
+        if (_keptFolder is null || Instance.Processes.Find(PostgresServer.Name) is null)
+        {
+            await StartAsync();
+        }
+
+        _consoleDatabase = NpgsqlDataSource.Create(
+            new NpgsqlConnectionStringBuilder(new PostgresServer(Instance, durable: true).ConnectionString)
+            {
+                Database = EcomSystem.Database,
+                SearchPath = "console",
+            });
+        _tokens = new TokenIssuer(new SigningKeyStore(_consoleDatabase), TimeProvider.System);
+        _playwright = await Playwright.CreateAsync();
+        Browser = await _playwright.Chromium.LaunchAsync(new()
+        {
+            ExecutablePath = $"/usr/bin/{DebianPackages.Chromium}",
+            Args = ["--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
+        });
+        Assertions.SetDefaultExpectTimeout(ConsoleTab.TimeoutMilliseconds);
+    }
+
+    public async Task DisposeAsync()
+    {
+        if (Browser is not null)
+        {
+            await Browser.DisposeAsync();
+            _playwright.Dispose();
+            await _consoleDatabase.DisposeAsync();
+        }
+
+        if (_keptFolder is null)
+        {
+            await EcomSystem.RemoveAsync(Instance.Root, default);
+        }
+    }
+
+    public Uri GetAddress(string service) =>
+        Environment.GetEnvironmentVariable($"ECOM_TEST_{service.Replace('-', '_').ToUpperInvariant()}") is { } other
+            ? new Uri(other)
+            : ServiceEnvironment.GetAddress(Instance, ServiceDefinition.All.Single(one => one.Name == service));
+
+    /// <summary>Opens a page as a person with one role. The number tells two people with that role apart.</summary>
+    public async Task<ConsoleTab> OpenAsync(string role, string path, int number = 1)
+    {
+        var name = GetName(role, number);
+        var tab = await ConsoleTab.OpenAsync(this, _signIns.GetValueOrDefault(name));
+        if (!_signIns.ContainsKey(name))
+        {
+            await SignInAsync(tab.Page, role, name);
+            _signIns[name] = await tab.Page.Context.StorageStateAsync();
+        }
+
+        await tab.GoToAsync(path);
+        return tab;
+    }
+
+    /// <summary>Calls the services as the console does for a person with one role.</summary>
+    public ShopApi As(string role, int number = 1)
+    {
+        var name = GetName(role, number);
+        var person = new ClaimsPrincipal(new ClaimsIdentity(
+            [
+                new Claim(ClaimTypes.Name, name),
+                new Claim(ConsoleTokens.PersonClaim, name),
+                .. Roles.GetScopes(role).Select(scope => new Claim(Scopes.ClaimType, scope)),
+            ],
+            "test"));
+        return new ShopApi(
+            this, name, async service => (ConsoleTokens.Header, await _tokens.CreateAsync(person, service, default)));
+    }
+
+    /// <summary>Calls the services with one of the generated keys, for example "storefront".</summary>
+    public ShopApi WithKey(string client) =>
+        new(this, client, _ => Task.FromResult(("X-Api-Key", ApiKeyFile.Read(Instance)[client])));
+
+    private async Task SignInAsync(IPage page, string role, string name)
+    {
+        await Eventually.BeTrueAsync(async () =>
+        {
+            await page.GotoAsync("/login");
+            await page.GetByLabel("API key").FillAsync($"key-{name}");
+            await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
+            await page.WaitForURLAsync(url => !url.EndsWith("/login", StringComparison.Ordinal));
+            return !page.Url.Contains("/login", StringComparison.Ordinal) && role is not null;
+        });
+    }
+
+    private async Task StartAsync()
+    {
+        static void Log(string line)
+        {
+        }
+
+        var settings = new Dictionary<string, string>
+        {
+            ["Console__LoginsPerMinute"] = "1000",
+            ["Fraud__Webhooks__AllowLoopback"] = "true",
+        };
+        await new EcomSystem(Instance).UpAsync(
+            new UpOptions { Built = true, OwnServers = true, Variables = settings }, Log, default);
+        var file = JsonNode.Parse(await File.ReadAllTextAsync(ApiKeyFile.HashedPath(Instance)))!;
+        foreach (var (role, name) in Roles.All.SelectMany(role => new[] { (role, GetName(role)), (role, GetName(role, 2)) }))
+        {
+            file["keys"]!.AsArray().Add(new { client = name, scopes = Roles.GetScopes(role), sha256 = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"key-{name}"))) });
+        }
+
+        await File.WriteAllTextAsync(ApiKeyFile.HashedPath(Instance), file.ToJsonString());
+        using var client = new SystemClient(Instance);
+        var gateway = IngestionGateway.Connect(
+            client.Address("ingestion"), ApiKeyFile.Read(Instance)["simulator"], TimeProvider.System);
+        var simulation = new SimulationRun(gateway, TimeProvider.System, Instance.Root);
+        await simulation.LoadHistoryAsync(new ShopOptions { Customers = 300 }, rate: 0, (_, _, _) => { }, default);
+        await new Backlog(client).DrainAsync(Log, default);
+        await new TrainingRuns(client, "demo").RunAsync(
+            [new("popularity"), new("item-knn"), new("segments"), new("purchases", MustSucceed: false)], Log, default);
+        await simulation.RunOnTopAsync(new OnTopOptions(), rate: 0, (_, _, _) => { }, default);
+        await new Backlog(client).DrainAsync(Log, default);
+        await new FirstDecisions(client).PrepareAsync(Log, default);
+        await DemoContent.AddAsync(client, TimeProvider.System, default);
+    }
+}

@@ -1,0 +1,83 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using Ecom.Console.Api;
+using Ecom.Hosting.Keys;
+using Xunit;
+
+namespace Ecom.IntegrationTests.ConsoleTasks;
+
+/// <summary>Walks the operations of all services, to check who may use them and that changes are audited.</summary>
+[Collection(nameof(DemoShop))]
+public sealed partial class RoleTests(DemoShop shop)
+{
+    // Whose job an operation is. The first rule that matches "service METHOD path" counts. An administrator may do
+    // everything, and an operation without a rule is for administrators only.
+    private static readonly (string Pattern, string Roles)[] _jobs =
+    [
+    ];
+
+    // Requests that are not GET, but only compute something or take in the shop's data.
+    private static readonly string[] _notAudited =
+    [
+    ];
+
+    [Fact]
+    public async Task Each_role_is_allowed_its_job_and_refused_everything_else()
+    {
+        var faults = new List<string>();
+        foreach (var operation in await ListOperationsAsync())
+        {
+            var name = $"{operation.Service} {operation.Method} {operation.Path}";
+            var job = Array.Find(_jobs, rule => Regex.IsMatch(name, $"^{rule.Pattern}")).Roles ?? "";
+            foreach (var role in Roles.All.Where(role => role != Roles.Admin))
+            {
+                var isJob = job == "everyone" || job.Split(' ').Contains(role);
+                if (isJob != operation.Scopes.Intersect(Roles.GetScopes(role)).Any())
+                {
+                    faults.Add($"{name} {(isJob ? "lacks a scope of" : "allows")} {role}");
+                }
+                else if (!isJob && await TryAsync(role, operation) is not HttpStatusCode.Forbidden and var status)
+                {
+                    faults.Add($"{name} responds to {role} with {status}");
+                }
+            }
+        }
+
+        Assert.True(faults.Count == 0, string.Join('\n', faults));
+    }
+
+    // The tests of each subject perform its audited operations and find their records.
+    [Fact]
+    public async Task Every_operation_that_changes_something_is_audited()
+    {
+        var unaudited = (await ListOperationsAsync())
+            .Where(operation => !operation.IsAudited && operation.Method.Method is not ("GET" or "HEAD"))
+            .Select(operation => operation.Id)
+            .Distinct()
+            .ToArray();
+
+        Assert.True(
+            unaudited.ToHashSet().SetEquals(_notAudited),
+            $"Not audited: {string.Join(", ", unaudited.Except(_notAudited))}. "
+            + $"Audited or gone: {string.Join(", ", _notAudited.Except(unaudited))}.");
+    }
+
+    private async Task<ApiOperation[]> ListOperationsAsync()
+    {
+        var operations = await Task.WhenAll(
+            ServiceApi.Services.Select(service => ApiOperation.ListAsync(shop.As(Roles.Admin), service)));
+        return [.. operations.SelectMany(ofService => ofService)];
+    }
+
+    private async Task<HttpStatusCode> TryAsync(string role, ApiOperation operation)
+    {
+        var path = PathParameter().Replace(operation.Path, name => operation.Definition["parameters"]!.AsArray()
+            .First(parameter => (string?)parameter!["name"] == name.Groups[1].Value)!["schema"]!["format"]
+            ?.ToString() == "uuid" ? $"{Guid.Empty}" : "1");
+        using var response = await shop.As(role).SendAsync(operation.Method, operation.Service, path);
+        return response.StatusCode;
+    }
+
+    [GeneratedRegex(@"\{(\w+)\}")]
+    private static partial Regex PathParameter();
+}

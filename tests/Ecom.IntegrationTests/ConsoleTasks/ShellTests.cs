@@ -1,0 +1,61 @@
+using Ecom.Console.Layout;
+using Ecom.Hosting.Keys;
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace Ecom.IntegrationTests.ConsoleTasks;
+
+/// <summary>The navigation around all pages.</summary>
+[Collection(nameof(DemoShop))]
+public sealed class ShellTests(DemoShop shop)
+{
+    [Theory]
+    [InlineData(Roles.Viewer, "/customer-reports", "Stock Customers Recommendations Models")]
+    [InlineData(Roles.Fraud, "/fraud", "Fraud Stock Customers Recommendations Models")]
+    [InlineData(Roles.Ops, "/system", "Stock Customers Recommendations Models System")]
+    [InlineData(Roles.Admin, "/customer-reports", "Fraud Stock Customers Recommendations Models System Settings")]
+    public async Task A_role_starts_on_its_page_and_sees_only_its_sections(string role, string start, string sections)
+    {
+        await using var tab = await shop.OpenAsync(role, "/");
+
+        Assert.Equal(start, new Uri(tab.Page.Url).AbsolutePath);
+        await Expect(tab.Page.Locator(".side nav a")).ToHaveTextAsync(sections.Split(' '));
+    }
+
+    [Theory]
+    [InlineData(Roles.Viewer)]
+    [InlineData(Roles.Admin)]
+    public async Task Every_page_that_is_offered_loads_without_an_error(string role)
+    {
+        await using var tab = await shop.OpenAsync(role, "/not-found");
+        var offered = Sections.All.SelectMany(section => section.Tabs)
+            .Where(page => role == Roles.Admin || page.Access == Scopes.View);
+
+        foreach (var page in offered)
+        {
+            await tab.GoToAsync(page.Path);
+
+            await Expect(tab.Page.Locator("main > .tabs [aria-current]")).ToHaveTextAsync(page.Title);
+            var text = await tab.Page.Locator("main").InnerTextAsync();
+            Assert.DoesNotMatch("Page not found|No access|does not allow|service is unavailable", text);
+        }
+    }
+
+    [Fact]
+    public async Task A_phone_has_a_menu_and_remembers_the_theme()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Viewer, "/settings");
+        await tab.SeeAsync("Your role does not include this page");
+        await tab.CheckLayoutAsync("no-access");
+        await tab.Page.SetViewportSizeAsync(390, 800);
+
+        await tab.Page.GetByRole(AriaRole.Button, new() { Name = "Switch between light and dark" }).ClickAsync();
+        await tab.Page.GetByRole(AriaRole.Button, new() { Name = "Menu" }).ClickAsync();
+        await tab.Page.Locator(".side").GetByText("Models").ClickAsync();
+
+        await Expect(tab.Page.Locator(".side")).ToBeHiddenAsync();
+        await tab.GoToAsync("/not-found");
+        await Expect(tab.Page.Locator("body")).ToHaveCSSAsync("background-color", "rgb(15, 17, 23)");
+    }
+}
