@@ -21,6 +21,7 @@ var root = new RootCommand("Ecom: analytics and decisions for online shops.")
     ErrorsCommand.Create(),
     LabCommands.Bench(),
     LabCommands.Evaluate(),
+    LabCommands.Screenshots(),
     RebuildCommand.Create(),
     VerifyCommand.Create(),
     BackupCommand.Create(),

@@ -1,7 +1,9 @@
 using System.CommandLine;
 using System.Text.Json;
 using Ecom.Cli.Demo;
+using Ecom.Cli.Infrastructure;
 using Ecom.Simulator;
+using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
 
@@ -26,7 +28,7 @@ internal static class DemoCommand
         };
         var docker = new Option<bool>("--docker") { Description = "Runs the servers as Docker containers." };
         var command = new Command(
-            "demo", "Starts everything, loads a shop, trains, and shows each service's results.")
+            "demo", "Starts everything, loads a shop, trains, and prints a link to the console.")
         {
             data, keepDates, json, seed, docker,
         };
@@ -51,9 +53,18 @@ internal static class DemoCommand
         }
 
         var summary = await new DemoRun(options, TimeProvider.System).RunAsync(cancellation);
-        TransferDisplay.Show(summary.History, json: false);
-        TransferDisplay.Show(summary.OnTop, json: false);
-        DemoDisplay.Show(summary);
+        if (options.Data is not null || !summary.History.AddsUp)
+        {
+            TransferDisplay.Show(summary.History, json: false);
+        }
+
+        // The lines bypass the terminal's wrapping, which would break the link.
+        using var client = new SystemClient(new InstanceDirectory(Repository.MainInstance));
+        foreach (var line in DemoDisplay.GetLines(summary, $"{await SignInLink.CreateAsync(client, cancellation)}"))
+        {
+            await AnsiConsole.Profile.Out.Writer.WriteLineAsync(line);
+        }
+
         if (options.Json is { } path)
         {
             await File.WriteAllTextAsync(path, JsonSerializer.Serialize(summary, _json), cancellation);

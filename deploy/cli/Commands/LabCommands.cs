@@ -3,8 +3,8 @@ using System.CommandLine;
 namespace Ecom.Cli.Commands;
 
 /// <summary>
-/// Placeholders that list <c>./ecom bench</c> and <c>./ecom evaluate</c> in the help. The script runs tests/Ecom.Lab
-/// for them, which has dependencies that shops do not need.
+/// Placeholders that list the laboratory's commands in the help. The script runs tests/Ecom.Lab for them, which has
+/// dependencies that shops do not need.
 /// </summary>
 internal static class LabCommands
 {
@@ -12,6 +12,9 @@ internal static class LabCommands
 
     public static Command Evaluate() =>
         Placeholder("evaluate", "Measures the quality of models on files in known formats.");
+
+    public static Command Screenshots() =>
+        Placeholder("screenshots", "Takes the manual's screenshots from the running demo.");
 
     private static Command Placeholder(string name, string description)
     {

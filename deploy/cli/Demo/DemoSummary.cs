@@ -51,6 +51,6 @@ internal sealed record DemoSummary
     /// <summary>Address of the console.</summary>
     public required Uri Console { get; init; }
 
-    /// <summary>File with the keys in clear text, for the console's login.</summary>
+    /// <summary>File with the keys in clear text.</summary>
     public required string KeyFile { get; init; }
 }

@@ -94,7 +94,7 @@ internal sealed class FootprintBench(InstanceDirectory instance)
         return seconds;
     }
 
-    private static Memory Read(int process)
+    internal static Memory Read(int process)
     {
         // The memory of another user's process or of an exited one cannot be read.
         try

@@ -36,6 +36,7 @@ internal static class BenchCommand
         GrowthBenchCommand.Create(),
         Fraud(),
         ForecastBenchCommand.Create(),
+        ConsoleCommands.Bench(),
         FaultsCommand.Create(),
     };
 

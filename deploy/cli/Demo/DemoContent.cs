@@ -1,0 +1,10 @@
+namespace Ecom.Cli.Demo;
+
+/// <summary>Adds what the people of a shop would have set up, so that every console page has content.</summary>
+internal static class DemoContent
+{
+    public static async Task AddAsync(SystemClient client, TimeProvider clock, CancellationToken cancellation)
+    {
+        await Task.CompletedTask;
+    }
+}
