@@ -39,6 +39,7 @@ internal static class Composition
         builder.Services.AddSingleton<AccuracyDropStore>();
         builder.Services.AddSingleton<DemandTotalReader>();
         builder.Services.AddSingleton<PromotionStore>();
+        builder.Services.AddSingleton<PromotionEffectReader>();
         builder.Services.AddSingleton<PriceStore>();
         builder.Services.AddSingleton<MarketPriceStore>();
         builder.Services.AddSingleton<CorrectionStore>();

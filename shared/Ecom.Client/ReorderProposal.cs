@@ -28,6 +28,12 @@ public sealed record ReorderProposal(
     /// <summary>The total cost of the proposed or ordered units; null if unknown.</summary>
     public long? Value { get; init; }
 
+    /// <summary>
+    /// The forecast revenue of the next 28 days that stock and open orders do not cover, in minor units of the base
+    /// currency. It is null if the proposal is not open or the price is unknown.
+    /// </summary>
+    public long? RevenueAtRisk { get; init; }
+
     /// <summary>The units needed, before applying the minimum quantity and the pack size.</summary>
     public int? Needed { get; init; }
 
@@ -94,4 +100,8 @@ public sealed record ReorderProposal(
 /// </param>
 /// <param name="OrderCosts">The sum of the known fixed ordering costs, one per proposal.</param>
 public sealed record DueWithSupplier(
-    string? Supplier, string? Name, int Proposals, long Units, long Value, int ProposalsWithoutCost, long OrderCosts);
+    string? Supplier, string? Name, int Proposals, long Units, long Value, int ProposalsWithoutCost, long OrderCosts)
+{
+    /// <summary>The sum of the proposals' revenue at risk, in minor units of the base currency.</summary>
+    public long RevenueAtRisk { get; init; }
+}

@@ -15,6 +15,15 @@ internal static class ListQuery
     public static int MaxRows(string format, int? limit, int defaultSize = DefaultPageSize) =>
         limit ?? (format == CsvFile.Csv ? int.MaxValue : defaultSize);
 
+    /// <summary>Links to the next page and states the total. The last page needs no query to count.</summary>
+    public static async Task<IReadOnlyList<T>> PageAsync<T>(
+        this OffsetPaging paging, IReadOnlyList<T> rows, int limit, Func<Task<long>> count)
+    {
+        var isLast = rows.Count < limit && (rows.Count > 0 || paging.Offset == 0);
+        paging.SetTotal(isLast ? (long)paging.Offset + rows.Count : await count());
+        return paging.Page(rows, limit);
+    }
+
     /// <returns>The validation problem, or null if the parameters are valid.</returns>
     public static ValidationProblem? Validate(
         IReadOnlyList<string> states, string? state, string format, int skip, int? limit)
@@ -51,5 +60,5 @@ internal static class ListQuery
         SupplierStore suppliers, string? supplier, CancellationToken cancellation) =>
         supplier is null || await suppliers.FindAsync(supplier, cancellation) is not null
             ? null
-            : Invalid.Field("supplier", $"No supplier is called \"{supplier}\": see GET /v1/suppliers.");
+            : Invalid.Field("supplier", $"No supplier is called \"{supplier}\".");
 }

@@ -6,6 +6,7 @@ using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Sales;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Demand;
@@ -26,7 +27,7 @@ internal static class MethodEndpoints
                 + "in a back-test is usually due to chance. During back-tests, slow methods are fitted only once or "
                 + "once a week. The request takes about a second, or longer on a replica that did not execute the last "
                 + "run and must first train the shop's model.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapPut("/v1/products/{productId}/method", PutMethod)
             .WithName(nameof(PutMethod))
             .WithSummary("Sets a fixed forecasting method for a product.")
@@ -35,11 +36,11 @@ internal static class MethodEndpoints
                 + "them is available for a product at a time. While the fixed method is unavailable, back-tests choose "
                 + "the method and the forecast includes a warning. arima, mstl and combined add a few tenths of a "
                 + "second per product to each run.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapDelete("/v1/products/{productId}/method", DeleteMethod)
             .WithName(nameof(DeleteMethod))
             .WithSummary("Removes a product's fixed method, so that back-tests choose the method again.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
     }
 
     private static async Task<Results<Ok<MethodsResponse>, ProblemHttpResult>> GetMethods(

@@ -5,6 +5,7 @@ using Ecom.Forecasting.Forecasts;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Shops.Cleaning;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Events;
@@ -22,21 +23,21 @@ internal static class EventEndpoints
             .WithName(nameof(GetEvents))
             .WithSummary("Lists the events, ordered by their first day.")
             .WithDescription("Use `from` to exclude events that ended before that day.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/events/{eventId}", GetEvent)
             .WithName(nameof(GetEvent))
             .WithSummary("Returns an event.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapPut("/v1/events/{eventId}", PutEvent)
             .WithName(nameof(PutEvent))
             .WithSummary("Adds or replaces a past or planned event.")
             .WithDescription("The kind is holiday, closed or other. The effect on sales is learnt from past events "
                 + "with the same name and kind. The request starts a forecast run, which applies the change.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapDelete("/v1/events/{eventId}", DeleteEvent)
             .WithName(nameof(DeleteEvent))
             .WithSummary("Deletes an event.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
     }
 
     private static async Task<Results<Ok<IReadOnlyList<SalesEvent>>, ValidationProblem>> GetEvents(
@@ -47,7 +48,10 @@ internal static class EventEndpoints
         int limit = 50) =>
         paging.Offset < 0 || limit is < 1 or > MaxPageSize
             ? Invalid.Field("limit", $"limit must be between 1 and {MaxPageSize}, skip at least 0.")
-            : TypedResults.Ok(paging.Page(await events.ReadAsync(from, paging.Offset, limit, cancellation), limit));
+            : TypedResults.Ok(await paging.PageAsync(
+                await events.ReadAsync(from, paging.Offset, limit, cancellation),
+                limit,
+                () => events.CountAsync(from, cancellation)));
 
     private static async Task<Results<Ok<SalesEvent>, NotFound>> GetEvent(
         string eventId, EventStore events, CancellationToken cancellation) =>

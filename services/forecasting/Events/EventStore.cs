@@ -1,3 +1,4 @@
+using Ecom.Forecasting.Api;
 using Ecom.Forecasting.Sales;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -25,6 +26,9 @@ internal sealed class EventStore(NpgsqlDataSource database)
         return await database.QueryAsync<SalesEvent>(Sql, new { from, skip, count }, cancellation);
     }
 
+    public Task<long> CountAsync(DateOnly? from, CancellationToken cancellation) => database.ExecuteScalarAsync<long>(
+        "select count(*) from events where @from::date is null or last_day >= @from", new { from }, cancellation);
+
     /// <returns>Null if the event does not exist.</returns>
     public async Task<SalesEvent?> FindAsync(string eventId, CancellationToken cancellation)
     {
@@ -46,13 +50,17 @@ internal sealed class EventStore(NpgsqlDataSource database)
                 updated_by = excluded.updated_by
             """;
 
-        return await database.ExecuteAsync(Sql, sent, cancellation) > 0;
+        return await GetRow(sent.EventId).ChangeAsync(database, Sql, sent, cancellation) > 0;
     }
 
     /// <returns>False if the event does not exist.</returns>
     public async Task<bool> DeleteAsync(string eventId, CancellationToken cancellation)
     {
-        return await database.ExecuteAsync(
-            "delete from events where event_id = @eventId", new { eventId }, cancellation) > 0;
+        return await GetRow(eventId).ChangeAsync(
+            database, "delete from events where event_id = @eventId", new { eventId }, cancellation) > 0;
     }
+
+    private static AuditedRow GetRow(string eventId) => new(
+        $"shop-event:{eventId}",
+        "select * from events where event_id = @eventId");
 }

@@ -27,6 +27,6 @@ internal sealed record SalesEvent
 
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>The client name of the API key that saved the event.</summary>
+    /// <summary>The person or API key that saved the event.</summary>
     public required string UpdatedBy { get; init; }
 }

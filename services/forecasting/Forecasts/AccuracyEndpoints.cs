@@ -23,11 +23,11 @@ internal static class AccuracyEndpoints
                 + "as a baseline. With `by=day`, each group is the day on which the forecasts were made. With "
                 + "`by=horizon`, single weeks are compared without intervals, and group 1 is the first week ahead. If "
                 + "the forecast horizon is shorter than 28 days, only these weekly results are stored.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/accuracy/falls", GetAccuracyFalls)
             .WithName(nameof(GetAccuracyFalls))
             .WithSummary("Lists the weeks in which forecasts were much less accurate than usual, newest first.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
     }
 
     private static async Task<Results<Ok<IReadOnlyList<AccuracyDrop>>, ValidationProblem>> GetAccuracyFalls(
@@ -57,9 +57,11 @@ internal static class AccuracyEndpoints
         }
 
         var from = shop.GetDay(clock.GetUtcNow()).AddDays(-days);
-        var rows = by == Horizon
-            ? await weeks.ReadAsync(from, paging.Offset, limit, cancellation)
-            : await records.ReadAsync(by, from, paging.Offset, limit, cancellation);
-        return TypedResults.Ok(paging.Page(rows, limit));
+        return TypedResults.Ok(await paging.PageAsync(
+            await ReadAsync(paging.Offset, limit), limit, async () => (await ReadAsync(0, int.MaxValue)).Count));
+
+        Task<IReadOnlyList<Accuracy>> ReadAsync(int skip, int count) => by == Horizon
+            ? weeks.ReadAsync(from, skip, count, cancellation)
+            : records.ReadAsync(by, from, skip, count, cancellation);
     }
 }

@@ -5,6 +5,7 @@ using Ecom.Forecasting.Sales;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Shops;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Forecasts;
@@ -22,16 +23,16 @@ internal static class CorrectionEndpoints
             .WithDescription("Each correction includes its author, its reason and whether it helped. `hasHelped` "
                 + "compares the `corrected` and `uncorrected` forecasts with the actual sales (`judgedSold`) from "
                 + "`judgedFrom` to `judgedUntil`.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapPost("/v1/products/{productId}/corrections", PostCorrection)
             .WithName(nameof(PostCorrection))
             .WithSummary("Multiplies a product's forecast by a factor for a range of days.")
             .WithDescription("A reason is required. The request starts a forecast run, which applies the correction.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapDelete("/v1/corrections/{correctionId:guid}", DeleteCorrection)
             .WithName(nameof(DeleteCorrection))
             .WithSummary("Deletes a correction.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
     }
 
     private static async Task<Results<Ok<IReadOnlyList<Correction>>, ValidationProblem>> GetCorrections(
@@ -42,8 +43,10 @@ internal static class CorrectionEndpoints
         int limit = 50) =>
         paging.Offset < 0 || limit is < 1 or > MaxPageSize
             ? Invalid.Field("limit", $"limit must be between 1 and {MaxPageSize}, skip at least 0.")
-            : TypedResults.Ok(
-                paging.Page(await corrections.ReadAllAsync(productId, paging.Offset, limit, cancellation), limit));
+            : TypedResults.Ok(await paging.PageAsync(
+                await corrections.ReadAllAsync(productId, paging.Offset, limit, cancellation),
+                limit,
+                () => corrections.CountAsync(productId, cancellation)));
 
     private static async Task<Results<Ok<Correction>, ValidationProblem>> PostCorrection(
         string productId,
@@ -94,8 +97,7 @@ internal static class CorrectionEndpoints
 internal sealed record CorrectionRequest
 {
     /// <summary>The error for a correction that overlaps another one.</summary>
-    public const string Overlap =
-        "Some of these days are corrected already: see GET /v1/corrections?productId=.";
+    public const string Overlap = "Some of these days are corrected already.";
 
     private const int MaxReasonLength = 500;
     private const int MaxIdLength = 100;
@@ -129,7 +131,7 @@ internal sealed record CorrectionRequest
             ? ("reason", $"1 to {MaxReasonLength} characters, so that others know why.")
         : LastDay < today ? ("lastDay", "These days are over.")
         : unknown.Contains(productId)
-            ? ("productId", "No such product: send it to ingestion first (PUT /v1/products).")
+            ? ("productId", "No such product is in the catalogue.")
         : null;
 
     public Correction ToCorrection(Guid correctionId, string productId, string by, DateTimeOffset at) => new()

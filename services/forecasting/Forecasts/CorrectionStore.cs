@@ -1,3 +1,4 @@
+using Ecom.Forecasting.Api;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -46,6 +47,12 @@ internal sealed class CorrectionStore(NpgsqlDataSource database, Shop shop, Time
             Sql, new { productId, skip, count, today = shop.GetDay(clock.GetUtcNow()) }, cancellation);
     }
 
+    public Task<long> CountAsync(string? productId, CancellationToken cancellation) =>
+        database.ExecuteScalarAsync<long>(
+            "select count(*) from corrections where @productId is null or product_id = @productId",
+            new { productId },
+            cancellation);
+
     /// <summary>Adds or replaces a correction.</summary>
     /// <returns>False if another correction covers some of its days.</returns>
     public async Task<bool> SaveAsync(Correction correction, CancellationToken cancellation)
@@ -65,14 +72,15 @@ internal sealed class CorrectionStore(NpgsqlDataSource database, Shop shop, Time
                 uncorrected = case when corrections.factor = excluded.factor then corrections.uncorrected end
             """;
 
-        return await database.ExecuteAsync(Sql, correction, cancellation) > 0;
+        return await GetRow(correction.CorrectionId).ChangeAsync(database, Sql, correction, cancellation) > 0;
     }
 
     /// <returns>False if the correction does not exist.</returns>
     public async Task<bool> DeleteAsync(Guid correctionId, CancellationToken cancellation)
     {
-        return await database.ExecuteAsync(
-            "delete from corrections where correction_id = @correctionId", new { correctionId }, cancellation) > 0;
+        const string Sql = "delete from corrections where correction_id = @correctionId";
+
+        return await GetRow(correctionId).ChangeAsync(database, Sql, new { correctionId }, cancellation) > 0;
     }
 
     /// <summary>Stores the forecast units for the corrected days, for later comparison with actual sales.</summary>
@@ -91,6 +99,10 @@ internal sealed class CorrectionStore(NpgsqlDataSource database, Shop shop, Time
                 cancellation);
         }
     }
+
+    private static AuditedRow GetRow(Guid correctionId) => new(
+        $"correction:{correctionId}",
+        "select product_id, factor, first_day, last_day, reason from corrections where correction_id = @correctionId");
 }
 
 /// <summary>A manual adjustment of a product's forecast demand for a range of days.</summary>
@@ -112,7 +124,7 @@ internal sealed record Correction
 
     public required DateTimeOffset MadeAt { get; init; }
 
-    /// <summary>The client name of the API key that made the correction.</summary>
+    /// <summary>The person or API key that made the correction.</summary>
     public required string MadeBy { get; init; }
 
     /// <summary>

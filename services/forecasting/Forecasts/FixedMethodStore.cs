@@ -1,3 +1,4 @@
+using Ecom.Forecasting.Api;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -31,7 +32,7 @@ internal sealed class FixedMethodStore(NpgsqlDataSource database)
             insert into stale_forecasts (product_id) select product_id from saved
             """;
 
-        return database.ExecuteAsync(Sql, method, cancellation);
+        return GetRow(method.ProductId).ChangeAsync(database, Sql, method, cancellation);
     }
 
     /// <summary>Removes a product's fixed method, so that back-tests choose again.</summary>
@@ -42,8 +43,12 @@ internal sealed class FixedMethodStore(NpgsqlDataSource database)
             insert into stale_forecasts (product_id) select product_id from deleted
             """;
 
-        return database.ExecuteAsync(Sql, new { productId }, cancellation);
+        return GetRow(productId).ChangeAsync(database, Sql, new { productId }, cancellation);
     }
+
+    private static AuditedRow GetRow(string productId) => new(
+        $"product:{productId}",
+        "select method from fixed_methods where product_id = @productId");
 }
 
 /// <summary>The forecasting method that a planner has fixed for a product.</summary>
@@ -55,6 +60,6 @@ internal sealed record FixedMethod
 
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>The client name of the API key that fixed the method.</summary>
+    /// <summary>The person or API key that fixed the method.</summary>
     public required string UpdatedBy { get; init; }
 }

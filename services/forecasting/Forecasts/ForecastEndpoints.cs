@@ -5,6 +5,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops.Cleaning;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Forecasts;
@@ -29,7 +30,7 @@ internal static class ForecastEndpoints
                 + "product's first day, and when today's sales clearly exceed the forecast for the entire day, which "
                 + "raises the forecast. Accuracy is measured on forecasts without these updates.")
             .IgnoreUnknownParameters()
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/products/{productId}/plot", GetPlot)
             .WithName(nameof(GetPlot))
             .Produces<string>(contentType: "image/svg+xml")
@@ -37,7 +38,7 @@ internal static class ForecastEndpoints
             .WithSummary("Returns a chart of a product's forecast as an SVG image.")
             .WithDescription("The chart shows twelve weeks of sales, the forecast, its intervals and planned "
                 + "promotions.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/forecasts", GetForecasts)
             .WithName(nameof(GetForecasts))
             .WithSummary("Lists the forecasts of products.")
@@ -50,15 +51,15 @@ internal static class ForecastEndpoints
                 + "numbers are sorted in descending order. `format=csv` returns a CSV file with one line per product "
                 + "and its 28-day total. Without `limit`, a JSON response has 20 forecasts and a file has all of "
                 + "them.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/forecast-runs", GetForecastRuns)
             .WithName(nameof(GetForecastRuns))
             .WithSummary("Lists the forecast runs and their progress, newest first.")
-            .RequireScope(Scopes.Ops, Scopes.Read);
+            .RequireScope(Scopes.Ops, Scopes.Read, Scopes.View);
         app.MapPost("/v1/forecast-runs", PostForecastRun)
             .WithName(nameof(PostForecastRun))
             .WithSummary("Starts a forecast run for all products, unless one is already queued or running.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning, Scopes.System).Audited();
     }
 
     private static async Task<Results<Ok<ForecastResponse>, ProblemHttpResult>> GetForecast(
@@ -112,8 +113,10 @@ internal static class ForecastEndpoints
         }
 
         var count = ListQuery.MaxRows(format, limit, DefaultPageSize);
-        var found = paging.Page(
-            await forecasts.ReadAllAsync(category, search, sort, paging.Offset, count, cancellation), count);
+        var found = await paging.PageAsync(
+            await forecasts.ReadAllAsync(category, search, sort, paging.Offset, count, cancellation),
+            count,
+            () => forecasts.CountAsync(category, search, cancellation));
         return format == CsvFile.Json
             ? TypedResults.Ok(found.Select(ForecastResponse.From))
             : ForecastSheet.Create(found);

@@ -5,6 +5,7 @@ using Ecom.Algorithms.Forecasting;
 using Ecom.Contracts.Forecasts;
 using Ecom.Forecasting.Sales;
 using Ecom.Messaging;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -42,6 +43,23 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             list_ratios = excluded.list_ratios, total_errors = excluded.total_errors,
             advertising = excluded.advertising, sold_until = excluded.sold_until,
             fixed_method = excluded.fixed_method, units_today = excluded.units_today
+        """;
+
+    private const string Matching = $"""
+        from forecasts
+        left join products using (product_id)
+        where {StockStore.OnSale}
+          and (@category::text is null or {StockStore.InCategory})
+          and (@search::text is null or strpos(lower(product_id), lower(@search)) > 0
+               or strpos(lower(name), lower(@search)) > 0)
+        """;
+
+    // A single statement, so that a request is not lost if a run ends concurrently.
+    private const string Queue = """
+        insert into forecast_runs (state) values ('queued')
+        on conflict ((true)) where state in ('queued', 'running')
+        do update set again = forecast_runs.again or @again
+        returning *
         """;
 
     static ForecastStore() => SqlMapper.AddTypeHandler(new BacktestsHandler());
@@ -167,12 +185,7 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             _ => "next28_days desc,",
         };
         var sql = $"""
-            select forecasts.*, name, category from forecasts
-            left join products using (product_id)
-            where {StockStore.OnSale}
-              and (@category::text is null or {StockStore.InCategory})
-              and (@search::text is null or strpos(lower(product_id), lower(@search)) > 0
-                   or strpos(lower(name), lower(@search)) > 0)
+            select forecasts.*, name, category {Matching}
             order by {order} product_id
             offset @skip limit @count
             """;
@@ -181,24 +194,24 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             sql, new { category, search, skip, count, now = clock.GetUtcNow() }, cancellation);
     }
 
+    public Task<long> CountAsync(string? category, string? search, CancellationToken cancellation) =>
+        database.ExecuteScalarAsync<long>(
+            $"select count(*) {Matching}", new { category, search, now = clock.GetUtcNow() }, cancellation);
+
     /// <summary>Requests a run. If one is already queued or running, it is returned instead.</summary>
-    public Task<ForecastRun> RequestRunAsync(CancellationToken cancellation) => QueueAsync(again: false, cancellation);
+    public async Task<ForecastRun> RequestRunAsync(CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var run = await connection.QuerySingleAsync<ForecastRun>(Queue, new { again = false }, cancellation);
+        await connection.AuditAsync($"forecast-run:{run.RunId}", null, new { run.State }, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return run;
+    }
 
     /// <summary>Requests a run that uses all current data. If one is already in progress, another follows it.</summary>
-    public Task RequestFreshRunAsync(CancellationToken cancellation) => QueueAsync(again: true, cancellation);
-
-    // A single statement, so that a request is not lost if a run ends concurrently.
-    private Task<ForecastRun> QueueAsync(bool again, CancellationToken cancellation)
-    {
-        const string Sql = """
-            insert into forecast_runs (state) values ('queued')
-            on conflict ((true)) where state in ('queued', 'running')
-            do update set again = forecast_runs.again or @again
-            returning *
-            """;
-
-        return database.QuerySingleAsync<ForecastRun>(Sql, new { again }, cancellation);
-    }
+    public Task RequestFreshRunAsync(CancellationToken cancellation) =>
+        database.ExecuteAsync(Queue, new { again = true }, cancellation);
 
     /// <summary>The newest runs, newest first.</summary>
     public async Task<IReadOnlyList<ForecastRun>> ReadRunsAsync(int count, CancellationToken cancellation)

@@ -20,7 +20,7 @@ internal static class TotalEndpoints
                 + "groups them by shop, category or day. `category` restricts them to a category and its "
                 + "subcategories; a category that has no products is rejected. `format=csv` returns a CSV file. "
                 + "Without `limit`, a JSON response has 50 rows and a file has all of them.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
 
     private static async Task<Results<Ok<IReadOnlyList<DemandTotal>>, FileContentHttpResult, ValidationProblem>>
         GetDemand(

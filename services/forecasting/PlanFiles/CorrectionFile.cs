@@ -9,7 +9,7 @@ internal sealed class CorrectionFile(
     PlanFile file, CorrectionStore corrections, SalesStore sales, Shop shop, TimeProvider clock)
 {
     /// <summary>Saves the valid lines and rejects the others.</summary>
-    /// <param name="by">The client name of the API key.</param>
+    /// <param name="by">The person or API key.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     public async Task SaveAsync(string by, CancellationToken cancellation)
     {

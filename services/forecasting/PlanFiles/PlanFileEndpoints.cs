@@ -8,6 +8,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -74,7 +75,7 @@ internal static class PlanFileEndpoints
             .WithSummary(summary)
             .WithDescription(description + " Valid lines are saved, and invalid lines are listed in the response.")
             .Accepts<string>("text/csv", "text/tab-separated-values")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
     }
 
     private static async Task<Ok<FileResponse>> PutPromotions(

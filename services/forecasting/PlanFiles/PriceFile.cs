@@ -7,7 +7,7 @@ namespace Ecom.Forecasting.PlanFiles;
 internal sealed class PriceFile(PlanFile file, PriceStore prices, Shop shop, TimeProvider clock)
 {
     /// <summary>Saves the valid lines and rejects the others.</summary>
-    /// <param name="by">The client name of the API key.</param>
+    /// <param name="by">The person or API key.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     public async Task SaveAsync(string by, CancellationToken cancellation)
     {

@@ -10,7 +10,7 @@ internal sealed class PromotionFile(PlanFile file, PromotionStore promotions)
     public static string[] Optional { get; } = ["id", "name", "category", "products"];
 
     /// <summary>Saves the valid promotions and rejects the others.</summary>
-    /// <param name="by">The client name of the API key.</param>
+    /// <param name="by">The person or API key.</param>
     /// <param name="at">The time of the change.</param>
     /// <param name="cancellation">Cancels the import between two promotions.</param>
     public async Task SaveAsync(string by, DateTimeOffset at, CancellationToken cancellation)

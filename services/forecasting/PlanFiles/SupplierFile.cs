@@ -12,7 +12,7 @@ internal sealed class SupplierFile(PlanFile file, SupplierStore suppliers, Forec
         ["name", "leadTimeDays", "leadTimeDeviation", "minimumQuantity", "packSize", "orderCost"];
 
     /// <summary>Saves the valid lines and rejects the others.</summary>
-    /// <param name="by">The client name of the API key.</param>
+    /// <param name="by">The person or API key.</param>
     /// <param name="at">The time of the change.</param>
     /// <param name="cancellation">Cancels the import between two lines.</param>
     public async Task SaveAsync(string by, DateTimeOffset at, CancellationToken cancellation)

@@ -16,7 +16,7 @@ internal sealed class SupplyFile(
     ];
 
     /// <summary>Saves the valid lines and rejects the others.</summary>
-    /// <param name="by">The client name of the API key.</param>
+    /// <param name="by">The person or API key.</param>
     /// <param name="at">The time of the change.</param>
     /// <param name="cancellation">Cancels the import between two lines.</param>
     public async Task SaveAsync(string by, DateTimeOffset at, CancellationToken cancellation)

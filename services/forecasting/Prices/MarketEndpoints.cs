@@ -7,6 +7,7 @@ using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops;
 using Ecom.Shops.Tables;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Prices;
@@ -32,12 +33,13 @@ internal static class MarketEndpoints
                 + "CSV file has the columns productId, competitor, day and price (a decimal amount such as 12.99), and "
                 + "optionally currency and source.")
             .Accepts<MarketPriceRequest[]>("application/json")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapPost("/v1/market-prices", PostMarketPriceFile)
             .WithBodyLimit(BodyLimits.Bulk)
             .Accepts<string>("text/csv", "text/tab-separated-values")
+            .WithName(nameof(PostMarketPriceFile))
             .ExcludeFromDescription()
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapGet("/v1/products/{productId}/price-forecast", GetPriceForecast)
             .WithName(nameof(GetPriceForecast))
             .WithParameter("weeks", "The number of weeks to forecast, from 1 to 13.")
@@ -45,7 +47,7 @@ internal static class MarketEndpoints
             .WithSummary("Forecasts a product's weekly prices in the shop and at competitors.")
             .WithDescription("The forecast is based on past prices, seasonality and competitors' prices, and includes "
                 + "intervals. The response is 422 if prices changed too rarely.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
     }
 
     /// <returns>The invalid field and the reason, or null if the observation is valid.</returns>

@@ -1,5 +1,6 @@
 using Ecom.Contracts.Forecasts;
 using Ecom.Shops;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -23,7 +24,9 @@ internal sealed class MarketPriceStore(NpgsqlDataSource database, Shop shop)
             where excluded.observed_at >= market_prices.observed_at
             """;
 
-        await database.ExecuteAsync(
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await connection.ExecuteAsync(
             Sql,
             new
             {
@@ -36,6 +39,8 @@ internal sealed class MarketPriceStore(NpgsqlDataSource database, Shop shop)
                 Sources = observed.Select(one => one.Source).ToArray(),
             },
             cancellation);
+        await connection.AuditAsync("market-prices:all", null, new { Observations = observed.Count }, cancellation);
+        await transaction.CommitAsync(cancellation);
     }
 
     /// <summary>Returns competitors' prices for a product in one currency since a day, ordered by day.</summary>

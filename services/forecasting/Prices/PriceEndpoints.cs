@@ -9,6 +9,7 @@ using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -26,17 +27,17 @@ internal static class PriceEndpoints
             .WithParameter("days", "The number of past days of sales to return, from 1 to 3,650.")
             .ProducesErrors(404)
             .WithSummary("Returns a product's list prices, daily paid prices and price elasticity.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapPut("/v1/products/{productId}/prices/{firstDay}", PutPrice)
             .WithName(nameof(PutPrice))
             .WithSummary("Plans a list price that applies from a given day.")
             .WithDescription("The request starts a forecast run, after which the forecast, plot and what-if analysis "
                 + "use the price. After that day has passed, the catalogue price applies.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapDelete("/v1/products/{productId}/prices/{firstDay}", DeletePrice)
             .WithName(nameof(DeletePrice))
             .WithSummary("Deletes a planned price.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapPost("/v1/products/{productId}/what-if", PostWhatIf)
             .WithName(nameof(PostWhatIf))
             .ProducesErrors(404, 422)
@@ -46,7 +47,7 @@ internal static class PriceEndpoints
                 + "is excluded from revenue and margin. Beyond 28 days, intervals have the same relative width as in "
                 + "the first 28. The cost comes from the catalogue or, if it is missing there, from `unitCost` in the "
                 + "supply terms.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/products/{productId}/best-price", GetBestPrice)
             .WithName(nameof(GetBestPrice))
             .WithParameter("step", "The distance between the prices that are tried, in minor units.")
@@ -56,7 +57,7 @@ internal static class PriceEndpoints
                 + "a margin of at least the fraction `minMargin` of the price, and sells at most `maxUnits` units. If "
                 + "several prices are equally good, the one closest to today's is returned. Stock is not taken into "
                 + "account, so use `maxUnits` to limit sales.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
     }
 
     private static async Task<Results<Ok<PricesResponse>, ValidationProblem, ProblemHttpResult>> GetPrices(
@@ -218,9 +219,9 @@ internal static class PriceEndpoints
         var forecast = await forecasts.FindAsync(productId, cancellation);
         var terms = await ReadTermsAsync(productId, supplies, stock, options.Value, cancellation);
         var problem = forecast is null ? "There is no forecast of it."
-            : known?.Price is not > 0 ? "Its list price is unknown: send it to ingestion (PUT /v1/products)."
+            : known?.Price is not > 0 ? "Its list price is unknown: add it to the catalogue."
             : (known.Cost ?? terms.Supply?.UnitCost) is null
-                ? "Its cost is unknown: send it to ingestion (\"cost\" of the product), or set unitCost of its supply."
+                ? "Its cost is unknown: add it to the catalogue or to the supply terms."
             : forecast.Elasticity is null ? "Its prices, and those of similar products, changed too rarely."
             : null;
         if (problem is not null)
@@ -266,11 +267,11 @@ internal sealed record PriceRequest
 
     /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
     public (string Field, string Problem)? Validate(ProductPrices? known, DateOnly firstDay, DateOnly today) =>
-        known is null ? ("productId", "No such product: send it to ingestion first (PUT /v1/products).")
+        known is null ? ("productId", "No such product is in the catalogue.")
         : known.Price is not > 0 ? ("price", "Today's list price is unknown: send it to ingestion first.")
         : Price < 1 ? ("price", "Must be above 0.")
         : Price > known.Price * 2 || Price < known.Price / 2.0
-            ? ("price", $"At most twice and at least half of today's ({known.Price} minor units).")
+            ? ("price", "At most twice and at least half of today's.")
         : firstDay < today ? ("firstDay", "This day is over: the catalogue's price counts.")
         : null;
 
@@ -289,6 +290,9 @@ internal sealed record PriceRequest
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record PriceChangeRequest
 {
+    /// <summary>The largest discount whose effect is estimated.</summary>
+    public const double MaxDiscount = 0.7;
+
     /// <summary>The list price from tomorrow, in minor units of the base currency.</summary>
     public long? Price { get; init; }
 
@@ -311,11 +315,12 @@ internal sealed record PriceChangeRequest
 
     /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
     public (string Field, string Problem)? Validate(DateOnly first, DateOnly last, int reach, long? listPrice) =>
-        Price < 1 ? ("price", "At least 1 minor unit.")
+        Price < 1 ? ("price", "Must be above 0.")
         : Price is not null && listPrice is not > 0 ? ("price", "Today's list price is unknown.")
         : Price is { } price && (price > listPrice * 2 || price * 2 < listPrice)
             ? ("price", "At least half and at most twice today's: larger changes cannot be estimated.")
-        : Discount is not null and not (> 0 and <= 0.7) ? ("discount", "Over 0 to 0.7.")
+        : Discount is not null and not (> 0 and <= MaxDiscount)
+            ? ("discount", $"Must be above 0 and at most {MaxDiscount:0%}.")
         : (FirstDay ?? first) > (LastDay ?? last) || (FirstDay ?? first) > last || (LastDay ?? last) < first
             ? ("firstDay", $"The forecast runs from {first:yyyy-MM-dd} to {last:yyyy-MM-dd}.")
         : Stock < 0 ? ("stock", "At least 0.")

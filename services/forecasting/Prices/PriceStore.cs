@@ -1,3 +1,4 @@
+using Ecom.Forecasting.Api;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -104,13 +105,17 @@ internal sealed class PriceStore(
             set price = excluded.price, updated_at = excluded.updated_at, updated_by = excluded.updated_by
             """;
 
-        await database.ExecuteAsync(Sql, prices, cancellation);
+        foreach (var price in prices)
+        {
+            await GetRow(price.ProductId).ChangeAsync(database, Sql, price, cancellation);
+        }
     }
 
     /// <returns>False if no price is planned for this product and day.</returns>
     public async Task<bool> DeletePlannedAsync(string productId, DateOnly firstDay, CancellationToken cancellation)
     {
-        return await database.ExecuteAsync(
+        return await GetRow(productId).ChangeAsync(
+            database,
             "delete from planned_prices where product_id = @productId and first_day = @firstDay",
             new { productId, firstDay },
             cancellation) > 0;
@@ -132,6 +137,10 @@ internal sealed class PriceStore(
 
         return await database.QueryAsync<PaidPrice>(Sql, new { productId, from }, cancellation);
     }
+
+    private static AuditedRow GetRow(string productId) => new(
+        $"product:{productId}",
+        "select first_day, price from planned_prices where product_id = @productId and first_day = @firstDay");
 }
 
 /// <summary>The list price and cost from a given day.</summary>

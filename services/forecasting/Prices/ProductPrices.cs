@@ -42,6 +42,6 @@ internal sealed record PlannedPrice
 
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>The client name of the API key that set the price.</summary>
+    /// <summary>The person or API key that set the price.</summary>
     public required string UpdatedBy { get; init; }
 }

@@ -5,6 +5,7 @@ using Ecom.Forecasting.Forecasts;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Shops.Cleaning;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Prices;
@@ -20,18 +21,24 @@ internal static class PromotionEndpoints
             .WithName(nameof(GetPromotions))
             .WithSummary("Lists the promotions, ordered by their first day.")
             .WithDescription("Use `from` to exclude promotions that ended before that day.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
+        app.MapPost("/v1/promotions/preview", PreviewPromotion)
+            .WithBodyLimit(8 * BodyLimits.MiB)
+            .WithName(nameof(PreviewPromotion))
+            .WithSummary("Estimates the effect of a promotion without saving it.")
+            .WithDescription("The estimate assumes enough stock, and ignores effects on other products and days.")
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapPut("/v1/promotions/{promotionId}", PutPromotion)
             .WithBodyLimit(8 * BodyLimits.MiB)
             .WithName(nameof(PutPromotion))
             .WithSummary("Adds or replaces a past or planned promotion.")
             .WithDescription("A promotion applies to the given products or category, or to the entire shop if neither "
                 + "is given. The request starts a forecast run, which applies the change.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapDelete("/v1/promotions/{promotionId}", DeletePromotion)
             .WithName(nameof(DeletePromotion))
             .WithSummary("Deletes a promotion.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
     }
 
     private static async Task<Results<Ok<IReadOnlyList<Promotion>>, ValidationProblem>> GetPromotions(
@@ -43,8 +50,17 @@ internal static class PromotionEndpoints
         int limit = 50) =>
         paging.Offset < 0 || limit is < 1 or > MaxPageSize
             ? Invalid.Field("limit", $"limit must be between 1 and {MaxPageSize}, skip at least 0.")
-            : TypedResults.Ok(
-                paging.Page(await promotions.ReadAsync(from, productId, paging.Offset, limit, cancellation), limit));
+            : TypedResults.Ok(await paging.PageAsync(
+                await promotions.ReadAsync(from, productId, paging.Offset, limit, cancellation),
+                limit,
+                () => promotions.CountAsync(from, productId, cancellation)));
+
+    private static async Task<Results<Ok<PromotionEffect>, ValidationProblem>> PreviewPromotion(
+        PromotionRequest sent, PromotionEffectReader effects, CancellationToken cancellation) =>
+        sent.Validate("") is var (field, problem) ? Invalid.Field(field, problem)
+        : sent.Discount > PriceChangeRequest.MaxDiscount
+            ? Invalid.Field("discount", $"An estimate is possible up to {PriceChangeRequest.MaxDiscount:0%}.")
+        : TypedResults.Ok(await effects.ReadAsync(sent.ToPromotion("", "", default), cancellation));
 
     private static async Task<Results<Ok<Promotion>, ValidationProblem>> PutPromotion(
         string promotionId,

@@ -1,3 +1,4 @@
+using Ecom.Forecasting.Api;
 using Ecom.Shops.Cleaning;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -14,9 +15,13 @@ internal sealed class PromotionStore(NpgsqlDataSource database)
              or starts_with(upper(products.category) || ' / ', upper(promotions.category) || ' / '))
         """;
 
-    // Locks the table first, so that two concurrent promotions cannot claim the same days.
+    private const string Matching = $"""
+        from promotions
+        where (@from::date is null or last_day >= @from)
+          and (@productId is null or exists (select from products where product_id = @productId and {Covers}))
+        """;
+
     private const string Save = """
-        lock table promotions in share row exclusive mode;
         insert into promotions (promotion_id, name, category, products, first_day, last_day, discount, updated_at,
             updated_by)
         values (@PromotionId, @Name, @Category, @Products, @FirstDay, @LastDay, @Discount, @UpdatedAt, @UpdatedBy)
@@ -35,17 +40,13 @@ internal sealed class PromotionStore(NpgsqlDataSource database)
     public async Task<IReadOnlyList<Promotion>> ReadAsync(
         DateOnly? from, string? productId, int skip, int count, CancellationToken cancellation)
     {
-        const string Sql = $"""
-            select * from promotions
-            where (@from::date is null or last_day >= @from)
-              and (@productId is null
-                   or exists (select from products where product_id = @productId and {Covers}))
-            order by first_day, promotion_id
-            offset @skip limit @count
-            """;
+        const string Sql = $"select * {Matching} order by first_day, promotion_id offset @skip limit @count";
 
         return await database.QueryAsync<Promotion>(Sql, new { from, productId, skip, count }, cancellation);
     }
+
+    public Task<long> CountAsync(DateOnly? from, string? productId, CancellationToken cancellation) =>
+        database.ExecuteScalarAsync<long>($"select count(*) {Matching}", new { from, productId }, cancellation);
 
     /// <summary>Adds or replaces a promotion.</summary>
     /// <returns>The reason why it was rejected, or null if it was saved.</returns>
@@ -67,7 +68,10 @@ internal sealed class PromotionStore(NpgsqlDataSource database)
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        await connection.ExecuteAsync(Save, promotion, cancellation);
+
+        // Without the lock, two concurrent promotions could claim the same days.
+        await connection.ExecuteAsync("lock table promotions in exclusive mode", null, cancellation);
+        await GetRow(promotion.PromotionId).ChangeAsync(connection, Save, promotion, cancellation);
         var covered = await connection.ExecuteScalarAsync<long>(Covered, promotion, cancellation);
         if (promotion.Category is not null && covered == 0)
         {
@@ -76,7 +80,7 @@ internal sealed class PromotionStore(NpgsqlDataSource database)
 
         if (covered < (promotion.Products?.Length ?? 0))
         {
-            return "Not all of these products are known: send them to ingestion first (PUT /v1/products).";
+            return "Not all of these products are in the catalogue.";
         }
 
         var other = await connection.QuerySingleOrDefaultAsync<Promotion>(Other, promotion, cancellation);
@@ -94,9 +98,14 @@ internal sealed class PromotionStore(NpgsqlDataSource database)
     /// <returns>False if the promotion does not exist.</returns>
     public async Task<bool> DeleteAsync(string promotionId, CancellationToken cancellation)
     {
-        return await database.ExecuteAsync(
-            "delete from promotions where promotion_id = @promotionId", new { promotionId }, cancellation) > 0;
+        const string Sql = "delete from promotions where promotion_id = @promotionId";
+
+        return await GetRow(promotionId).ChangeAsync(database, Sql, new { promotionId }, cancellation) > 0;
     }
+
+    private static AuditedRow GetRow(string promotionId) => new(
+        $"promotion:{promotionId}",
+        "select * from promotions where promotion_id = @promotionId");
 }
 
 /// <summary>A discount for a range of days.</summary>
@@ -123,7 +132,7 @@ internal sealed record Promotion
 
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>The client name of the API key that saved the promotion.</summary>
+    /// <summary>The person or API key that saved the promotion.</summary>
     public required string UpdatedBy { get; init; }
 
     public bool Covers(string productId, string? category) =>

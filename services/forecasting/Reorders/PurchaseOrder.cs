@@ -33,7 +33,7 @@ internal sealed record PurchaseOrder
 
     public required DateTimeOffset PlacedAt { get; init; }
 
-    /// <summary>The client name of the API key that placed the order.</summary>
+    /// <summary>The person or API key that placed the order.</summary>
     public required string PlacedBy { get; init; }
 
     public required DateTimeOffset ExpectedAt { get; init; }
@@ -43,7 +43,7 @@ internal sealed record PurchaseOrder
 
     public DateTimeOffset? CancelledAt { get; init; }
 
-    /// <summary>The client name of the API key that cancelled the order.</summary>
+    /// <summary>The person or API key that cancelled the order.</summary>
     public string? CancelledBy { get; init; }
 }
 

@@ -5,6 +5,7 @@ using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -17,33 +18,40 @@ internal static class PurchaseOrderEndpoints
     {
         app.MapGet("/v1/purchase-orders", GetPurchaseOrders)
             .WithName(nameof(GetPurchaseOrders))
-            .WithSummary("Lists the purchase orders, newest first.")
+            .WithParameter("open", "Whether to return only orders with units still to come, or only the others.")
+            .WithParameter("search", StockFilter.SearchDescription)
+            .WithParameter("sort", PurchaseOrderStore.SortFields.Description)
+            .WithSummary("Lists the purchase orders, by default newest first.")
             .WithDescription("`state` is placed, partly_received, received or cancelled. `late=true` returns only "
                 + "overdue orders. `format=csv` returns a CSV file; combine it with `supplier` to get a file for one "
                 + "supplier.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
+        app.MapGet("/v1/purchase-orders/{orderId:guid}", GetPurchaseOrder)
+            .WithName(nameof(GetPurchaseOrder))
+            .WithSummary("Returns a purchase order.")
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapPost("/v1/purchase-orders", PlacePurchaseOrder)
             .WithName(nameof(PlacePurchaseOrder))
             .WithSummary("Records a purchase order that was placed without a proposal.")
             .WithDescription("The order counts towards the stock position until it arrives or its expected day has "
                 + "passed.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapPost("/v1/purchase-orders/{orderId:guid}/change", ChangePurchaseOrder)
             .WithName(nameof(ChangePurchaseOrder))
             .ProducesErrors(409)
             .WithSummary("Changes the quantity or expected day of a purchase order.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapPost("/v1/purchase-orders/{orderId:guid}/received", ReceivePurchaseOrder)
             .WithName(nameof(ReceivePurchaseOrder))
             .ProducesErrors(409)
             .WithSummary("Records the total number of units received for a purchase order.")
             .WithDescription("Send the new stock level before this request.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapPost("/v1/purchase-orders/{orderId:guid}/cancel", CancelPurchaseOrder)
             .WithName(nameof(CancelPurchaseOrder))
             .ProducesErrors(409)
             .WithSummary("Cancels the undelivered part of a purchase order.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
     }
 
     private static async Task<Results<Ok<IReadOnlyList<PurchaseOrder>>, FileContentHttpResult, ValidationProblem>>
@@ -54,7 +62,10 @@ internal static class PurchaseOrderEndpoints
         CancellationToken cancellation,
         string? state = null,
         string? supplier = null,
+        string? search = null,
+        string? sort = null,
         bool? late = null,
+        bool? open = null,
         string format = CsvFile.Json,
         int? limit = null)
     {
@@ -66,8 +77,11 @@ internal static class PurchaseOrderEndpoints
         }
 
         var count = ListQuery.MaxRows(format, limit);
-        var rows = paging.Page(
-            await orders.ReadAsync(state, supplier, late, paging.Offset, count, cancellation), count);
+        var filter = new StockFilter(state, supplier, search, sort) { Late = late, Open = open };
+        var rows = await paging.PageAsync(
+            await orders.ReadAsync(filter, paging.Offset, count, cancellation),
+            count,
+            () => orders.CountAsync(filter, cancellation));
         return format == CsvFile.Json ? TypedResults.Ok(rows) : CsvFile.Create(
             "purchase-orders",
             rows,
@@ -83,6 +97,10 @@ internal static class PurchaseOrderEndpoints
             ("late", row => row.Late ? "yes" : "no"),
             ("order", row => row.OrderId.ToString()));
     }
+
+    private static async Task<Results<Ok<PurchaseOrder>, NotFound>> GetPurchaseOrder(
+        Guid orderId, PurchaseOrderStore orders, CancellationToken cancellation) =>
+        await orders.FindAsync(orderId, cancellation) is { } order ? TypedResults.Ok(order) : TypedResults.NotFound();
 
     private static async Task<Results<Created<PurchaseOrder>, ValidationProblem>> PlacePurchaseOrder(
         ManualOrderRequest order,

@@ -1,4 +1,6 @@
+using Ecom.Forecasting.Api;
 using Ecom.Forecasting.Suppliers;
+using Ecom.Hosting.Http;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -46,32 +48,43 @@ internal sealed class PurchaseOrderStore(NpgsqlDataSource database, TimeProvider
 
     public static IReadOnlyList<string> States { get; } = ["placed", "partly_received", "received", "cancelled"];
 
-    /// <summary>Returns orders, newest first.</summary>
-    /// <param name="state">One of <see cref="States"/>; null for all.</param>
-    /// <param name="supplier">The supplier to filter by, or null for all.</param>
-    /// <param name="late">Whether to return only late orders or only the others, or null for all.</param>
-    /// <param name="skip">The number of rows to skip.</param>
-    /// <param name="count">The maximum number of rows.</param>
-    /// <param name="cancellation">Cancels the query.</param>
-    public async Task<IReadOnlyList<PurchaseOrder>> ReadAsync(
-        string? state, string? supplier, bool? late, int skip, int count, CancellationToken cancellation)
-    {
-        // Filtering on the columns directly lets PostgreSQL find the few open orders by index.
-        var open = state is "placed" or "partly_received"
-            ? "and cancelled_at is null and received_quantity < quantity"
-            : "";
-        var sql = $"""
-            with {Orders}
-            select * from orders
-            where (@state is null or state = @state) and (@supplier is null or supplier = @supplier)
-              and (@late is null or late = @late) {open}
-            order by placed_at desc, order_id
-            offset @skip limit @count
-            """;
+    public static SortFields<string> SortFields { get; } = new(
+        ("placedAt", "placed_at"),
+        ("expectedAt", "expected_at"),
+        ("name", "lower(name)"),
+        ("quantity", "quantity"),
+        ("value", "unit_cost::numeric * quantity"));
 
-        return await database.QueryAsync<PurchaseOrder>(
-            sql, new { state, supplier, late, skip, count, now = clock.GetUtcNow() }, cancellation);
-    }
+    public static AuditedRow GetRow(Guid orderId) => new(
+        $"purchase-order:{orderId}",
+        """
+        select product_id, supplier, quantity, unit_cost, expected_at, received_quantity, cancelled_at
+        from purchase_orders where order_id = @orderId
+        """);
+
+    /// <summary>Returns a page of orders, by default newest first.</summary>
+    public async Task<IReadOnlyList<PurchaseOrder>> ReadAsync(
+        StockFilter filter, int skip, int count, CancellationToken cancellation) =>
+        await database.QueryAsync<PurchaseOrder>(
+            $"""
+            with {Orders}
+            select * from orders where {ToSql(filter)}
+            order by {(filter.Sort is { } sort ? SortFields.ToSql(sort) : "placed_at desc")}, order_id
+            offset @skip limit @count
+            """,
+            GetArguments(filter, skip, count),
+            cancellation);
+
+    public Task<long> CountAsync(StockFilter filter, CancellationToken cancellation) =>
+        database.ExecuteScalarAsync<long>(
+            $"with {Orders} select count(*) from orders where {ToSql(filter)}", GetArguments(filter), cancellation);
+
+    /// <returns>Null if the order does not exist.</returns>
+    public Task<PurchaseOrder?> FindAsync(Guid orderId, CancellationToken cancellation) =>
+        database.QuerySingleOrDefaultAsync<PurchaseOrder>(
+            $"with {Orders} select * from orders where order_id = @orderId",
+            new { orderId, now = clock.GetUtcNow() },
+            cancellation);
 
     /// <summary>Returns the number of units of a product that are on order.</summary>
     public Task<int> ReadOnOrderAsync(string productId, CancellationToken cancellation) =>
@@ -82,7 +95,7 @@ internal sealed class PurchaseOrderStore(NpgsqlDataSource database, TimeProvider
 
     /// <summary>Records an order that was placed without a proposal.</summary>
     /// <param name="order">The order. Omitted values come from the product's supply terms.</param>
-    /// <param name="by">The client name of the API key.</param>
+    /// <param name="by">The person or API key.</param>
     /// <param name="leadTimeDays">The lead time to use if neither the product nor its supplier has one.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     /// <returns>The order, or null if the product is in neither the catalogue nor any sale.</returns>
@@ -164,11 +177,23 @@ internal sealed class PurchaseOrderStore(NpgsqlDataSource database, TimeProvider
     private async Task<PurchaseOrder?> ChangeAsync(
         Guid orderId, string change, object parameters, CancellationToken cancellation)
     {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await connection.ExecuteAsync(change, parameters, cancellation);
-        return await connection.QuerySingleOrDefaultAsync<PurchaseOrder>(
-            $"with {Orders} select * from orders where order_id = @orderId",
-            new { orderId, now = clock.GetUtcNow() },
-            cancellation);
+        await GetRow(orderId).ChangeAsync(database, change, parameters, cancellation);
+        return await FindAsync(orderId, cancellation);
     }
+
+    private static string ToSql(StockFilter filter)
+    {
+        // Filtering on the columns directly lets PostgreSQL find the few open orders by index.
+        const string IsOpen = "(cancelled_at is null and received_quantity < quantity)";
+        var open = filter switch
+        {
+            { Open: false } => $"not {IsOpen}",
+            { Open: true } or { State: "placed" or "partly_received" } => IsOpen,
+            _ => "true",
+        };
+        return $"{StockFilter.Matches} and (@Late is null or late = @Late) and {open}";
+    }
+
+    private object GetArguments(StockFilter filter, int skip = 0, int count = 0) =>
+        new { filter.State, filter.Supplier, filter.Search, filter.Late, skip, count, now = clock.GetUtcNow() };
 }

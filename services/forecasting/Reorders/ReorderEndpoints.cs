@@ -5,6 +5,7 @@ using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Reorders;
@@ -12,16 +13,27 @@ namespace Ecom.Forecasting.Reorders;
 /// <summary>Endpoints to list, accept and dismiss reorder proposals.</summary>
 internal static class ReorderEndpoints
 {
+    private const int MaxAccepted = 500;
+
     private static readonly string[] _states = ["open", "accepted", "dismissed", "no_longer_due"];
 
     public static void MapReorders(this IEndpointRouteBuilder app)
     {
         app.MapGet("/v1/reorder-proposals", GetReorderProposals)
             .WithName(nameof(GetReorderProposals))
-            .WithSummary("Lists the reorder proposals, newest first.")
+            .WithParameter("search", StockFilter.SearchDescription)
+            .WithParameter("sort", ProposalStore.SortFields.Description)
+            .WithSummary("Lists the reorder proposals, by default newest first.")
             .WithDescription("`state` is open, accepted, dismissed or no_longer_due; omit it to list all proposals. "
                 + "`format=csv` returns a CSV file.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
+        app.MapPost("/v1/reorder-proposals/accept", AcceptReorderProposals)
+            .WithName(nameof(AcceptReorderProposals))
+            .ProducesErrors(409)
+            .WithSummary("Accepts several reorder proposals together.")
+            .WithDescription($"A request contains up to {MaxAccepted} proposals. If any of them is not open, none is "
+                + "accepted. Each one becomes a purchase order.")
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapPost("/v1/reorder-proposals/{proposalId:guid}/accept", AcceptReorderProposal)
             .WithName(nameof(AcceptReorderProposal))
             .ProducesErrors(409)
@@ -29,29 +41,31 @@ internal static class ReorderEndpoints
             .WithDescription("The optional body overrides `quantity` or `expectedAt`. To change them later, accept the "
                 + "proposal again. The order counts towards the stock position until it arrives or its expected day "
                 + "has passed.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapPost("/v1/reorder-proposals/{proposalId:guid}/received", ReceiveReorderProposal)
             .WithName(nameof(ReceiveReorderProposal))
             .ProducesErrors(409)
             .WithSummary("Records the total number of units received for an accepted proposal.")
             .WithDescription("Send the new stock level before this request.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapPost("/v1/reorder-proposals/{proposalId:guid}/dismiss", DismissReorderProposal)
             .WithName(nameof(DismissReorderProposal))
             .ProducesErrors(409)
             .WithSummary("Dismisses a reorder proposal.")
             .WithDescription("No new proposal is made for the product for one day.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
     }
 
     private static async Task<Results<Ok<IReadOnlyList<ReorderProposal>>, FileContentHttpResult, ValidationProblem>>
         GetReorderProposals(
-        ReorderStore proposals,
+        ProposalStore proposals,
         SupplierStore suppliers,
         [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,
         string? state = null,
         string? supplier = null,
+        string? search = null,
+        string? sort = null,
         string format = CsvFile.Json,
         int? limit = null)
     {
@@ -63,14 +77,18 @@ internal static class ReorderEndpoints
         }
 
         var count = ListQuery.MaxRows(format, limit);
-        var rows = paging.Page(await proposals.ReadAsync(state, supplier, paging.Offset, count, cancellation), count);
+        var filter = new StockFilter(state, supplier, search, sort);
+        var rows = await paging.PageAsync(
+            await proposals.ReadAsync(filter, paging.Offset, count, cancellation),
+            count,
+            () => proposals.CountAsync(filter, cancellation));
         return format == CsvFile.Json ? TypedResults.Ok(rows) : ReorderSheet.Create(rows);
     }
 
     private static async Task<Results<Ok<ReorderProposal>, NotFound, ValidationProblem, ProblemHttpResult>>
         AcceptReorderProposal(
         Guid proposalId,
-        ReorderStore proposals,
+        ProposalStore proposals,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation,
@@ -81,8 +99,13 @@ internal static class ReorderEndpoints
             return problem;
         }
 
-        return await proposals.AcceptAsync(
-            proposalId, order, user.Identity?.Name ?? "unknown", clock.GetUtcNow(), cancellation) switch
+        var accepted = new AcceptedProposal
+        {
+            ProposalId = proposalId,
+            Quantity = order?.Quantity,
+            ExpectedAt = order?.ExpectedAt,
+        };
+        return await proposals.AcceptAsync(accepted, user.Identity?.Name ?? "unknown", cancellation) switch
         {
             null => TypedResults.NotFound(),
             { OrderState: "cancelled" } => OrderRules.Cancelled(),
@@ -93,15 +116,37 @@ internal static class ReorderEndpoints
         };
     }
 
-    private static async Task<Results<Ok<ReorderProposal>, NotFound, ProblemHttpResult>> DismissReorderProposal(
-        Guid proposalId,
-        ReorderStore proposals,
+    private static async Task<Results<Ok<List<ReorderProposal>>, ValidationProblem, ProblemHttpResult>>
+        AcceptReorderProposals(
+        AcceptProposalsRequest sent,
+        ProposalStore proposals,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)
     {
-        var proposal = await proposals.DismissAsync(
-            proposalId, user.Identity?.Name ?? "unknown", clock.GetUtcNow(), cancellation);
+        if (sent.Proposals is not { Count: >= 1 and <= MaxAccepted } orders
+            || orders.OfType<AcceptedProposal>().DistinctBy(order => order.ProposalId).Count() < orders.Count)
+        {
+            return Invalid.Field("proposals", $"Select 1 to {MaxAccepted} different proposals.");
+        }
+
+        var problems = orders.Select(order => OrderRules.Validate(order.Quantity, order.ExpectedAt, clock));
+        if (problems.FirstOrDefault(one => one is not null) is { } problem)
+        {
+            return problem;
+        }
+
+        var (isAccepted, found) = await proposals.AcceptAllAsync(
+            orders, user.Identity?.Name ?? "unknown", cancellation);
+        return isAccepted ? TypedResults.Ok(found)
+            : found.Find(proposal => proposal.State != "open") is { } closed ? Reject(closed)
+            : Invalid.Field("proposals", "Some of these proposals do not exist.");
+    }
+
+    private static async Task<Results<Ok<ReorderProposal>, NotFound, ProblemHttpResult>> DismissReorderProposal(
+        Guid proposalId, ProposalStore proposals, ClaimsPrincipal user, CancellationToken cancellation)
+    {
+        var proposal = await proposals.DismissAsync(proposalId, user.Identity?.Name ?? "unknown", cancellation);
         return proposal is null ? TypedResults.NotFound()
             : proposal.State == "dismissed" ? TypedResults.Ok(proposal)
             : Reject(proposal);
@@ -111,7 +156,7 @@ internal static class ReorderEndpoints
         ReceiveReorderProposal(
         Guid proposalId,
         ReceivedUnits received,
-        ReorderStore proposals,
+        ProposalStore proposals,
         PurchaseOrderStore orders,
         CancellationToken cancellation)
     {
@@ -141,12 +186,35 @@ internal static class ReorderEndpoints
     private static ProblemHttpResult Reject(ReorderProposal proposal) => proposal.State == "no_longer_due"
         ? TypedResults.Problem(
             title: "Withdrawn",
-            detail: "The proposal is no longer due: stock or forecast has changed. See state=open for current ones.",
+            detail: $"{proposal.Name ?? proposal.ProductId} is no longer due: stock or forecast has changed.",
             statusCode: StatusCodes.Status409Conflict)
         : TypedResults.Problem(
             title: "Already decided",
-            detail: $"The proposal was {proposal.State} by {proposal.DecidedBy}.",
+            detail: $"{proposal.Name ?? proposal.ProductId}: the proposal was {proposal.State} by {proposal.DecidedBy}.",
             statusCode: StatusCodes.Status409Conflict);
+}
+
+/// <summary>The proposals to accept together.</summary>
+/// <example>{"proposals": [{"proposalId": "92bf3d6d-665a-1977-8c41-c8de3371503f", "quantity": 144}]}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record AcceptProposalsRequest
+{
+    /// <summary>The proposals, each at most once.</summary>
+    public required IReadOnlyList<AcceptedProposal> Proposals { get; init; }
+}
+
+/// <summary>A proposal with the quantity and delivery time of its order.</summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record AcceptedProposal
+{
+    /// <summary>The ID of the proposal.</summary>
+    public required Guid ProposalId { get; init; }
+
+    /// <summary>The number of units. The default is the proposed quantity.</summary>
+    public int? Quantity { get; init; }
+
+    /// <summary>The expected delivery time. The default is the end of the lead time.</summary>
+    public DateTimeOffset? ExpectedAt { get; init; }
 }
 
 /// <summary>The received quantity of an order.</summary>

@@ -29,6 +29,12 @@ internal sealed record ReorderProposal
     public long? Value =>
         UnitCost is { } cost ? long.CreateSaturating((Int128)cost * (OrderedQuantity ?? Quantity)) : null;
 
+    /// <summary>
+    /// The forecast revenue of the next 28 days that stock and open orders do not cover, in minor units of the base
+    /// currency. It is null if the proposal is not open or the price is unknown.
+    /// </summary>
+    public long? RevenueAtRisk { get; init; }
+
     /// <summary>The units needed before applying the supplier's minimum and pack size.</summary>
     public int? Needed { get; init; }
 
@@ -76,7 +82,7 @@ internal sealed record ReorderProposal
 
     public DateTimeOffset? DecidedAt { get; init; }
 
-    /// <summary>The client name of the API key that accepted or dismissed the proposal.</summary>
+    /// <summary>The person or API key that accepted or dismissed the proposal.</summary>
     public string? DecidedBy { get; init; }
 
     /// <summary>The units ordered, or null unless the proposal was accepted.</summary>

@@ -11,30 +11,13 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Reorders;
 
-/// <summary>Stores reorder proposals in the table <c>reorder_proposals</c>.</summary>
+/// <summary>Creates, revises and withdraws proposals in the table <c>reorder_proposals</c>.</summary>
 internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOptions<ForecastingOptions> options)
 {
     /// <summary>
     /// A SQL condition that is true if an order placed now arrives before the catalogue withdraws the product.
     /// </summary>
     public const string ArrivesInTime = "(sold_until is null or origin + forecasts.lead_time_days < sold_until)";
-
-    private const string Proposals = $"""
-        proposals as (
-            select reorder_proposals.*, products.name, coalesce(purchase_orders.supplier, supply.supplier) as supplier,
-                   nullif(forecasts.units_set_aside, 0) as units_set_aside,
-                   purchase_orders.quantity as ordered_quantity, expected_at,
-                   case when order_id is null then coalesce(supply.unit_cost, products.cost)
-                        else purchase_orders.unit_cost end as unit_cost,
-                   coalesce(received_quantity, 0) as received_quantity,
-                   case when order_id is not null then {PurchaseOrderStore.State} end as order_state
-            from reorder_proposals
-            left join products using (product_id)
-            left join forecasts using (product_id)
-            left join supply using (product_id)
-            left join purchase_orders on order_id = proposal_id
-        )
-        """;
 
     // The orders that are due, based on the newest forecast, the stock and the units on order.
     private const string Due = $"""
@@ -101,90 +84,6 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
     public Task<bool> HasChangesAsync(CancellationToken cancellation) =>
         database.ExecuteScalarAsync<bool>("select exists (select from reorder_changes)", null, cancellation);
 
-    /// <summary>Proposals, newest first, with product names.</summary>
-    /// <param name="state">open, accepted, dismissed or no_longer_due; null for all.</param>
-    /// <param name="supplier">The supplier to filter by, or null for all.</param>
-    /// <param name="skip">The number of rows to skip.</param>
-    /// <param name="count">The maximum number of rows.</param>
-    /// <param name="cancellation">Cancels the query.</param>
-    public async Task<IReadOnlyList<ReorderProposal>> ReadAsync(
-        string? state, string? supplier, int skip, int count, CancellationToken cancellation)
-    {
-        const string Sql = $"""
-            with {Proposals}
-            select * from proposals
-            where (@state is null or state = @state) and (@supplier is null or supplier = @supplier)
-            order by proposed_at desc, product_id
-            offset @skip limit @count
-            """;
-
-        return await database.QueryAsync<ReorderProposal>(Sql, new { state, supplier, skip, count }, cancellation);
-    }
-
-    /// <summary>
-    /// Accepts an open proposal. Accepting it again updates the quantity or expected day if provided.
-    /// </summary>
-    /// <param name="proposalId">The proposal ID.</param>
-    /// <param name="order">
-    /// The order. It defaults to the proposed quantity, expected at the end of the lead time.
-    /// </param>
-    /// <param name="by">The client name of the API key.</param>
-    /// <param name="now">The time of the decision.</param>
-    /// <param name="cancellation">Cancels the operation.</param>
-    /// <returns>The current proposal, or null if it does not exist.</returns>
-    public Task<ReorderProposal?> AcceptAsync(
-        Guid proposalId, PlacedOrder? order, string by, DateTimeOffset now, CancellationToken cancellation) =>
-        ChangeAsync(
-            $"""
-            with accepted as (
-                update reorder_proposals
-                set state = 'accepted', decided_at = coalesce(decided_at, @now), decided_by = coalesce(decided_by, @by)
-                where proposal_id = @proposalId and state in ('open', 'accepted')
-                returning *
-            )
-            insert into purchase_orders as placed (order_id, product_id, supplier, unit_cost, quantity, placed_at,
-                placed_by, expected_at)
-            select proposal_id, product_id, supplier, coalesce(unit_cost, cost), coalesce(@Quantity, quantity), @now,
-                   @by, coalesce(@ExpectedAt, @now + make_interval(days => accepted.lead_time_days))
-            from accepted
-            left join products using (product_id)
-            left join ({SupplyStore.Terms}) as terms using (product_id)
-            on conflict (order_id) do update
-            set quantity = coalesce(@Quantity, placed.quantity), expected_at = coalesce(@ExpectedAt, placed.expected_at)
-            where placed.cancelled_at is null and (@Quantity is null or placed.received_quantity <= @Quantity)
-            """,
-            new { proposalId, by, now, order?.Quantity, ExpectedAt = order?.ExpectedAt?.ToUniversalTime() },
-            cancellation);
-
-    /// <summary>Dismisses an open proposal; dismissing it again changes nothing.</summary>
-    /// <returns>The current proposal, or null if it does not exist.</returns>
-    public Task<ReorderProposal?> DismissAsync(
-        Guid proposalId, string by, DateTimeOffset now, CancellationToken cancellation) =>
-        ChangeAsync(
-            """
-            update reorder_proposals set state = 'dismissed', decided_at = @now, decided_by = @by
-            where proposal_id = @proposalId and state = 'open'
-            """,
-            new { proposalId, by, now },
-            cancellation);
-
-    /// <returns>Null if the proposal does not exist.</returns>
-    public Task<ReorderProposal?> FindAsync(Guid proposalId, CancellationToken cancellation) =>
-        ChangeAsync("", new { proposalId }, cancellation);
-
-    private async Task<ReorderProposal?> ChangeAsync(
-        string change, object parameters, CancellationToken cancellation)
-    {
-        return await database.QuerySingleOrDefaultAsync<ReorderProposal>(
-            $"""
-            {change};
-
-            with {Proposals} select * from proposals where proposal_id = @proposalId;
-            """,
-            parameters,
-            cancellation);
-    }
-
     private async Task<List<ReorderProposal>> WithdrawAsync(
         NpgsqlConnection connection, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -204,7 +103,7 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
             set state = 'no_longer_due', decided_at = @now, withdrawn_stock = known.stock,
                 withdrawn_under_way = coalesce(units, 0), withdrawn_due_at = due_at, withdrawn_on_sale = on_sale
             from known
-            where reorder_proposals.proposal_id = known.proposal_id
+            where reorder_proposals.proposal_id = known.proposal_id and state = 'open'
             returning reorder_proposals.*
             """;
 

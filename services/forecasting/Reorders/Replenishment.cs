@@ -13,6 +13,7 @@ internal static class Replenishment
         services.AddSingleton<SupplierStore>();
         services.AddSingleton<SupplierTotalReader>();
         services.AddSingleton<ReorderStore>();
+        services.AddSingleton<ProposalStore>();
         services.AddSingleton<OrderQuantityQuery>();
         services.AddSingleton<PurchaseOrderStore>();
         services.AddSingleton<StockHealthStore>();

@@ -2,6 +2,7 @@ using Ecom.Forecasting.Api;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Reorders;
@@ -9,13 +10,26 @@ namespace Ecom.Forecasting.Reorders;
 /// <summary>Endpoints that report stock-outs, overstock and unsold products.</summary>
 internal static class StockHealthEndpoints
 {
-    public static void MapStockHealth(this IEndpointRouteBuilder app) =>
+    public static void MapStockHealth(this IEndpointRouteBuilder app)
+    {
         app.MapGet("/v1/stock-health", GetStockHealth)
             .WithName(nameof(GetStockHealth))
+            .WithParameter("search", StockFilter.SearchDescription)
+            .WithParameter("sort", StockHealthStore.SortFields.Description)
             .WithSummary("Compares each product's stock with its expected sales, worst first.")
             .WithDescription("`state` is out_of_stock, low, overstock, unsold or healthy; omit it to list all "
                 + "products. Overstock means stock for more than 90 days. `format=csv` returns a CSV file.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
+        app.MapGet("/v1/stock-health/by-state", GetStockHealthByState)
+            .WithName(nameof(GetStockHealthByState))
+            .WithSummary("Counts the products and their units in each state of stock health.")
+            .WithDescription("A state without products is omitted.")
+            .RequireScope(Scopes.Read, Scopes.View);
+    }
+
+    private static async Task<Ok<List<StockTotal>>> GetStockHealthByState(
+        StockHealthStore health, CancellationToken cancellation) =>
+        TypedResults.Ok(await health.SumAsync(new StockFilter(), cancellation));
 
     private static async Task<Results<Ok<IReadOnlyList<StockHealth>>, FileContentHttpResult, ValidationProblem>>
         GetStockHealth(
@@ -25,6 +39,8 @@ internal static class StockHealthEndpoints
         CancellationToken cancellation,
         string? state = null,
         string? supplier = null,
+        string? search = null,
+        string? sort = null,
         string format = CsvFile.Json,
         int? limit = null)
     {
@@ -36,7 +52,11 @@ internal static class StockHealthEndpoints
         }
 
         var count = ListQuery.MaxRows(format, limit);
-        var rows = paging.Page(await health.ReadAsync(state, supplier, paging.Offset, count, cancellation), count);
+        var filter = new StockFilter(state, supplier, search, sort);
+        var rows = await paging.PageAsync(
+            await health.ReadAsync(filter, paging.Offset, count, cancellation),
+            count,
+            async () => (await health.SumAsync(filter, cancellation)).Sum(total => total.Products));
         return format == CsvFile.Json ? TypedResults.Ok(rows) : CsvFile.Create(
             "stock-health",
             rows,

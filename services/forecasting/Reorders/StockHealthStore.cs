@@ -1,4 +1,5 @@
 using Ecom.Forecasting.Sales;
+using Ecom.Hosting.Http;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -10,8 +11,8 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
     // Stock that lasts longer than this many days is overstock.
     private const int MaxDaysOfCover = 90;
 
-    // Computes the state of each product on sale and returns the requested page.
-    private const string Query = $"""
+    // Computes the state of each product on sale.
+    private const string Classified = $"""
         with {PurchaseOrderStore.Ordered}, known as (
             select products.product_id, products.name, supplier, stock, coalesce(units, 0)::int as under_way,
                    reorder_point, order_up_to, {ReorderStore.ArrivesInTime} as comes_in_time,
@@ -24,7 +25,7 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
             left join supply using (product_id)
             left join ordered using (product_id)
             left join stock_outs on stock_outs.product_id = products.product_id and back_at is null
-            where stock is not null and {StockStore.OnSale} and (@supplier is null or supplier = @supplier)
+            where stock is not null and {StockStore.OnSale}
         ), classified as (
             select *, stock / nullif(expected_per_day, 0) as days_of_cover,
                    case when stock <= 0 then expected_per_day * extract(epoch from @now - out_at) / 86400.0 end
@@ -36,39 +37,62 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
                         else 'healthy' end as state
             from known
         )
-        select * from classified
-        where @state is null or state = @state
-        order by array_position(@states, state), coalesce(units_lost, stock) desc, product_id
-        offset @skip limit @count
         """;
+
+    private const string WorstFirst = "array_position(@states, state), coalesce(units_lost, stock) desc";
 
     /// <summary>All states, most urgent first.</summary>
     public static IReadOnlyList<string> States { get; } = ["out_of_stock", "low", "overstock", "unsold", "healthy"];
 
-    /// <summary>Products on sale whose stock is known, by state; first those with the most units at stake.</summary>
-    /// <param name="state">One of <see cref="States"/>; null for all.</param>
-    /// <param name="supplier">The supplier to filter by, or null for all.</param>
-    /// <param name="skip">The number of rows to skip.</param>
-    /// <param name="count">The maximum number of rows.</param>
-    /// <param name="cancellation">Cancels the query.</param>
+    public static SortFields<string> SortFields { get; } = new(
+        ("name", "lower(name)"),
+        ("stock", "stock"),
+        ("underWay", "under_way"),
+        ("expectedPerDay", "expected_per_day"),
+        ("daysOfCover", "days_of_cover"),
+        ("unitsLost", "units_lost"));
+
+    /// <summary>Returns a page of the products on sale whose stock is known, by default worst first.</summary>
     public async Task<IReadOnlyList<StockHealth>> ReadAsync(
-        string? state, string? supplier, int skip, int count, CancellationToken cancellation)
-    {
-        return await database.QueryAsync<StockHealth>(
-            Query,
-            new
-            {
-                state,
-                states = States.ToArray(),
-                supplier,
-                skip,
-                count,
-                now = clock.GetUtcNow(),
-                MaxDaysOfCover,
-            },
+        StockFilter filter, int skip, int count, CancellationToken cancellation) =>
+        await database.QueryAsync<StockHealth>(
+            $"""
+            {Classified}
+            select * from classified where {StockFilter.Matches}
+            order by {(filter.Sort is { } sort ? SortFields.ToSql(sort) : WorstFirst)}, product_id
+            offset @skip limit @count
+            """,
+            GetArguments(filter, skip, count),
             cancellation);
-    }
+
+    public Task<List<StockTotal>> SumAsync(StockFilter filter, CancellationToken cancellation) =>
+        database.QueryAsync<StockTotal>(
+            $"""
+            {Classified}
+            select state, count(*) as products, sum(stock) as units from classified where {StockFilter.Matches}
+            group by state order by array_position(@states, state)
+            """,
+            GetArguments(filter),
+            cancellation);
+
+    private object GetArguments(StockFilter filter, int skip = 0, int count = 0) => new
+    {
+        filter.State,
+        filter.Supplier,
+        filter.Search,
+        states = States.ToArray(),
+        skip,
+        count,
+        now = clock.GetUtcNow(),
+        MaxDaysOfCover,
+    };
 }
+
+/// <summary>The products in one state of stock health.</summary>
+/// <param name="State">The state: out_of_stock, low, overstock, unsold or healthy.</param>
+/// <param name="Products">The number of products.</param>
+/// <param name="Units">The number of their units in stock.</param>
+internal sealed record StockTotal(string State, long Products, long Units);
 
 /// <summary>A product's stock compared with its expected demand.</summary>
 internal sealed record StockHealth

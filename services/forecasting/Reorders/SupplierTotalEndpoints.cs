@@ -19,7 +19,7 @@ internal static class SupplierTotalEndpoints
                 + "additional and counts the product's `orderCost`, or otherwise the supplier's, once per proposal. "
                 + "Products without a supplier share one row. `format=csv` returns a CSV file. Without `limit`, a JSON "
                 + "response has 50 rows and a file has all of them.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
 
     private static async Task<Results<Ok<IReadOnlyList<SupplierTotal>>, FileContentHttpResult, ValidationProblem>>
         GetReorderProposalsBySupplier(

@@ -18,9 +18,11 @@ internal sealed class SupplierTotalReader(NpgsqlDataSource database)
                    least(coalesce(sum(quantity::numeric * coalesce(unit_cost, cost)), 0), {Max})::bigint as value,
                    count(*) filter (where coalesce(unit_cost, cost) is null)::int as proposals_without_cost,
                    least(coalesce(sum(coalesce(supply.order_cost, suppliers.order_cost)), 0), {Max})::bigint
-                       as order_costs
+                       as order_costs,
+                   least(coalesce(sum({ProposalStore.RevenueAtRisk}), 0), {Max})::bigint as revenue_at_risk
             from reorder_proposals
             left join products using (product_id)
+            left join forecasts using (product_id)
             left join supply using (product_id)
             left join suppliers on supplier_id = supplier
             where state = 'open'
@@ -56,4 +58,7 @@ internal sealed record SupplierTotal
 
     /// <summary>The sum of the known fixed order costs, with one order per proposal.</summary>
     public required long OrderCosts { get; init; }
+
+    /// <summary>The sum of the proposals' revenue at risk, in minor units of the base currency.</summary>
+    public long RevenueAtRisk { get; init; }
 }

@@ -19,7 +19,7 @@ internal static class StockEndpoints
             .WithSummary("Returns a product's current stock and its recent stock history.")
             .WithDescription("The history contains the closing stock and the units sold for each day, including "
                 + "today.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
 
     private static async Task<Results<Ok<StockResponse>, ValidationProblem, ProblemHttpResult>> GetStock(
         string productId,

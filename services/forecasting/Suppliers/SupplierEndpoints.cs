@@ -5,6 +5,7 @@ using Ecom.Forecasting.Forecasts;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -22,7 +23,7 @@ internal static class SupplierEndpoints
             .WithName(nameof(GetSuppliers))
             .WithSummary("Lists the suppliers with their terms, open orders and actual lead times.")
             .WithDescription("The suppliers are ordered by ID.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapPut("/v1/suppliers/{supplierId}", PutSupplier)
             .WithName(nameof(PutSupplier))
             .WithSummary("Adds a supplier or replaces all of its terms.")
@@ -31,13 +32,13 @@ internal static class SupplierEndpoints
                 + "forecast horizon, and the default cover is shortened to the remaining days. `orderCost` is the "
                 + "fixed cost of ordering one product, excluding the goods. It determines how many days an order "
                 + "covers, unless the product has `coverDays` or a policy other than order_up_to.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapDelete("/v1/suppliers/{supplierId}", DeleteSupplier)
             .WithName(nameof(DeleteSupplier))
             .ProducesErrors(409)
             .WithSummary("Deletes a supplier that has no open orders.")
             .WithDescription("Its products are left without a supplier.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
     }
 
     private static async Task<Results<Ok<IReadOnlyList<Supplier>>, ValidationProblem>> GetSuppliers(

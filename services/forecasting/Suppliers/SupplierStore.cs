@@ -1,4 +1,5 @@
 using Dapper;
+using Ecom.Forecasting.Api;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -57,7 +58,7 @@ internal sealed class SupplierStore(NpgsqlDataSource database)
                 updated_at = excluded.updated_at, updated_by = excluded.updated_by
             """;
 
-        await database.ExecuteAsync(Sql, supplier, cancellation);
+        await GetRow(supplier.SupplierId).ChangeAsync(database, Sql, supplier, cancellation);
     }
 
     /// <summary>
@@ -92,8 +93,8 @@ internal sealed class SupplierStore(NpgsqlDataSource database)
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        await connection.ExecuteAsync(
-            "delete from suppliers where supplier_id = @supplierId", new { supplierId }, cancellation);
+        await GetRow(supplierId).ChangeAsync(
+            connection, "delete from suppliers where supplier_id = @supplierId", new { supplierId }, cancellation);
         var open = await connection.QueryAsync<Guid>(Open, new { supplierId }, cancellation);
         if (open.Count == 0)
         {
@@ -102,6 +103,10 @@ internal sealed class SupplierStore(NpgsqlDataSource database)
 
         return open.AsList();
     }
+
+    private static AuditedRow GetRow(string supplierId) => new(
+        $"supplier:{supplierId}",
+        "select * from suppliers where supplier_id = @supplierId");
 }
 
 /// <summary>A supplier and its terms. Null values use the service's defaults.</summary>
@@ -146,7 +151,7 @@ internal sealed record Supplier
     public required DateTimeOffset UpdatedAt { get; init; }
 
     /// <summary>
-    /// The client name of the API key that saved the supplier, or that first named it in a product's supply terms.
+    /// The person or API key that saved the supplier, or that first named it in a product's supply terms.
     /// </summary>
     public required string UpdatedBy { get; init; }
 }

@@ -1,8 +1,11 @@
 using System.Security.Claims;
 using System.Text.Json.Serialization;
+using Ecom.Forecasting.Api;
 using Ecom.Forecasting.Forecasts;
+using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Shops;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -11,21 +14,42 @@ namespace Ecom.Forecasting.Suppliers;
 /// <summary>Endpoints for a product's supply terms: supplier, lead time and order quantities.</summary>
 internal static class SupplyEndpoints
 {
+    private const int MaxPageSize = 500;
+
     public static void MapSupply(this IEndpointRouteBuilder app)
     {
+        app.MapGet("/v1/supply", GetSupplies)
+            .WithName(nameof(GetSupplies))
+            .WithSummary("Lists the supply terms that are set for individual products, ordered by product ID.")
+            .WithDescription("A term is null if the product inherits it from its supplier or the service's settings.")
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/products/{productId}/supply", GetSupply)
             .WithName(nameof(GetSupply))
             .WithSummary("Returns a product's effective supply terms.")
             .WithDescription("Terms that are not set for the product default to the supplier's terms or the service's "
                 + "settings.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapPut("/v1/products/{productId}/supply", PutSupply)
             .WithName(nameof(PutSupply))
             .WithSummary("Replaces all of a product's supply terms.")
             .WithDescription("Omitted terms default to the supplier's terms or the service's settings. The request "
                 + "starts a forecast run, which updates the target stock levels.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
     }
+
+    private static async Task<Results<Ok<IReadOnlyList<ProductSupply>>, ValidationProblem>> GetSupplies(
+        SupplyStore supplies,
+        [AsParameters] OffsetPaging paging,
+        CancellationToken cancellation,
+        string? supplier = null,
+        string? productId = null,
+        int limit = 50) =>
+        ListQuery.ValidatePage(CsvFile.Json, paging.Offset, limit, MaxPageSize) is { } problem
+            ? problem
+            : TypedResults.Ok(await paging.PageAsync(
+                await supplies.ReadOwnAsync(supplier, productId, paging.Offset, limit, cancellation),
+                limit,
+                () => supplies.CountAsync(supplier, productId, cancellation)));
 
     private static async Task<Ok<SupplyResponse>> GetSupply(
         string productId,

@@ -1,3 +1,4 @@
+using Ecom.Forecasting.Api;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -26,6 +27,22 @@ internal sealed class SupplyStore(NpgsqlDataSource database)
         from supply
         left join suppliers on supplier_id = supplier
         """;
+
+    private const string Matching = """
+        from supply
+        where (@supplier is null or supplier = @supplier) and (@productId is null or product_id = @productId)
+        """;
+
+    /// <summary>Returns a page of products' own terms, ordered by product ID. A null filter selects all.</summary>
+    public Task<List<ProductSupply>> ReadOwnAsync(
+        string? supplier, string? productId, int skip, int count, CancellationToken cancellation) =>
+        database.QueryAsync<ProductSupply>(
+            $"select * {Matching} order by product_id offset @skip limit @count",
+            new { supplier, productId, skip, count },
+            cancellation);
+
+    public Task<long> CountAsync(string? supplier, string? productId, CancellationToken cancellation) =>
+        database.ExecuteScalarAsync<long>($"select count(*) {Matching}", new { supplier, productId }, cancellation);
 
     /// <summary>Returns a product's terms combined with its supplier's, or null if none are set.</summary>
     public async Task<ProductSupply?> FindAsync(string productId, CancellationToken cancellation) =>
@@ -72,8 +89,16 @@ internal sealed class SupplyStore(NpgsqlDataSource database)
                 updated_at = excluded.updated_at, updated_by = excluded.updated_by
             """;
 
-        await database.ExecuteAsync(Sql, supply, cancellation);
+        await GetRow(supply.ProductId).ChangeAsync(database, Sql, supply, cancellation);
     }
+
+    private static AuditedRow GetRow(string productId) => new(
+        $"product:{productId}",
+        """
+        select supplier, lead_time_days, lead_time_deviation, cover_days, service_level, minimum_quantity, pack_size,
+               unit_cost, policy, order_quantity, last_day, shortage_cost, holding_cost, order_cost
+        from supply where product_id = @productId
+        """);
 }
 
 /// <summary>A product's supply terms. Null values use the supplier's terms or the service's defaults.</summary>
@@ -81,11 +106,13 @@ internal sealed record ProductSupply
 {
     public required string ProductId { get; init; }
 
+    /// <summary>The ID of the supplier.</summary>
     public string? Supplier { get; init; }
 
+    /// <summary>The number of days from an order to its arrival.</summary>
     public int? LeadTimeDays { get; init; }
 
-    /// <summary>Standard deviation of the lead time.</summary>
+    /// <summary>The standard deviation of the lead time, in days.</summary>
     public double? LeadTimeDeviation { get; init; }
 
     /// <summary>The replenishment policy. Null means order_up_to.</summary>
@@ -97,15 +124,19 @@ internal sealed record ProductSupply
     /// <summary>The last day of sale, for the once policy.</summary>
     public DateOnly? LastDay { get; init; }
 
+    /// <summary>The days of demand that an order covers beyond the reorder point.</summary>
     public int? CoverDays { get; init; }
 
+    /// <summary>The probability, from 0 to 1, that the stock lasts until the next delivery.</summary>
     public double? ServiceLevel { get; init; }
 
+    /// <summary>The minimum number of units in an order.</summary>
     public int? MinimumQuantity { get; init; }
 
+    /// <summary>The number of units in a pack.</summary>
     public int? PackSize { get; init; }
 
-    /// <summary>Minor units of the base currency.</summary>
+    /// <summary>The cost of one unit, in minor units of the base currency.</summary>
     public long? UnitCost { get; init; }
 
     /// <summary>The cost of being one unit short, in minor units of the base currency.</summary>
@@ -119,6 +150,6 @@ internal sealed record ProductSupply
 
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>The client name of the API key that saved the terms.</summary>
+    /// <summary>The person or API key that saved the terms.</summary>
     public required string UpdatedBy { get; init; }
 }

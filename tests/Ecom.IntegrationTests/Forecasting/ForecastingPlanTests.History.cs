@@ -66,7 +66,7 @@ public sealed partial class ForecastingPlanTests
 
         await AssertCheapAsync<ForecastRecordStore>(
             records => records.ReadAsync("category", _today.AddDays(-35), 0, Page, default));
-        await AssertCheapAsync<StockHealthStore>(stock => stock.ReadAsync(null, null, 0, Page, default));
+        await AssertCheapAsync<StockHealthStore>(stock => stock.ReadAsync(new(), 0, Page, default));
         await AssertCheapAsync<StockStore>(stock => stock.SubtractSalesAsync(default));
         await RunAsync("update products set stock = 1 where product_id = 'p2'");
         await AssertCheapAsync<ReorderStore>(store => store.ReviseAsync(DateTimeOffset.UtcNow, default));
@@ -120,7 +120,7 @@ public sealed partial class ForecastingPlanTests
         }
 
         await SettleAsync();
-        await store.DismissAsync(Assert.Single(await OpenAsync()).ProposalId, "test", clock.Now, default);
+        await Get<ProposalStore>().DismissAsync(Assert.Single(await OpenAsync()).ProposalId, "test", default);
         await SettleAsync();
         Assert.Empty(await OpenAsync());
         clock.Now += TimeSpan.FromHours(25);
@@ -128,7 +128,8 @@ public sealed partial class ForecastingPlanTests
         Assert.Single(await OpenAsync());
 
         async Task<IEnumerable<ReorderProposal>> OpenAsync() =>
-            (await store.ReadAsync("open", null, 0, Page, default)).Where(proposal => proposal.ProductId == "p1");
+            (await
+            Get<ProposalStore>().ReadAsync(new("open"), 0, Page, default)).Where(proposal => proposal.ProductId == "p1");
 
         // Revises the proposals, repeats if one changed, and afterwards only polls for changes.
         async Task SettleAsync()

@@ -98,21 +98,26 @@ public sealed partial class ForecastingPlanTests(Backends backends)
 
         foreach (var state in new[] { null, "open", "accepted", "dismissed" })
         {
-            await AssertCheapAsync<ReorderStore>(store => store.ReadAsync(state, null, 0, Page, default));
+            await AssertCheapAsync<ProposalStore>(store => store.ReadAsync(new(state), 0, Page, default));
         }
 
-        await AssertCheapAsync<ReorderStore>(store => store.ReadAsync(null, null, Page, Page, default));
-        await AssertCheapAsync<ReorderStore>(store => store.ReadAsync("open", "s0", 0, Page, default));
+        await AssertCheapAsync<ProposalStore>(store => store.ReadAsync(new(), Page, Page, default));
+        await AssertCheapAsync<ProposalStore>(store => store.ReadAsync(new("open", "s0"), 0, Page, default));
         foreach (var state in new[] { null, "placed", "partly_received", "received" })
         {
             await AssertCheapAsync<PurchaseOrderStore>(
-                store => store.ReadAsync(state, null, null, 0, Page, default));
+                store => store.ReadAsync(new(state), 0, Page, default));
         }
 
-        await AssertCheapAsync<PurchaseOrderStore>(store => store.ReadAsync(null, null, null, Page, Page, default));
-        await AssertCheapAsync<PurchaseOrderStore>(store => store.ReadAsync(null, null, true, 0, Page, default));
-        await AssertCheapAsync<PurchaseOrderStore>(store => store.ReadAsync(null, "s1", null, 0, Page, default));
+        await AssertCheapAsync<PurchaseOrderStore>(store => store.ReadAsync(new(), Page, Page, default));
+        await AssertCheapAsync<PurchaseOrderStore>(store => store.ReadAsync(new() { Late = true }, 0, Page, default));
+        await AssertCheapAsync<PurchaseOrderStore>(store => store.ReadAsync(new(null, "s1"), 0, Page, default));
         await AssertCheapAsync<SupplierStore>(store => store.ReadAsync(null, 2 * Page, Page, default));
+        await AssertCheapAsync<ProposalStore>(
+            store => store.ReadAsync(new("open", Sort: "-revenueAtRisk"), 0, Page, default));
+        await AssertCheapAsync<ProposalStore>(store => store.CountAsync(new("open"), default));
+        await AssertCheapAsync<PurchaseOrderStore>(store => store.CountAsync(new() { Open = true }, default));
+        await AssertCheapAsync<SupplyStore>(store => store.ReadOwnAsync("s1", null, 0, Page, default));
         await AssertCheapAsync<SupplierTotalReader>(store => store.ReadAsync(0, Page, default));
     }
 
@@ -129,7 +134,7 @@ public sealed partial class ForecastingPlanTests(Backends backends)
         await AssertCheapAsync<SupplyStore>(store => store.FindAsync("p1", default));
         await AssertCheapAsync<PurchaseOrderStore>(
             store => store.PlaceAsync(new ManualOrderRequest { ProductId = "p1", Quantity = 1 }, "test", 7, default));
-        await AssertCheapAsync<ReorderStore>(store => store.FindAsync(Guid.NewGuid(), default));
+        await AssertCheapAsync<ProposalStore>(store => store.FindAsync(Guid.NewGuid(), default));
         await AssertCheapAsync<SupplierStore>(store => store.FindAsync("s1", default));
         await AssertCheapAsync<SupplierStore>(store => store.FindExcessCoverAsync("s1", 5, default));
         await AssertCheapAsync<SupplierStore>(store => store.DeleteAsync("s0", default));

@@ -1,0 +1,96 @@
+using Ecom.Algorithms.Pricing;
+using Ecom.Forecasting.Sales;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Forecasting.Prices;
+
+/// <summary>Estimates a promotion's effect by scaling the stored forecasts of its products.</summary>
+internal sealed class PromotionEffectReader(NpgsqlDataSource database, TimeProvider clock)
+{
+    public async Task<PromotionEffect> ReadAsync(Promotion promotion, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select origin, point, price_ratios, list_ratios, elasticity, advertising, price,
+                   coalesce(cost, unit_cost) as cost
+            from forecasts
+            join products using (product_id)
+            left join supply using (product_id)
+            where {StockStore.OnSale} and price is not null
+              and (@Products::text[] is null or product_id = any(@Products))
+              and (@category::text is null or {StockStore.InCategory})
+            """;
+
+        var products = await database.QueryAsync<PromotedProduct>(
+            Sql, new { promotion.Products, promotion.Category, now = clock.GetUtcNow() }, cancellation);
+        return new PromotionEffect(
+            products.Count,
+            products.Count(product => product.Elasticity is null),
+            products.Max(product => (int?)product.GetDays(promotion).Count()) ?? 0,
+            Sum(products, promotion with { Discount = 0 }),
+            Sum(products, promotion));
+    }
+
+    private static PromotionSales Sum(List<PromotedProduct> products, Promotion promotion)
+    {
+        var (units, revenue, cost) = (0.0, 0.0, (double?)0);
+        foreach (var product in products)
+        {
+            var response = new PriceResponse(product.Elasticity ?? 0, 0, 0) { Advertising = product.Advertising ?? 1 };
+            foreach (var day in product.GetDays(promotion))
+            {
+                // The stored forecast includes the promotions that are already planned.
+                var (planned, list) = (product.PriceRatios?[day] ?? 1, product.ListRatios?[day] ?? 1);
+                var ratio = list * (1 - promotion.Discount);
+                var demand = product.Point[day] * response.FactorAt(ratio, promotion.Discount > 0)
+                    / response.FactorAt(planned, planned < list);
+                units += demand;
+                revenue += demand * ratio * product.Price;
+                cost += demand * product.Cost;
+            }
+        }
+
+        return new PromotionSales(
+            units, (long)Math.Round(revenue), cost is { } known ? (long)Math.Round(revenue - known) : null);
+    }
+
+    private sealed record PromotedProduct
+    {
+        public required DateOnly Origin { get; init; }
+
+        public required double[] Point { get; init; }
+
+        public double[]? PriceRatios { get; init; }
+
+        public double[]? ListRatios { get; init; }
+
+        public double? Elasticity { get; init; }
+
+        public double? Advertising { get; init; }
+
+        public required long Price { get; init; }
+
+        public long? Cost { get; init; }
+
+        /// <summary>Returns the positions of a promotion's days in the forecast.</summary>
+        public IEnumerable<int> GetDays(Promotion promotion) => Enumerable.Range(0, Point.Length).Where(index =>
+            Origin.AddDays(index + 1) is var day && day >= promotion.FirstDay && day <= promotion.LastDay);
+    }
+}
+
+/// <summary>The expected sales on a promotion's days, with and without it.</summary>
+/// <param name="Products">The number of its products that have a forecast and a list price.</param>
+/// <param name="ProductsOfUnknownEffect">
+/// The number of those whose price changed too rarely for an estimate. Their demand is left unchanged.
+/// </param>
+/// <param name="Days">The number of its days within the forecast horizon. Other days are not included.</param>
+/// <param name="Regular">The sales at list prices.</param>
+/// <param name="Promoted">The sales with the promotion.</param>
+internal sealed record PromotionEffect(
+    int Products, int ProductsOfUnknownEffect, int Days, PromotionSales Regular, PromotionSales Promoted);
+
+/// <summary>The expected sales if there is enough stock.</summary>
+/// <param name="Units">The number of units.</param>
+/// <param name="Revenue">The revenue, in minor units of the base currency.</param>
+/// <param name="Margin">The margin, in minor units of the base currency. It is null if any cost is unknown.</param>
+internal sealed record PromotionSales(double Units, long Revenue, long? Margin);

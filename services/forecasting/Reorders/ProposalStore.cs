@@ -1,0 +1,147 @@
+using Ecom.Forecasting.Api;
+using Ecom.Forecasting.Suppliers;
+using Ecom.Hosting.Http;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Forecasting.Reorders;
+
+/// <summary>Lists reorder proposals and stores the decisions on them.</summary>
+internal sealed class ProposalStore(NpgsqlDataSource database, TimeProvider clock)
+{
+    /// <summary>An SQL expression on a proposal, its product and its forecast. It is null without a price.</summary>
+    public const string RevenueAtRisk = """
+        float8smaller(
+            greatest(next28_days - reorder_proposals.stock - under_way, 0) * coalesce(expected_price, price),
+            9e18)::bigint
+        """;
+
+    private const string Proposals = $"""
+        proposals as (
+            select reorder_proposals.*, products.name, coalesce(purchase_orders.supplier, supply.supplier) as supplier,
+                   nullif(forecasts.units_set_aside, 0) as units_set_aside,
+                   purchase_orders.quantity as ordered_quantity, expected_at,
+                   case when order_id is null then coalesce(supply.unit_cost, products.cost)
+                        else purchase_orders.unit_cost end as unit_cost,
+                   coalesce(received_quantity, 0) as received_quantity,
+                   case when order_id is not null then {PurchaseOrderStore.State} end as order_state,
+                   case when state = 'open' then {RevenueAtRisk} end as revenue_at_risk
+            from reorder_proposals
+            left join products using (product_id)
+            left join forecasts using (product_id)
+            left join supply using (product_id)
+            left join purchase_orders on order_id = proposal_id
+        )
+        """;
+
+    private const string Accept = $"""
+        with accepted as (
+            update reorder_proposals
+            set state = 'accepted', decided_at = coalesce(decided_at, @now), decided_by = coalesce(decided_by, @by)
+            where proposal_id = @orderId and state in ('open', 'accepted')
+            returning *
+        )
+        insert into purchase_orders as placed (order_id, product_id, supplier, unit_cost, quantity, placed_at,
+            placed_by, expected_at)
+        select proposal_id, product_id, supplier, coalesce(unit_cost, cost), coalesce(@Quantity, quantity), @now,
+               @by, coalesce(@ExpectedAt, @now + make_interval(days => accepted.lead_time_days))
+        from accepted
+        left join products using (product_id)
+        left join ({SupplyStore.Terms}) as terms using (product_id)
+        on conflict (order_id) do update
+        set quantity = coalesce(@Quantity, placed.quantity), expected_at = coalesce(@ExpectedAt, placed.expected_at)
+        where placed.cancelled_at is null and (@Quantity is null or placed.received_quantity <= @Quantity)
+        """;
+
+    private const string Read = $"with {Proposals} select * from proposals where proposal_id = any(@ids)";
+
+    public static SortFields<string> SortFields { get; } = new(
+        ("revenueAtRisk", "revenue_at_risk"),
+        ("name", "lower(name)"),
+        ("stock", "stock"),
+        ("quantity", "quantity"),
+        ("value", "unit_cost::numeric * coalesce(ordered_quantity, quantity)"));
+
+    /// <summary>Returns a page of proposals, by default newest first.</summary>
+    public async Task<IReadOnlyList<ReorderProposal>> ReadAsync(
+        StockFilter filter, int skip, int count, CancellationToken cancellation) =>
+        await database.QueryAsync<ReorderProposal>(
+            $"""
+            with {Proposals}
+            select * from proposals where {StockFilter.Matches}
+            order by {(filter.Sort is { } sort ? SortFields.ToSql(sort) : "proposed_at desc")}, product_id, proposal_id
+            offset @skip limit @count
+            """,
+            new { filter.State, filter.Supplier, filter.Search, skip, count },
+            cancellation);
+
+    public Task<long> CountAsync(StockFilter filter, CancellationToken cancellation) =>
+        database.ExecuteScalarAsync<long>(
+            $"with {Proposals} select count(*) from proposals where {StockFilter.Matches}", filter, cancellation);
+
+    /// <returns>Null if the proposal does not exist.</returns>
+    public Task<ReorderProposal?> FindAsync(Guid proposalId, CancellationToken cancellation) =>
+        database.QuerySingleOrDefaultAsync<ReorderProposal>(Read, new { ids = new[] { proposalId } }, cancellation);
+
+    /// <summary>Accepts an open proposal. Accepting it again changes its quantity or expected day.</summary>
+    /// <returns>The current proposal, or null if it does not exist.</returns>
+    public async Task<ReorderProposal?> AcceptAsync(AcceptedProposal order, string by, CancellationToken cancellation)
+    {
+        await PurchaseOrderStore.GetRow(order.ProposalId)
+            .ChangeAsync(database, Accept, GetArguments(order, by), cancellation);
+        return await FindAsync(order.ProposalId, cancellation);
+    }
+
+    /// <summary>Accepts the proposals if all of them exist and are open, and otherwise none.</summary>
+    /// <returns>Whether they were accepted, and the current state of those that exist.</returns>
+    public async Task<(bool IsAccepted, List<ReorderProposal> Proposals)> AcceptAllAsync(
+        IReadOnlyList<AcceptedProposal> orders, string by, CancellationToken cancellation)
+    {
+        var key = new { ids = orders.Select(order => order.ProposalId).ToArray() };
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+
+        // Row locks could deadlock with a revision, which updates the same rows in another order.
+        await connection.ExecuteAsync("lock table reorder_proposals in exclusive mode", null, cancellation);
+        var before = await connection.QueryAsync<ReorderProposal>(Read, key, cancellation);
+        if (before.Count(proposal => proposal.State == "open") < orders.Count)
+        {
+            return (false, before);
+        }
+
+        foreach (var order in orders)
+        {
+            await PurchaseOrderStore.GetRow(order.ProposalId)
+                .ChangeAsync(connection, Accept, GetArguments(order, by), cancellation);
+        }
+
+        var after = await connection.QueryAsync<ReorderProposal>(Read, key, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return (true, after);
+    }
+
+    /// <summary>Dismisses an open proposal. Dismissing it again changes nothing.</summary>
+    /// <returns>The current proposal, or null if it does not exist.</returns>
+    public async Task<ReorderProposal?> DismissAsync(Guid proposalId, string by, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update reorder_proposals set state = 'dismissed', decided_at = @now, decided_by = @by
+            where proposal_id = @proposalId and state = 'open'
+            """;
+
+        var row = new AuditedRow(
+            $"reorder-proposal:{proposalId}",
+            "select product_id, quantity, state from reorder_proposals where proposal_id = @proposalId");
+        await row.ChangeAsync(database, Sql, new { proposalId, by, now = clock.GetUtcNow() }, cancellation);
+        return await FindAsync(proposalId, cancellation);
+    }
+
+    private object GetArguments(AcceptedProposal order, string by) => new
+    {
+        orderId = order.ProposalId,
+        order.Quantity,
+        ExpectedAt = order.ExpectedAt?.ToUniversalTime(),
+        by,
+        now = clock.GetUtcNow(),
+    };
+}

@@ -1,0 +1,20 @@
+namespace Ecom.Forecasting.Reorders;
+
+/// <summary>Selects and sorts proposals, purchase orders or stock levels. A null value selects all.</summary>
+internal sealed record StockFilter(
+    string? State = null, string? Supplier = null, string? Search = null, string? Sort = null)
+{
+    public const string SearchDescription = "A part of a product's ID or name, in any case.";
+
+    /// <summary>The SQL condition for the state, supplier and search text.</summary>
+    public const string Matches = """
+        (@State is null or state = @State) and (@Supplier is null or supplier = @Supplier)
+        and (@Search is null or strpos(lower(concat_ws(' ', product_id, name)), lower(@Search)) > 0)
+        """;
+
+    /// <summary>Whether a purchase order is overdue.</summary>
+    public bool? Late { get; init; }
+
+    /// <summary>Whether a purchase order has units that are still expected.</summary>
+    public bool? Open { get; init; }
+}
