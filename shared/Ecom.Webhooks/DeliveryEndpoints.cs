@@ -1,5 +1,6 @@
 using Ecom.Hosting.Http;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -11,20 +12,22 @@ namespace Ecom.Webhooks;
 internal static class DeliveryEndpoints
 {
     private static readonly string[] _states = ["pending", "delivered", "dead"];
+    private static readonly SortFields<string> _sortFields = new(("number", "number"), ("attempts", "attempts"));
 
     public static void MapDeliveries(this RouteGroupBuilder webhooks)
     {
         webhooks.MapGet("/{webhookId:guid}/deliveries", GetDeliveries)
             .WithName(nameof(GetDeliveries))
             .WithParameter("state", "Filters by state: pending, delivered or dead (dead letters).")
+            .WithParameter("sort", _sortFields.Description)
             .ProducesErrors(404)
             .WithSummary("Lists a webhook's deliveries, oldest first.");
         webhooks.MapPost("/{webhookId:guid}/deliveries/{deliveryId:guid}/replay", ReplayDelivery)
-            .WithName(nameof(ReplayDelivery))
+            .WithName(nameof(ReplayDelivery)).Audited()
             .ProducesErrors(404)
             .WithSummary("Sends a finished delivery again with its original id.");
         webhooks.MapPost("/{webhookId:guid}/replay", ReplayDeliveries)
-            .WithName(nameof(ReplayDeliveries))
+            .WithName(nameof(ReplayDeliveries)).Audited()
             .ProducesErrors(404)
             .WithSummary("Sends a webhook's dead letters again with their original ids.")
             .WithDescription(
@@ -39,6 +42,7 @@ internal static class DeliveryEndpoints
         [AsParameters] PositionPaging paging,
         CancellationToken cancellation,
         string? state = null,
+        string? sort = null,
         int limit = 100)
     {
         var problems = paging.Validate(limit);
@@ -57,8 +61,17 @@ internal static class DeliveryEndpoints
             return WebhookEndpoints.NotFound();
         }
 
-        var found = await deliveries.ListAsync(webhookId, state, paging.Position, limit, cancellation);
-        return TypedResults.Ok(paging.Page(found, limit, one => one.Number));
+        if (sort is null)
+        {
+            var found = await deliveries.ListAsync(webhookId, state, paging.Position, limit, cancellation);
+            return TypedResults.Ok(paging.Page(found, limit, one => one.Number));
+        }
+
+        // The cursor of a sorted list is an offset.
+        var (sorted, total) = await deliveries.ListSortedAsync(
+            webhookId, state, _sortFields.ToSql(sort), paging.Position, limit, cancellation);
+        paging.SetTotal(total);
+        return TypedResults.Ok(paging.Page(sorted, limit, _ => paging.Position + sorted.Count));
     }
 
     private static async Task<Results<Ok<ReplayResponse>, ProblemHttpResult>> ReplayDelivery(

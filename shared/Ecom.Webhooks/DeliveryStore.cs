@@ -1,3 +1,4 @@
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -10,6 +11,14 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
 {
     private const int RetentionDays = 30;
     private const int PruneBatchSize = 5_000;
+    private const string Matching = "where webhook_id = @webhookId and (@state::text is null or state = @state)";
+
+    private readonly string _select = $"""
+        select delivery_id, number, d.position, kind, state, attempts, next_at, last_status, last_error, finished_at
+        from webhook_deliveries d
+        join {feed.Events} using (position)
+        {Matching}
+        """;
 
     /// <summary>Returns whether any webhook exists.</summary>
     public Task<bool> HasWebhooksAsync(CancellationToken cancellation) =>
@@ -106,16 +115,21 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
     public async Task<IReadOnlyList<Delivery>> ListAsync(
         Guid webhookId, string? state, long after, int limit, CancellationToken cancellation)
     {
-        var sql = $"""
-            select delivery_id, number, d.position, kind, state, attempts, next_at, last_status, last_error, finished_at
-            from webhook_deliveries d
-            join {feed.Events} using (position)
-            where webhook_id = @webhookId and number > @after and (@state::text is null or state = @state)
-            order by number
-            limit @limit
-            """;
+        var sql = $"{_select} and number > @after order by number limit @limit";
 
         return await database.QueryAsync<Delivery>(sql, new { webhookId, state, after, limit }, cancellation);
+    }
+
+    /// <summary>Returns a page of a webhook's deliveries in the given order, and their total.</summary>
+    public async Task<(IReadOnlyList<Delivery> Items, long Total)> ListSortedAsync(
+        Guid webhookId, string? state, string order, long offset, int limit, CancellationToken cancellation)
+    {
+        var arguments = new { webhookId, state, offset, limit };
+        return (
+            await database.QueryAsync<Delivery>(
+                $"{_select} order by {order}, number offset @offset limit @limit", arguments, cancellation),
+            await database.ExecuteScalarAsync<long>(
+                $"select count(*) from webhook_deliveries {Matching}", arguments, cancellation));
     }
 
     /// <summary>Queues finished deliveries to be sent again with their original ids.</summary>
@@ -132,7 +146,9 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
                 and (d.state = 'dead' or (d.state = 'delivered' and @Delivered))
             """;
 
-        return await database.ExecuteAsync(
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var replayed = await connection.ExecuteAsync(
             sql,
             new
             {
@@ -146,6 +162,13 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
                 now = clock.GetUtcNow().UtcDateTime,
             },
             cancellation);
+        if (replayed > 0)
+        {
+            await connection.AuditAsync($"webhook:{webhookId}", null, new { replayed }, cancellation);
+        }
+
+        await transaction.CommitAsync(cancellation);
+        return replayed;
     }
 
     /// <summary>Deletes one batch of old successful deliveries. Dead letters and their events are retained.</summary>

@@ -1,5 +1,6 @@
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -18,8 +19,10 @@ internal static class WebhookEndpoints
     {
         var webhooks = app.MapGroup("/v1/webhooks").RequireScope(scope);
         webhooks.MapGet("", GetWebhooks).WithName(nameof(GetWebhooks)).WithSummary("Lists the webhooks.");
+        webhooks.MapGet("/kinds", (WebhookFeed feed) => TypedResults.Ok(feed.Kinds)).WithName("GetWebhookKinds")
+            .WithSummary("Lists the kinds of events that a webhook can receive.");
         webhooks.MapPost("", AddWebhook)
-            .WithName(nameof(AddWebhook))
+            .WithName(nameof(AddWebhook)).Audited()
             .ProducesErrors(409)
             .WithSummary("Creates a webhook for future events.")
             .WithDescription("The response contains the signing secret, which cannot be retrieved again.");
@@ -27,11 +30,11 @@ internal static class WebhookEndpoints
             .ProducesErrors(404)
             .WithSummary("Returns a webhook.");
         webhooks.MapDelete("/{webhookId:guid}", RemoveWebhook)
-            .WithName(nameof(RemoveWebhook))
+            .WithName(nameof(RemoveWebhook)).Audited()
             .ProducesErrors(404)
             .WithSummary("Deletes a webhook and its pending deliveries.");
         webhooks.MapPost("/{webhookId:guid}/rotate", RotateSecret)
-            .WithName(nameof(RotateSecret))
+            .WithName(nameof(RotateSecret)).Audited()
             .ProducesErrors(404)
             .WithSummary("Rotates a webhook's signing secret.")
             .WithDescription(

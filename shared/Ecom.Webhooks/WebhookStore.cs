@@ -1,3 +1,4 @@
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -64,7 +65,9 @@ internal sealed class WebhookStore(
         var now = clock.GetUtcNow();
         var webhookId = Guid.CreateVersion7(now);
         var secret = WebhookSecrets.Generate();
-        var added = await database.ExecuteAsync(
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var added = await connection.ExecuteAsync(
             sql,
             new
             {
@@ -78,7 +81,15 @@ internal sealed class WebhookStore(
                 now = now.UtcDateTime,
             },
             cancellation);
-        return added == 1 ? (webhookId, secret) : null;
+        if (added == 0)
+        {
+            return null;
+        }
+
+        await connection.AuditAsync(
+            $"webhook:{webhookId}", null, new { Host = GetHost(url), kinds, subjects }, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return (webhookId, secret);
     }
 
     /// <summary>Creates a test delivery for checking a receiver. Returns null if the webhook does not exist.</summary>
@@ -97,8 +108,18 @@ internal sealed class WebhookStore(
 
     public async Task<bool> RemoveAsync(Guid webhookId, CancellationToken cancellation)
     {
-        return await database.ExecuteAsync(
-            "delete from webhooks where webhook_id = @webhookId", new { webhookId }, cancellation) == 1;
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var url = await connection.ExecuteScalarAsync<string>(
+            "delete from webhooks where webhook_id = @webhookId returning url", new { webhookId }, cancellation);
+        if (url is null)
+        {
+            return false;
+        }
+
+        await connection.AuditAsync($"webhook:{webhookId}", new { Host = GetHost(url) }, null, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return true;
     }
 
     /// <summary>Generates a new secret. The previous one also signs during the overlap.</summary>
@@ -111,7 +132,9 @@ internal sealed class WebhookStore(
             """;
 
         var secret = WebhookSecrets.Generate();
-        var rotated = await database.ExecuteAsync(
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var rotated = await connection.ExecuteAsync(
             Sql,
             new
             {
@@ -120,6 +143,17 @@ internal sealed class WebhookStore(
                 Encrypted = secrets.Encrypt(secret),
             },
             cancellation);
-        return rotated == 1 ? secret : null;
+        if (rotated == 0)
+        {
+            return null;
+        }
+
+        await connection.AuditAsync(
+            $"webhook:{webhookId}", null, new { OverlapHours = overlap.TotalHours }, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return secret;
     }
+
+    // The path and query of a receiver's address often contain a secret, so audit records have only the host.
+    private static string GetHost(string url) => new Uri(url).Authority;
 }

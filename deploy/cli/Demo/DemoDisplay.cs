@@ -30,7 +30,7 @@ internal static class DemoDisplay
             proposal => $"Order {proposal["quantity"]} × {proposal["name"]} ({proposal["stock"]} in stock)")),
         .. Section("Fraud", Describe(
             summary.FraudAlerts,
-            alert => $"{alert["decision"]}: {alert["raised"]?["reasons"].Rows().FirstOrDefault()?["text"]}")),
+            alert => $"{alert["decision"]}: {alert["raised"]?["reasons"].Rows().ElementAtOrDefault(0)?["text"]}")),
         "",
         "Open the console with this link. It works once, and ./ecom people link prints another.",
         $"  {signInLink}",

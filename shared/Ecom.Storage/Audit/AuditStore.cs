@@ -14,7 +14,8 @@ internal sealed class AuditStore(NpgsqlDataSource database, PersonalData persona
 {
     private const string Matching = """
         from audit_records
-        where (@Subject::text is null or subject = @Subject or @Kind and starts_with(subject, @Subject || ':'))
+        where (@Subject::text is null or subject in (@Subject, @Stored)
+               or @Kind and starts_with(subject, @Subject || ':'))
           and (@Actor::text is null or actor = @Actor)
           and (@From::timestamptz is null or at >= @From) and (@To::timestamptz is null or at < @To)
           and (@Scopes::text[] is null or scopes && @Scopes)
@@ -25,7 +26,8 @@ internal sealed class AuditStore(NpgsqlDataSource database, PersonalData persona
     {
         var arguments = new
         {
-            Subject = filter.Subject is null ? null : AuditContext.GetStoredSubject(filter.Subject, personal),
+            filter.Subject,
+            Stored = filter.Subject is null ? null : AuditContext.GetStoredSubject(filter.Subject, personal),
             Kind = filter.Subject?.Contains(':', StringComparison.Ordinal) == false,
             filter.Actor,
             From = filter.From?.ToUniversalTime(),

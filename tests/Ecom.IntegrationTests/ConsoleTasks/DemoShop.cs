@@ -148,6 +148,7 @@ public sealed class DemoShop : IAsyncLifetime
         {
             ["Console__LoginsPerMinute"] = "1000",
             ["Fraud__Webhooks__AllowLoopback"] = "true",
+            ["Profiling__Webhooks__AllowLoopback"] = "true",
         };
         await new EcomSystem(Instance).UpAsync(
             new UpOptions { Built = true, OwnServers = true, Variables = settings }, Log, default);
