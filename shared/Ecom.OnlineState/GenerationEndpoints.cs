@@ -1,6 +1,7 @@
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Redis;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -22,12 +23,12 @@ public static class GenerationEndpoints
         app.MapGet("/v1/generations", GetGenerations)
             .WithName(nameof(GetGenerations))
             .WithSummary("Lists the generations of online state, newest first.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.System);
         app.MapPost("/v1/generations", BeginGeneration)
-            .WithName(nameof(BeginGeneration))
+            .WithName(nameof(BeginGeneration)).Audited()
             .WithParameter("verify", "The number of entities to compare with the previous generation.")
             .WithSummary($"Rebuilds online state from {source}.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.System);
     }
 
     private static async Task<Ok<IReadOnlyList<Generation>>> GetGenerations(

@@ -1,3 +1,4 @@
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -103,9 +104,19 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
             select max(generation) + 1, 'building', @definitions, @epoch, @verify
             from generations
             on conflict do nothing
+            returning generation
             """;
 
-        await ExecuteAsync(Sql, new { definitions, epoch, verify }, cancellation);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var number = await connection.ExecuteScalarAsync<int?>(Sql, new { definitions, epoch, verify }, cancellation);
+        if (number is not null)
+        {
+            await connection.AuditAsync($"generation:{number}", null, new { State = "building", verify }, cancellation);
+        }
+
+        await transaction.CommitAsync(cancellation);
+        await connection.CloseAsync();
         await RefreshAsync(cancellation);
     }
 

@@ -1,4 +1,5 @@
 using Ecom.Contracts.Customers;
+using Ecom.Storage.Audit;
 
 namespace Ecom.Ingestion.Envelopes;
 
@@ -89,7 +90,14 @@ internal sealed record ReadEvent
     /// complete product.
     /// </summary>
     public IReadOnlySet<string>? Stated { get; init; }
+
+    /// <summary>The replay that this event comes from, or null if it has just been sent.</summary>
+    public RejectionReplay? Replay { get; init; }
 }
+
+/// <summary>A request to process a rejected event again.</summary>
+internal sealed record RejectionReplay(
+    Guid RejectionId, bool WasDiscarded, bool IsCorrected, DateTimeOffset At, AuditContext Audit);
 
 /// <summary>Describes which details of a refund must be taken from its order.</summary>
 /// <param name="IsFullRefund">Whether the entire order is refunded, with all its lines and its total.</param>

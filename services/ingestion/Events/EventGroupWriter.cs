@@ -59,6 +59,7 @@ internal sealed class EventGroupWriter(
 
         var final = ResolveOutcomes(events, leaders, outcomes);
         await RejectionStore.AddAsync(connection, Rejections(events, final), cancellation);
+        await RejectionStore.MarkReplayedAsync(connection, events, final, cancellation);
         await counters.AddAsync(connection, events, final, cancellation);
         await transaction.CommitAsync(cancellation);
         return final;
@@ -261,8 +262,9 @@ internal sealed class EventGroupWriter(
         var rejections = new List<NewRejection>();
         foreach (var (read, outcome) in events.Zip(outcomes))
         {
-            // Events of an erased customer are counted but not stored.
-            if (outcome.Status == OutcomeStatus.Duplicate || outcome.Rejection?.Reason == Reasons.Erased)
+            // Events of an erased customer are counted but not stored. A replay that fails is stored already.
+            if (outcome.Status == OutcomeStatus.Duplicate || outcome.Rejection?.Reason == Reasons.Erased
+                || (outcome.Status == OutcomeStatus.Rejected && read.Replay is not null))
             {
                 continue;
             }

@@ -2,11 +2,11 @@ using System.Diagnostics;
 using System.Text;
 using System.Text.Json;
 using Ecom.Contracts.Catalogue;
-using Ecom.Contracts.Orders;
 using Ecom.Hosting.Keys;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Products;
 using Ecom.Shops.Cleaning;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -19,7 +19,6 @@ internal sealed class Intake(
     EventReader events,
     ProductReader products,
     EventWriter writer,
-    RejectionStore rejections,
     RequestBodies bodies,
     ApiKeys keys,
     IOptions<IngestionOptions> options,
@@ -84,7 +83,7 @@ internal sealed class Intake(
         }
 
         IngestionTelemetry.Received(outcomes);
-        TagSubjects(received);
+        BusinessIds.Tag(Activity.Current, received);
         return TypedResults.Accepted((string?)null, BatchResponse.From(received, outcomes));
     }
 
@@ -115,7 +114,7 @@ internal sealed class Intake(
     /// Reads a rejected event again as of its original receipt, and marks it as replayed if it is now accepted.
     /// </summary>
     public async Task<Results<Accepted<TrackResponse>, ProblemHttpResult>> ReplayAsync(
-        HttpContext context, StoredRejection rejection, ReadOnlyMemory<byte> json, CancellationToken cancellation)
+        HttpContext context, StoredRejection rejection, ReadOnlyMemory<byte> correction)
     {
         // Times are validated against the original receipt, so that a replay neither fixes a wrong clock nor changes
         // the event's age.
@@ -125,16 +124,16 @@ internal sealed class Intake(
             ReceivedAt = rejection.ReceivedAt,
             IsPublic = keys.IsPublic(rejection.Client),
         };
+        var json = correction.IsEmpty ? Encoding.UTF8.GetBytes(rejection.Payload!) : correction;
         var received = rejection.Kind == nameof(ProductChanged)
             ? products.Read(json, receipt)
             : events.Read(json, receipt);
-        var response = await WriteOneAsync(context, received);
-        if (response.Result is Accepted<TrackResponse> { Value.Result.EventId: var eventId })
-        {
-            await rejections.MarkReplayedAsync(rejection.Id, eventId, clock.GetUtcNow(), cancellation);
-        }
 
-        return response;
+        // An edit conflict would fail the other requests that share the transaction.
+        var audit = AuditContext.Current! with { ReadAt = null };
+        var replay = new RejectionReplay(
+            rejection.Id, rejection.DiscardedAt is not null, !correction.IsEmpty, clock.GetUtcNow(), audit);
+        return await WriteOneAsync(context, received with { Replay = replay });
     }
 
     private async Task<Results<Accepted<TrackResponse>, ProblemHttpResult>> WriteOneAsync(
@@ -146,27 +145,12 @@ internal sealed class Intake(
         }
 
         IngestionTelemetry.Received(outcomes);
-        TagSubjects([received]);
+        BusinessIds.Tag(Activity.Current, [received]);
         var result = EventResult.From(received, outcomes[0]);
         return outcomes[0].Status == OutcomeStatus.Rejected
-            ? IngestionProblems.Rejected(result)
+            ? IngestionProblems.Rejected(result with { EventId = received.Replay?.RejectionId ?? result.EventId })
             : TypedResults.Accepted(
                 (string?)null, new TrackResponse(Activity.Current?.TraceId.ToHexString(), result));
-    }
-
-    // Tags the span so that the trace, which includes every consumer's span, can be found by order or customer.
-    private static void TagSubjects(IReadOnlyCollection<ReadEvent> received)
-    {
-        if (Activity.Current is not { IsAllDataRequested: true } span)
-        {
-            return;
-        }
-
-        string[] orders = [.. received.Select(read => read.Message).OfType<OrderPlaced>()
-            .Select(order => order.OrderId).Distinct()];
-        string[] customers = [.. received.Select(read => read.CustomerId).OfType<string>().Distinct()];
-        span.SetTag("ecom.order.id", orders.Length > 0 ? orders : null);
-        span.SetTag("ecom.customer.id", customers.Length > 0 ? customers : null);
     }
 
     // A queued request holds its slot and memory until it is written, even if the client disconnects.

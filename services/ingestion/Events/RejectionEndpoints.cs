@@ -1,35 +1,49 @@
 using System.Globalization;
-using System.Text;
 using System.Text.Json;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Events;
 
-/// <summary>Lists, counts and replays rejected events.</summary>
+/// <summary>Lists, counts, replays and discards rejected events.</summary>
 internal static class RejectionEndpoints
 {
     private const int MaxPageSize = 500;
 
     public static void MapRejections(this IEndpointRouteBuilder app)
     {
-        var group = app.MapGroup("/v1/rejected").RequireScope(Scopes.Ops).WithTags("Rejected");
+        var group = app.MapGroup("/v1/rejected").RequireScope(Scopes.Ops, Scopes.System).WithTags("Rejected");
         group.MapGet("/", ListRejected).WithName(nameof(ListRejected))
+            .WithParameter("state", "Selects events that are open, replayed or discarded, single lines (line), or all.")
+            .WithParameter("skip", "The number of items to leave out, to jump to a page. A cursor is faster.")
             .WithSummary("Lists rejected events and lines, newest first.")
             .WithDescription("Personal values are sealed.");
         group.MapGet("/summary", SummariseRejected).WithName(nameof(SummariseRejected))
             .WithSummary("Counts rejected events and lines by reason.");
-        group.MapPost("/{id:guid}/replay", ReplayRejected).WithName(nameof(ReplayRejected))
+        group.MapGet("/{id:guid}", GetRejected).WithName(nameof(GetRejected))
+            .ProducesErrors(404)
+            .WithSummary("Returns a rejected event or line.");
+        group.MapPost("/{id:guid}/replay", ReplayRejected).WithName(nameof(ReplayRejected)).Audited()
             .ProducesErrors(404, 408, 409, 422)
             .WithOwnBodyLimit()
             .Accepts<JsonElement>(isOptional: true, "application/json")
             .WithExample("""{"event": "Product Viewed", "userId": "ann", "properties": {"product_id": "mug"}}""")
             .WithSummary("Replays a rejected event.")
             .WithDescription(
-                "The event is processed as it was received, unless the body contains a corrected version.");
+                "The event is processed as it was received, unless the body contains a corrected version. If it "
+                + "is rejected again, the stored event stays as it is.");
+        group.MapPost("/{id:guid}/discard", DiscardRejected).WithName(nameof(DiscardRejected)).Audited()
+            .ProducesErrors(404, 409)
+            .WithSummary("Discards a rejected event.")
+            .WithDescription("The event is no longer open, but can be replayed until it expires.");
+        group.MapPost("/discard", DiscardRejectedByReason).WithName(nameof(DiscardRejectedByReason)).Audited()
+            .WithParameter("reason", "The code of the rejection reason, such as product_id_missing.")
+            .WithSummary("Discards the open events that were rejected for one reason.")
+            .WithDescription("Each request discards up to 100,000 events, oldest first.");
     }
 
     private static async Task<Results<Ok<RejectedPage>, ProblemHttpResult>> ListRejected(
@@ -37,8 +51,18 @@ internal static class RejectionEndpoints
         string? reason,
         [AsParameters] Paging paging,
         CancellationToken cancellation,
-        int limit = 50)
+        int limit = 50,
+        string state = "all",
+        int skip = 0)
     {
+        if (!RejectionStore.States.ContainsKey(state))
+        {
+            return TypedResults.Problem(
+                title: "Unknown state",
+                detail: "state must be open, replayed, discarded, line or all.",
+                statusCode: StatusCodes.Status400BadRequest);
+        }
+
         long? before = null;
         if (!string.IsNullOrEmpty(paging.Cursor))
         {
@@ -54,7 +78,7 @@ internal static class RejectionEndpoints
         }
 
         var max = Math.Clamp(limit, 1, MaxPageSize);
-        var rows = await rejections.ListAsync(reason, before, max, cancellation);
+        var rows = await rejections.ListAsync(new(reason, state, Math.Max(0, skip)), before, max, cancellation);
         var next = paging.LinkNext(rows, max, row => row.Position);
         return TypedResults.Ok(new RejectedPage([.. rows.Select(RejectedItem.From)], next));
     }
@@ -73,7 +97,7 @@ internal static class RejectionEndpoints
     {
         if (await rejections.FindAsync(id, cancellation) is not { } rejection)
         {
-            return TypedResults.Problem(title: "No such rejection", statusCode: StatusCodes.Status404NotFound);
+            return NotFound();
         }
 
         var (body, problem) = await bodies.ReadAsync(context, cancellation);
@@ -97,9 +121,32 @@ internal static class RejectionEndpoints
             return IngestionProblems.Malformed(error.Message);
         }
 
-        var json = body.IsEmpty ? Encoding.UTF8.GetBytes(rejection.Payload!) : body;
-        return await intake.ReplayAsync(context, rejection, json, cancellation);
+        return await intake.ReplayAsync(context, rejection, body);
     }
+
+    private static async Task<Results<Ok<RejectedItem>, ProblemHttpResult>> GetRejected(
+        Guid id, RejectionStore rejections, CancellationToken cancellation) =>
+        await rejections.FindAsync(id, cancellation) is { } row ? TypedResults.Ok(RejectedItem.From(row)) : NotFound();
+
+    private static async Task<Results<Ok<RejectedItem>, ProblemHttpResult>> DiscardRejected(
+        Guid id, RejectionStore rejections, TimeProvider clock, CancellationToken cancellation)
+    {
+        await rejections.DiscardAsync(id, null, clock.GetUtcNow(), cancellation);
+        return await rejections.FindAsync(id, cancellation) switch
+        {
+            null => NotFound(),
+            { Line: true } => ApiErrors.Conflict("A single line is never open, so it cannot be discarded."),
+            { DiscardedAt: null } => ApiErrors.Conflict("The event has already been replayed."),
+            var row => TypedResults.Ok(RejectedItem.From(row)),
+        };
+    }
+
+    private static async Task<Ok<DiscardedEvents>> DiscardRejectedByReason(
+        string reason, RejectionStore rejections, TimeProvider clock, CancellationToken cancellation) =>
+        TypedResults.Ok(
+            new DiscardedEvents(await rejections.DiscardAsync(null, reason, clock.GetUtcNow(), cancellation)));
+
+    private static ProblemHttpResult NotFound() => ApiErrors.NotFound("rejection", "/v1/rejected");
 
     private static string? FindReplayError(StoredRejection rejection, ReadOnlyMemory<byte> body) => rejection switch
     {
@@ -109,6 +156,10 @@ internal static class RejectionEndpoints
         _ => null,
     };
 }
+
+/// <summary>The result of discarding events by reason.</summary>
+/// <param name="Discarded">The number of events discarded.</param>
+internal sealed record DiscardedEvents(int Discarded);
 
 /// <summary>A page of rejections.</summary>
 /// <param name="Items">The rejections, newest first.</param>
@@ -129,6 +180,7 @@ internal sealed record RejectedPage(IReadOnlyList<RejectedItem> Items, string? N
 /// <param name="Payload">The event as it was sent, with personal values sealed. Null if it was not stored.</param>
 /// <param name="ReplayedAt">The time at which it was replayed.</param>
 /// <param name="ReplayedEventId">The id of the event that the replay created.</param>
+/// <param name="DiscardedAt">The time at which it was discarded.</param>
 internal sealed record RejectedItem(
     Guid Id,
     bool Line,
@@ -142,10 +194,11 @@ internal sealed record RejectedItem(
     string? Detail,
     [property: AnyJson] JsonElement? Payload,
     DateTimeOffset? ReplayedAt,
-    Guid? ReplayedEventId)
+    Guid? ReplayedEventId,
+    DateTimeOffset? DiscardedAt)
 {
     public static RejectedItem From(StoredRejection row) => new(
         row.Id, row.Line, row.EventId, row.ReceivedAt, row.Client, row.MessageId, row.Kind, row.Reason, row.Path,
         row.Detail, row.Payload is null ? null : JsonSerializer.Deserialize<JsonElement>(row.Payload),
-        row.ReplayedAt, row.ReplayedEventId);
+        row.ReplayedAt, row.ReplayedEventId, row.DiscardedAt);
 }

@@ -1,4 +1,5 @@
 using Ecom.Ingestion.Envelopes;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -9,6 +10,19 @@ namespace Ecom.Ingestion.Events;
 /// </summary>
 internal sealed class RejectionStore(NpgsqlDataSource database)
 {
+    private const int MaxDiscarded = 100_000;
+    private const string IsOpen = "not line and replayed_at is null and discarded_at is null";
+
+    /// <summary>The states by which rejections can be listed, with their conditions.</summary>
+    public static IReadOnlyDictionary<string, string> States { get; } = new Dictionary<string, string>
+    {
+        ["open"] = IsOpen,
+        ["replayed"] = "replayed_at is not null",
+        ["discarded"] = "discarded_at is not null",
+        ["line"] = "line",
+        ["all"] = "true",
+    };
+
     /// <summary>Stores a batch's rejected events and lines in the open transaction.</summary>
     public static async Task AddAsync(
         NpgsqlConnection connection, IReadOnlyCollection<NewRejection> rejections, CancellationToken cancellation)
@@ -49,21 +63,23 @@ internal sealed class RejectionStore(NpgsqlDataSource database)
     }
 
     /// <summary>Lists rejections, newest first.</summary>
-    /// <param name="reason">Only this reason; null for all.</param>
+    /// <param name="filter">Selects the rejections.</param>
     /// <param name="before">Only rejections before this position are returned. Null starts with the newest.</param>
     /// <param name="limit">The maximum number of rows.</param>
     /// <param name="cancellation">The cancellation token.</param>
     public async Task<IReadOnlyList<StoredRejection>> ListAsync(
-        string? reason, long? before, int limit, CancellationToken cancellation)
+        RejectionFilter filter, long? before, int limit, CancellationToken cancellation)
     {
-        const string Sql = """
+        var sql = $"""
             select * from rejections
-            where (@reason::text is null or reason = @reason) and (@before::bigint is null or position < @before)
+            where (@Reason::text is null or reason = @Reason) and (@before::bigint is null or position < @before)
+                and {States[filter.State]}
             order by position desc
-            limit @limit
+            limit @limit offset @Skip
             """;
 
-        return await database.QueryAsync<StoredRejection>(Sql, new { reason, before, limit }, cancellation);
+        return await database.QueryAsync<StoredRejection>(
+            sql, new { filter.Reason, filter.Skip, before, limit }, cancellation);
     }
 
     /// <summary>Counts the stored rejected events and lines by reason, most frequent first.</summary>
@@ -71,7 +87,7 @@ internal sealed class RejectionStore(NpgsqlDataSource database)
     {
         const string Sql = """
             select reason, count(*) filter (where not line) as events, count(*) filter (where line) as lines,
-                count(*) filter (where replayed_at is not null) as replayed, max(received_at) as last_received_at
+                count(replayed_at) as replayed, count(discarded_at) as discarded, max(received_at) as last_received_at
             from rejections
             group by reason
             order by count(*) desc, reason
@@ -87,14 +103,67 @@ internal sealed class RejectionStore(NpgsqlDataSource database)
             "select * from rejections where id = @id", new { id }, cancellation);
     }
 
-    /// <summary>Records that a corrected event was accepted.</summary>
-    public async Task MarkReplayedAsync(Guid id, Guid eventId, DateTimeOffset at, CancellationToken cancellation)
+    /// <summary>Records the successful replays among a batch's events in the open transaction.</summary>
+    public static async Task MarkReplayedAsync(
+        NpgsqlConnection connection,
+        IReadOnlyList<ReadEvent> events,
+        IReadOnlyList<EventOutcome> outcomes,
+        CancellationToken cancellation)
     {
-        const string Sql = "update rejections set replayed_at = @at, replayed_event_id = @eventId where id = @id";
+        const string Sql = """
+            update rejections set replayed_at = @At, replayed_event_id = @EventId, discarded_at = null
+            where id = @RejectionId
+            """;
 
-        await database.ExecuteAsync(Sql, new { id, eventId, at }, cancellation);
+        foreach (var (read, outcome) in events.Zip(outcomes))
+        {
+            if (read.Replay is { } replay && outcome.Status != OutcomeStatus.Rejected)
+            {
+                // The writer runs outside the request. The context ends with this method.
+                AuditContext.Current = replay.Audit;
+                await connection.ExecuteAsync(
+                    Sql, new { replay.RejectionId, replay.At, outcome.EventId }, cancellation);
+                await connection.AuditAsync(
+                    $"rejected-event:{replay.RejectionId}",
+                    new { State = replay.WasDiscarded ? "discarded" : "open" },
+                    new { State = "replayed", Corrected = replay.IsCorrected },
+                    cancellation);
+            }
+        }
+    }
+
+    /// <summary>Discards the open event with an id, or the oldest open events with a reason.</summary>
+    /// <returns>The number of events discarded.</returns>
+    public async Task<int> DiscardAsync(Guid? id, string? reason, DateTimeOffset at, CancellationToken cancellation)
+    {
+        var sql = $"""
+            update rejections set discarded_at = @at
+            where {IsOpen} and position = any(array(
+                select position from rejections
+                where {IsOpen} and {(id is null ? "reason = @reason" : "id = @id")}
+                order by position
+                limit @MaxDiscarded))
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var events = await connection.ExecuteAsync(sql, new { id, reason, at, MaxDiscarded }, cancellation);
+        if (events > 0)
+        {
+            await connection.AuditAsync(
+                id is null ? $"rejection-reason:{reason}" : $"rejected-event:{id}",
+                new { State = "open" },
+                new { State = "discarded", Events = id is null ? events : (int?)null },
+                cancellation);
+        }
+
+        await transaction.CommitAsync(cancellation);
+        return events;
     }
 }
+
+/// <summary>Selects rejections by reason and by one of <see cref="RejectionStore.States"/>.</summary>
+internal sealed record RejectionFilter(string? Reason, string State = "all", int Skip = 0);
 
 /// <summary>A rejected event or line to store.</summary>
 internal sealed record NewRejection(
@@ -136,6 +205,8 @@ internal sealed record StoredRejection
     public required DateTimeOffset? ReplayedAt { get; init; }
 
     public required Guid? ReplayedEventId { get; init; }
+
+    public required DateTimeOffset? DiscardedAt { get; init; }
 }
 
 /// <summary>The number of rejections with one reason.</summary>
@@ -152,6 +223,9 @@ internal sealed record RejectionCount
 
     /// <summary>The number of rejections that have been replayed.</summary>
     public required long Replayed { get; init; }
+
+    /// <summary>The number of events that have been discarded.</summary>
+    public required long Discarded { get; init; }
 
     /// <summary>The time of the newest rejection.</summary>
     public required DateTimeOffset LastReceivedAt { get; init; }

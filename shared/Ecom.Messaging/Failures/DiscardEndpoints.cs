@@ -1,4 +1,5 @@
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -13,10 +14,10 @@ internal static class DiscardEndpoints
 
     public static void MapDiscards(this RouteGroupBuilder group)
     {
-        group.MapPost("/{id:guid}/discard", DiscardError).WithName(nameof(DiscardError))
+        group.MapPost("/{id:guid}/discard", DiscardError).WithName(nameof(DiscardError)).Audited()
             .ProducesErrors(404, 409)
             .WithSummary("Discards one parked message.");
-        group.MapPost("/discard", DiscardErrors).WithName(nameof(DiscardErrors))
+        group.MapPost("/discard", DiscardErrors).WithName(nameof(DiscardErrors)).Audited()
             .WithSummary("Discards parked messages of a queue or type, oldest first.");
     }
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -23,7 +24,7 @@ internal static class ErrorEndpoints
 
     public static void MapErrors(this IEndpointRouteBuilder app)
     {
-        var group = app.MapGroup("/v1/errors").RequireScope(Scopes.Ops).WithTags("Errors");
+        var group = app.MapGroup("/v1/errors").RequireScope(Scopes.Ops, Scopes.System).WithTags("Errors");
         group.MapGet("/", ListErrors).WithName(nameof(ListErrors))
             .WithParameter("type", "The message type, such as OrderPlaced.")
             .WithParameter("state", "Filters by state: parked (default), replayed, discarded or all.")
@@ -32,11 +33,11 @@ internal static class ErrorEndpoints
         group.MapGet("/{id:guid}", GetError).WithName(nameof(GetError))
             .ProducesErrors(404)
             .WithSummary("Returns a failed message with its headers, body, exception and stack trace.");
-        group.MapPost("/{id:guid}/replay", ReplayError).WithName(nameof(ReplayError))
+        group.MapPost("/{id:guid}/replay", ReplayError).WithName(nameof(ReplayError)).Audited()
             .ProducesErrors(404, 409)
             .WithSummary("Replays a failed message.")
             .WithDescription("The message is sent back to its queue. The request is safe to repeat.");
-        group.MapPost("/replay", ReplayErrors).WithName(nameof(ReplayErrors))
+        group.MapPost("/replay", ReplayErrors).WithName(nameof(ReplayErrors)).Audited()
             .WithSummary("Replays parked messages, oldest first.")
             .WithDescription("Each request sends up to 1,000 messages back to their queues.");
         group.MapDiscards();

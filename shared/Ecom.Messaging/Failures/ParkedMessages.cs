@@ -1,3 +1,4 @@
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -95,6 +96,7 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
 
         await publish(row);
         await MarkReplayedAsync(connection, [row], by, cancellation);
+        await AuditAsync(connection, id, row.State, ParkedMessage.Replayed, null, cancellation);
         await transaction.CommitAsync(cancellation);
         return true;
     }
@@ -139,6 +141,7 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
             }
 
             await MarkReplayedAsync(connection, rows, by, cancellation);
+            await AuditAsync(connection, rows.Select(row => row.Queue), ParkedMessage.Replayed, null, cancellation);
             await transaction.CommitAsync(cancellation);
             replayed += rows.Count;
             if (rows.Count < max || replayed == limit)
@@ -158,7 +161,16 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
             where id = @id and state = 'parked'
             """;
 
-        return await database.ExecuteAsync(Sql, new { id, by, reason, now = clock.GetUtcNow() }, cancellation) == 1;
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        if (await connection.ExecuteAsync(Sql, new { id, by, reason, now = clock.GetUtcNow() }, cancellation) == 0)
+        {
+            return false;
+        }
+
+        await AuditAsync(connection, id, ParkedMessage.Parked, ParkedMessage.Discarded, reason, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return true;
     }
 
     /// <summary>Discards parked messages, oldest first.</summary>
@@ -177,10 +189,35 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
                 order by position
                 limit @limit
                 for update skip locked))
+            returning queue
             """;
 
-        return await database.ExecuteAsync(
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var queues = await connection.QueryAsync<string>(
             Sql, new { filter.Queue, filter.Type, limit, by, reason, now = clock.GetUtcNow() }, cancellation);
+        await AuditAsync(connection, queues, ParkedMessage.Discarded, reason, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return queues.Count;
+    }
+
+    private static Task AuditAsync(
+        NpgsqlConnection connection, Guid id, string from, string to, string? reason, CancellationToken cancellation) =>
+        connection.AuditAsync($"failed-message:{id}", new { State = from }, new { State = to }, cancellation, reason);
+
+    // Many messages leave one record for each of their queues.
+    private static async Task AuditAsync(
+        NpgsqlConnection connection,
+        IEnumerable<string> queues,
+        string state,
+        string? reason,
+        CancellationToken cancellation)
+    {
+        foreach (var (queue, messages) in queues.CountBy(queue => queue))
+        {
+            await connection.AuditAsync(
+                $"queue:{queue}", new { State = ParkedMessage.Parked }, new { state, messages }, cancellation, reason);
+        }
     }
 
     private async Task MarkReplayedAsync(

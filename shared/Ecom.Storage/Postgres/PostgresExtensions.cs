@@ -89,7 +89,10 @@ public static class PostgresExtensions
         // trace.
         source.ConfigureTracing(tracing => tracing
             .ConfigureCommandFilter(_ => Activity.Current is not null)
-            .ConfigureBatchFilter(_ => Activity.Current is not null));
+            .ConfigureBatchFilter(_ => Activity.Current is not null)
+            .ConfigureCommandEnrichmentCallback((span, _) => SqlSpans.Rename(span))
+            .ConfigureBatchEnrichmentCallback((span, _) => SqlSpans.Rename(span))
+            .ConfigureCopyOperationEnrichmentCallback((span, _) => SqlSpans.Rename(span)));
         return source.Build();
     }
 

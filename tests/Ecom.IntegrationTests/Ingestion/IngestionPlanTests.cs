@@ -140,7 +140,9 @@ public sealed class IngestionPlanTests(Backends backends)
         {
             foreach (var name in new[] { null, "usual", "rare" })
             {
-                await AssertCheapAsync<RejectionStore>(store => store.ListAsync(name, before, Page, default));
+                await AssertCheapAsync<RejectionStore>(store => store.ListAsync(new(name), before, Page, default));
+                await AssertCheapAsync<RejectionStore>(
+                    store => store.ListAsync(new(name, "open"), before, Page, default));
                 foreach (var state in new[] { null, "parked", "replayed", "discarded" })
                 {
                     // Finding replayed messages may scan the pending ones, but not older ones.
