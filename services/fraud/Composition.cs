@@ -14,6 +14,7 @@ using Ecom.Fraud.Payments;
 using Ecom.Fraud.Privacy;
 using Ecom.Fraud.Recovery;
 using Ecom.Fraud.Replay;
+using Ecom.Fraud.Reports;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
@@ -90,6 +91,8 @@ internal static class Composition
         app.MapAlerts();
         app.MapStream();
         app.MapCases();
+        app.MapQueue();
+        app.MapReports();
         app.MapRings();
         app.MapWebhooks();
         app.MapLabels();
@@ -141,6 +144,9 @@ internal static class Composition
         services.AddSingleton<FeatureReader>();
         services.AddSingleton<FraudEngine>();
         services.AddSingleton<VerificationReader>();
+        services.AddSingleton<DecisionListReader>();
+        services.AddSingleton<ExplanationReader>();
+        services.AddSingleton<ResultReader>();
         services.AddSingleton<FeatureWriter>();
         services.AddSingleton<RecentChangeStore>();
         services.AddSingleton<ErasureStore>();
@@ -173,6 +179,7 @@ internal static class Composition
         services.AddSingleton<EventLogStore>();
         services.AddSingleton<AlertStore>();
         services.AddSingleton<CaseStore>();
+        services.AddSingleton<QueueReader>();
         services.AddSingleton<StreamSlots>();
         services.AddHosted<EventFeed>();
         services.AddHostedService<AlertRelayJob>();

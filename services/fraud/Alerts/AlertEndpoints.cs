@@ -4,6 +4,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops.Cleaning;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Changed = Microsoft.AspNetCore.Http.HttpResults.Results<
     Microsoft.AspNetCore.Http.HttpResults.Ok<Ecom.Fraud.Alerts.Alert>,
@@ -42,19 +43,23 @@ internal static class AlertEndpoints
             .WithSummary("Lists the history of an alert, oldest first.");
         alerts.MapPost("/{alertId:guid}/ack", AcknowledgeAlert)
             .WithName(nameof(AcknowledgeAlert))
+            .Audited()
             .ProducesErrors(404, 409, 412)
             .WithSummary("Acknowledges an alert.");
         alerts.MapPost("/{alertId:guid}/assign", AssignAlert)
             .WithName(nameof(AssignAlert))
+            .Audited()
             .ProducesErrors(404, 409, 412)
             .WithSummary("Assigns or unassigns an alert.");
         alerts.MapPost("/{alertId:guid}/resolve", ResolveAlert)
             .WithName(nameof(ResolveAlert))
+            .Audited()
             .ProducesErrors(404, 409, 412)
             .WithSummary("Closes an alert with an outcome.")
             .WithDescription("The outcomes confirmed_fraud and false_positive also label each payment of the alert.");
         alerts.MapPost("/{alertId:guid}/close", CloseAlert)
             .WithName(nameof(CloseAlert))
+            .Audited()
             .ProducesErrors(404, 409, 412)
             .WithSummary("Closes an alert as fraud or as a false positive.")
             .WithDescription(

@@ -2,6 +2,7 @@ using Ecom.Fraud.Api;
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Payments;
 using Ecom.Messaging;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -179,6 +180,7 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
         }
 
         var closed = await CloseAsync(connection, [alertId], outcome, note, by, clock.GetUtcNow(), cancellation);
+        await connection.AuditAsync($"alert:{alertId}", ToAudit(row), ToAudit(closed[0]), cancellation);
         await EventLogStore.LockAsync(connection, cancellation);
         await PublishAsync(connection, closed, AlertChange.Resolved, by, cancellation);
         await transaction.CommitAsync(cancellation);
@@ -253,6 +255,8 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
         await outbox.AddAsync(connection, [.. notifications.Select(one => one.Message)], cancellation);
     }
 
+    private static object ToAudit(AlertRow row) => new { row.State, row.Outcome, row.Assignee, row.AcknowledgedBy };
+
     private static string DescribeClosed(AlertRow row) => row.MergedInto is { } other
         ? $"The alert was merged into its ring's alert, {other}, at {row.ClosedAt:O}."
         : $"The alert was closed as {row.Outcome} at {row.ClosedAt:O}. To correct that, send POST /v1/labels for its "
@@ -292,6 +296,7 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
         }
 
         var changed = await update(connection, clock.GetUtcNow());
+        await connection.AuditAsync($"alert:{alertId}", ToAudit(row), ToAudit(changed), cancellation);
         await EventLogStore.LockAsync(connection, cancellation);
         await PublishAsync(connection, [changed], change, by, cancellation);
         await transaction.CommitAsync(cancellation);

@@ -29,6 +29,12 @@ internal sealed record Case
     /// <summary>The total amount of all payments in the base currency, or null if the case has no alerts.</summary>
     public required Money? AmountAtRisk { get; init; }
 
+    /// <summary>The reason for which the alert with the highest score was raised. Null if there is no alert.</summary>
+    public required string? Reason { get; init; }
+
+    /// <summary>The number of customers in the ring that the case is about, or null if it is not about one.</summary>
+    public required int? RingCustomers { get; init; }
+
     public required string? CustomerId { get; init; }
 
     public required string? DeviceId { get; init; }

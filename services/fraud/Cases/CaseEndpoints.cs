@@ -5,6 +5,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops.Cleaning;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Changed = Microsoft.AspNetCore.Http.HttpResults.Results<
     Microsoft.AspNetCore.Http.HttpResults.Ok<Ecom.Fraud.Cases.Case>,
@@ -27,6 +28,7 @@ internal static class CaseEndpoints
             .WithSummary("Lists cases in the order in which they were opened.");
         cases.MapPost("", OpenCase)
             .WithName(nameof(OpenCase))
+            .Audited()
             .WithSummary("Opens a case manually.")
             .WithDescription(
                 "Alerts for the case's customer or device are added to it. It is safe to repeat the request with "
@@ -64,10 +66,12 @@ internal static class CaseEndpoints
             .WithExample("""{"until": "2030-03-08T09:00:00Z"}""");
         cases.MapPost("/{caseId:guid}/merge", MergeCases)
             .WithName(nameof(MergeCases))
+            .Audited()
             .ProducesErrors(404, 409, 412, 423)
             .WithSummary("Merges other cases into this one, with their alerts and notes.");
         cases.MapPost("/bulk", ChangeCases)
             .WithName(nameof(ChangeCases))
+            .Audited()
             .WithSummary("Applies one action to up to 100 cases.")
             .WithDescription(
                 "In the request, action names an operation such as close, with holds the body of that operation, "
@@ -83,6 +87,7 @@ internal static class CaseEndpoints
                 CancellationToken cancellation) =>
                 ApplyAsync(caseId, action, body ?? new CaseRequest(), store, clock, http, cancellation))
             .WithName(name)
+            .Audited()
             .ProducesErrors(404, 409, 412, 423)
             .WithSummary(summary);
 

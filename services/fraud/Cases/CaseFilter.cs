@@ -7,6 +7,9 @@ internal sealed record CaseFilter
 {
     public string? State { get; init; }
 
+    /// <summary>Whether to return only cases that are open or being investigated.</summary>
+    public bool IsActive { get; init; }
+
     public string? Assignee { get; init; }
 
     public string? Customer { get; init; }

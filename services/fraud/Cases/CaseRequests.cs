@@ -8,9 +8,10 @@ namespace Ecom.Fraud.Cases;
 /// <example>{"version": 2}</example>
 internal sealed record CaseRequest
 {
+    public const int DefaultMinutes = 30;
+
     private const int MaxTextLength = 2_000;
     private const int MaxNameLength = 100;
-    private const int DefaultMinutes = 30;
     private const int MaxLockMinutes = 480;
     private const int MaxSnoozeDays = 90;
 

@@ -23,14 +23,17 @@ internal sealed record CaseRow
         c.case_id, c.position, c.state, c.outcome, c.customer_id, c.device_id, c.assignee, c.locked_by,
         c.locked_until, c.snoozed_until, c.snoozed_severity, c.merged_into, c.note, c.version, c.opened_at,
         c.changed_at, c.closed_at, c.closed_by, a.alert_count, a.payment_count, a.severity, a.base_amount,
-        a.base_currency
+        a.base_currency, a.ring_customers, (
+            select body::jsonb #>> '{reasons,0,text}' from alerts
+            where alerts.case_id = c.case_id and alerts.merged_into is null
+            order by score desc, alerts.position limit 1) as reason
         """;
 
     public const string Alerts = """
         left join lateral (
             select count(*)::integer as alert_count, coalesce(sum(occurrences), 0)::integer as payment_count,
                 coalesce(max(severity), 0)::smallint as severity, coalesce(sum(base_amount), 0)::bigint as base_amount,
-                min(base_currency) as base_currency
+                min(base_currency) as base_currency, max(ring_customers) as ring_customers
             from alerts where alerts.case_id = c.case_id and merged_into is null) a on true
         """;
 
@@ -80,6 +83,10 @@ internal sealed record CaseRow
 
     public required string? BaseCurrency { get; init; }
 
+    public int? RingCustomers { get; init; }
+
+    public string? Reason { get; init; }
+
     public bool IsActive => State is CaseState.Open or CaseState.Investigating;
 
     public bool IsSnoozed(DateTimeOffset now) => SnoozedUntil > now && Severity <= (SnoozedSeverity ?? 0);
@@ -97,6 +104,9 @@ internal sealed record CaseRow
         var due = OpenedAt + options.Within((FraudSeverity)Severity);
         return IsSnoozed(now) && SnoozedUntil > due ? SnoozedUntil : due;
     }
+
+    /// <summary>Returns the fields for an audit record, which outlives the erasure of customers and notes.</summary>
+    public object ToAudit() => new { State, Outcome, Assignee, LockedBy, SnoozedUntil, MergedInto, PaymentCount };
 
     public Case ToCase(CaseOptions options, DateTimeOffset now) => new()
     {
@@ -116,6 +126,8 @@ internal sealed record CaseRow
                 BaseCurrency = currency,
             }
             : null,
+        Reason = Reason,
+        RingCustomers = RingCustomers,
         CustomerId = CustomerId,
         DeviceId = DeviceId,
         Assignee = Assignee,

@@ -15,6 +15,7 @@ internal static class CaseAction
     public const string Snooze = "snooze";
     public const string Note = "note";
     public const string Merge = "merge";
+    public const string Take = "take";
 
     /// <summary>The actions that are allowed in bulk requests.</summary>
     public static IReadOnlyList<string> Bulk { get; } = [Investigate, Close, Reopen, Assign, Snooze, Note];
@@ -78,6 +79,10 @@ internal static class CaseStateMachine
                 ? new CaseTransition(ChangeResult.Done, row)
                 : Change(row, row with { Assignee = command.Assignee }, now),
             CaseAction.Lock => Change(row, row with { LockedBy = by, LockedUntil = command.Until }, now),
+            CaseAction.Take => Change(
+                row,
+                row with { State = CaseState.Investigating, Assignee = by, LockedBy = by, LockedUntil = command.Until },
+                now),
             CaseAction.Snooze => Change(
                 row,
                 row with

@@ -3,6 +3,7 @@ using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Api;
 using Ecom.Fraud.Payments;
 using Ecom.Messaging;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Options;
 using Npgsql;
@@ -33,59 +34,14 @@ internal sealed class CaseStore(
     {
         var now = clock.GetUtcNow();
         var rows = await database.ReadFilteredAsync<CaseRow>(
-            ListSql(filter),
-            new
-            {
-                after,
-                limit,
-                filter.State,
-                filter.Assignee,
-                filter.Customer,
-                filter.Device,
-                Severity = (short?)filter.Severity,
-                filter.Snoozed,
-                filter.Overdue,
-                within = Enum.GetValues<FraudSeverity>()
-                    .Select(severity => _options.Within(severity).TotalSeconds).ToArray(),
-                now = now.UtcDateTime,
-            },
-            cancellation);
-        return [.. rows.Select(row => row.ToCase(_options, now))];
-    }
-
-    private static string ListSql(CaseFilter filter)
-    {
-        // Add implied conditions that can use an index, because most cases are closed.
-        var narrowed = string.Concat(
-            filter.Overdue == true || filter.Snoozed == true ? "and c.state in ('open', 'investigating') " : "",
-            filter.Snoozed == true ? "and c.snoozed_until > @now " : "",
-            filter.Severity > FraudSeverity.Low
-                ? "and c.case_id in (select case_id from alerts where severity = @Severity)"
-                : "");
-        return $"""
-            select {CaseRow.Columns}
-            from cases c {CaseRow.Alerts}
-            where c.position > @after {narrowed}
-                and (@State::text is null or c.state = @State)
-                and (@Assignee::text is null or c.assignee = @Assignee)
-                and (@Customer::text is null or c.customer_id = @Customer or c.case_id = any(array(
-                    select alerts.case_id from decisions join alert_payments using (payment_id)
-                    join alerts using (alert_id)
-                    where decisions.customer_id = @Customer)))
-                and (@Device::text is null or c.device_id = @Device or c.case_id = any(array(
-                    select alerts.case_id from decisions join alert_payments using (payment_id)
-                    join alerts using (alert_id)
-                    where decisions.device_id = @Device and decisions.decision <> 'Allow')))
-                and (@Severity::smallint is null or a.severity = @Severity)
-                and (@Snoozed::boolean is null or @Snoozed = coalesce(
-                    c.snoozed_until > @now and a.severity <= c.snoozed_severity, false))
-                and (@Overdue::boolean is null or @Overdue = (
-                    c.state in ('open', 'investigating')
-                    and c.opened_at + make_interval(secs => (@within)[a.severity + 1]) < @now
-                    and not coalesce(c.snoozed_until > @now and a.severity <= c.snoozed_severity, false)))
+            $"""
+            select {CaseRow.Columns} {CaseQuery.Matching(filter)} and c.position > @after
             order by c.position
             limit @limit
-            """;
+            """,
+            CaseQuery.Arguments(filter, _options, now, new { after, limit }),
+            cancellation);
+        return [.. rows.Select(row => row.ToCase(_options, now))];
     }
 
     public async Task<Case?> FindAsync(Guid caseId, CancellationToken cancellation)
@@ -131,8 +87,9 @@ internal sealed class CaseStore(
         var row = (await ReadAsync(connection, opening.CaseId, cancellation))!;
         if (isNew)
         {
+            await connection.AuditAsync($"case:{row.CaseId}", null, row.ToAudit(), cancellation);
             await AddNoteAsync(connection, opening.CaseId, by, opening.Note, now, cancellation);
-            var caseEvent = CreateEvent(
+            var caseEvent = CaseEvent.From(
                 row, new CaseCommand { Action = CaseAction.Open, Text = opening.Note }, by, now);
             await EventLogStore.AddAsync(connection, [CaseWriter.ToEvent(caseEvent)], cancellation);
         }
@@ -165,29 +122,42 @@ internal sealed class CaseStore(
             return new Change<Case>(ChangeResult.Stale, row.ToCase(_options, now));
         }
 
-        await WriteAsync(connection, step.Next, cancellation);
-        var changedAlerts = await UpdateAlertsAsync(connection, row, command, by, now, cancellation);
-        if (command.Action == CaseAction.Note)
-        {
-            await AddNoteAsync(connection, caseId, by, command.Text!, now, cancellation);
-        }
-
-        await EventLogStore.LockAsync(connection, cancellation);
-        var caseEvent = CreateEvent(step.Next, command, by, now);
-        await EventLogStore.AddAsync(connection, [CaseWriter.ToEvent(caseEvent)], cancellation);
-        await alerts.PublishAsync(
-            connection,
-            changedAlerts,
-            command.Action == CaseAction.Close ? AlertChange.Resolved : AlertChange.Reopened,
-            by,
-            cancellation);
-        if (command.Action == CaseAction.Close)
-        {
-            await PublishClosedAsync(connection, step.Next, by, cancellation);
-        }
-
+        await SaveAsync(connection, row, step.Next, command, by, cancellation);
         await transaction.CommitAsync(cancellation);
         return new Change<Case>(ChangeResult.Done, step.Next.ToCase(_options, now));
+    }
+
+    /// <summary>Gives the caller the most urgent case that nobody works on. Returns null if there is none.</summary>
+    public async Task<Case?> TakeNextAsync(string by, CancellationToken cancellation)
+    {
+        var now = Now();
+        var filter = new CaseFilter { IsActive = true, Snoozed = false };
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await LockStore.ShareErasureAsync(connection, cancellation);
+
+        // A concurrent caller either still holds the row lock, or has committed an assignee, which is checked again.
+        var caseId = await connection.ExecuteScalarAsync<Guid?>(
+            $"""
+            select c.case_id {CaseQuery.Matching(filter)}
+                and c.assignee is null and coalesce(c.locked_until <= @now, true)
+            order by {CaseQuery.OrderBy("due")}
+            limit 1
+            for update of c skip locked
+            """,
+            CaseQuery.Arguments(filter, _options, now),
+            cancellation);
+        if (caseId is null)
+        {
+            return null;
+        }
+
+        var row = (await ReadAsync(connection, caseId.Value, cancellation))!;
+        var command = new CaseCommand { Action = CaseAction.Take, Until = now.AddMinutes(CaseRequest.DefaultMinutes) };
+        var taken = CaseStateMachine.Apply(row, command, by, now).Next;
+        await SaveAsync(connection, row, taken, command, by, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return taken.ToCase(_options, now);
     }
 
     /// <summary>Moves the alerts and notes of other active cases to one case, and marks the others as merged.</summary>
@@ -226,14 +196,53 @@ internal sealed class CaseStore(
 
         await connection.ExecuteAsync(
             MoveInto, new { into, others = others.ToArray(), now = now.UtcDateTime }, cancellation);
+        foreach (var row in rows)
+        {
+            var after = await ReadAsync(connection, row.CaseId, cancellation);
+            await connection.AuditAsync($"case:{row.CaseId}", row.ToAudit(), after!.ToAudit(), cancellation);
+        }
+
         await EventLogStore.LockAsync(connection, cancellation);
         await EventLogStore.AddAsync(
             connection,
-            [.. rows.Select(row => CaseWriter.ToEvent(CreateMergeEvent(row, into, others.First(), by, now)))],
+            [.. rows.Select(row => CaseWriter.ToEvent(CaseEvent.FromMerge(row, into, others.First(), by, now)))],
             cancellation);
         var merged = await ReadAsync(connection, into, cancellation);
         await transaction.CommitAsync(cancellation);
         return new Change<Case>(ChangeResult.Done, merged!.ToCase(_options, now));
+    }
+
+    private async Task SaveAsync(
+        NpgsqlConnection connection,
+        CaseRow row,
+        CaseRow next,
+        CaseCommand command,
+        string by,
+        CancellationToken cancellation)
+    {
+        var now = next.ChangedAt;
+        var reason = command.Action == CaseAction.Reopen ? command.Text : null;
+        await connection.AuditAsync($"case:{row.CaseId}", row.ToAudit(), next.ToAudit(), cancellation, reason);
+        await WriteAsync(connection, next, cancellation);
+        var changedAlerts = await UpdateAlertsAsync(connection, row, command, by, now, cancellation);
+        if (command.Action == CaseAction.Note)
+        {
+            await AddNoteAsync(connection, row.CaseId, by, command.Text!, now, cancellation);
+        }
+
+        await EventLogStore.LockAsync(connection, cancellation);
+        var caseEvent = CaseEvent.From(next, command, by, now);
+        await EventLogStore.AddAsync(connection, [CaseWriter.ToEvent(caseEvent)], cancellation);
+        await alerts.PublishAsync(
+            connection,
+            changedAlerts,
+            command.Action == CaseAction.Close ? AlertChange.Resolved : AlertChange.Reopened,
+            by,
+            cancellation);
+        if (command.Action == CaseAction.Close)
+        {
+            await PublishClosedAsync(connection, next, by, cancellation);
+        }
     }
 
     private Change<Case>? ValidateMerge(List<CaseRow> rows, CaseRow target, string by, DateTimeOffset now)
@@ -252,32 +261,6 @@ internal sealed class CaseStore(
 
         return null;
     }
-
-    private static CaseEvent CreateEvent(CaseRow row, CaseCommand command, string by, DateTimeOffset now) => new()
-    {
-        CaseId = row.CaseId,
-        Version = row.Version,
-        Change = command.Action,
-        State = row.State,
-        Outcome = row.Outcome,
-        Assignee = row.Assignee,
-        Text = command.Text,
-        Until = command.Until,
-        By = by,
-        At = now,
-    };
-
-    private static CaseEvent CreateMergeEvent(
-        CaseRow row, Guid into, Guid other, string by, DateTimeOffset now) => new()
-    {
-        CaseId = row.CaseId,
-        Version = row.Version + 1,
-        Change = CaseAction.Merge,
-        State = row.CaseId == into ? row.State : CaseState.Merged,
-        OtherCaseId = row.CaseId == into ? other : into,
-        By = by,
-        At = now,
-    };
 
     private static async Task<IReadOnlyList<AlertRow>> UpdateAlertsAsync(
         NpgsqlConnection connection,

@@ -1,5 +1,6 @@
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Labels;
@@ -13,6 +14,7 @@ internal static class LabelEndpoints
     {
         app.MapPost("/v1/labels", PostLabel)
             .WithName(nameof(PostLabel))
+            .Audited()
             .WithSummary("Adds a label to a payment.")
             .WithDescription(
                 "The label may arrive before the payment. A label with the same id is recorded only once.")

@@ -1,6 +1,7 @@
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Payments;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -68,8 +69,18 @@ internal sealed class LabelStore(NpgsqlDataSource database, TimeProvider clock)
     /// <summary>Stores a label that a client provided, deduplicated by its id.</summary>
     public async Task RecordAsync(NewLabel label, CancellationToken cancellation)
     {
+        const string Current = $"select fraud from labels where payment_id = @PaymentId order by {Newest} limit 1";
+
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        await InsertAsync(connection, label, clock.GetUtcNow(), cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var before = await connection.ExecuteScalarAsync<bool?>(Current, new { label.PaymentId }, cancellation);
+        if (await InsertAsync(connection, label, clock.GetUtcNow(), cancellation) > 0)
+        {
+            await connection.AuditAsync(
+                $"payment:{label.PaymentId}", new { Fraud = before }, new { label.Fraud }, cancellation);
+        }
+
+        await transaction.CommitAsync(cancellation);
     }
 
     /// <summary>Returns the time at which a payment was attempted, or null if the payment is unknown.</summary>
@@ -79,7 +90,7 @@ internal sealed class LabelStore(NpgsqlDataSource database, TimeProvider clock)
             "select attempted_at from decisions where payment_id = @paymentId", new { paymentId }, cancellation);
     }
 
-    private static Task InsertAsync(
+    private static Task<int> InsertAsync(
         NpgsqlConnection connection, NewLabel label, DateTimeOffset now, CancellationToken cancellation)
     {
         const string Sql = $"""

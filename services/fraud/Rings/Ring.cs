@@ -77,6 +77,9 @@ internal sealed record RingLink
     /// <summary>The number of the ring's customers who used it.</summary>
     public required int Customers { get; init; }
 
+    /// <summary>The ids of those customers.</summary>
+    public required IReadOnlyList<string> CustomerIds { get; init; }
+
     public required DateTimeOffset FirstAt { get; init; }
 
     public required DateTimeOffset LastAt { get; init; }
@@ -89,6 +92,9 @@ internal sealed record RingLink
 internal sealed record RingAlert
 {
     public required Guid AlertId { get; init; }
+
+    /// <summary>The case that contains the alert.</summary>
+    public required Guid? CaseId { get; init; }
 
     public required string State { get; init; }
 

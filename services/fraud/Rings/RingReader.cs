@@ -1,6 +1,7 @@
 using Dapper;
 using Ecom.Features;
 using Ecom.Fraud.Api;
+using Ecom.Hosting.Http;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -9,6 +10,9 @@ namespace Ecom.Fraud.Rings;
 /// <summary>Reads rings and their details.</summary>
 internal sealed class RingReader(NpgsqlDataSource database)
 {
+    public static readonly SortFields<string> SortFields = new(
+        ("customers", "customers"), ("formed", "formed_at"), ("grown", "grown_at"));
+
     private const int MaxLinks = 500;
     private const int MaxAlerts = 100;
     private const string Columns = "ring_id, position, customers, formed_at, grown_at";
@@ -30,6 +34,21 @@ internal sealed class RingReader(NpgsqlDataSource database)
 
         return await database.ReadFilteredAsync<Ring>(Sql, new { minCustomers, after, limit }, cancellation);
     }
+
+    /// <summary>Returns a page of the sorted rings, and the number of all rings.</summary>
+    public Task<(IReadOnlyList<Ring> Items, long Total)> RankAsync(
+        string sort, int offset, int limit, CancellationToken cancellation) =>
+        database.ReadPageAsync<Ring>(
+            Columns,
+            "from rings where merged_into is null",
+            $"{SortFields.ToSql(sort)}, position desc",
+            new { offset, limit },
+            cancellation);
+
+    /// <summary>Returns the id of a customer's ring, or null if the customer is in none.</summary>
+    public Task<Guid?> FindIdAsync(string? customerId, CancellationToken cancellation) =>
+        database.ExecuteScalarAsync<Guid?>(
+            "select ring_id from ring_customers where customer_id = @customerId", new { customerId }, cancellation);
 
     /// <summary>
     /// Returns a ring, or the ring that it was merged into. Null if it does not exist or has dissolved.
@@ -53,13 +72,15 @@ internal sealed class RingReader(NpgsqlDataSource database)
             select customer_id, first_at, last_at, joined_at from ring_customers where ring_id = @RingId
             order by joined_at, customer_id;
             select kind, entity as id, count(*)::integer as customers, min(first_at) as first_at,
-                max(last_at) as last_at, bool_or(binds) as binds
+                max(last_at) as last_at, bool_or(binds) as binds,
+                array_agg(customer_id order by customer_id) as customer_ids
             from ring_ties
             where customer_id in (select customer_id from ring_customers where ring_id = @RingId)
             group by kind, entity
             order by count(*) desc, kind, entity
             limit @MaxLinks;
-            select alert_id, state, severity, occurrences, raised_at, last_at from alerts where ring_id = @RingId
+            select alert_id, case_id, state, severity, occurrences, raised_at, last_at from alerts
+            where ring_id = @RingId
             order by position desc
             limit @MaxAlerts;
             """;
@@ -101,12 +122,15 @@ internal sealed class RingReader(NpgsqlDataSource database)
 
         public required DateTimeOffset LastAt { get; init; }
 
+        public required string[] CustomerIds { get; init; }
+
         public required bool Binds { get; init; }
 
         public RingLink ToLink() => new()
         {
             Id = Id,
             Customers = Customers,
+            CustomerIds = CustomerIds,
             FirstAt = FirstAt,
             LastAt = LastAt,
             Binds = Binds,

@@ -32,7 +32,7 @@ internal static class ScreeningEndpoints
             .WithDescription(
                 "Payments are processed in id order and evaluated with the rules that were active at the time. The "
                 + "same field is null if those rules are no longer available.")
-            .RequireScope(Scopes.Fraud, Scopes.Ops);
+            .RequireScope(Scopes.Fraud, Scopes.System, Scopes.Ops);
     }
 
     private static async Task<Results<Ok<DecisionResponse>, ValidationProblem, ProblemHttpResult>> Assess(

@@ -7,7 +7,7 @@ public sealed class FolderTests
     private static readonly string[] _fraudLayers =
     [
         "Api", "Payments", "Rings", "Features", "Decisions", "Imports", "Behaviour", "Labels", "Scoring", "Lists",
-        "Rules", "Alerts", "Cases", "Screening", "Replay", "Recovery", "Privacy",
+        "Rules", "Alerts", "Cases", "Reports", "Screening", "Replay", "Recovery", "Privacy",
     ];
 
     [Fact]

@@ -1,0 +1,94 @@
+using System.Security.Claims;
+using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Api;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Shops.Cleaning;
+using Ecom.Storage.Audit;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Fraud.Cases;
+
+/// <summary>The endpoints for working through cases in the order of their urgency.</summary>
+internal static class QueueEndpoints
+{
+    private static readonly Dictionary<string, CaseFilter> _views = new()
+    {
+        ["waiting"] = new() { IsActive = true, Snoozed = false },
+        ["overdue"] = new() { Overdue = true },
+        ["snoozed"] = new() { Snoozed = true },
+        ["closed"] = new() { State = CaseState.Closed },
+        ["all"] = new(),
+    };
+
+    private static string Views => $"One of: {string.Join(", ", _views.Keys)}.";
+
+    public static void MapQueue(this IEndpointRouteBuilder app)
+    {
+        var cases = app.MapGroup("/v1/cases").RequireScope(Scopes.Fraud);
+        cases.MapGet("/queue", GetCaseQueue)
+            .WithName(nameof(GetCaseQueue))
+            .WithParameter("view", $"The cases to list. {Views}")
+            .WithParameter("severity", "The severity to filter by: Low, Medium, High or Critical.")
+            .WithParameter("assignee", "Returns only the cases that are assigned to this person or key.")
+            .WithParameter("customer", "Returns only the cases that involve this customer.")
+            .WithParameter("sort", CaseQuery.SortFields.Description)
+            .WithSummary("Lists cases, most urgent first by default.")
+            .WithDescription("Among the cases that are due in the same hour, the largest amount comes first.");
+        cases.MapGet("/totals", GetCaseTotals)
+            .WithName(nameof(GetCaseTotals))
+            .WithSummary("Counts the cases that need a decision.");
+        cases.MapPost("/next", TakeNextCase)
+            .WithName(nameof(TakeNextCase))
+            .Audited()
+            .ProducesErrors(404)
+            .WithSummary("Takes the most urgent case that is not assigned, locked or snoozed.")
+            .WithDescription(
+                "The case is assigned to the caller, marked as being investigated and locked for 30 minutes. "
+                + "Concurrent callers get different cases. The status is 404 if no case is left.");
+    }
+
+    private static async Task<Results<Ok<IReadOnlyList<Case>>, ValidationProblem>> GetCaseQueue(
+        QueueReader queue,
+        [AsParameters] OffsetPaging paging,
+        CancellationToken cancellation,
+        string view = "waiting",
+        string? severity = null,
+        string? assignee = null,
+        string? customer = null,
+        string sort = "due",
+        int limit = 50)
+    {
+        if (!_views.TryGetValue(view, out var filter))
+        {
+            return ChangeResponses.Invalid(nameof(view), Views);
+        }
+
+        var problems = paging.Validate(limit);
+        filter = filter with
+        {
+            Severity = ListFilter.Parse<FraudSeverity>(severity, nameof(severity), problems),
+            Assignee = assignee,
+            Customer = CleanText.ForLookup(customer),
+        };
+        if (problems.Count > 0)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        var (found, total) = await queue.ListAsync(filter, sort, paging.Offset, limit, cancellation);
+        paging.SetTotal(total);
+        return TypedResults.Ok(paging.Page(found, limit));
+    }
+
+    private static async Task<Ok<QueueTotals>> GetCaseTotals(
+        QueueReader queue, ClaimsPrincipal caller, CancellationToken cancellation) =>
+        TypedResults.Ok(await queue.CountAsync(caller.Identity!.Name!, cancellation));
+
+    private static async Task<Results<Ok<Case>, ProblemHttpResult>> TakeNextCase(
+        CaseStore cases, ClaimsPrincipal caller, CancellationToken cancellation) =>
+        await cases.TakeNextAsync(caller.Identity!.Name!, cancellation) is { } taken
+            ? TypedResults.Ok(taken)
+            : TypedResults.Problem(title: "No case is left to take", statusCode: StatusCodes.Status404NotFound);
+}

@@ -1,0 +1,70 @@
+using Dapper;
+using Ecom.Fraud.Api;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Labels;
+using Ecom.Hosting.Http;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Fraud.Reports;
+
+/// <summary>Searches the decisions.</summary>
+internal sealed class DecisionListReader(NpgsqlDataSource database)
+{
+    /// <summary>Selects the effective label of the decision <c>d</c>.</summary>
+    public const string Label =
+        $"select fraud from labels where labels.payment_id = d.payment_id order by {LabelStore.Newest} limit 1";
+
+    /// <summary>Selects the rules that matched for the decision <c>d</c>. The model counts as one rule.</summary>
+    public const string RuleCodes = $"""
+        select distinct case when reason ->> 'code' ^@ '{ModelReasons.Prefix}' then '{ModelReasons.Prefix}'
+            else reason ->> 'code' end as code
+        from jsonb_array_elements(d.reasons) as reason
+        """;
+
+    public static readonly SortFields<string> SortFields = new(
+        ("time", "attempted_at"), ("amount", "base_amount"), ("score", "score"));
+
+    private const string Columns = $"""
+        payment_id, order_id, customer_id, amount, currency, base_amount, decision, score, attempted_at, succeeded,
+        reasons -> 0 ->> 'text' as reason, ({Label}) as fraud,
+        (select case_id from alert_payments p join alerts using (alert_id) where p.payment_id = d.payment_id)
+        """;
+
+    private const string OfCase = "select p.payment_id from alerts join alert_payments p using (alert_id)";
+
+    private const string Matching = $"""
+        from decisions d
+        where (@Search::text is null or payment_id = @Search or order_id = @Search or customer_id = @Search)
+            and (@Decision::text is null or decision = @Decision)
+            and (@Fraud::boolean is null or @Fraud = ({Label}))
+            and (@Rule::text is null or reasons <> '[]' and @Rule = any({RuleCodes}))
+            and (@Case::uuid is null or payment_id = any(array({OfCase} where case_id = @Case)))
+            and (@RelatedToCase::uuid is null or payment_id not in ({OfCase} where case_id = @RelatedToCase)
+                and customer_id = any(array(
+                    select customer_id from cases where case_id = @RelatedToCase
+                    union
+                    select customer_id from decisions where payment_id in ({OfCase} where case_id = @RelatedToCase))))
+            and (@Ring::uuid is null
+                or customer_id = any(array(select customer_id from ring_customers where ring_id = @Ring)))
+            and (@Imported::boolean is null or backfill = @Imported)
+            and (@From::timestamptz is null or attempted_at >= @From)
+            and (@To::timestamptz is null or attempted_at < @To)
+        """;
+
+    public Task<(IReadOnlyList<DecisionSummary> Items, long Total)> ListAsync(
+        DecisionFilter filter, string sort, int offset, int limit, CancellationToken cancellation)
+    {
+        var arguments = new DynamicParameters(filter);
+        arguments.AddDynamicParams(new { offset, limit });
+
+        // With "nulls last", PostgreSQL could not read the index of times backwards.
+        var (column, isDescending) = SortFields.Parse(sort);
+        var order = $"{column} {(isDescending ? "desc" : "asc")}, attempted_at desc, payment_id";
+        return database.ReadPageAsync<DecisionSummary>(Columns, Matching, order, arguments, cancellation);
+    }
+
+    public Task<DecisionSummary?> FindAsync(string paymentId, CancellationToken cancellation) =>
+        database.QuerySingleOrDefaultAsync<DecisionSummary>(
+            $"select {Columns} from decisions d where payment_id = @paymentId", new { paymentId }, cancellation);
+}

@@ -1,0 +1,52 @@
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Rings;
+using Ecom.Fraud.Rules;
+
+namespace Ecom.Fraud.Reports;
+
+/// <summary>Explains a stored decision with the rules and features of its time.</summary>
+internal sealed class ExplanationReader(
+    DecisionStore decisions, DecisionListReader list, RuleSetStore ruleSets, RingReader rings)
+{
+    public async Task<Explanation?> FindAsync(string paymentId, CancellationToken cancellation)
+    {
+        if (await decisions.FindAsync(paymentId, cancellation) is not { } decision
+            || await list.FindAsync(decision.PaymentId, cancellation) is not { } payment)
+        {
+            return null;
+        }
+
+        var rules = (await ruleSets.FindAsync(decision.DecidedBy, cancellation))?.Rules ?? [];
+        return new Explanation
+        {
+            Payment = payment,
+            Decision = DecisionResponse.From(decision),
+            Reasons =
+            [
+                .. ShownReasons.Select(decision.Reasons).Select(reason => new WeightedReason
+                {
+                    Code = reason.Code,
+                    Text = reason.Text,
+                    Weight = rules.FirstOrDefault(rule => rule.Code == reason.Code)?.Rule.Weight,
+                    Contribution = reason.Contribution,
+                }),
+            ],
+            Features = [.. Describe(decision.Vector, decision.Amount.BaseCurrency)],
+            RingId = await rings.FindIdAsync(decision.CustomerId, cancellation),
+        };
+    }
+
+    // A count with this payment and one without it would read as a contradiction.
+    private static IEnumerable<FeatureSentence> Describe(
+        IReadOnlyDictionary<string, double?> features, string currency) =>
+        from feature in features
+        where feature.Value is not null && feature.Key != "amount" && !features.ContainsKey($"{feature.Key}_with_this")
+        select new FeatureSentence
+        {
+            Name = feature.Key,
+            Subject = FeatureDescriptions.FindEntity(feature.Key)
+                ?? (feature.Key.Split('_')[0] is ("ring" or "shop") and var subject ? subject : "payment"),
+            Text = FeatureDescriptions.Sentence(feature.Key, feature.Value!.Value, double.NaN, currency),
+        };
+}

@@ -1,0 +1,69 @@
+using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Api;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Shops.Cleaning;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Fraud.Reports;
+
+/// <summary>The endpoints that search, explain and evaluate past decisions.</summary>
+internal static class ReportEndpoints
+{
+    private const int MaxDays = 366;
+
+    public static void MapReports(this IEndpointRouteBuilder app)
+    {
+        var reports = app.MapGroup("/v1").RequireScope(Scopes.Fraud);
+        reports.MapGet("/decisions", ListDecisions)
+            .WithName(nameof(ListDecisions))
+            .WithParameter("sort", DecisionListReader.SortFields.Description)
+            .WithSummary("Lists and searches payments with their decisions, newest first by default.");
+        reports.MapGet("/decisions/{paymentId}/explanation", ExplainDecision)
+            .WithName(nameof(ExplainDecision))
+            .ProducesErrors(404)
+            .WithSummary("Explains the decision on a payment in words.");
+        reports.MapGet("/results", GetResults)
+            .WithName(nameof(GetResults))
+            .WithParameter("days", $"The number of days up to and including today, from 1 to {MaxDays}.")
+            .WithParameter("imported", "Counts only imported payments, or only live ones. By default both count.")
+            .WithSummary("Counts stopped fraud, missed fraud and stopped genuine payments, by day and by rule.");
+    }
+
+    private static async Task<Results<Ok<IReadOnlyList<DecisionSummary>>, ValidationProblem>> ListDecisions(
+        DecisionListReader decisions,
+        [AsParameters] DecisionFilter filter,
+        [AsParameters] OffsetPaging paging,
+        CancellationToken cancellation,
+        string sort = "-time",
+        int limit = 50)
+    {
+        var problems = paging.Validate(limit);
+        filter = filter with
+        {
+            Search = CleanText.Clean(filter.Search),
+            Decision = ListFilter.Parse<FraudDecision>(filter.Decision, "decision", problems)?.ToString(),
+        };
+        if (problems.Count > 0)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        var (found, total) = await decisions.ListAsync(filter, sort, paging.Offset, limit, cancellation);
+        paging.SetTotal(total);
+        return TypedResults.Ok(paging.Page(found, limit));
+    }
+
+    private static async Task<Results<Ok<Explanation>, ProblemHttpResult>> ExplainDecision(
+        string paymentId, ExplanationReader explanations, CancellationToken cancellation) =>
+        await explanations.FindAsync(CleanText.ForLookup(paymentId), cancellation) is { } explanation
+            ? TypedResults.Ok(explanation)
+            : ChangeResponses.NotFound("payment");
+
+    private static async Task<Results<Ok<ScreeningResults>, ValidationProblem>> GetResults(
+        ResultReader results, CancellationToken cancellation, int days = 30, bool? imported = null) =>
+        days is < 1 or > MaxDays
+            ? ChangeResponses.Invalid(nameof(days), $"Must be between 1 and {MaxDays}.")
+            : TypedResults.Ok(await results.ReadAsync(days, imported, cancellation));
+}
