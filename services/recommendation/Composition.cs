@@ -9,6 +9,7 @@ using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Previews;
 using Ecom.Recommendation.Privacy;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Ratings;
@@ -56,6 +57,7 @@ internal static class Composition
     {
         app.MapServiceDefaults();
         app.MapRecommendations();
+        app.MapPreviews();
         app.MapFeedback();
         app.MapRatings();
         app.MapPlacements();
@@ -69,6 +71,7 @@ internal static class Composition
     private static void AddServing(WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<VisitorStore>();
+        builder.Services.AddSingleton<SampleCustomerStore>();
         builder.Services.AddSingleton<BrowserLinkStore>();
         builder.Services.AddSingleton<SharedBrowserErasureStore>();
         builder.Services.AddSingleton<CatalogueStore>();
@@ -113,6 +116,7 @@ internal static class Composition
         builder.Services.AddHosted<ResponsePublisher>();
         builder.Services.AddSingleton<OutcomeStore>();
         builder.Services.AddSingleton<ExperimentStore>();
+        builder.Services.AddSingleton<WinnerStore>();
         builder.Services.AddSingleton<ExposureStore>();
         builder.Services.AddSingleton<RuleStore>();
         builder.Services.AddSingleton<SampleStore>();

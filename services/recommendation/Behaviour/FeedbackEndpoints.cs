@@ -16,7 +16,7 @@ internal static class FeedbackEndpoints
         app.MapPost("/v1/feedback", PostFeedback)
             .WithName(nameof(PostFeedback))
             .WithSummary("Hides a product from a visitor, or shows it again.")
-            .RequireScope(Scopes.Ingest);
+            .RequireScope(Scopes.Ingest, Scopes.Recommend);
 
     // Responds once the feedback applies to every placement. The request is idempotent.
     private static async Task<Results<NoContent, ValidationProblem>> PostFeedback(

@@ -5,6 +5,7 @@ using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Rules;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 using Npgsql;
@@ -18,31 +19,43 @@ internal static partial class ExperimentEndpoints
 
     public static void MapExperiments(this IEndpointRouteBuilder app)
     {
-        var group = app.MapGroup("/v1/experiments").RequireScope(Scopes.Ops);
-        group.MapGet("", (ExperimentStore store, CancellationToken cancellation) => store.ReadAllAsync(cancellation))
+        var group = app.MapGroup("/v1/experiments").RequireScope(Scopes.Ops, Scopes.Merchandising);
+        var reads = app.MapGroup("/v1/experiments").RequireScope(Scopes.Ops, Scopes.View, Scopes.Merchandising);
+        reads.MapGet("", (ExperimentStore store, CancellationToken cancellation) => store.ReadAllAsync(cancellation))
             .WithName("GetExperiments")
             .WithSummary("Lists the experiments, newest first.");
         group.MapPut("/{name}", PutExperiment)
             .WithName(nameof(PutExperiment))
+            .Audited()
             .ProducesErrors(409)
             .WithSummary("Creates or updates a draft experiment.");
         group.MapPost("/{name}/start", StartExperiment)
             .WithName(nameof(StartExperiment))
+            .Audited()
             .ProducesErrors(404, 409)
             .WithSummary("Starts a draft experiment.")
             .WithDescription("Every replica starts assigning visitors within two seconds.");
         group.MapPost("/{name}/stop", StopExperiment)
             .WithName(nameof(StopExperiment))
+            .Audited()
             .WithParameter("winner", "The name of the arm that won. Omit it if the result is undecided.")
             .ProducesErrors(404, 409)
             .WithSummary("Stops an experiment and optionally records the winning arm.");
-        group.MapGet("/{name}/results", GetResults)
+        group.MapPost("/{name}/apply", ApplyExperimentWinner)
+            .WithName(nameof(ApplyExperimentWinner))
+            .Audited()
+            .WithParameter("winner", "The name of the arm to apply.")
+            .ProducesErrors(404, 409)
+            .WithSummary("Stops an experiment and gives all visitors the settings and rules of one arm.")
+            .WithDescription("If the arm has its own rules, its drafts are activated and the placement's other rules "
+                + "are retired. If that would affect another placement, nothing changes and the response is 409.");
+        reads.MapGet("/{name}/results", GetResults)
             .WithName("GetExperimentResults")
             .ProducesErrors(404)
             .WithSummary("Returns the results of an experiment.")
             .WithDescription("The results include the conversion of each arm, the differences with always-valid "
                 + "confidence intervals, and validity checks.");
-        group.MapGet("/{name}/versions", (ChangeStore changes, string name, CancellationToken cancellation) =>
+        reads.MapGet("/{name}/versions", (ChangeStore changes, string name, CancellationToken cancellation) =>
             changes.ListAsync("experiment", name, MaxVersions, cancellation))
             .WithName("GetExperimentVersions")
             .WithSummary("Lists the changes to an experiment, newest first.");
@@ -64,9 +77,10 @@ internal static partial class ExperimentEndpoints
             errors[nameof(name)] = ["1 to 60 lower-case letters, digits and hyphens, a letter first."];
         }
 
-        if (settings.Now.Find(plan.Placement ?? string.Empty) is null)
+        var latest = await settings.ReadLatestAsync(cancellation);
+        if (latest.Find(plan.Placement ?? string.Empty) is null)
         {
-            errors["placement"] = [$"Unknown. One of: {settings.Now.PlacementNames()}."];
+            errors["placement"] = [$"Unknown. One of: {latest.PlacementNames()}."];
         }
 
         await CheckRulesAsync(plan, rules, errors, cancellation);
@@ -125,16 +139,39 @@ internal static partial class ExperimentEndpoints
         var found = await store.FindAsync(name, cancellation);
         if (winner is not null && found is not null && found.Plan.Arms.All(arm => arm.Name != winner))
         {
-            return TypedResults.ValidationProblem(new Dictionary<string, string[]>
-            {
-                [nameof(winner)] = [$"One of: {string.Join(", ", found.Plan.Arms.Select(arm => arm.Name))}."],
-            });
+            return UnknownWinner(found);
         }
 
         return await store.StopAsync(name, winner, ApiErrors.GetCallerName(user), cancellation)
             ? TypedResults.Ok((await store.FindAsync(name, cancellation))!)
             : await RejectAsync(store, name, "It is not running.", cancellation);
     }
+
+    private static async Task<Results<Ok<Experiment>, ValidationProblem, ProblemHttpResult>> ApplyExperimentWinner(
+        ExperimentStore store,
+        WinnerStore winners,
+        ClaimsPrincipal user,
+        string name,
+        string winner,
+        CancellationToken cancellation)
+    {
+        if (await store.FindAsync(name, cancellation) is not { State: not "draft" } found)
+        {
+            return await RejectAsync(store, name, "It has not started yet.", cancellation);
+        }
+
+        if (found.Plan.Arms.FirstOrDefault(arm => arm.Name == winner) is not { } chosen)
+        {
+            return UnknownWinner(found);
+        }
+
+        return await winners.ApplyAsync(found, chosen, ApiErrors.GetCallerName(user), cancellation) is { } conflict
+            ? ApiErrors.Conflict(conflict)
+            : TypedResults.Ok((await store.FindAsync(name, cancellation))!);
+    }
+
+    private static ValidationProblem UnknownWinner(Experiment experiment) =>
+        ApiErrors.Field("winner", $"One of: {string.Join(", ", experiment.Plan.Arms.Select(arm => arm.Name))}.");
 
     private static async Task<Results<Ok<ExperimentResults>, ProblemHttpResult>> GetResults(
         ExperimentStore store,

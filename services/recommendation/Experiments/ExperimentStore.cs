@@ -1,12 +1,13 @@
 using System.Text.Json;
 using Ecom.Recommendation.Placements;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Recommendation.Experiments;
 
 /// <summary>Stores experiments and their states in the table <c>experiments</c>.</summary>
-internal sealed class ExperimentStore(NpgsqlDataSource database, TimeProvider clock)
+internal sealed class ExperimentStore(NpgsqlDataSource database, ChangeStore changes, TimeProvider clock)
 {
     private const string Columns = """
         select number, name, version, state, body::text as body, stopped_arms, winner, started_at, stopped_at,
@@ -40,7 +41,7 @@ internal sealed class ExperimentStore(NpgsqlDataSource database, TimeProvider cl
 
         var body = JsonSerializer.Serialize(plan, JsonSerializerOptions.Web);
         return await ChangeAsync(
-            name, "drafted", Sql, new { name, body, who, now = clock.GetUtcNow() }, who, cancellation);
+            name, "drafted", Sql, new { name, body, who, now = clock.GetUtcNow() }, cancellation);
     }
 
     /// <summary>Starts a draft.</summary>
@@ -56,7 +57,7 @@ internal sealed class ExperimentStore(NpgsqlDataSource database, TimeProvider cl
             where name = @name and state = 'draft'
             """;
 
-        return ChangeAsync(name, "started", Sql, new { name, who, now = clock.GetUtcNow() }, who, cancellation);
+        return ChangeAsync(name, "started", Sql, new { name, who, now = clock.GetUtcNow() }, cancellation);
     }
 
     /// <summary>Stops a running experiment, with or without a winner.</summary>
@@ -70,7 +71,7 @@ internal sealed class ExperimentStore(NpgsqlDataSource database, TimeProvider cl
             """;
 
         return ChangeAsync(
-            name, "stopped", Sql, new { name, winner, who, now = clock.GetUtcNow() }, who, cancellation);
+            name, "stopped", Sql, new { name, winner, who, now = clock.GetUtcNow() }, cancellation);
     }
 
     /// <summary>Stops one arm of a running experiment.</summary>
@@ -84,15 +85,43 @@ internal sealed class ExperimentStore(NpgsqlDataSource database, TimeProvider cl
             """;
 
         return ChangeAsync(
-            name, $"arm {arm} stopped", Sql, new { name, arm, who, now = clock.GetUtcNow() }, who, cancellation);
+            name, $"arm {arm} stopped", Sql, new { name, arm, who, now = clock.GetUtcNow() }, cancellation);
     }
 
-    private async Task<bool> ChangeAsync(
-        string name, string action, string sql, object parameters, string who, CancellationToken cancellation)
+    /// <summary>Stops an experiment and sets its winner, within <see cref="ChangeStore.RunAsync"/>.</summary>
+    /// <returns>False if another experiment is running on its placement.</returns>
+    public Task<bool> ConcludeAsync(
+        NpgsqlConnection connection, string name, string winner, string who, CancellationToken cancellation)
     {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        await ChangeStore.LockAsync(connection, cancellation);
+        const string Sql = """
+            update experiments
+            set state = 'stopped', version = version + 1, winner = @winner, stopped_at = coalesce(stopped_at, @now),
+                changed_by = @who, changed_at = @now
+            where name = @name and not exists (
+                select from experiments other
+                where other.state = 'running' and other.name <> @name
+                  and other.body ->> 'placement' = experiments.body ->> 'placement')
+            """;
+
+        return ChangeAsync(
+            connection, name, "applied", Sql, new { name, winner, who, now = clock.GetUtcNow() }, cancellation);
+    }
+
+    private Task<bool> ChangeAsync(
+        string name, string action, string sql, object parameters, CancellationToken cancellation) =>
+        changes.RunAsync(
+            connection => ChangeAsync(connection, name, action, sql, parameters, cancellation), cancellation);
+
+    private static async Task<bool> ChangeAsync(
+        NpgsqlConnection connection,
+        string name,
+        string action,
+        string sql,
+        object parameters,
+        CancellationToken cancellation)
+    {
+        var before = await connection.QuerySingleOrDefaultAsync<ExperimentRow>(
+            $"{Columns} where name = @name", new { name }, cancellation);
         if (await connection.ExecuteAsync(sql, parameters, cancellation) == 0)
         {
             return false;
@@ -107,13 +136,16 @@ internal sealed class ExperimentStore(NpgsqlDataSource database, TimeProvider cl
             Version = row.Version,
             Action = action,
             Body = JsonSerializer.Deserialize<JsonElement>(row.Body),
-            ChangedBy = who,
-            ChangedAt = clock.GetUtcNow(),
+            ChangedBy = row.ChangedBy,
+            ChangedAt = row.ChangedAt,
         };
         await ChangeStore.AddAsync(connection, change, cancellation);
-        await transaction.CommitAsync(cancellation);
+        await connection.AuditAsync($"experiment:{name}", Describe(before), Describe(row), cancellation);
         return true;
     }
+
+    private static object? Describe(ExperimentRow? row) =>
+        row is null ? null : new { row.State, row.Winner, row.ToExperiment().Plan };
 
     private async Task<IReadOnlyList<Experiment>> ReadAsync(
         string where, object? parameters, CancellationToken cancellation)

@@ -1,5 +1,6 @@
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Recommendation.Lists;
@@ -14,12 +15,13 @@ internal static class GenerationEndpoints
         app.MapGet("/v1/generations", GetGenerations)
             .WithName(nameof(GetGenerations))
             .WithSummary("Lists the generations of recommendation lists with their state and progress, newest first.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.System);
         app.MapPost("/v1/generations", PostGeneration)
             .WithName(nameof(PostGeneration))
+            .Audited()
             .ProducesErrors(409)
             .WithSummary("Rebuilds the current model's lists.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.System);
     }
 
     private static async Task<Results<Ok<IReadOnlyList<Generation>>, ValidationProblem>> GetGenerations(

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Ecom.Contracts.Models;
 using Ecom.Contracts.Recommendations;
 using Ecom.Messaging;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -57,9 +58,19 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
             from generations
             where state = 'current'
               and not exists (select from generations where state in ('pending', 'running'))
+            returning generation
             """;
 
-        return await database.ExecuteAsync(Sql, null, cancellation) == 1;
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        if (await connection.ExecuteScalarAsync<long?>(Sql, null, cancellation) is not { } number)
+        {
+            return false;
+        }
+
+        await connection.AuditAsync($"generation:{number}", null, new { State = "pending" }, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return true;
     }
 
     public Task<Generation?> ReadCurrentAsync(CancellationToken cancellation) =>

@@ -18,7 +18,7 @@ internal static class MetricEndpoints
             .WithSummary("Returns the daily metrics of placements.")
             .WithDescription("Clicks, carts, orders, revenue and coverage are grouped by day, placement, model version "
                 + "and experiment arm.")
-            .RequireScope(Scopes.Read, Scopes.Ops);
+            .RequireScope(Scopes.Read, Scopes.Ops, Scopes.View);
 
     /// <param name="metrics">The metric store.</param>
     /// <param name="clock">The clock.</param>

@@ -5,14 +5,21 @@ using Npgsql;
 namespace Ecom.Recommendation.Placements;
 
 /// <summary>
-/// The audit log of merchandising changes in the table <c>changes</c>. Replicas poll its newest number to detect
+/// The versions of merchandising settings in the table <c>changes</c>. Replicas poll its newest number to detect
 /// changes.
 /// </summary>
 internal sealed class ChangeStore(NpgsqlDataSource database)
 {
-    /// <summary>Acquires the lock that serialises all changes. It is held until the transaction ends.</summary>
-    public static Task LockAsync(NpgsqlConnection connection, CancellationToken cancellation) =>
-        connection.ExecuteAsync("select pg_advisory_xact_lock(hashtext('changes'))", null, cancellation);
+    /// <summary>Runs work in a transaction that holds the lock which serialises all changes.</summary>
+    public async Task<T> RunAsync<T>(Func<NpgsqlConnection, Task<T>> work, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await connection.ExecuteAsync("select pg_advisory_xact_lock(hashtext('changes'))", null, cancellation);
+        var result = await work(connection);
+        await transaction.CommitAsync(cancellation);
+        return result;
+    }
 
     /// <summary>Records a change in the connection's transaction, which holds the lock.</summary>
     public static Task AddAsync(NpgsqlConnection connection, Change change, CancellationToken cancellation)
@@ -104,7 +111,7 @@ internal sealed record Change
     /// <summary>The subject after the change, or null if it was deleted.</summary>
     public JsonElement? Body { get; init; }
 
-    /// <summary>The client name of the API key, or the service component that made the change.</summary>
+    /// <summary>The person, API key or service component that made the change.</summary>
     public required string ChangedBy { get; init; }
 
     public required DateTimeOffset ChangedAt { get; init; }

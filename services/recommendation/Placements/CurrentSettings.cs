@@ -23,6 +23,7 @@ internal sealed class CurrentSettings(
     // Rules that name no product select different ones when the catalogue or the demand changes.
     private static readonly TimeSpan _recompileInterval = TimeSpan.FromMinutes(1);
 
+    private readonly SemaphoreSlim _refreshing = new(1);
     private volatile SettingsSnapshot _now = SettingsSnapshot.Empty;
     private long _compiledAt;
     private bool _sawProducts;
@@ -37,7 +38,30 @@ internal sealed class CurrentSettings(
         await base.StartAsync(cancellationToken);
     }
 
-    protected override async Task RefreshAsync(CancellationToken cancellation)
+    /// <summary>Returns settings that include every committed change, so that callers see their own edits.</summary>
+    public async Task<SettingsSnapshot> ReadLatestAsync(CancellationToken cancellation)
+    {
+        await _refreshing.WaitAsync(cancellation);
+        try
+        {
+            await LoadAsync(cancellation);
+            return _now;
+        }
+        finally
+        {
+            _refreshing.Release();
+        }
+    }
+
+    public override void Dispose()
+    {
+        base.Dispose();
+        _refreshing.Dispose();
+    }
+
+    protected override Task RefreshAsync(CancellationToken cancellation) => ReadLatestAsync(cancellation);
+
+    private async Task LoadAsync(CancellationToken cancellation)
     {
         var newest = await changes.ReadNewestAsync(cancellation);
         if (newest == _now.Change
@@ -51,7 +75,10 @@ internal sealed class CurrentSettings(
             .Select(placement => placement.Settings.ToPlacement(placement.Name, placement.Version))
             .ToFrozenDictionary(placement => placement.Name, StringComparer.Ordinal);
         var running = await experiments.ReadRunningAsync(cancellation);
-        var active = await rules.ReadActiveAsync(cancellation);
+
+        // Expired rules would otherwise use up a placement's limit, and push out the newest ones.
+        var now = clock.GetUtcNow();
+        var active = (await rules.ReadActiveAsync(cancellation)).Where(rule => rule.IsActiveAt(now)).ToArray();
         var tested = await rules.ReadAsync(
             [.. running.SelectMany(experiment => experiment.Plan.NamedRules)], cancellation);
         var products = catalogue.Listed;

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -20,23 +21,25 @@ internal static partial class PlacementEndpoints
             store.ReadAllAsync(cancellation))
             .WithName("GetPlacements")
             .WithSummary("Lists the placements with their sources and who last changed them.")
-            .RequireScope(Scopes.Read, Scopes.Ops);
+            .RequireScope(Scopes.Read, Scopes.Ops, Scopes.View, Scopes.Merchandising);
         app.MapGet("/v1/placements/{name}/versions", GetVersions)
             .WithName("GetPlacementVersions")
             .WithSummary("Lists the changes to a placement, newest first.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.View, Scopes.Merchandising);
         app.MapPut("/v1/placements/{name}", PutPlacement)
             .WithName(nameof(PutPlacement))
+            .Audited()
             .WithParameter("expectedVersion", "The version that you last read. If it is outdated, the response is 409.")
             .ProducesErrors(409)
             .WithSummary("Adds or changes a placement.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Merchandising);
         app.MapDelete("/v1/placements/{name}", DeletePlacement)
             .WithName(nameof(DeletePlacement))
+            .Audited()
             .ProducesErrors(404)
             .WithSummary("Deletes a placement.")
             .WithDescription("Later requests for this placement are rejected.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Merchandising);
     }
 
     private static async Task<Ok<IReadOnlyList<Change>>> GetVersions(

@@ -1,30 +1,28 @@
 using System.Text.Json;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Recommendation.Placements;
 
 /// <summary>Stores placement settings in the table <c>placements</c>.</summary>
-internal sealed class PlacementStore(NpgsqlDataSource database, TimeProvider clock)
+internal sealed class PlacementStore(NpgsqlDataSource database, ChangeStore changes, TimeProvider clock)
 {
     private const string Kind = "placement";
+
+    private const string Columns =
+        "select name, version, settings::text as settings, changed_by, changed_at from placements";
+
+    public static async Task<StoredPlacement?> FindAsync(
+        NpgsqlConnection connection, string name, CancellationToken cancellation) =>
+        (await connection.QuerySingleOrDefaultAsync<PlacementRow>(
+            $"{Columns} where name = @name", new { name }, cancellation))?.ToPlacement();
 
     /// <summary>All placements by name.</summary>
     public async Task<IReadOnlyList<StoredPlacement>> ReadAllAsync(CancellationToken cancellation)
     {
-        const string Sql = """
-            select name, version, settings::text as settings, changed_by, changed_at from placements order by name
-            """;
-
-        var rows = await database.QueryAsync<PlacementRow>(Sql, null, cancellation);
-        return [.. rows.Select(row => new StoredPlacement
-        {
-            Name = row.Name,
-            Version = row.Version,
-            Settings = JsonSerializer.Deserialize<PlacementSettings>(row.Settings, JsonSerializerOptions.Web)!,
-            ChangedBy = row.ChangedBy,
-            ChangedAt = row.ChangedAt,
-        })];
+        var rows = await database.QueryAsync<PlacementRow>($"{Columns} order by name", null, cancellation);
+        return [.. rows.Select(row => row.ToPlacement())];
     }
 
     /// <summary>Adds or changes a placement.</summary>
@@ -34,10 +32,19 @@ internal sealed class PlacementStore(NpgsqlDataSource database, TimeProvider clo
     /// <param name="who">The author of the change.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     /// <returns>The new version, or null on a version conflict.</returns>
+    public Task<int?> PutAsync(
+        string name, PlacementSettings settings, int? expected, string who, CancellationToken cancellation) =>
+        changes.RunAsync(connection => PutAsync(connection, name, settings, expected, who, cancellation), cancellation);
+
+    /// <summary>Adds or changes a placement within <see cref="ChangeStore.RunAsync"/>.</summary>
     public async Task<int?> PutAsync(
-        string name, PlacementSettings settings, int? expected, string who, CancellationToken cancellation)
+        NpgsqlConnection connection,
+        string name,
+        PlacementSettings settings,
+        int? expected,
+        string who,
+        CancellationToken cancellation)
     {
-        const string Current = "select version from placements where name = @name";
         const string Newest = """
             select coalesce(max(version), 0) from changes where kind = @Kind and subject = @name
             """;
@@ -49,10 +56,8 @@ internal sealed class PlacementStore(NpgsqlDataSource database, TimeProvider clo
                 changed_at = excluded.changed_at
             """;
 
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        await ChangeStore.LockAsync(connection, cancellation);
-        var current = await connection.ExecuteScalarAsync<int?>(Current, new { name }, cancellation) ?? 0;
+        var before = await FindAsync(connection, name, cancellation);
+        var current = before?.Version ?? 0;
         if (expected is { } version && version != current)
         {
             return null;
@@ -66,26 +71,26 @@ internal sealed class PlacementStore(NpgsqlDataSource database, TimeProvider clo
         await connection.ExecuteAsync(
             Upsert, new { name, version = next, settings = body.GetRawText(), who, now }, cancellation);
         await ChangeStore.AddAsync(connection, Changed(name, next, "set", body, who, now), cancellation);
-        await transaction.CommitAsync(cancellation);
+        await connection.AuditAsync($"{Kind}:{name}", before?.Settings, settings, cancellation);
         return next;
     }
 
     /// <returns>False when there is no such placement.</returns>
-    public async Task<bool> DeleteAsync(string name, string who, CancellationToken cancellation)
+    public Task<bool> DeleteAsync(string name, string who, CancellationToken cancellation) =>
+        changes.RunAsync(connection => DeleteAsync(connection, name, who, cancellation), cancellation);
+
+    private async Task<bool> DeleteAsync(
+        NpgsqlConnection connection, string name, string who, CancellationToken cancellation)
     {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        await ChangeStore.LockAsync(connection, cancellation);
-        var version = await connection.ExecuteScalarAsync<int?>(
-            "delete from placements where name = @name returning version", new { name }, cancellation);
-        if (version is null)
+        if (await FindAsync(connection, name, cancellation) is not { } before)
         {
             return false;
         }
 
+        await connection.ExecuteAsync("delete from placements where name = @name", new { name }, cancellation);
         await ChangeStore.AddAsync(
-            connection, Changed(name, version.Value + 1, "deleted", null, who, clock.GetUtcNow()), cancellation);
-        await transaction.CommitAsync(cancellation);
+            connection, Changed(name, before.Version + 1, "deleted", null, who, clock.GetUtcNow()), cancellation);
+        await connection.AuditAsync($"{Kind}:{name}", before.Settings, null, cancellation);
         return true;
     }
 
@@ -112,6 +117,15 @@ internal sealed class PlacementStore(NpgsqlDataSource database, TimeProvider clo
         public required string ChangedBy { get; init; }
 
         public required DateTimeOffset ChangedAt { get; init; }
+
+        public StoredPlacement ToPlacement() => new()
+        {
+            Name = Name,
+            Version = Version,
+            Settings = JsonSerializer.Deserialize<PlacementSettings>(Settings, JsonSerializerOptions.Web)!,
+            ChangedBy = ChangedBy,
+            ChangedAt = ChangedAt,
+        };
     }
 }
 

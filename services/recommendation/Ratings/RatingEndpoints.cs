@@ -14,7 +14,7 @@ internal static class RatingEndpoints
             .WithName(nameof(GetRating))
             .WithSummary("Predicts the rating that a customer or browser would give a product.")
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.Recommend);
 
     private static async Task<Results<Ok<PredictedRating>, ValidationProblem, ProblemHttpResult>> GetRating(
         CurrentRatings current,

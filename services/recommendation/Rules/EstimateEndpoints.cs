@@ -21,7 +21,7 @@ internal static class EstimateEndpoints
             .WithSummary("Estimates how a placement would have performed with other settings or rules.")
             .WithDescription("The estimate is based on logged responses. The response is 422 if there is too little "
                 + "data.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Merchandising);
 
     private static async Task<Results<Ok<OffPolicyEstimation>, ValidationProblem, ProblemHttpResult>> EstimatePlacement(
         SampleStore samples,

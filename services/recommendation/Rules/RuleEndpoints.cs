@@ -6,6 +6,7 @@ using Ecom.Recommendation.Experiments;
 using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Recommendation.Rules;
@@ -20,18 +21,21 @@ internal static class RuleEndpoints
 
     public static void MapRules(this IEndpointRouteBuilder app)
     {
-        var group = app.MapGroup("/v1/rules").RequireScope(Scopes.Ops);
-        group.MapGet("", (RuleStore store, CancellationToken cancellation) =>
-            store.ReadAllAsync(MaxRules, cancellation))
-            .WithName("GetRules")
+        var group = app.MapGroup("/v1/rules").RequireScope(Scopes.Ops, Scopes.Merchandising);
+        var reads = app.MapGroup("/v1/rules").RequireScope(Scopes.Ops, Scopes.View, Scopes.Merchandising);
+        reads.MapGet("", GetRules)
+            .WithName(nameof(GetRules))
+            .WithDescription($"The list has the newest {MaxRules} rules and all active ones.")
             .WithSummary("Lists the rules and their state, newest first.");
         group.MapPost("", PostRule)
             .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(PostRule))
+            .Audited()
             .WithSummary("Creates a draft rule.");
         group.MapPut("/{number:long}", PutRule)
             .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(PutRule))
+            .Audited()
             .ProducesErrors(404, 409)
             .WithSummary("Updates a draft rule.");
         group.MapPost("/{number:long}/simulate", SimulateRule)
@@ -40,19 +44,33 @@ internal static class RuleEndpoints
             .WithSummary("Shows what the rule would have changed in last week's responses.");
         group.MapPost("/{number:long}/activate", ActivateRule)
             .WithName(nameof(ActivateRule))
+            .Audited()
             .ProducesErrors(404, 409)
             .WithSummary("Activates a draft rule.")
             .WithDescription("Every replica applies the rule within two seconds.");
         group.MapPost("/{number:long}/retire", RetireRule)
             .WithName(nameof(RetireRule))
+            .Audited()
             .ProducesErrors(404, 409)
             .WithSummary("Retires an active rule.");
-        group.MapGet("/{number:long}/versions", (ChangeStore changes, long number, CancellationToken cancellation) =>
+        group.MapPost("/{number:long}/discard", DiscardRule)
+            .WithName(nameof(DiscardRule))
+            .Audited()
+            .ProducesErrors(404, 409)
+            .WithSummary("Retires a draft rule without activating it.");
+        reads.MapGet("/{number:long}/versions", (ChangeStore changes, long number, CancellationToken cancellation) =>
             changes.ListAsync(
                 "rule", number.ToString(System.Globalization.CultureInfo.InvariantCulture), 100, cancellation))
             .WithName("GetRuleVersions")
             .WithSummary("Lists the changes to a rule, newest first.");
     }
+
+    private static async Task<IReadOnlyList<Rule>> GetRules(RuleStore store, CancellationToken cancellation) =>
+    [
+        .. (await store.ReadAllAsync(MaxRules, cancellation))
+            .UnionBy(await store.ReadActiveAsync(cancellation), rule => rule.Number)
+            .OrderByDescending(rule => rule.Number),
+    ];
 
     private static async Task<Results<Created<Rule>, ValidationProblem>> PostRule(
         RuleStore store,
@@ -62,7 +80,8 @@ internal static class RuleEndpoints
         RulePlan plan,
         CancellationToken cancellation)
     {
-        if (plan.Validate(clock.GetUtcNow(), settings.Now.Placements.Keys) is { Count: > 0 } errors)
+        var latest = await settings.ReadLatestAsync(cancellation);
+        if (plan.Validate(clock.GetUtcNow(), latest.Placements.Keys) is { Count: > 0 } errors)
         {
             return TypedResults.ValidationProblem(errors);
         }
@@ -81,7 +100,8 @@ internal static class RuleEndpoints
         RulePlan plan,
         CancellationToken cancellation)
     {
-        if (plan.Validate(clock.GetUtcNow(), settings.Now.Placements.Keys) is { Count: > 0 } errors)
+        var latest = await settings.ReadLatestAsync(cancellation);
+        if (plan.Validate(clock.GetUtcNow(), latest.Placements.Keys) is { Count: > 0 } errors)
         {
             return TypedResults.ValidationProblem(errors);
         }
@@ -148,6 +168,13 @@ internal static class RuleEndpoints
             number, "active", "retired", "retired", ApiErrors.GetCallerName(user), cancellation) is { } rule
             ? TypedResults.Ok(rule)
             : await RejectAsync(store, number, "Only an active rule can be retired.", cancellation);
+
+    private static async Task<Results<Ok<Rule>, ProblemHttpResult>> DiscardRule(
+        RuleStore store, ClaimsPrincipal user, long number, CancellationToken cancellation) =>
+        await store.MoveAsync(
+            number, "draft", "retired", "discarded", ApiErrors.GetCallerName(user), cancellation) is { } rule
+            ? TypedResults.Ok(rule)
+            : await RejectAsync(store, number, "Only a draft can be discarded.", cancellation);
 
     private static async Task<ProblemHttpResult> RejectAsync(
         RuleStore store, long number, string detail, CancellationToken cancellation) =>

@@ -56,6 +56,8 @@ internal sealed record RulePlan
     public string Effect =>
         Pin is not null ? "pin" : Boost is not null ? "boost" : Exclude is true ? "exclude" : "promote";
 
+    public bool AppliesTo(string placement) => Placements.Count == 0 || Placements.Contains(placement);
+
     /// <summary>Returns the validation errors by JSON path.</summary>
     /// <param name="now">The current time. The rule must expire after it.</param>
     /// <param name="placements">The names of the existing placements.</param>

@@ -42,7 +42,7 @@ internal sealed class RuleSet
         CompiledRule[] compiled =
         [
             .. rules
-                .Where(rule => rule.Plan.Placements.Count == 0 || rule.Plan.Placements.Contains(placement))
+                .Where(rule => rule.Plan.AppliesTo(placement))
                 .OrderByDescending(rule => rule.Plan.Priority)
                 .ThenBy(rule => rule.Number)
                 .Take(MaxRules)

@@ -1,16 +1,26 @@
 using System.Text.Json;
 using Ecom.Recommendation.Placements;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Recommendation.Rules;
 
 /// <summary>Stores business rules and their states in the table <c>rules</c>.</summary>
-internal sealed class RuleStore(NpgsqlDataSource database, TimeProvider clock)
+internal sealed class RuleStore(NpgsqlDataSource database, ChangeStore changes, TimeProvider clock)
 {
     private const string Columns = """
         select rule as number, version, state, body::text as body, changed_by, changed_at from rules
         """;
+
+    /// <summary>Returns the active rules and those with the given numbers, in the connection's transaction.</summary>
+    public static async Task<IReadOnlyList<Rule>> ReadWithActiveAsync(
+        NpgsqlConnection connection, long[] numbers, CancellationToken cancellation)
+    {
+        var rows = await connection.QueryAsync<RuleRow>(
+            $"{Columns} where state = 'active' or rule = any(@numbers)", new { numbers }, cancellation);
+        return [.. rows.Select(ToRule)];
+    }
 
     /// <summary>Rules, newest first.</summary>
     public Task<IReadOnlyList<Rule>> ReadAllAsync(int limit, CancellationToken cancellation) =>
@@ -35,8 +45,9 @@ internal sealed class RuleStore(NpgsqlDataSource database, TimeProvider clock)
             """;
 
         var body = JsonSerializer.Serialize(plan, JsonSerializerOptions.Web);
-        return (await ChangeAsync(
-            "drafted", Sql, new { body, who, now = clock.GetUtcNow() }, who, cancellation))!;
+        var values = new { body, who, now = clock.GetUtcNow() };
+        return (await changes.RunAsync(
+            connection => ChangeAsync(connection, null, "drafted", Sql, values, cancellation), cancellation))!;
     }
 
     /// <summary>Updates a draft. Returns null if the rule is not a draft or a running experiment uses it.</summary>
@@ -53,13 +64,26 @@ internal sealed class RuleStore(NpgsqlDataSource database, TimeProvider clock)
             """;
 
         var body = JsonSerializer.Serialize(plan, JsonSerializerOptions.Web);
-        return ChangeAsync(
-            "drafted", Sql, new { number, body, who, now = clock.GetUtcNow() }, who, cancellation);
+        var values = new { number, body, who, now = clock.GetUtcNow() };
+        return changes.RunAsync(
+            connection => ChangeAsync(connection, number, "drafted", Sql, values, cancellation), cancellation);
     }
 
     /// <summary>Changes a rule's state. Returns null if the rule is not in the expected state.</summary>
     public Task<Rule?> MoveAsync(
-        long number, string from, string to, string action, string who, CancellationToken cancellation)
+        long number, string from, string to, string action, string who, CancellationToken cancellation) =>
+        changes.RunAsync(
+            connection => MoveAsync(connection, number, from, to, action, who, cancellation), cancellation);
+
+    /// <summary>Changes a rule's state within <see cref="ChangeStore.RunAsync"/>.</summary>
+    public Task<Rule?> MoveAsync(
+        NpgsqlConnection connection,
+        long number,
+        string from,
+        string to,
+        string action,
+        string who,
+        CancellationToken cancellation)
     {
         const string Sql = """
             update rules
@@ -69,15 +93,19 @@ internal sealed class RuleStore(NpgsqlDataSource database, TimeProvider clock)
             """;
 
         return ChangeAsync(
-            action, Sql, new { number, from, to, who, now = clock.GetUtcNow() }, who, cancellation);
+            connection, number, action, Sql, new { number, from, to, who, now = clock.GetUtcNow() }, cancellation);
     }
 
-    private async Task<Rule?> ChangeAsync(
-        string action, string sql, object parameters, string who, CancellationToken cancellation)
+    private static async Task<Rule?> ChangeAsync(
+        NpgsqlConnection connection,
+        long? existing,
+        string action,
+        string sql,
+        object parameters,
+        CancellationToken cancellation)
     {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        await ChangeStore.LockAsync(connection, cancellation);
+        var before = await connection.QuerySingleOrDefaultAsync<RuleRow>(
+            $"{Columns} where rule = @existing", new { existing }, cancellation);
         if (await connection.ExecuteScalarAsync<long?>(sql, parameters, cancellation) is not { } number)
         {
             return null;
@@ -92,13 +120,38 @@ internal sealed class RuleStore(NpgsqlDataSource database, TimeProvider clock)
             Version = row.Version,
             Action = action,
             Body = JsonSerializer.Deserialize<JsonElement>(row.Body),
-            ChangedBy = who,
-            ChangedAt = clock.GetUtcNow(),
+            ChangedBy = row.ChangedBy,
+            ChangedAt = row.ChangedAt,
         };
         await ChangeStore.AddAsync(connection, change, cancellation);
-        await transaction.CommitAsync(cancellation);
-        return ToRule(row);
+        var rule = ToRule(row);
+        await connection.AuditAsync(
+            $"rule:{number}", before is null ? null : Describe(ToRule(before)), Describe(rule), cancellation);
+        return rule;
     }
+
+    // Audit records are compared field by field, so the plan is flattened.
+    private static object Describe(Rule rule) => new
+    {
+        rule.State,
+        rule.Plan.Title,
+        rule.Plan.Owner,
+        rule.Plan.ExpiresAt,
+        rule.Plan.Priority,
+        rule.Plan.Placements,
+        rule.Plan.Pin,
+        rule.Plan.Boost,
+        rule.Plan.Exclude,
+        rule.Plan.Promote,
+        rule.Plan.When.Products,
+        rule.Plan.When.Brands,
+        rule.Plan.When.Categories,
+        MinPrice = rule.Plan.When.PriceFrom,
+        MaxPrice = rule.Plan.When.PriceTo,
+        MinStock = rule.Plan.When.StockFrom,
+        MaxStock = rule.Plan.When.StockTo,
+        rule.Plan.When.Visitor,
+    };
 
     private async Task<IReadOnlyList<Rule>> ReadAsync(
         string where, object? parameters, CancellationToken cancellation)

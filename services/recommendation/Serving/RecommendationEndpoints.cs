@@ -1,3 +1,4 @@
+using System.Security.Claims;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -11,9 +12,10 @@ namespace Ecom.Recommendation.Serving;
 /// <summary>Endpoints that serve recommendations to storefronts.</summary>
 internal static class RecommendationEndpoints
 {
-    private static readonly string[] _similarParameters = ["count", "strict", PageAccess.KeyParameter];
+    private static readonly string[] _similarParameters = ["count", "strict", "preview", PageAccess.KeyParameter];
     private static readonly string[] _allParameters = [.. RecommendationQuery.Names, PageAccess.KeyParameter];
     private static readonly string[] _publicParameters = [.. _allParameters.Where(name => name != "customerId")];
+    private static readonly string[] _viewerParameters = [.. _publicParameters.Where(name => name != "anonymousId")];
 
     public static void MapRecommendations(this IEndpointRouteBuilder app)
     {
@@ -25,9 +27,9 @@ internal static class RecommendationEndpoints
                 + "response, `filtered` is kept, relaxed, short or empty. To get the next page without duplicates, "
                 + "send the value of `next` as `cursor`. `ignored` lists unknown parameters and values; `strict=true` "
                 + "rejects unknown parameters instead. Use `preview=true` if no visitor will see the response, which "
-                + "excludes it from metrics.")
+                + "excludes it from metrics. The scope view only gets previews for an unknown visitor.")
             .IgnoreUnknownParameters()
-            .RequireScope(Scopes.Read, Scopes.Collect)
+            .RequireScope(Scopes.Read, Scopes.Collect, Scopes.Recommend, Scopes.View)
             .AllowPages();
         app.MapGet("/v1/recommendations/explain", ExplainRecommendation)
             .WithName(nameof(ExplainRecommendation))
@@ -36,13 +38,14 @@ internal static class RecommendationEndpoints
                 + "product on the current page as `cart`.")
             .ProducesProblem(StatusCodes.Status404NotFound)
             .IgnoreUnknownParameters()
-            .RequireScope(Scopes.Ops, Scopes.Read);
+            .RequireScope(Scopes.Ops, Scopes.Read, Scopes.Merchandising);
         app.MapGet("/v1/products/{productId}/similar", GetSimilar)
             .WithName(nameof(GetSimilar))
             .WithParameter("count", "The number of products to return.")
+            .WithParameter("preview", "Set to true if no visitor will see the response, to exclude it from metrics.")
             .WithSummary("Returns products that are related to a product.")
             .IgnoreUnknownParameters()
-            .RequireScope(Scopes.Read, Scopes.Collect)
+            .RequireScope(Scopes.Read, Scopes.Collect, Scopes.Recommend, Scopes.View)
             .AllowPages();
     }
 
@@ -55,16 +58,18 @@ internal static class RecommendationEndpoints
         [AsParameters] RecommendationQuery query)
     {
         // A public key does not authenticate a customer. Anyone who guessed an ID would see that customer's history.
-        var isTrusted = http.HttpContext.User.HasScope(Scopes.Read);
-        return RespondAsync(
-            recommendations,
-            catalogue,
-            settings,
-            options,
-            http,
-            isTrusted ? query : query with { CustomerId = null },
-            isTrusted ? _allParameters : _publicParameters);
+        var caller = http.HttpContext.User;
+        var (allowed, known) = IsTrusted(caller) ? (query, _allParameters)
+            : caller.HasScope(Scopes.Collect) ? (query with { CustomerId = null }, _publicParameters)
+            : (query with { CustomerId = null, AnonymousId = null }, _viewerParameters);
+        return RespondAsync(recommendations, catalogue, settings, options, http, allowed, known);
     }
+
+    private static bool IsTrusted(ClaimsPrincipal caller) =>
+        caller.HasScope(Scopes.Recommend) || caller.HasScope(Scopes.Read);
+
+    private static bool IsStorefront(ClaimsPrincipal caller) =>
+        (IsTrusted(caller) || caller.HasScope(Scopes.Collect)) && !caller.IsPerson();
 
     private static async Task<Results<Utf8Response, ValidationProblem, ProblemHttpResult>> RespondAsync(
         Recommendations recommendations,
@@ -89,7 +94,11 @@ internal static class RecommendationEndpoints
         var ignored = IgnoredParts.Find(http.Query, known, request, catalogue);
         return ignored.Reject(query.Strict) is { } rejection
             ? rejection
-            : await recommendations.RecommendAsync(request with { Ignored = ignored.All });
+            : await recommendations.RecommendAsync(request with
+            {
+                Ignored = ignored.All,
+                IsPreview = request.IsPreview || !IsStorefront(http.HttpContext.User),
+            });
     }
 
     // Here productId is the product to explain. The product on the page and the cart are both passed as cart.
@@ -102,7 +111,8 @@ internal static class RecommendationEndpoints
         [AsParameters] RecommendationQuery query)
     {
         var context = query with { ProductId = null };
-        if (context.Validate(settings.Now, options.Value.MaxProductsPerResponse, out var errors, recommendations.Knows)
+        var latest = await settings.ReadLatestAsync(http.HttpContext.RequestAborted);
+        if (context.Validate(latest, options.Value.MaxProductsPerResponse, out var errors, recommendations.Knows)
             is not { } request)
         {
             return TypedResults.ValidationProblem(errors!);
@@ -121,7 +131,7 @@ internal static class RecommendationEndpoints
             : UnknownProduct(query.ProductId);
     }
 
-    private static ProblemHttpResult UnknownProduct(string productId) => TypedResults.Problem(
+    public static ProblemHttpResult UnknownProduct(string productId) => TypedResults.Problem(
         title: "Unknown product",
         detail: $"Neither the catalogue nor the model knows product \"{productId}\".",
         statusCode: StatusCodes.Status404NotFound);
@@ -134,12 +144,20 @@ internal static class RecommendationEndpoints
         HttpRequest http,
         string productId,
         int? count = null,
-        bool? strict = null) => RespondAsync(
+        bool? strict = null,
+        bool? preview = null) => RespondAsync(
             recommendations,
             catalogue,
             settings,
             options,
             http,
-            new RecommendationQuery { Placement = "product", ProductId = productId, Count = count, Strict = strict },
+            new RecommendationQuery
+            {
+                Placement = "product",
+                ProductId = productId,
+                Count = count,
+                Strict = strict,
+                Preview = preview,
+            },
             _similarParameters);
 }

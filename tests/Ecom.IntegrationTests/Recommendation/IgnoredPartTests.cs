@@ -39,7 +39,7 @@ public sealed class IgnoredPartTests(Backends backends) : IClassFixture<Backends
         [
             ("/v1/recommendations?strict=true&brand=Acme&", "placement, customerId, anonymousId, productId, cart"),
             ("/v1/recommendations/explain?strict=true&productId=a&", "placement, customerId, anonymousId"),
-            ("/v1/products/a/similar?strict=true&", "Known are count, strict, writeKey."),
+            ("/v1/products/a/similar?strict=true&", "Known are count, strict, preview, writeKey."),
         ];
         await using var host = await RecommendationHost.StartAsync(backends);
         await host.SendCatalogueAsync(Product("a", brand: "Acme"));

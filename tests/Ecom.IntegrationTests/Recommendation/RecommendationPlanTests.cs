@@ -7,6 +7,7 @@ using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Previews;
 using Ecom.Recommendation.Privacy;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Ratings;
@@ -92,6 +93,7 @@ public sealed class RecommendationPlanTests(Backends backends)
     {
         await AssertCheapAsync<ChangeStore>(store => store.ListAsync("placement", "p1", Page, default));
         await AssertCheapAsync<RuleStore>(store => store.ReadAllAsync(Page, default));
+        await AssertCheapAsync<SampleCustomerStore>(store => store.ReadAsync(default));
         await AssertCheapAsync<GenerationStore>(store => store.ReadAllAsync(Page, default));
         var week = DateTimeOffset.UtcNow - SampleStore.Retention;
         await AssertCheapAsync<SampleStore>(store => store.ReadAsync([], week, Page, default));

@@ -1,0 +1,115 @@
+using System.Text.Json;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Rules;
+using Ecom.Recommendation.Serving;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Recommendation.Previews;
+
+/// <summary>Endpoints that show merchandisers what a visitor would see.</summary>
+internal static class PreviewEndpoints
+{
+    // Of two rules with the same priority the older wins, so an unsaved rule must sort last.
+    private const long UnsavedNumber = long.MaxValue;
+
+    public static void MapPreviews(this IEndpointRouteBuilder app)
+    {
+        var group = app.MapGroup("/v1/recommendations").RequireScope(Scopes.Ops, Scopes.Merchandising);
+        group.MapPost("/preview", PreviewRecommendations)
+            .WithBodyLimit(BodyLimits.MiB)
+            .WithName(nameof(PreviewRecommendations))
+            .ProducesErrors(404)
+            .WithSummary("Shows what a visitor would see, optionally with an unsaved rule.")
+            .WithDescription("It takes the parameters of a recommendation request. A preview includes every saved "
+                + "change at once, leaves out random exploration and never counts as served.");
+        group.MapGet("/sample-customers", (SampleCustomerStore store, CancellationToken cancellation) =>
+            store.ReadAsync(cancellation))
+            .WithName("GetSampleCustomers")
+            .WithSummary($"Returns the ids of up to {SampleCustomerStore.MaxCustomers} customers to preview.");
+    }
+
+    private static async Task<Results<Ok<Preview>, ValidationProblem, ProblemHttpResult>> PreviewRecommendations(
+        Recommendations recommendations,
+        Catalogue catalogue,
+        CurrentSettings settings,
+        RuleStore rules,
+        IOptions<RecommendationOptions> options,
+        TimeProvider clock,
+        [AsParameters] RecommendationQuery query,
+        PreviewRequest change,
+        CancellationToken cancellation)
+    {
+        var (latest, now) = (await settings.ReadLatestAsync(cancellation), clock.GetUtcNow());
+        if (query.Validate(latest, options.Value.MaxProductsPerResponse, out var errors, recommendations.Knows)
+            is not { } request)
+        {
+            return TypedResults.ValidationProblem(errors!);
+        }
+
+        if (change.Rule?.Validate(now, latest.Placements.Keys) is { Count: > 0 } ruleErrors)
+        {
+            return TypedResults.ValidationProblem(ruleErrors);
+        }
+
+        if (!string.IsNullOrEmpty(query.ProductId) && !recommendations.Knows(query.ProductId))
+        {
+            return RecommendationEndpoints.UnknownProduct(query.ProductId);
+        }
+
+        request = request with { IsPreview = true, Placement = request.Placement with { Exploration = 0 } };
+        if (change.Rule is { } plan && request.Arm?.Rules is null)
+        {
+            var active = (await rules.ReadActiveAsync(cancellation)).Where(rule => rule.IsActiveAt(now));
+            request = request with
+            {
+                Rules = RuleSet.Compile(active.Append(ToRule(plan, now)), request.Placement.Name, catalogue.Listed),
+            };
+        }
+
+        // Reading the served response back keeps previews and storefronts on one code path.
+        var json = (await recommendations.RecommendAsync(request)).ToString();
+        var response = JsonSerializer.Deserialize<RecommendationResponse>(json, JsonSerializerOptions.Web)!;
+        return TypedResults.Ok(new Preview
+        {
+            Experiment = response.Experiment,
+            Arm = response.Arm,
+            ArmHasOwnRules = request.Arm?.Rules is not null,
+            Personalised = response.Personalised,
+            DegradedBecause = response.DegradedBecause,
+            Items = [.. response.Items.Select(item => Describe(item, request, catalogue, now))],
+        });
+    }
+
+    private static Rule ToRule(RulePlan plan, DateTimeOffset now) => new()
+    {
+        Number = UnsavedNumber,
+        Version = 0,
+        State = "draft",
+        Plan = plan,
+        ChangedBy = plan.Owner,
+        ChangedAt = now,
+    };
+
+    private static PreviewProduct Describe(
+        RecommendedProduct item, RecommendationRequest request, Catalogue catalogue, DateTimeOffset now)
+    {
+        var master = catalogue.Find(item.ProductId)?.Facts.Master;
+        var rules = request.Rules.Explain(new(item.ProductId, master), request.CustomerId is not null, now);
+        return new PreviewProduct
+        {
+            Position = item.Position,
+            ProductId = item.ProductId,
+            Name = item.Name ?? item.ProductId,
+            Category = master?.Category,
+            Price = master?.Price,
+            Source = item.Source,
+            Reason = item.Reason,
+            Rules = [.. rules.Select(rule => rule.Rule == UnsavedNumber ? rule with { Rule = 0 } : rule)],
+        };
+    }
+}
