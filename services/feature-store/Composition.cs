@@ -41,6 +41,7 @@ internal static class Composition
         builder.Services.AddSingleton<InteractionReader>();
         builder.Services.AddSingleton<VisitReader>();
         builder.Services.AddSingleton<TrainingLabelReader>();
+        builder.Services.AddSingleton<ExportWriter>();
         builder.Services.AddSingleton<ErasureStore>();
         builder.Services.AddSingleton<ObjectionStore>();
         builder.Services.AddSingleton<LogFillStore>();

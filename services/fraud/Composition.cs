@@ -100,6 +100,7 @@ internal static class Composition
         app.MapModels();
         app.MapBacktests();
         app.MapLists();
+        app.MapListEntries();
         app.MapHistory();
         app.MapGenerations("decisions and the event log");
         app.MapFeatures();

@@ -1,3 +1,4 @@
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -29,9 +30,16 @@ internal sealed class LogFillStore(NpgsqlDataSource database)
     /// <summary>Starts a fill, unless one is already open.</summary>
     public async Task BeginAsync(CancellationToken cancellation)
     {
-        const string Sql = "insert into log_fills default values on conflict do nothing";
+        const string Sql = "insert into log_fills default values on conflict do nothing returning fill";
 
-        await database.ExecuteAsync(Sql, null, cancellation);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        if (await connection.ExecuteScalarAsync<int?>(Sql, null, cancellation) is { } fill)
+        {
+            await connection.AuditAsync($"log-fill:{fill}", null, new { Started = true }, cancellation);
+        }
+
+        await transaction.CommitAsync(cancellation);
     }
 
     /// <summary>Returns the newest fill, or null if there is none.</summary>

@@ -6,6 +6,7 @@ using Ecom.FeatureStore.Events;
 using Ecom.FeatureStore.Features;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -20,10 +21,11 @@ internal static class TrainingSetEndpoints
         app.MapPost("/v1/training-sets", CreateTrainingSet)
             .WithBodyLimit(BodyLimits.Bulk)
             .WithName(nameof(CreateTrainingSet))
+            .Audited()
             .WithSummary("Builds a training set from the feature values at past instants.")
             .WithDescription("Each line of the response is a JSON object. The rows are sorted oldest first.")
             .Produces<TrainingRow>(contentType: "application/x-ndjson")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Models);
 
     private static async Task<Results<NdjsonResult<TrainingRow>, ValidationProblem>> CreateTrainingSet(
         TrainingSetRequest request,
@@ -31,6 +33,7 @@ internal static class TrainingSetEndpoints
         EventHistoryReader history,
         TrainingLabelReader labels,
         ObjectionStore objections,
+        ExportWriter exports,
         IOptions<FeatureStoreOptions> options,
         TimeProvider clock,
         CancellationToken cancellation)
@@ -54,6 +57,7 @@ internal static class TrainingSetEndpoints
         var rows = request.Rows ?? [.. (await history.EntitiesAsync(kind, request.At!.Value, cancellation))
             .Select(id => new RowRequest { Id = id, At = request.At.Value })];
         var excluded = await objections.ReadExcludedAsync(kind, cancellation);
+        await exports.RecordAsync(kind, rows.Count(row => !excluded.Contains(row.Id!)), cancellation);
         return new NdjsonResult<TrainingRow>(
             RowsAsync(kind, set, features, rows, request.Labels ?? [], history, labels, clock.GetUtcNow(), cancellation)
                 .Where(row => !excluded.Contains(row.Id)));

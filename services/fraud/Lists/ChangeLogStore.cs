@@ -76,7 +76,8 @@ internal sealed record RuleChange
     public required int? Version { get; init; }
 
     /// <summary>
-    /// The change: drafted, shadowed, activated, retired or rolled back for rules; added or removed for lists.
+    /// The change: drafted, shadowed, activated, retired or rolled back for rules; created, changed, added or removed
+    /// for lists.
     /// </summary>
     public required string Change { get; init; }
 

@@ -3,7 +3,7 @@ using Ecom.Fraud.Decisions;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
-using Ecom.Shops.Privacy;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Lists;
@@ -14,8 +14,6 @@ namespace Ecom.Fraud.Lists;
 /// </summary>
 internal static class ListEndpoints
 {
-    private const int MaxReasonLength = 500;
-
     public static void MapLists(this IEndpointRouteBuilder app)
     {
         var group = app.MapGroup("/v1/lists").RequireScope(Scopes.Fraud);
@@ -24,20 +22,19 @@ internal static class ListEndpoints
             .WithSummary("Returns all lists.");
         group.MapPost("", PostList)
             .WithName(nameof(PostList))
+            .Audited()
             .ProducesErrors(409)
             .WithSummary("Creates a list.");
-        group.MapGet("/{name}/entries", GetListEntries)
-            .WithName(nameof(GetListEntries))
+        group.MapPut("/{name}", UpdateList)
+            .WithName(nameof(UpdateList))
+            .Audited()
             .ProducesErrors(404)
-            .WithSummary("Returns the entries of a list, oldest first.");
-        group.MapPost("/{name}/entries", PostListEntry)
-            .WithName(nameof(PostListEntry))
-            .ProducesErrors(404, 409)
-            .WithSummary("Adds a value to a list, or updates its reason and expiry.");
-        group.MapDelete("/{name}/entries/{position:long}", DeleteListEntry)
-            .WithName(nameof(DeleteListEntry))
+            .WithSummary("Changes the action and description of a list.");
+        group.MapPost("/{name}/clear", ClearList)
+            .WithName(nameof(ClearList))
+            .Audited()
             .ProducesErrors(404)
-            .WithSummary("Removes an entry from a list.");
+            .WithSummary("Removes all entries from a list.");
         group.MapGet("/{name}/changes", (
             string name, ChangeLogStore changes, CancellationToken cancellation) =>
             changes.ListAsync("list", name, 200, cancellation))
@@ -69,15 +66,10 @@ internal static class ListEndpoints
             : ApiErrors.Conflict("There is already a list with this name.");
     }
 
-    private static async Task<Results<Ok<Page<ListEntry>>, ValidationProblem, ProblemHttpResult>> GetListEntries(
-        string name,
-        ListStore lists,
-        [AsParameters] PositionPaging paging,
-        CancellationToken cancellation,
-        int limit = 100)
+    private static async Task<Results<NoContent, ValidationProblem, ProblemHttpResult>> UpdateList(
+        string name, ListSettings settings, ListStore lists, ClaimsPrincipal user, CancellationToken cancellation)
     {
-        var problems = paging.Validate(limit);
-        if (problems.Count > 0)
+        if (settings.Validate() is { Count: > 0 } problems)
         {
             return TypedResults.ValidationProblem(problems);
         }
@@ -87,63 +79,21 @@ internal static class ListEndpoints
             return NotFound();
         }
 
-        var found = await lists.PageAsync(name, paging.Position, limit, cancellation);
-        return TypedResults.Ok(paging.Page(found, limit, one => one.Position));
+        await lists.UpdateAsync(name, settings, ApiErrors.GetCallerName(user), cancellation);
+        return TypedResults.NoContent();
     }
 
-    private static async Task<Results<Ok<ListEntry>, ValidationProblem, ProblemHttpResult>> PostListEntry(
-        string name,
-        ListEntryRequest request,
-        ListStore lists,
-        PersonalData personal,
-        TimeProvider clock,
-        ClaimsPrincipal user,
-        CancellationToken cancellation)
+    private static async Task<Results<NoContent, ProblemHttpResult>> ClearList(
+        string name, ListStore lists, ClaimsPrincipal user, CancellationToken cancellation)
     {
-        if (await lists.FindEntityAsync(name, cancellation) is not { } entity)
+        if (await lists.FindEntityAsync(name, cancellation) is null)
         {
             return NotFound();
         }
 
-        var value = ListedText.Parse(entity, request, personal);
-        if (value is null)
-        {
-            return ApiErrors.Field("value", ListedText.GetRequirement(entity));
-        }
-
-        if (string.IsNullOrWhiteSpace(request.Reason) || request.Reason.Length > MaxReasonLength)
-        {
-            return ApiErrors.Field("reason", $"Required: why it is on the list, at most {MaxReasonLength} characters.");
-        }
-
-        if (request.ExpiresAt <= clock.GetUtcNow())
-        {
-            return ApiErrors.Field("expiresAt", "It has already expired: give a time in the future, or none.");
-        }
-
-        var entry = new ListEntry
-        {
-            Position = 0,
-            List = name,
-            Value = value,
-            Reason = request.Reason,
-            Author = ApiErrors.GetCallerName(user),
-            AddedAt = default,
-            ExpiresAt = request.ExpiresAt,
-        };
-        return await lists.AddAsync(name, entry, cancellation) switch
-        {
-            { Changed: { } added } => TypedResults.Ok(added),
-            { Rejection: { } rejection } => ApiErrors.Conflict(rejection),
-            _ => NotFound(),
-        };
+        await lists.ClearAsync(name, ApiErrors.GetCallerName(user), cancellation);
+        return TypedResults.NoContent();
     }
-
-    private static async Task<Results<NoContent, ProblemHttpResult>> DeleteListEntry(
-        string name, long position, ListStore lists, ClaimsPrincipal user, CancellationToken cancellation) =>
-        await lists.RemoveAsync(name, position, ApiErrors.GetCallerName(user), cancellation)
-            ? TypedResults.NoContent()
-            : ApiErrors.NotFound("entry", $"/v1/lists/{name}/entries");
 
     private static ProblemHttpResult NotFound() => ApiErrors.NotFound("list", "/v1/lists");
 }

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Ecom.Fraud.Api;
 using Ecom.Fraud.Decisions;
 using Ecom.Shops.Cleaning;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Fraud.Lists;
 
@@ -13,8 +14,6 @@ namespace Ecom.Fraud.Lists;
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ListRequest
 {
-    private const int MaxDescriptionLength = 500;
-
     /// <summary>The name by which rules refer to the list.</summary>
     [Required]
     public string? Name { get; init; }
@@ -33,7 +32,7 @@ internal sealed record ListRequest
     /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
     public Dictionary<string, string[]> Validate()
     {
-        var problems = new Dictionary<string, string[]>();
+        var problems = new ListSettings { Action = Action, Description = Description }.Validate();
         if (!RuleCode.IsValid(Name))
         {
             problems["name"] = [RuleCode.Requirement];
@@ -44,6 +43,28 @@ internal sealed record ListRequest
             problems["entity"] = [$"One of: {string.Join(", ", PaymentFacts.TextNames)}."];
         }
 
+        return problems;
+    }
+}
+
+/// <summary>The settings of a list that can be changed.</summary>
+/// <example>{"action": "Review", "description": "Devices used for fraud."}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record ListSettings
+{
+    private const int MaxDescriptionLength = 500;
+
+    /// <summary>The action applied to a payment with a listed value. Null if only rules use the list.</summary>
+    public RuleAction? Action { get; init => field = value is RuleAction.Score ? null : value; }
+
+    /// <summary>The purpose of the list, in at most 500 characters.</summary>
+    [Required]
+    public string? Description { get; init; }
+
+    /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
+    public Dictionary<string, string[]> Validate()
+    {
+        var problems = new Dictionary<string, string[]>();
         if (Action is { } action && !Enum.IsDefined(action))
         {
             problems["action"] = ["Must be Review, Block or Allow, or absent."];
@@ -64,6 +85,8 @@ internal sealed record ListRequest
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ListEntryRequest
 {
+    private const int MaxReasonLength = 500;
+
     /// <summary>
     /// The value in clear text. Cards (fingerprint or number), addresses and e-mail addresses are hashed immediately.
     /// </summary>
@@ -78,4 +101,43 @@ internal sealed record ListEntryRequest
 
     /// <summary>The time at which the entry expires, or null if it never does.</summary>
     public DateTimeOffset? ExpiresAt { get; init; }
+
+    /// <summary>Returns the entry to store, or null and the first error.</summary>
+    public NewEntry? ToEntry(
+        string entity, PersonalData personal, DateTimeOffset now, out (string Field, string Message) error)
+    {
+        var value = ListedText.Parse(entity, this, personal);
+        error = value is null ? ("value", ListedText.GetRequirement(entity))
+            : string.IsNullOrWhiteSpace(Reason) || Reason.Length > MaxReasonLength
+                ? ("reason", $"Required: why it is on the list, at most {MaxReasonLength} characters.")
+            : ExpiresAt <= now ? ("expiresAt", "It has already expired: give a time in the future, or none.")
+            : default;
+        return error == default ? new NewEntry(value!, Reason!, ExpiresAt) : null;
+    }
 }
+
+/// <summary>A valid entry, with its value in the form that payments use.</summary>
+internal sealed record NewEntry(string Value, string Reason, DateTimeOffset? ExpiresAt);
+
+/// <summary>A search among the entries of a list.</summary>
+/// <example>{"text": "thief@example.com"}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record EntrySearch
+{
+    /// <summary>A part of a value or reason. A value that is stored as a hash must be complete.</summary>
+    public string? Text { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>addedAt, expiresAt, value or author. A leading minus reverses it. The default is -addedAt.</summary>
+    public string? Sort { get; init; }
+
+    /// <summary>The number of matching entries to skip.</summary>
+    public int Offset { get; init; }
+
+    /// <summary>The maximum number of entries to return, from 1 to 500. The default is 100.</summary>
+    public int Limit { get; init; } = 100;
+}
+
+/// <summary>The entries that match a search, including expired ones.</summary>
+/// <param name="Items">The requested entries.</param>
+/// <param name="Total">The number of all matching entries.</param>
+internal sealed record FoundEntries(IReadOnlyList<ListEntry> Items, long Total);

@@ -1,4 +1,6 @@
 using Ecom.Fraud.Api;
+using Ecom.Hosting.Http;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -11,6 +13,10 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
     public const int MaxEntries = 200_000;
 
     private const string EntryColumns = "position, list, value, reason, author, added_at, expires_at";
+    private const string SelectEntity = "select entity from lists where name = @name";
+
+    private static readonly SortFields<string> _sorts = new(
+        ("addedAt", "added_at"), ("expiresAt", "expires_at"), ("value", "value"), ("author", "author"));
 
     /// <summary>Returns all lists, ordered by name.</summary>
     public async Task<IReadOnlyList<EntityList>> ListAsync(CancellationToken cancellation)
@@ -30,8 +36,7 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
     /// <summary>Returns the kind of value on a list, or null if the list does not exist.</summary>
     public async Task<string?> FindEntityAsync(string name, CancellationToken cancellation)
     {
-        return await database.ExecuteScalarAsync<string?>(
-            "select entity from lists where name = @name", new { name }, cancellation);
+        return await database.ExecuteScalarAsync<string?>(SelectEntity, new { name }, cancellation);
     }
 
     /// <summary>Creates a list.</summary>
@@ -52,50 +57,68 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
                 cancellation);
             if (created is not null)
             {
-                await ChangeLogStore.RecordAsync(
-                    connection, ("list", list.Name, null), ("created", list.Author, now), cancellation);
+                var after = new { list.Entity, list.Action, list.Description };
+                await RecordAsync(connection, list.Name, ("created", list.Author, now), null, after, cancellation);
             }
 
             return created;
         },
         cancellation);
 
-    /// <summary>Adds a value to a list, or updates its reason and expiry.</summary>
-    public Task<ChangeResult<ListEntry>> AddAsync(
-        string list, ListEntry entry, CancellationToken cancellation) => changes.RunAsync(
-        async (connection, now) =>
-        {
-            const string Count = "select count(*) from list_entries where expires_at is null or expires_at > @now";
-            const string Sql = $"""
-                insert into list_entries (list, value, reason, author, added_at, expires_at)
-                select name, @Value, @Reason, @Author, @now, @ExpiresAt from lists where name = @list
-                on conflict (list, value) do update
-                set reason = excluded.reason,
-                    author = excluded.author,
-                    added_at = excluded.added_at,
-                    expires_at = excluded.expires_at
-                returning {EntryColumns}
-                """;
-
-            var live = await connection.ExecuteScalarAsync<long>(Count, new { now }, cancellation);
-            if (live >= MaxEntries)
+    /// <summary>Changes the action and description of a list that exists.</summary>
+    public Task UpdateAsync(string name, ListSettings settings, string by, CancellationToken cancellation) =>
+        changes.RunAsync(
+            async (connection, now) =>
             {
-                return new ChangeResult<ListEntry>(null, $"{live} entries are on lists, the maximum.");
-            }
+                var before = await connection.QuerySingleAsync<ListSettings>(
+                    "select action, description from lists where name = @name", new { name }, cancellation);
+                await RecordAsync(connection, name, ("changed", by, now), before, settings, cancellation);
+                return await connection.ExecuteAsync(
+                    "update lists set action = @Action, description = @Description where name = @name",
+                    new { name, Action = settings.Action?.ToString(), settings.Description },
+                    cancellation);
+            },
+            cancellation);
 
-            var added = await connection.QuerySingleOrDefaultAsync<ListEntry>(
-                Sql,
-                new { list, entry.Value, entry.Reason, entry.Author, now, ExpiresAt = entry.ExpiresAt?.UtcDateTime },
-                cancellation);
-            if (added is not null)
+    /// <summary>Adds distinct values to a list that exists, or updates their reasons and expiry times.</summary>
+    /// <returns>Null if that would exceed <see cref="MaxEntries"/>, in which case nothing is added.</returns>
+    public Task<IReadOnlyList<ListEntry>?> AddAsync(
+        string list, IReadOnlyList<NewEntry> entries, string by, CancellationToken cancellation) =>
+        changes.RunAsync<IReadOnlyList<ListEntry>?>(
+            async (connection, now) =>
             {
-                await ChangeLogStore.RecordAsync(
-                    connection, ("list", list, null), ("added", entry.Author, now), cancellation);
-            }
+                const string Count = "select count(*) from list_entries where expires_at is null or expires_at > @now";
+                const string Known = $"""
+                    select {EntryColumns} from list_entries where list = @list and value = any(@values)
+                    """;
+                const string Sql = $"""
+                    insert into list_entries (list, value, reason, author, added_at, expires_at)
+                    select @list, value, reason, @by, @now, expires_at
+                    from unnest(@values, @reasons, @expiries::timestamptz[]) as entry (value, reason, expires_at)
+                    on conflict (list, value) do update
+                    set reason = excluded.reason,
+                        author = excluded.author,
+                        added_at = excluded.added_at,
+                        expires_at = excluded.expires_at
+                    returning {EntryColumns}
+                    """;
 
-            return new ChangeResult<ListEntry>(added);
-        },
-        cancellation);
+                var values = entries.Select(entry => entry.Value).ToArray();
+                var known = await connection.QueryAsync<ListEntry>(Known, new { list, values }, cancellation);
+                var live = await connection.ExecuteScalarAsync<long>(Count, new { now }, cancellation);
+                if (live + values.Length - known.Count(entry => !(entry.ExpiresAt <= now)) > MaxEntries)
+                {
+                    return null;
+                }
+
+                var reasons = entries.Select(entry => entry.Reason).ToArray();
+                var expiries = entries.Select(entry => entry.ExpiresAt?.UtcDateTime).ToArray();
+                var added = await connection.QueryAsync<ListEntry>(
+                    Sql, new { list, values, reasons, expiries, by, now }, cancellation);
+                await RecordEntriesAsync(connection, list, ("added", by, now), known, added, cancellation);
+                return added;
+            },
+            cancellation);
 
     /// <summary>Removes an entry from a list.</summary>
     /// <returns>False if the entry does not exist.</returns>
@@ -103,18 +126,47 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
         changes.RunAsync(
             async (connection, now) =>
             {
-                const string Sql = "delete from list_entries where list = @list and position = @position";
+                const string Sql = $"""
+                    delete from list_entries where list = @list and position = @position returning {EntryColumns}
+                    """;
 
-                var isRemoved = await connection.ExecuteAsync(Sql, new { list, position }, cancellation) == 1;
-                if (isRemoved)
-                {
-                    await ChangeLogStore.RecordAsync(
-                        connection, ("list", list, null), ("removed", by, now), cancellation);
-                }
-
-                return isRemoved;
+                var removed = await connection.QueryAsync<ListEntry>(Sql, new { list, position }, cancellation);
+                await RecordEntriesAsync(connection, list, ("removed", by, now), removed, [], cancellation);
+                return removed.Count > 0;
             },
             cancellation);
+
+    /// <summary>Removes all entries from a list.</summary>
+    public Task ClearAsync(string list, string by, CancellationToken cancellation) => changes.RunAsync(
+        async (connection, now) =>
+        {
+            var entries = await connection.ExecuteAsync(
+                "delete from list_entries where list = @list", new { list }, cancellation);
+            await RecordAsync(
+                connection, list, ("removed", by, now), new { entries }, new { entries = 0 }, cancellation);
+            return entries;
+        },
+        cancellation);
+
+    /// <summary>Finds the entries that have the given value, or contain the text of the search.</summary>
+    public async Task<FoundEntries> SearchAsync(
+        string list, EntrySearch search, string? value, CancellationToken cancellation)
+    {
+        const string Matching = """
+            from list_entries
+            where list = @list
+              and (@Text::text is null or value = @value or strpos(lower(value || ' ' || reason), lower(@Text)) > 0)
+            """;
+
+        var arguments = new { list, search.Text, value, search.Offset, search.Limit };
+        var order = _sorts.ToSql(search.Sort ?? "-addedAt");
+        return new FoundEntries(
+            await database.ReadFilteredAsync<ListEntry>(
+                $"select {EntryColumns} {Matching} order by {order}, position offset @Offset limit @Limit",
+                arguments,
+                cancellation),
+            await database.ExecuteScalarAsync<long>($"select count(*) {Matching}", arguments, cancellation));
+    }
 
     /// <summary>Returns a page of a list's entries by position, including expired ones.</summary>
     public async Task<IReadOnlyList<ListEntry>> PageAsync(
@@ -141,5 +193,43 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
 
         return [.. await database.QueryAsync<ListedValue>(
             Sql, new { Now = clock.GetUtcNow().UtcDateTime }, cancellation)];
+    }
+
+    private static async Task RecordEntriesAsync(
+        NpgsqlConnection connection,
+        string name,
+        (string Change, string By, DateTime At) change,
+        List<ListEntry> before,
+        List<ListEntry> after,
+        CancellationToken cancellation)
+    {
+        if (before.Count + after.Count == 0)
+        {
+            return;
+        }
+
+        var entity = await connection.QuerySingleAsync<string>(SelectEntity, new { name }, cancellation);
+        await RecordAsync(connection, name, change, Describe(before), Describe(after), cancellation);
+
+        // Audit records outlive erasure, so they have only the id of an entry about a person.
+        object? Describe(List<ListEntry> entries) => entries switch
+        {
+            [] => null,
+            _ when after.Count > 1 => new { Entries = entries.Count },
+            [var entry, ..] when ListedText.IsPersonal(entity) => new { Entry = entry.Position, entry.ExpiresAt },
+            [var entry, ..] => new { entry.Value, entry.Reason, entry.ExpiresAt },
+        };
+    }
+
+    private static async Task RecordAsync(
+        NpgsqlConnection connection,
+        string name,
+        (string Change, string By, DateTime At) change,
+        object? before,
+        object? after,
+        CancellationToken cancellation)
+    {
+        await ChangeLogStore.RecordAsync(connection, ("list", name, null), change, cancellation);
+        await connection.AuditAsync($"list:{name}", before, after, cancellation);
     }
 }

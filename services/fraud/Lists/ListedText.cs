@@ -36,6 +36,9 @@ internal static class ListedText
     /// <summary>Returns whether payments contain a keyed hash of the entity instead of clear text.</summary>
     public static bool IsHashed(string entity) => _hashed.Contains(entity);
 
+    /// <summary>Returns whether a value of the entity can identify a person.</summary>
+    public static bool IsPersonal(string entity) => IsHashed(entity) || entity is "customer" or "device";
+
     /// <summary>Normalizes a clear-text value to the form that payments use.</summary>
     /// <returns>Null if the value is not valid for the entity.</returns>
     public static string? Normalize(string entity, string value) => entity switch

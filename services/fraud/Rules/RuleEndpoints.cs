@@ -9,6 +9,7 @@ using Ecom.Hosting.OpenApi;
 using Ecom.Rules.Evaluation;
 using Ecom.Rules.Syntax;
 using Ecom.Shops;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Rules;
@@ -25,9 +26,14 @@ internal static class RuleEndpoints
         group.MapGet("", GetRules)
             .WithName(nameof(GetRules))
             .WithSummary("Lists the active rules and the features that rules can use.");
+        group.MapGet("/versions", (RuleStore store, CancellationToken token) => store.ListCurrentAsync(token))
+            .WithName("GetCurrentRuleVersions")
+            .WithSummary("Lists the active, shadow and draft versions of all rules.")
+            .WithDescription("A rule whose versions are all retired is listed with its newest one.");
         group.MapPost("", PostRule)
             .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(PostRule))
+            .Audited()
             .WithSummary("Drafts a new rule or the next version of a rule.")
             .WithDescription(
                 "Provide the condition either as text in the when field or as JSON in the expression field.");
@@ -55,23 +61,32 @@ internal static class RuleEndpoints
         group.MapGet("/{code}/changes", GetRuleChanges)
             .WithName(nameof(GetRuleChanges))
             .WithSummary("Returns the audit log of a rule, newest first.");
+        MapTransitions(group);
+    }
+
+    private static void MapTransitions(RouteGroupBuilder group)
+    {
         group.MapPost("/{code}/versions/{version:int}/shadow", ShadowRule)
             .WithName(nameof(ShadowRule))
+            .Audited()
             .ProducesErrors(404, 409)
             .WithSummary("Runs a rule version in shadow mode.")
             .WithDescription("Its matches are counted but do not affect decisions.");
         group.MapPost("/{code}/versions/{version:int}/activate", ActivateRule)
             .WithName(nameof(ActivateRule))
+            .Audited()
             .ProducesErrors(404, 409)
             .WithSummary("Activates a rule version.")
             .WithDescription(
                 "The version takes effect on every replica within two seconds. Its author cannot activate it.");
         group.MapPost("/{code}/versions/{version:int}/retire", RetireRule)
             .WithName(nameof(RetireRule))
+            .Audited()
             .ProducesErrors(404, 409)
             .WithSummary("Retires a rule version.");
         group.MapPost("/{code}/rollback", RollBackRule)
             .WithName(nameof(RollBackRule))
+            .Audited()
             .ProducesErrors(404, 409)
             .WithSummary("Restores the previously active version of a rule.");
     }
@@ -246,7 +261,7 @@ internal static class RuleEndpoints
         CancellationToken cancellation)
     {
         var approver = ApiErrors.GetCallerName(user);
-        var isAlone = keys.CountClients(Scopes.Fraud) <= 1;
+        var isAlone = !user.IsPerson() && keys.CountClients(Scopes.Fraud) <= 1;
         return ToResponse(await store.TransitionAsync(
             code, version, approver,
             (versions, rule, now) => RuleLifecycle.Activate(versions, rule, approver, isAlone, now), cancellation));

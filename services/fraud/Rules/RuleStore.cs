@@ -1,4 +1,5 @@
 using Ecom.Fraud.Lists;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -24,6 +25,20 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
         return [.. await database.QueryAsync<StoredRule>(Sql, new { states = states.ToArray() }, cancellation)];
     }
 
+    /// <summary>Returns the versions that are not retired, and the newest version of each rule without one.</summary>
+    public async Task<IReadOnlyList<StoredRule>> ListCurrentAsync(CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select {Columns} from rules
+            where state <> 'retired' or not exists (
+                select from rules other
+                where other.code = rules.code and (other.state <> 'retired' or other.version > rules.version))
+            order by code, version
+            """;
+
+        return await database.QueryAsync<StoredRule>(Sql, null, cancellation);
+    }
+
     /// <summary>Returns the versions of a rule, newest first. Empty if the rule does not exist.</summary>
     public async Task<IReadOnlyList<StoredRule>> ListVersionsAsync(string code, CancellationToken cancellation)
     {
@@ -47,6 +62,8 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
                     Version = before.Count == 0 ? 1 : before[0].Version + 1,
                 };
                 await WriteAsync(connection, draft, ("drafted", author, now), cancellation);
+                await connection.AuditAsync(
+                    $"rule:{code}", before is [var old, ..] ? ToAudit(old) : null, ToAudit(draft), cancellation, note);
                 return draft;
             },
             cancellation);
@@ -93,6 +110,8 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
             {
                 var change = index == transition.Changed.Count - 1 ? transition.Change : changed.State;
                 await WriteAsync(connection, changed, (change, by, now), cancellation);
+                var before = versions.First(rule => rule.Version == changed.Version);
+                await connection.AuditAsync($"rule:{code}", ToAudit(before), ToAudit(changed), cancellation);
             }
 
             return new ChangeResult<StoredRule>(
@@ -122,6 +141,9 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
             return configured.Count;
         },
         cancellation);
+
+    private static object ToAudit(StoredRule rule) =>
+        new { rule.Version, rule.State, Condition = rule.When, rule.Action, rule.Weight, rule.Text };
 
     // A rule may use a feature that no longer exists. If it were activated, it would be skipped and protect nothing.
     private static string? Validate(StoredRule rule)

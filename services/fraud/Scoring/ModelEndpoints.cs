@@ -3,6 +3,7 @@ using System.Security.Claims;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Scoring;
@@ -17,20 +18,25 @@ internal static class ModelEndpoints
 
     public static void MapModels(this IEndpointRouteBuilder app)
     {
-        var group = app.MapGroup("/v1/models").RequireScope(Scopes.Fraud);
+        var group = app.MapGroup("/v1/models");
         group.MapGet("", GetModels)
             .WithName(nameof(GetModels))
+            .RequireScope(Scopes.Fraud, Scopes.View, Scopes.Models)
             .WithSummary("Returns the status of the fraud models.")
             .WithDescription(
                 "The response has the champion and the challenger, the costs, the drift, the quality measured "
                 + "against labels, and the history of changes.");
         group.MapPost("/suspend", SuspendModel)
             .WithName(nameof(SuspendModel))
+            .RequireScope(Scopes.Fraud, Scopes.Models)
+            .Audited()
             .ProducesErrors(409)
             .WithSummary("Suspends the model.")
             .WithDescription("Within two seconds, every replica decides by the rules alone.");
         group.MapPost("/resume", ResumeModel)
             .WithName(nameof(ResumeModel))
+            .RequireScope(Scopes.Fraud, Scopes.Models)
+            .Audited()
             .ProducesErrors(409)
             .WithSummary("Resumes a suspended model.");
     }
@@ -80,8 +86,7 @@ internal static class ModelEndpoints
             ? ApiErrors.Field("reason", $"Required: a reason of at most {MaxReasonLength} characters.")
             : await change()
                 ? TypedResults.NoContent()
-                : ApiErrors.Conflict(
-                    $"Version {request.Version} is not champion, or already in that state: see GET /v1/models.");
+                : ApiErrors.Conflict($"Version {request.Version} is not the champion, or is already in that state.");
 }
 
 /// <summary>A request to suspend or resume a model version.</summary>

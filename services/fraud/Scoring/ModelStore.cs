@@ -2,6 +2,7 @@ using System.Text.Json;
 using Ecom.Contracts.Models;
 using Ecom.Fraud.Payments;
 using Ecom.Messaging;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -100,11 +101,10 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
     /// False if the version is not the champion or is already suspended. A manual suspension can replace an automatic
     /// one.
     /// </returns>
-    public async Task<bool> SuspendAsync(int version, string reason, string by, CancellationToken cancellation)
-    {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        return await SuspendAsync(connection, version, reason, by, clock.GetUtcNow(), cancellation);
-    }
+    public Task<bool> SuspendAsync(int version, string reason, string by, CancellationToken cancellation) =>
+        SetSuspendedAsync(
+            version, suspended: true, reason,
+            connection => SuspendAsync(connection, version, reason, by, clock.GetUtcNow(), cancellation), cancellation);
 
     /// <summary>
     /// Resumes a suspended model. After a manual resumption, the model is no longer suspended automatically.
@@ -123,8 +123,10 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
             select version, 'resumed', @reason, @by, @now from resumed
             """;
 
-        return await database.ExecuteAsync(
-            Sql, new { version, reason, by, Guard, now = clock.GetUtcNow().UtcDateTime }, cancellation) > 0;
+        var arguments = new { version, reason, by, Guard, now = clock.GetUtcNow().UtcDateTime };
+        return await SetSuspendedAsync(
+            version, suspended: false, reason,
+            async connection => await connection.ExecuteAsync(Sql, arguments, cancellation) > 0, cancellation);
     }
 
     /// <summary>
@@ -197,6 +199,26 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
             """;
 
         return await database.QueryAsync<ModelChange>(Sql, new { limit }, cancellation);
+    }
+
+    private async Task<bool> SetSuspendedAsync(
+        int version,
+        bool suspended,
+        string reason,
+        Func<NpgsqlConnection, Task<bool>> change,
+        CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        if (!await change(connection))
+        {
+            return false;
+        }
+
+        await connection.AuditAsync(
+            "model:fraud", new { version, suspended = !suspended }, new { version, suspended }, cancellation, reason);
+        await transaction.CommitAsync(cancellation);
+        return true;
     }
 
     private static async Task<bool> SuspendAsync(

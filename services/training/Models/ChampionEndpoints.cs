@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Audit;
 using Ecom.Training.Tasks;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -15,24 +16,27 @@ internal static class ChampionEndpoints
     public static void MapChampions(this IEndpointRouteBuilder app)
     {
         var model = app.MapGroup("/v1/models/{name}").WithTags("Champions");
-        model.MapGet("/champion", GetAsync).RequireScope(Scopes.Read, Scopes.Ops)
+        model.MapGet("/champion", GetAsync).RequireScope(Scopes.Read, Scopes.Ops, Scopes.View, Scopes.Models)
             .WithName("GetChampion")
             .ProducesErrors(404)
             .WithSummary("Returns a model's champion.")
             .WithDescription("The response contains the version, trainer, artefact path and checksum. Other services "
                 + "poll this endpoint.");
-        model.MapGet("/challenger", GetChallengerAsync).RequireScope(Scopes.Read, Scopes.Ops)
+        model.MapGet("/challenger", GetChallengerAsync)
+            .RequireScope(Scopes.Read, Scopes.Ops, Scopes.View, Scopes.Models)
             .WithName("GetChallenger")
             .ProducesErrors(404)
             .WithSummary("Returns a model's challenger.")
             .WithDescription("The challenger is the newest version, unless that version was promoted. Services run it "
                 + "in shadow mode.");
-        model.MapPost("/promote", PromoteAsync).RequireScope(Scopes.Ops)
+        model.MapPost("/promote", PromoteAsync).RequireScope(Scopes.Ops, Scopes.Models)
             .WithName("PromoteVersion")
+            .Audited()
             .ProducesErrors(404, 409)
             .WithSummary("Promotes a version to champion, regardless of its gate result.");
-        model.MapPost("/rollback", RollBackAsync).RequireScope(Scopes.Ops)
+        model.MapPost("/rollback", RollBackAsync).RequireScope(Scopes.Ops, Scopes.Models)
             .WithName("RollBack")
+            .Audited()
             .ProducesErrors(404, 409)
             .WithSummary("Rolls back to an earlier champion, by default the previous one.");
     }

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Ecom.Contracts.Models;
 using Ecom.Messaging;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Ecom.Training.Tasks;
 using Npgsql;
@@ -133,6 +134,12 @@ internal sealed class ChampionStore(
             Sql,
             new { next.Model, next.Version, Previous = champion?.Version, kind, by, reason, Now = now },
             cancellation);
+        await connection.AuditAsync(
+            $"model:{next.Model}",
+            new { Champion = champion?.Version },
+            new { Champion = next.Version },
+            cancellation,
+            reason);
         var message = new ModelPromoted
         {
             Model = next.Model,

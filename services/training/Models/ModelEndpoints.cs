@@ -13,7 +13,8 @@ internal static class ModelEndpoints
 
     public static void MapModels(this IEndpointRouteBuilder app)
     {
-        var models = app.MapGroup("/v1/models").WithTags("Models").RequireScope(Scopes.Read, Scopes.Ops);
+        var models = app.MapGroup("/v1/models").WithTags("Models")
+            .RequireScope(Scopes.Read, Scopes.Ops, Scopes.View, Scopes.Models);
         models.MapGet("/", ListAsync).WithName("ListModels")
             .WithSummary("Lists the models with their champion and challenger.");
         models.MapGet("/{name}", GetAsync).WithName("GetModel")
@@ -25,7 +26,11 @@ internal static class ModelEndpoints
         models.MapGet("/{name}/versions/{version:int}", GetVersionAsync).WithName("GetVersion")
             .ProducesErrors(404)
             .WithSummary("Returns a version of a model.");
-        models.MapGet("/{name}/versions/{version:int}/artefact", DownloadAsync).WithName("DownloadArtefact")
+
+        // An artefact can contain the ids of customers.
+        app.MapGet("/v1/models/{name}/versions/{version:int}/artefact", DownloadAsync).WithName("DownloadArtefact")
+            .WithTags("Models")
+            .RequireScope(Scopes.Read, Scopes.Ops)
             .Produces<Stream>(contentType: "application/octet-stream")
             .ProducesErrors(404, 500)
             .WithSummary("Downloads the artefact of a model version.")

@@ -6,6 +6,7 @@ using System.Text.Json;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Audit;
 using Ecom.Training.Trainers;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -20,20 +21,23 @@ internal static class RunEndpoints
     public static void MapRuns(this IEndpointRouteBuilder app)
     {
         var runs = app.MapGroup("/v1/runs").WithTags("Runs");
-        runs.MapPost("/", StartAsync).RequireScope(Scopes.Ops)
+        runs.MapPost("/", StartAsync).RequireScope(Scopes.Ops, Scopes.Models)
             .WithName("StartRun")
+            .Audited()
             .WithSummary("Queues a training run.")
             .WithDescription("If `runId` already exists, that run is returned and no new run is queued.");
-        runs.MapGet("/", ListAsync).RequireScope(Scopes.Read, Scopes.Ops)
+        runs.MapGet("/", ListAsync).RequireScope(Scopes.Read, Scopes.Ops, Scopes.View, Scopes.Models)
             .WithName("ListRuns")
             .WithParameter("state", "The state to filter by: queued, running, succeeded, failed or cancelled.")
+            .WithParameter("sort", $"{RunStore.Sorts.Description} With it, {Paging.TotalHeader} states the total.")
             .WithSummary("Lists the training runs, newest first.");
-        runs.MapGet("/{id:guid}", GetAsync).RequireScope(Scopes.Read, Scopes.Ops)
+        runs.MapGet("/{id:guid}", GetAsync).RequireScope(Scopes.Read, Scopes.Ops, Scopes.View, Scopes.Models)
             .WithName("GetRun")
             .ProducesErrors(404)
             .WithSummary("Returns a training run with its state, progress, log, data set and error.");
-        runs.MapPost("/{id:guid}/cancel", CancelAsync).RequireScope(Scopes.Ops)
+        runs.MapPost("/{id:guid}/cancel", CancelAsync).RequireScope(Scopes.Ops, Scopes.Models)
             .WithName("CancelRun")
+            .Audited()
             .ProducesErrors(404, 409)
             .WithSummary("Cancels a training run.")
             .WithDescription("A queued run is cancelled immediately. A running one is stopped within seconds.");
@@ -85,6 +89,7 @@ internal static class RunEndpoints
         CancellationToken cancellation,
         string? state = null,
         string? trainer = null,
+        string? sort = null,
         int limit = 50)
     {
         if (state is not null && !RunState.All.Contains(state))
@@ -104,12 +109,21 @@ internal static class RunEndpoints
             return Invalid("cursor", "Must be a value of next.");
         }
 
-        var rows = await runs.ListAsync(
-            state, trainer, paging.Cursor is null ? null : position, limit, cancellation);
+        IReadOnlyList<RunRow> rows;
+        if (sort is null)
+        {
+            rows = await runs.ListAsync(state, trainer, paging.Cursor is null ? null : position, limit, cancellation);
+        }
+        else
+        {
+            (rows, var total) = await runs.ListSortedAsync(state, trainer, sort, position, limit, cancellation);
+            paging.SetTotal(total);
+        }
+
         return TypedResults.Ok(new RunPage
         {
             Runs = [.. rows.Select(RunResponse.From)],
-            Next = paging.LinkNext(rows, limit, row => row.Position),
+            Next = paging.LinkNext(rows, limit, row => sort is null ? row.Position : position + limit),
         });
     }
 

@@ -1,5 +1,7 @@
 using System.Text.Json;
+using Ecom.Hosting.Http;
 using Ecom.Messaging;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -14,6 +16,10 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
         predictions::text as predictions, trace_parent, queued_at, started_at,
         ended_at
         """;
+
+    public static SortFields<string> Sorts { get; } = new(
+        ("queuedAt", "position"), ("model", "model"), ("trainer", "trainer"), ("state", "state"),
+        ("duration", "ended_at - started_at"));
 
     /// <summary>
     /// Queues a run in the connection's transaction, if there is one. An existing run with the same ID is unchanged.
@@ -55,7 +61,16 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
     public async Task<bool> QueueAsync(NewRun run, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        return await QueueAsync(connection, run, cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        if (!await QueueAsync(connection, run, cancellation))
+        {
+            return false;
+        }
+
+        var after = new { run.Model, run.Trainer, Options = JsonSerializer.Deserialize<JsonElement>(run.Options) };
+        await connection.AuditAsync($"run:{run.RunId}", null, after, cancellation, run.Reason);
+        await transaction.CommitAsync(cancellation);
+        return true;
     }
 
     /// <summary>Queues the run that a message requests, unless the message is a duplicate.</summary>
@@ -96,6 +111,22 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
             """;
 
         return await database.QueryAsync<RunRow>(Sql, new { state, trainer, before, limit }, cancellation);
+    }
+
+    /// <summary>Returns a page of runs in one of the <see cref="Sorts"/>, and the number on all pages.</summary>
+    public async Task<(IReadOnlyList<RunRow> Runs, long Total)> ListSortedAsync(
+        string? state, string? trainer, string sort, long offset, int limit, CancellationToken cancellation)
+    {
+        const string Matching = """
+            from runs where (@state::text is null or state = @state) and (@trainer::text is null or trainer = @trainer)
+            """;
+
+        var arguments = new { state, trainer, offset, limit };
+        var runs = await database.QueryAsync<RunRow>(
+            $"select {Columns} {Matching} order by {Sorts.ToSql(sort)}, position desc offset @offset limit @limit",
+            arguments,
+            cancellation);
+        return (runs, await database.ExecuteScalarAsync<long>($"select count(*) {Matching}", arguments, cancellation));
     }
 
     /// <summary>Returns the models that have a run to start or to take over.</summary>
@@ -221,7 +252,18 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
             where run_id = @runId and state in ('queued', 'running')
             """;
 
-        await database.ExecuteAsync(Sql, new { runId, Now = clock.GetUtcNow() }, cancellation);
+        await using (var connection = await database.OpenConnectionAsync(cancellation))
+        {
+            await using var transaction = await connection.BeginTransactionAsync(cancellation);
+            if (await connection.ExecuteAsync(Sql, new { runId, Now = clock.GetUtcNow() }, cancellation) == 1)
+            {
+                await connection.AuditAsync(
+                    $"run:{runId}", new { Cancelled = false }, new { Cancelled = true }, cancellation);
+            }
+
+            await transaction.CommitAsync(cancellation);
+        }
+
         return await FindAsync(runId, cancellation);
     }
 }

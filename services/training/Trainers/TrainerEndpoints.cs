@@ -8,7 +8,7 @@ internal static class TrainerEndpoints
 {
     public static void MapTrainers(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/trainers", List)
-            .RequireScope(Scopes.Read, Scopes.Ops)
+            .RequireScope(Scopes.Read, Scopes.Ops, Scopes.View, Scopes.Models)
             .WithTags("Trainers")
             .WithName("ListTrainers")
             .WithSummary("Lists the trainers with their models and default options.");
