@@ -1,7 +1,9 @@
 using Ecom.Console.Api;
 using Ecom.Console.Components;
+using Ecom.Console.Health;
 using Ecom.Console.Layout;
 using Ecom.Console.Live;
+using Ecom.Console.Metrics;
 using Ecom.Console.Otlp;
 using Ecom.Console.Products;
 using Ecom.Console.Sessions;
@@ -36,9 +38,13 @@ internal static class Composition
         builder.Services.AddHostedService<Pruning>();
         builder.Services.PostConfigure<AspNetCoreTraceInstrumentationOptions>(TraceApiOnly);
 
-        builder.Services.AddHttpClient<LiveSources>(http => http.Timeout = TimeSpan.FromSeconds(2));
+        builder.Services.AddHttpClient(nameof(ServiceProbe), http => http.Timeout = ServiceProbe.Timeout)
+            .AddHttpMessageHandler(() => new UntracedReads());
+        builder.Services.AddSingleton<ServiceProbe>();
+        builder.Services.AddSingleton<HealthCache>();
+        builder.Services.AddSingleton<MetricStore>();
+        builder.Services.AddHosted<SamplingJob>();
         builder.Services.AddHttpClient<ServiceSource>(http => http.Timeout = TimeSpan.FromSeconds(5));
-        builder.Services.AddHosted<LiveFeed>();
 
         builder.AddSessions();
         builder.AddPages();
@@ -52,6 +58,7 @@ internal static class Composition
         app.UseAntiforgery();
         app.MapOtlp();
         app.MapTraces();
+        app.MapMetricHistory();
         app.MapSessions();
         TokenIssuer.MapPublicKey(app);
         app.MapStaticAssets("Ecom.Console.staticwebassets.endpoints.json").AllowAnonymous();
@@ -66,6 +73,7 @@ internal static class Composition
             .AddHubOptions(hub => hub.MaximumReceiveMessageSize = 512 * 1024);
         builder.Services.AddMudServices();
         builder.Services.AddHttpClient(nameof(ServiceApi), http => http.Timeout = TimeSpan.FromMinutes(1))
+            .AddHttpMessageHandler(() => new UntracedReads())
             .ConfigurePrimaryHttpMessageHandler(
                 () => new SocketsHttpHandler { ConnectTimeout = TimeSpan.FromSeconds(5), UseCookies = false });
         builder.Services.AddScoped<ServiceApi>();

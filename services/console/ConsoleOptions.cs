@@ -29,9 +29,9 @@ internal sealed class ConsoleOptions
     [Range(typeof(TimeSpan), "00:00:00.010", "00:00:10")]
     public TimeSpan FlushInterval { get; init; } = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>How often the sources of the Live page are polled. The default is 2 seconds.</summary>
+    /// <summary>How often an open status page is refreshed. The default is 5 seconds.</summary>
     [Range(typeof(TimeSpan), "00:00:00.100", "00:01:00")]
-    public TimeSpan PollInterval { get; init; } = TimeSpan.FromSeconds(2);
+    public TimeSpan PollInterval { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>How long a session lasts after its last request. The default is 8 hours.</summary>
     [Range(typeof(TimeSpan), "00:05:00", "7.00:00:00")]

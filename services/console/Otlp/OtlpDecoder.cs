@@ -17,7 +17,7 @@ internal static class OtlpDecoder
     private const int MaxAttributes = 64;
     private const int MaxEvents = 32;
     private const int MaxLinks = 256;
-    private const int MaxReferences = 64;
+    private const int MaxReferences = 320;
     private const int MaxNameLength = 256;
     private const int MaxTextLength = 4_096;
     private const int MaxDepth = 4;

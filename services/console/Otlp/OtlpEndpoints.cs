@@ -41,7 +41,7 @@ internal static class OtlpEndpoints
             .WithBody<Stream>(MediaType)
             .Produces<Stream>(contentType: MediaType)
             .WithSummary("Accepts metrics and discards them.")
-            .WithDescription("Prometheus reads metrics from the /metrics endpoint of each service instead.");
+            .WithDescription("The console and Prometheus read the /metrics endpoint of each service instead.");
     }
 
     /// <summary>Returns whether a request is a telemetry export. Tracing these would create an endless loop.</summary>

@@ -9,10 +9,14 @@ internal static class MatchingTracesQuery
     // Selects the newest matching spans, the traces that they belong to or link to, and each trace's totals and root.
     private const string Sql = """
         with fitting as (
-            select trace_id, started_at, links
+            select trace_id, started_at, links, refs
             from spans
             where (@Order::text is null or refs @> array[@Order::text])
               and (@Customer::text is null or refs @> array[@Customer::text])
+              and (@Refs::text[] is null or trace_id = any(@TraceId::text || array(
+                  select trace_id from spans where refs && @Refs::text[] order by started_at desc limit @maxSpans)))
+              and (not @Failed or status = 2)
+              and (@MinDurationUs::bigint is null or duration_us >= @MinDurationUs)
               and (@Service::text is null or service = @Service)
               and (@From::timestamptz is null or started_at >= @From)
               and (@To::timestamptz is null or started_at < @To)
@@ -24,7 +28,7 @@ internal static class MatchingTracesQuery
             union all
             select link ->> 'traceId', f.started_at, true
             from fitting f, jsonb_array_elements(f.links) link
-            where (@Order::text is not null or @Customer::text is not null)
+            where (@Order::text is not null or @Customer::text is not null or f.refs && @Refs::text[])
               and f.links is not null and jsonb_array_length(f.links) <= 8
         ),
         newest as (
@@ -69,6 +73,10 @@ internal static class MatchingTracesQuery
             {
                 Order = query.OrderId is { } order ? References.Order(order) : null,
                 Customer = query.CustomerId is { } customer ? References.Customer(customer) : null,
+                Refs = query.Id is { } id ? References.Any(id) : null,
+                TraceId = TraceIds.TryNormalise(query.Id, out var traceId) ? traceId : null,
+                query.Failed,
+                query.MinDurationUs,
                 query.Service,
                 From = query.From?.UtcDateTime,
                 To = query.To?.UtcDateTime,

@@ -8,7 +8,13 @@ internal static class References
     {
         ["ecom.order.id"] = "order:",
         ["ecom.customer.id"] = "customer:",
+        ["ecom.payment.id"] = "payment:",
+        ["ecom.product.id"] = "product:",
+        ["ecom.event.id"] = "event:",
     };
+
+    /// <summary>Returns the references that an id of unknown kind could have.</summary>
+    public static string[] Any(string id) => [.. Prefixes.Values.Select(prefix => prefix + id)];
 
     public static string Order(string id) => Prefixes["ecom.order.id"] + id;
 

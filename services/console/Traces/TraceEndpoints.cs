@@ -1,26 +1,37 @@
+using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Console.Traces;
 
-/// <summary>The endpoints that return traces as JSON, for tests and the command line.</summary>
+/// <summary>Searches and returns traces.</summary>
 internal static class TraceEndpoints
 {
+    private const int MaxDurationMs = 86_400_000;
+
     public static void MapTraces(this IEndpointRouteBuilder app)
     {
         app.MapGet("/v1/traces/{traceId}", GetTrace)
-            .RequireScope(Scopes.Ops)
+            .RequireScope(Scopes.Ops, Scopes.System)
             .WithName(nameof(GetTrace))
             .WithSummary("Returns a trace.")
             .WithDescription(
                 "The response has its spans, the linked spans of other traces, and its warnings and errors.");
         app.MapGet("/v1/traces", FindTraces)
-            .RequireScope(Scopes.Ops)
+            .RequireScope(Scopes.Ops, Scopes.System)
             .WithName(nameof(FindTraces))
             .WithParameter("from", "The start of the period to search.")
             .WithParameter("to", "The end of the period to search.")
-            .WithSummary("Lists the traces that have a matching span, newest first.");
+            .WithParameter("id", "The id of an order, payment, customer, product or event in the trace, or its own id.")
+            .WithParameter("failed", "If true, the span must have failed.")
+            .WithParameter("minDurationMs", "The minimum duration of the span in milliseconds.")
+            .WithSummary("Lists the traces that have a matching span, newest first.")
+            .WithDescription("All filters except id must match the same span. The newest 20,000 matches are searched.");
+        app.MapGet("/v1/trace-services", ListTraceServices)
+            .RequireScope(Scopes.Ops, Scopes.System)
+            .WithName(nameof(ListTraceServices))
+            .WithSummary("Lists the names of up to 100 services that have stored spans.");
     }
 
     private static async Task<Results<Ok<TraceResponse>, NotFound, ValidationProblem>> GetTrace(
@@ -28,7 +39,7 @@ internal static class TraceEndpoints
     {
         if (!TraceIds.TryNormalise(traceId, out var id))
         {
-            return Invalid(nameof(traceId), "Must be 32 hexadecimal digits.");
+            return ApiErrors.Field(nameof(traceId), "Must be 32 hexadecimal digits.");
         }
 
         var spans = await reader.SpansAsync(id, cancellation);
@@ -55,17 +66,28 @@ internal static class TraceEndpoints
         string? service,
         DateTimeOffset? from,
         DateTimeOffset? to,
+        string? id,
+        double? minDurationMs,
         CancellationToken cancellation,
+        bool failed = false,
         int limit = 50)
     {
+        if (minDurationMs is not (null or (>= 0 and <= MaxDurationMs)))
+        {
+            return ApiErrors.Field(nameof(minDurationMs), "Must be between 0 and one day.");
+        }
+
         if (limit is < 1 or > TraceQuery.MaxLimit)
         {
-            return Invalid(nameof(limit), $"Must be between 1 and {TraceQuery.MaxLimit}.");
+            return ApiErrors.Field(nameof(limit), $"Must be between 1 and {TraceQuery.MaxLimit}.");
         }
 
         var found = await reader.SearchAsync(
             new TraceQuery
             {
+                Id = TraceQuery.NullIfEmpty(id),
+                Failed = failed,
+                MinDurationUs = (long?)(minDurationMs * 1_000),
                 OrderId = TraceQuery.NullIfEmpty(orderId),
                 CustomerId = TraceQuery.NullIfEmpty(customerId),
                 Service = TraceQuery.NullIfEmpty(service),
@@ -77,6 +99,7 @@ internal static class TraceEndpoints
         return TypedResults.Ok(new TraceListResponse { Traces = [.. found.Select(TraceSummaryResponse.From)] });
     }
 
-    private static ValidationProblem Invalid(string field, string message) =>
-        TypedResults.ValidationProblem(new Dictionary<string, string[]> { [field] = [message] });
+    private static async Task<Ok<IReadOnlyList<string>>> ListTraceServices(
+        TraceReader reader, CancellationToken cancellation) =>
+        TypedResults.Ok(await reader.ServicesAsync(cancellation));
 }

@@ -1,11 +1,20 @@
 namespace Ecom.Console.Traces;
 
 /// <summary>
-/// The filter for searching traces. Null properties are ignored, and all others must match the same span.
+/// The filter for searching traces. Null properties are ignored. All others except Id must match the same span.
 /// </summary>
 internal sealed record TraceQuery
 {
     public const int MaxLimit = 200;
+
+    /// <summary>The id of the trace, or a business id of any kind on any of its spans.</summary>
+    public string? Id { get; init; }
+
+    /// <summary>Whether the span must have failed.</summary>
+    public bool Failed { get; init; }
+
+    /// <summary>The minimum duration of the span in microseconds.</summary>
+    public long? MinDurationUs { get; init; }
 
     public string? OrderId { get; init; }
 

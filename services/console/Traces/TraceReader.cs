@@ -83,9 +83,9 @@ internal sealed class TraceReader(NpgsqlDataSource database)
     /// </remarks>
     public async Task<IReadOnlyList<TraceSummary>> SearchAsync(TraceQuery query, CancellationToken cancellation)
     {
-        // Try a small sample first, except for order and customer searches, whose matches are rare and lead to other
+        // Try a small sample first, except for searches by id, whose matches are rare and lead to other
         // traces through links.
-        if (query is { OrderId: null, CustomerId: null }
+        if (query is { Id: null, OrderId: null, CustomerId: null }
             && await MatchingTracesQuery.FindAsync(database, query, TypicalSpans * query.Limit, cancellation)
                 is var found
             && found.Count == query.Limit)

@@ -17,7 +17,7 @@ internal sealed record TraceResponse
 }
 
 /// <summary>A span of a trace.</summary>
-internal sealed record SpanResponse
+public sealed record SpanResponse
 {
     public required string TraceId { get; init; }
 
@@ -29,6 +29,9 @@ internal sealed record SpanResponse
     public required string Service { get; init; }
 
     public required string Name { get; init; }
+
+    /// <summary>The name of the library or activity source that created the span.</summary>
+    public required string Scope { get; init; }
 
     /// <summary>One of internal, server, client, producer, consumer or unspecified.</summary>
     public required string Kind { get; init; }
@@ -52,13 +55,16 @@ internal sealed record SpanResponse
     /// <summary>The span's links, as an array of {traceId, spanId}.</summary>
     public required JsonElement Links { get; init; }
 
-    public static SpanResponse From(SpanRecord span) => new()
+    internal TimeSpan Duration => TimeSpan.FromMilliseconds(DurationMs);
+
+    internal static SpanResponse From(SpanRecord span) => new()
     {
         TraceId = span.TraceId,
         SpanId = span.SpanId,
         ParentId = span.ParentId,
         Service = span.Service,
         Name = span.Name,
+        Scope = span.Scope,
         Kind = JsonNamingPolicy.CamelCase.ConvertName(span.Kind.ToString()),
         StartedAt = span.StartedAt,
         DurationMs = span.DurationUs / 1_000.0,
@@ -106,7 +112,7 @@ internal sealed record TraceListResponse
 }
 
 /// <summary>The summary of a trace.</summary>
-internal sealed record TraceSummaryResponse
+public sealed record TraceSummaryResponse
 {
     public required string TraceId { get; init; }
 
@@ -133,7 +139,7 @@ internal sealed record TraceSummaryResponse
     /// <summary>The number of failed spans.</summary>
     public required int Errors { get; init; }
 
-    public static TraceSummaryResponse From(TraceSummary trace) => new()
+    internal static TraceSummaryResponse From(TraceSummary trace) => new()
     {
         TraceId = trace.TraceId,
         ByLink = trace.ByLink,

@@ -3,7 +3,7 @@ namespace Ecom.Console.Traces;
 /// <summary>
 /// The layout of a trace's spans as bars on one time axis, nested by parent and ordered by start time.
 /// </summary>
-internal sealed record Waterfall
+public sealed record Waterfall
 {
     public required DateTimeOffset StartedAt { get; init; }
 
@@ -18,7 +18,7 @@ internal sealed record Waterfall
     /// A span whose parent was not received is shown at the top level as an orphan. Spans that form a cycle, which no
     /// correct tracer sends, are shown once, also as orphans. It takes O(n log n) time.
     /// </remarks>
-    public static Waterfall From(IReadOnlyList<SpanRecord> spans)
+    public static Waterfall From(IReadOnlyList<SpanResponse> spans)
     {
         if (spans.Count == 0)
         {
@@ -35,10 +35,7 @@ internal sealed record Waterfall
         return new Waterfall { StartedAt = start, DurationUs = axis, Rows = LayOut(ordered, start, axis) };
     }
 
-    /// <summary>Returns the offset of another trace's span on this axis. It may lie outside [0, 1].</summary>
-    public double GetOffset(SpanRecord span) => (span.StartedAt - StartedAt).TotalMicroseconds / DurationUs;
-
-    private static List<WaterfallRow> LayOut(SpanRecord[] ordered, DateTimeOffset start, long axis)
+    private static List<WaterfallRow> LayOut(SpanResponse[] ordered, DateTimeOffset start, long axis)
     {
         var known = ordered.Select(span => span.SpanId).ToHashSet(StringComparer.Ordinal);
         var children = ordered
@@ -56,9 +53,9 @@ internal sealed record Waterfall
 
         return rows;
 
-        void Place(SpanRecord top)
+        void Place(SpanResponse top)
         {
-            var open = new Stack<(SpanRecord Span, int Depth)>();
+            var open = new Stack<(SpanResponse Span, int Depth)>();
             open.Push((top, 0));
             while (open.TryPop(out var next))
             {
@@ -73,7 +70,7 @@ internal sealed record Waterfall
                     Depth = next.Depth,
                     IsOrphan = next.Depth == 0 && next.Span.ParentId is not null,
                     Offset = (next.Span.StartedAt - start).TotalMicroseconds / axis,
-                    Width = (double)next.Span.DurationUs / axis,
+                    Width = next.Span.Duration.TotalMicroseconds / axis,
                 });
                 foreach (var child in children[next.Span.SpanId].Reverse())
                 {
@@ -83,13 +80,13 @@ internal sealed record Waterfall
         }
     }
 
-    private static DateTimeOffset End(SpanRecord span) => span.StartedAt.AddMicroseconds(span.DurationUs);
+    private static DateTimeOffset End(SpanResponse span) => span.StartedAt + span.Duration;
 }
 
 /// <summary>One bar of the waterfall.</summary>
-internal sealed record WaterfallRow
+public sealed record WaterfallRow
 {
-    public required SpanRecord Span { get; init; }
+    public required SpanResponse Span { get; init; }
 
     /// <summary>The nesting depth, which is 0 for a root.</summary>
     public required int Depth { get; init; }

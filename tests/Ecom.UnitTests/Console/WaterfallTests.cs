@@ -88,7 +88,7 @@ public sealed class WaterfallTests
             }
         });
 
-    private static SpanRecord Span(string id, string? parent, int startMs, int lengthMs) => new()
+    private static SpanResponse Span(string id, string? parent, int startMs, int lengthMs) => SpanResponse.From(new()
     {
         TraceId = new string('a', 32),
         SpanId = id,
@@ -101,5 +101,5 @@ public sealed class WaterfallTests
         DurationUs = lengthMs * 1_000,
         Status = SpanStatus.Unset,
         Attributes = "{}",
-    };
+    });
 }
