@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Ecom.Contracts.Customers;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.FeatureStore.Customers;
@@ -51,6 +52,7 @@ internal static class Composition
         builder.Services.AddSingleton(services => ShopFeatures.With(
             services.GetRequiredService<Shop>().Description.Events));
         builder.AddOnlineState(services => services.GetRequiredService<FeatureSet>().Version);
+        builder.TrackErasures<CustomerErased>(message => message.CustomerId);
         builder.AddMessaging(assembly);
         builder.Services.AddHostedService<HistoryRebuild>();
         builder.Services.AddHostedService<LogFillJob>();

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Ecom.Contracts.Customers;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Features.Payments;
@@ -64,6 +65,7 @@ internal static class Composition
         builder.AddServiceClient<ArtefactCache>("Training");
         builder.AddServiceClient<TrainingModels>("Training");
         AddModels(builder.Services);
+        builder.TrackErasures<CustomerErased>(message => message.CustomerId);
         builder.AddMessaging(typeof(Composition).Assembly);
         AddDecisions(builder.Services);
         AddImports(builder.Services);

@@ -52,6 +52,7 @@ internal static class Composition
         services.AddSingleton<LogReader>();
         services.AddSingleton<RecentEventReader>();
         services.AddSingleton<CustomerDataStore>();
+        services.AddSingleton<CustomerSearchReader>();
         services.AddSingleton<ConsentStore>();
         services.AddSingleton<SharedBrowserStore>();
         services.AddHostedService<SharedBrowserJob>();
@@ -74,6 +75,7 @@ internal static class Composition
         app.MapRejections();
         app.MapOperations();
         app.MapShop();
+        app.MapCustomers();
         app.MapPrivacy();
     }
 

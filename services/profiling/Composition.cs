@@ -1,3 +1,4 @@
+using Ecom.Contracts.Customers;
 using Ecom.Hosting;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -6,6 +7,7 @@ using Ecom.Messaging;
 using Ecom.OnlineState;
 using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Behaviour;
+using Ecom.Profiling.Customers;
 using Ecom.Profiling.Predictions;
 using Ecom.Profiling.Privacy;
 using Ecom.Profiling.Profiles;
@@ -52,22 +54,26 @@ internal static class Composition
             services => services.GetRequiredService<IOptions<ProfilingOptions>>().Value.Webhooks);
         AddStores(builder);
         AddModels(builder);
+        builder.TrackErasures<CustomerErased>(message => message.CustomerId);
         builder.AddMessaging(typeof(Composition).Assembly);
         builder.Services.AddHostedService<RefillProgressReader>();
         builder.Services.AddHostedService<ProfileJob>();
         builder.Services.AddHostedService<RuleJob>();
+        builder.Services.AddHostedService<AudienceSizeJob>();
     }
 
     public static void MapProfiling(this WebApplication app)
     {
         app.MapServiceDefaults();
         app.MapProfiles();
+        app.MapCustomers();
         app.MapExport();
         app.MapRefresh();
         app.MapRules();
         app.MapReports();
         app.MapPredictions();
         app.MapAudiences();
+        app.MapAudienceMembers();
         app.MapControlGroups();
         app.MapWebhooks();
     }
@@ -89,6 +95,8 @@ internal static class Composition
         builder.Services.AddSingleton<ControlGroupReader>();
         builder.Services.AddSingleton<CustomerExportStore>();
         builder.Services.AddSingleton<AudienceStore>();
+        builder.Services.AddSingleton<AudienceSizeStore>();
+        builder.Services.AddSingleton<CustomerListStore>();
         builder.Services.AddSingleton<AudienceClockStore>();
         builder.Services.AddSingleton<RuleStore>();
         builder.Services.AddSingleton<ReportStore>();

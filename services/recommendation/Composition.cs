@@ -1,3 +1,4 @@
+using Ecom.Contracts.Customers;
 using Ecom.Hosting;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Settings;
@@ -49,6 +50,7 @@ internal static class Composition
 
         AddServing(builder);
         AddPollingCaches(builder);
+        builder.TrackErasures<CustomerErased>(message => message.CustomerId, Visitor.Customer);
         builder.AddMessaging(typeof(Composition).Assembly);
         AddMetricsAndJobs(builder);
     }

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Ecom.Contracts.Customers;
 using Ecom.Ingestion.RawLog;
 using Ecom.Messaging;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -51,18 +52,42 @@ internal sealed class CustomerDataStore(
             """;
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        await ErasureLock.ShareAsync(connection, cancellation);
-        var (browsers, shared) = await FindBrowsersAsync(connection, customerId, cancellation);
-        await transaction.CommitAsync(cancellation);
+        var (browsers, shared) = await ReadBrowsersAsync(connection, customerId, cancellation);
         var events = await connection.QueryLogAsync<ExportedEvent>(
             Events, new { customerId, browsers, shared }, cancellation);
         var master = await connection.QuerySingleOrDefaultAsync<ExportedCustomer>(
             Customer, new { customerId }, cancellation);
         var consents = await connection.QueryAsync<Consent>(Consents, new { customerId }, cancellation);
-        return master is null && events.Count == 0 && browsers.Length == 0
-            ? null
-            : new CustomerExport(customerId, master, consents, browsers, events);
+        if (master is null && events.Count == 0 && browsers.Length == 0)
+        {
+            return null;
+        }
+
+        await connection.AuditAsync($"customer:{customerId}", null, new { Events = events.Count }, cancellation);
+        return new CustomerExport(customerId, master, consents, browsers, events);
+    }
+
+    /// <summary>Returns the customer's latest events, except those about payments.</summary>
+    public async Task<IReadOnlyList<CustomerEvent>> ReadLatestAsync(
+        string customerId, int limit, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            with {OwnEvents},
+            latest as materialized (
+                select kind, occurred_at, position, body::json from own
+                where kind not in ('PaymentAttempted', 'PaymentDisputed')
+                order by occurred_at desc, position desc limit @limit)
+            select kind, occurred_at, body ->> 'productId' as product_id,
+                   coalesce(body ->> 'orderId', body ->> 'name', body ->> 'query', body ->> 'category',
+                            body ->> 'pagePath') as detail,
+                   (body -> 'total' ->> 'baseAmount')::bigint as amount
+            from latest order by occurred_at desc, position desc
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        var (browsers, shared) = await ReadBrowsersAsync(connection, customerId, cancellation);
+        return await connection.QueryLogAsync<CustomerEvent>(
+            Sql, new { customerId, browsers, shared, limit }, cancellation);
     }
 
     /// <summary>
@@ -126,8 +151,21 @@ internal sealed class CustomerDataStore(
             PartitionKey = customerId,
         };
         await outbox.AddAsync(connection, [new OutboxMessage(message.EventId, message)], cancellation);
+        await erased.FinishAsync(connection, customerId, cancellation);
+        var deleted = new { Events = events.Count, Rejections = rejections.Count, Browsers = exclusive.Length };
+        await connection.AuditAsync($"customer:{customerId}", deleted, null, cancellation);
         await transaction.CommitAsync(cancellation);
         return new Erasure(message.EventId, at, events.Count, rejections.Count, exclusive.Length);
+    }
+
+    private async Task<(string[] All, string[] Shared)> ReadBrowsersAsync(
+        NpgsqlConnection connection, string customerId, CancellationToken cancellation)
+    {
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.ShareAsync(connection, cancellation);
+        var browsers = await FindBrowsersAsync(connection, customerId, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return browsers;
     }
 
     // Also ensures that all sign-ins on the shared browsers are recorded.

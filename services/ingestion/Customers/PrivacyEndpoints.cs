@@ -3,6 +3,8 @@ using Ecom.Contracts.Customers;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops.Cleaning;
+using Ecom.Storage.Audit;
+using Ecom.Storage.Erasure;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Customers;
@@ -12,13 +14,16 @@ internal static class PrivacyEndpoints
 {
     public static void MapPrivacy(this IEndpointRouteBuilder app)
     {
-        var group = app.MapGroup("/v1/customers/{customerId}").RequireScope(Scopes.Admin).WithTags("Privacy");
-        group.MapGet("/export", ExportCustomer).WithName(nameof(ExportCustomer))
+        var group = app.MapGroup("/v1/customers/{customerId}").RequireScope(Scopes.Privacy).WithTags("Privacy");
+        group.MapGet("/export", ExportCustomer).WithName(nameof(ExportCustomer)).Audited()
             .ProducesErrors(404)
             .WithSummary("Exports all data that ingestion stores about a customer.");
-        group.MapPost("/erase", EraseCustomer).WithName(nameof(EraseCustomer))
+        group.MapPost("/erase", EraseCustomer).WithName(nameof(EraseCustomer)).Audited()
             .WithSummary("Erases a customer in every service.")
-            .WithDescription("Later events of this customer are rejected.");
+            .WithDescription(
+                "Later events of this customer are rejected. A person must give a reason in the header "
+                + $"{AuditContext.ReasonHeader}, and a key may.");
+        app.MapErasureStatus();
     }
 
     private static async Task<Results<Ok<CustomerResponse>, ProblemHttpResult>> ExportCustomer(
@@ -30,7 +35,12 @@ internal static class PrivacyEndpoints
 
     private static async Task<Results<Accepted<Erasure>, ProblemHttpResult>> EraseCustomer(
         string customerId, CustomerDataStore customers, CancellationToken cancellation) =>
-        CleanText.Clean(customerId) is { Length: <= CleanText.MaxIdLength } id
+        AuditContext.Current is { IsPerson: true } audit && string.IsNullOrWhiteSpace(audit.Reason)
+            ? TypedResults.Problem(
+                title: "No reason",
+                detail: "Give a reason for the erasure.",
+                statusCode: StatusCodes.Status400BadRequest)
+        : CleanText.Clean(customerId) is { Length: <= CleanText.MaxIdLength } id
             ? TypedResults.Accepted((string?)null, await customers.EraseAsync(id, cancellation))
             : TypedResults.Problem(
                 title: "Not a customer id",

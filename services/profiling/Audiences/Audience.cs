@@ -31,6 +31,9 @@ internal sealed record Audience
     /// </summary>
     public DateTimeOffset? FilledAt { get; init; }
 
+    /// <summary>Whether the condition was edited and has yet to be applied to all customers.</summary>
+    public bool IsUpdating { get; init; }
+
     /// <summary>The time at which the audience was retired, or null while it is active.</summary>
     public DateTimeOffset? RetiredAt { get; init; }
 

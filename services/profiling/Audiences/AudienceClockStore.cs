@@ -72,19 +72,19 @@ internal sealed class AudienceClockStore(
         return _mayEmpty;
     }
 
-    /// <summary>Returns an audience that has been saved but not filled, or null if there is none.</summary>
+    /// <summary>Returns an audience that is new or has a new condition, or null if there is none.</summary>
     public async Task<Audience?> ReadNewAsync(CancellationToken cancellation)
     {
         const string Sql = """
-            select audience_id, name, purpose, condition, control_share, created_by, created_at
-            from audiences where filled_at is null and retired_at is null order by created_at, audience_id
-            limit 1
+            select audience_id, name, purpose, condition, control_share, created_by, created_at, filled_at
+            from audiences where (filled_at is null or is_updating) and retired_at is null
+            order by created_at, audience_id limit 1
             """;
 
         return await database.QuerySingleOrDefaultAsync<Audience>(Sql, null, cancellation);
     }
 
-    /// <summary>Fills a new audience. Membership changes are published from then on.</summary>
+    /// <summary>Fills a new or edited audience. The first members of a new one are not published.</summary>
     public async Task FillAsync(Audience added, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -92,10 +92,13 @@ internal sealed class AudienceClockStore(
         var hour = await ReadHourAsync(connection, cancellation);
         var active = new ActiveAudiences([added], [.. traits]);
         var (audience, rule) = active.All.Single();
-        await scan.ReconcileAsync(audience, rule, active.Fields, cause: null, hour, cancellation);
+        await scan.ReconcileAsync(audience, rule, active.Fields, cause: "edit", hour, cancellation);
         await connection.ExecuteAsync(
-            "update audiences set filled_at = @now where audience_id = @AudienceId",
-            new { audience.AudienceId, now = clock.GetUtcNow() },
+            """
+            update audiences set filled_at = coalesce(filled_at, @now), is_updating = condition <> @Condition
+            where audience_id = @AudienceId
+            """,
+            new { audience.AudienceId, audience.Condition, now = clock.GetUtcNow() },
             cancellation);
     }
 

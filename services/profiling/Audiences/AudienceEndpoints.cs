@@ -1,60 +1,58 @@
-using System.Runtime.CompilerServices;
 using System.Security.Claims;
 using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
-using Ecom.Profiling.Profiles;
 using Ecom.Rules.Checking;
 using Ecom.Shops.Cleaning;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling.Audiences;
 
-/// <summary>The endpoints for previewing, saving and exporting audiences.</summary>
+/// <summary>The endpoints for previewing, saving and retiring audiences.</summary>
 internal static class AudienceEndpoints
 {
-    private const int MaxLimit = 1_000;
+    internal const int MaxLimit = 1_000;
     private const int MaxListedPurposes = 20;
-    private const int Concurrency = 8;
 
     public static void MapAudiences(this IEndpointRouteBuilder app)
     {
         var group = app.MapGroup("/v1/audiences").WithTags("Audiences");
         group.MapGet("/fields", GetAudienceFields).WithName(nameof(GetAudienceFields))
             .WithSummary("Lists the fields that conditions can use.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
+        group.MapGet("/purposes", GetPurposes).WithName(nameof(GetPurposes))
+            .WithSummary("Returns the number of customers who have consented to each purpose.")
+            .RequireScope(Scopes.Read, Scopes.View);
         group.MapPost("/preview", PreviewAudience).WithName(nameof(PreviewAudience))
+            .WithParameter("countAll", "Also counts the matching customers regardless of their consent.")
             .WithSummary("Counts the customers who match a condition and returns a sample.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.Marketing);
         group.MapPost("", PostAudience).WithName(nameof(PostAudience))
             .ProducesErrors(409)
             .WithSummary("Creates an audience whose members are updated automatically.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Marketing).Audited();
         group.MapGet("", GetAudiences).WithName(nameof(GetAudiences))
             .WithSummary("Lists audiences with their sizes.")
             .WithDescription("Pass retired=true to include retired audiences.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         group.MapGet("/{id:guid}", GetAudience).WithName(nameof(GetAudience))
             .ProducesErrors(404)
             .WithSummary("Returns an audience.")
-            .RequireScope(Scopes.Read);
-        group.MapGet("/{id:guid}/members", GetAudienceMembers).WithName(nameof(GetAudienceMembers))
-            .ProducesErrors(404)
-            .WithSummary("Lists the members of an audience, ordered by id.")
-            .RequireScope(Scopes.Read);
-        group.MapGet("/{id:guid}/export", ExportAudience).WithName(nameof(ExportAudience))
-            .Produces<AudienceMember>(contentType: "application/x-ndjson")
-            .ProducesErrors(404)
-            .WithSummary("Exports all members of an audience as CSV or NDJSON.")
-            .WithDescription("With nextProduct=true, each member comes with a recommended product.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
+        group.MapPut("/{id:guid}", EditAudience).WithName(nameof(EditAudience))
+            .ProducesErrors(404, 409)
+            .WithSummary("Changes the name and condition of an audience.")
+            .WithDescription(
+                "The purpose and control share must stay the same. Customers enter and leave with the cause edit.")
+            .RequireScope(Scopes.Ops, Scopes.Marketing).Audited();
         group.MapPost("/{id:guid}/retire", RetireAudience).WithName(nameof(RetireAudience))
             .ProducesErrors(404)
             .WithSummary("Retires an audience.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Marketing).Audited();
     }
 
     private static async Task<Ok<IReadOnlyList<FieldResponse>>> GetAudienceFields(
@@ -64,11 +62,18 @@ internal static class AudienceEndpoints
         return TypedResults.Ok<IReadOnlyList<FieldResponse>>([
             .. new CustomerFields(traits).All.Append(CustomerFields.ForInterest("Mugs"))
                 .Append(CustomerFields.ForEvents(30, "Newsletter Signed Up")).Select(field =>
-            new FieldResponse(field.Name, field.Type == RuleType.Text ? "text" : "number", field.Text))]);
+            new FieldResponse(field.Name, field.Type == RuleType.Text ? "text" : "number", field.Text, field.Values))]);
     }
 
+    private static Task<IReadOnlyDictionary<string, long>> GetPurposes(
+        AudienceStore store, CancellationToken cancellation) => store.CountConsentsAsync(cancellation);
+
     private static async Task<Results<Ok<AudiencePreviewResponse>, ValidationProblem>> PreviewAudience(
-        AudienceRequest request, AudienceStore store, AudienceScanStore scan, CancellationToken cancellation)
+        AudienceRequest request,
+        AudienceStore store,
+        AudienceScanStore scan,
+        CancellationToken cancellation,
+        bool countAll = false)
     {
         var (traits, hour) = await store.ReadFieldsAsync(cancellation);
         var fields = new CustomerFields(traits, request.Condition ?? "");
@@ -83,6 +88,7 @@ internal static class AudienceEndpoints
         {
             Size = found.Size,
             Consenting = found.Consenting,
+            Matching = countAll ? await scan.CountAllAsync(fields, condition.Rule, hour, cancellation) : null,
             Sample = [.. found.Sample.Select(profile => AudienceMember.From(profile, enteredAt: null))],
             Notes = await GetNotesAsync(
                 condition, found.Size > 0 && found.Size == found.Consenting, store, cancellation),
@@ -120,14 +126,44 @@ internal static class AudienceEndpoints
         {
             return TypedResults.Problem(
                 title: "Not saved",
-                detail: $"Another audience is called \"{audience.Name}\", or there are "
-                    + $"{options.Value.MaxAudiences} already (Profiling:MaxAudiences): rename it, or retire one.",
+                detail: $"Another audience is called \"{audience.Name}\", or the limit of "
+                    + $"{options.Value.MaxAudiences} audiences is reached. Choose another name, or remove one.",
                 statusCode: StatusCodes.Status409Conflict);
         }
 
         return TypedResults.Created(
             $"/v1/audiences/{audience.AudienceId}",
             new AudienceSaved(audience, await GetNotesAsync(condition, matchesAllToday: false, store, cancellation)));
+    }
+
+    private static async Task<Results<Ok<AudienceSaved>, ValidationProblem, ProblemHttpResult>> EditAudience(
+        Guid id, AudienceRequest request, AudienceStore store, CancellationToken cancellation)
+    {
+        if (await store.FindAsync(id, cancellation) is not { RetiredAt: null } audience)
+        {
+            return NotFound();
+        }
+
+        var (traits, _) = await store.ReadFieldsAsync(cancellation);
+        var problems = request.Validate(
+            new CustomerFields(traits, request.Condition ?? ""), needsName: true, out var condition);
+        if (condition is null)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        // Members were exported for this purpose, and the comparison needs a control group that stays the same.
+        if (condition.Purpose != audience.Purpose || request.ControlShare != audience.ControlShare)
+        {
+            return ApiErrors.Conflict("The purpose and the control group cannot change. Create a new audience.");
+        }
+
+        var edited = audience with { Name = CleanText.Clean(request.Name)!, Condition = condition.Text };
+        return await store.TryUpdateAsync(edited, cancellation)
+            ? TypedResults.Ok(new AudienceSaved(
+                (await store.FindAsync(id, cancellation))!,
+                await GetNotesAsync(condition, matchesAllToday: false, store, cancellation)))
+            : ApiErrors.Conflict($"Another audience is called \"{edited.Name}\". Choose another name.");
     }
 
     private static async Task<Results<Ok<Page<Audience>>, ValidationProblem>> GetAudiences(
@@ -156,106 +192,11 @@ internal static class AudienceEndpoints
         Guid id, AudienceStore store, CancellationToken cancellation) =>
         await store.FindAsync(id, cancellation) is { } audience ? TypedResults.Ok(audience) : NotFound();
 
-    private static async Task<Results<Ok<Page<AudienceMember>>, ValidationProblem, ProblemHttpResult>>
-        GetAudienceMembers(
-            Guid id,
-            AudienceStore store,
-            ProfileStore profiles,
-            [AsParameters] Paging paging,
-            CancellationToken cancellation,
-            int limit = 100)
-    {
-        if (ValidateLimit(limit) is { } problem)
-        {
-            return problem;
-        }
-
-        if (await store.FindAsync(id, cancellation) is not { RetiredAt: null })
-        {
-            return NotFound();
-        }
-
-        var members = await store.ReadMembersAsync(id, paging.Cursor ?? "", limit, cancellation);
-        return TypedResults.Ok(new Page<AudienceMember>(
-            await DescribeAsync(members, profiles, cancellation),
-            paging.LinkNext(members, limit, member => member.CustomerId)));
-    }
-
-    private static async Task<IResult> ExportAudience(
-        Guid id,
-        AudienceStore store,
-        ProfileStore profiles,
-        NextProducts products,
-        CancellationToken cancellation,
-        string format = "csv",
-        bool nextProduct = false)
-    {
-        if (format is not ("csv" or "ndjson"))
-        {
-            return TypedResults.ValidationProblem(
-                new Dictionary<string, string[]> { ["format"] = ["Must be csv or ndjson."] });
-        }
-
-        if (await store.FindAsync(id, cancellation) is not { RetiredAt: null })
-        {
-            return NotFound();
-        }
-
-        // Check before the first line is sent. After that, a failure can only abort the connection.
-        if (nextProduct && await products.TryPreviewAsync(customerId: "", 1, cancellation) is null)
-        {
-            return TypedResults.Problem(
-                title: "Recommendation is unavailable",
-                detail: "Try again later, or leave out nextProduct.",
-                statusCode: StatusCodes.Status503ServiceUnavailable);
-        }
-
-        var members = ReadAllAsync(id, store, profiles, nextProduct ? products : null, cancellation);
-        return format == "csv" ? new MemberCsvResult(members, nextProduct) : new NdjsonResult<AudienceMember>(members);
-    }
-
     private static async Task<Results<Ok<Audience>, ProblemHttpResult>> RetireAudience(
         Guid id, AudienceStore store, TimeProvider clock, CancellationToken cancellation)
     {
         await store.RetireAsync(id, clock.GetUtcNow(), cancellation);
         return await GetAudience(id, store, cancellation);
-    }
-
-    private static async IAsyncEnumerable<AudienceMember> ReadAllAsync(
-        Guid id,
-        AudienceStore store,
-        ProfileStore profiles,
-        NextProducts? products,
-        [EnumeratorCancellation] CancellationToken cancellation)
-    {
-        var after = string.Empty;
-        while (await store.ReadMembersAsync(id, after, MaxLimit, cancellation) is { Count: > 0 } page)
-        {
-            var members = await DescribeAsync(page, profiles, cancellation);
-            foreach (var batch in members.Chunk(Concurrency))
-            {
-                var offered = products is null ? batch : await Task.WhenAll(batch.Select(async member => member with
-                {
-                    NextProduct = await products.FindAsync(member.CustomerId, cancellation),
-                }));
-                foreach (var member in offered)
-                {
-                    yield return member;
-                }
-            }
-
-            after = page[^1].CustomerId;
-        }
-    }
-
-    private static async Task<IReadOnlyList<AudienceMember>> DescribeAsync(
-        IReadOnlyList<(string CustomerId, DateTimeOffset EnteredAt)> members,
-        ProfileStore profiles,
-        CancellationToken cancellation)
-    {
-        var entered = members.ToDictionary(member => member.CustomerId, member => member.EnteredAt);
-        var known = await profiles.ReadAsync([.. entered.Keys], cancellation);
-        return [.. known.Select(profile => AudienceMember.From(profile, entered[profile.CustomerId]))];
     }
 
     private static async Task<IReadOnlyList<string>> GetNotesAsync(
@@ -297,12 +238,12 @@ internal static class AudienceEndpoints
         return notes;
     }
 
-    private static ValidationProblem? ValidateLimit(int limit) => limit is >= 1 and <= MaxLimit
+    internal static ValidationProblem? ValidateLimit(int limit) => limit is >= 1 and <= MaxLimit
         ? null
         : TypedResults.ValidationProblem(
             new Dictionary<string, string[]> { ["limit"] = [$"Must be between 1 and {MaxLimit}."] });
 
-    private static ProblemHttpResult NotFound() => TypedResults.Problem(
+    internal static ProblemHttpResult NotFound() => TypedResults.Problem(
         title: "No such audience",
         detail: "GET /v1/audiences lists the active ones.",
         statusCode: StatusCodes.Status404NotFound);

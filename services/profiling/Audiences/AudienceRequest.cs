@@ -57,7 +57,7 @@ internal sealed record AudienceRequest
         }
         else if (reach == Reach.Nobody)
         {
-            problems["condition"] = ["It can never hold, whatever customers do: see GET /v1/audiences/fields."];
+            problems["condition"] = ["It can never hold, whatever customers do. Check its values."];
         }
 
         valid = problems.Count == 0

@@ -12,6 +12,10 @@ internal sealed record AudiencePreviewResponse
     /// <summary>The number of customers who consented to the purpose. Only they can be members.</summary>
     public required long Consenting { get; init; }
 
+    /// <summary>The number of matching customers with or without consent. Present with countAll=true.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? Matching { get; init; }
+
     /// <summary>Up to 10 matching customers.</summary>
     public required IReadOnlyList<AudienceMember> Sample { get; init; }
 
@@ -33,7 +37,8 @@ internal sealed record Page<TItem>(IReadOnlyList<TItem> Items, string? Next);
 /// <param name="Name">The field name.</param>
 /// <param name="Type">The type: "number" or "text".</param>
 /// <param name="Text">A description of the field.</param>
-internal sealed record FieldResponse(string Name, string Type, string Text);
+/// <param name="Values">The possible values, if there are only a few. Otherwise it is empty.</param>
+internal sealed record FieldResponse(string Name, string Type, string Text, IReadOnlyList<string> Values);
 
 /// <summary>A customer in an audience.</summary>
 internal sealed record AudienceMember

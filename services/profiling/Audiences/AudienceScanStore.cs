@@ -1,4 +1,5 @@
 using Ecom.Messaging;
+using Ecom.Profiling.Customers;
 using Ecom.Profiling.Profiles;
 using Ecom.Rules.Evaluation;
 using Ecom.Storage.Postgres;
@@ -38,23 +39,32 @@ internal sealed class AudienceScanStore(NpgsqlDataSource database, Outbox outbox
             size, await consenting, await ProfileTableStore.ReadAsync(connection, sample, cancellation));
     }
 
+    /// <summary>Counts the matching customers with or without consent, unless they object to profiling.</summary>
+    public async Task<long> CountAllAsync(
+        CustomerFields fields, CompiledRule rule, DateTimeOffset hour, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return (await MatchAsync(connection, fields, rule, purpose: null, hour, cancellation)).Size;
+    }
+
     private static async Task<(long Size, IReadOnlyCollection<string> Sample)> MatchAsync(
         NpgsqlConnection connection,
         CustomerFields fields,
         CompiledRule rule,
-        string purpose,
+        string? purpose,
         DateTimeOffset hour,
         CancellationToken cancellation)
     {
         var values = new CustomerValueReader(fields, rule.Features);
         var filter = new ConditionQuery(values, rule.Expression);
-        var matching = $"from profiles p {values.Joins} where @purpose = any(p.purposes) and {filter.Sql}";
+        var included = purpose is null ? CustomerListStore.NotOptedOut : "@purpose = any(p.purposes)";
+        var matching = $"from profiles p {values.Joins} where {included} and {filter.Sql}";
         await using var command = new NpgsqlCommand(
             DisableNestedLoops + (filter.IsComplete
                 ? $"select (select count(*) {matching}), array(select p.customer_id {matching} limit {SampleSize})"
                 : $"select p.customer_id{values.Columns} {matching}"),
             connection);
-        command.Parameters.Add(new NpgsqlParameter<string>("purpose", purpose));
+        command.Parameters.Add(new NpgsqlParameter<string>("purpose", purpose ?? ""));
         values.AddParameters(command);
         filter.AddParameters(command, hour);
         await using var row = await command.ExecuteReaderAsync(cancellation);

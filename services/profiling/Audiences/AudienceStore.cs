@@ -1,4 +1,5 @@
 using Ecom.Features;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -8,16 +9,16 @@ namespace Ecom.Profiling.Audiences;
 internal sealed class AudienceStore(NpgsqlDataSource database)
 {
     // A withdrawn consent takes effect immediately, even before the customer's profile is rebuilt.
-    private const string Consenting = """
+    internal const string Consenting = """
         exists (select from consents c
                 where c.customer_id = m.customer_id and c.purpose = a.purpose and c.granted)
         and not exists (select from consents c
                 where c.customer_id = m.customer_id and c.purpose = 'profiling' and not c.granted)
         """;
 
-    private const string Read = $"""
+    internal const string Read = $"""
         select a.audience_id, a.name, a.purpose, a.condition, a.control_share, a.created_by, a.created_at, a.filled_at,
-               a.retired_at,
+               a.retired_at, a.is_updating,
                (select count(*) from audience_members m
                 where m.audience_id = a.audience_id and a.retired_at is null and not m.is_control
                   and {Consenting}) as size
@@ -39,7 +40,9 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
             select exists (select from added)
             """;
 
-        return await database.ExecuteScalarAsync<bool>(
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var isAdded = await connection.ExecuteScalarAsync<bool>(
             Sql,
             new
             {
@@ -53,6 +56,47 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
                 max,
             },
             cancellation);
+        if (isAdded)
+        {
+            await connection.AuditAsync(GetSubject(audience), null, GetState(audience), cancellation);
+            await transaction.CommitAsync(cancellation);
+        }
+
+        return isAdded;
+    }
+
+    /// <summary>Changes an audience's name and condition. The profile job updates its members later.</summary>
+    /// <returns>False if another active audience has that name.</returns>
+    public async Task<bool> TryUpdateAsync(Audience edited, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update audiences
+            set name = @Name, condition = @Condition, is_updating = is_updating or condition <> @Condition
+            where audience_id = @AudienceId
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var before = await connection.QuerySingleAsync<Audience>(
+            "select * from audiences where audience_id = @AudienceId for no key update", edited, cancellation);
+        try
+        {
+            await connection.ExecuteAsync(Sql, edited, cancellation);
+        }
+        catch (PostgresException error) when (error.SqlState == PostgresErrorCodes.UniqueViolation)
+        {
+            return false;
+        }
+
+        await connection.AuditAsync(GetSubject(edited), GetState(before), GetState(edited), cancellation);
+        await transaction.CommitAsync(cancellation);
+        return true;
+    }
+
+    public async Task AuditExportAsync(Audience audience, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await connection.AuditAsync(GetSubject(audience), null, new { Members = audience.Size }, cancellation);
     }
 
     /// <summary>Returns the audiences after a cursor, in creation order.</summary>
@@ -95,10 +139,17 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
     /// <summary>Retires an audience. Its members are deleted within the hour.</summary>
     public async Task RetireAsync(Guid audienceId, DateTimeOffset now, CancellationToken cancellation)
     {
-        await database.ExecuteAsync(
-            "update audiences set retired_at = @now where audience_id = @audienceId and retired_at is null",
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var retired = await connection.QuerySingleOrDefaultAsync<Audience>(
+            "update audiences set retired_at = @now where audience_id = @audienceId and retired_at is null returning *",
             new { audienceId, now },
             cancellation);
+        if (retired is not null)
+        {
+            await connection.AuditAsync(GetSubject(retired), GetState(retired), null, cancellation);
+            await transaction.CommitAsync(cancellation);
+        }
     }
 
     /// <summary>Returns the names of custom traits and the full hour up to which days are counted.</summary>
@@ -140,4 +191,9 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
             new { name = categoryOrBrand },
             cancellation);
     }
+
+    private static string GetSubject(Audience audience) => $"audience:{audience.AudienceId}";
+
+    private static object GetState(Audience audience) =>
+        new { audience.Name, audience.Purpose, audience.Condition, audience.ControlShare };
 }

@@ -22,7 +22,7 @@ internal static class ControlEndpoints
             .WithDescription(
                 "Orders and spend are counted from the time each customer entered. The differences have a 95 % "
                 + "confidence interval.")
-            .WithTags("Audiences").RequireScope(Scopes.Read);
+            .WithTags("Audiences").RequireScope(Scopes.Read, Scopes.View);
 
     private static async Task<Results<Ok<GroupComparison>, ProblemHttpResult>> GetComparison(
         Guid id, AudienceStore audiences, ControlGroupReader groups, CancellationToken cancellation)

@@ -35,6 +35,9 @@ internal sealed record CustomerField
     /// <summary>The name of the interest, event or trait that the field reads, or null if it has no argument.</summary>
     public string? Argument { get; init; }
 
+    /// <summary>The possible values, if there are only a few.</summary>
+    public IReadOnlyList<string> Values { get; init; } = [];
+
     /// <summary>Returns whether a string is a possible value of the field.</summary>
     public Func<string, bool> Allows { get; init; } = _ => true;
 

@@ -46,16 +46,14 @@ internal sealed class CustomerFields
             Min = 1850,
             Max = 2150,
         },
-        TextField("gender", "female, male or other", "p.gender") with { Allows = _genders.Contains },
+        Choice("gender", "female, male or other", "p.gender", _genders),
         TextField("country", "ISO 3166 code, such as \"FR\"", "p.country") with { Allows = IsCountry },
         TextField("region", "as provided", "p.region"),
         TextField("city", "as provided", "p.city"),
-        TextField("segment", $"one of {string.Join(", ", SegmentNames.All)}", "g.segment") with
-        {
-            Allows = SegmentNames.All.Contains,
-        },
-        TextField("price_level", "low, middle or high: their preferred third of prices", "p.interests ->> 'priceLevel'")
-            with { Allows = _levels.Contains },
+        Choice("segment", $"one of {string.Join(", ", SegmentNames.All)}", "g.segment", SegmentNames.All),
+        Choice(
+            "price_level", "low, middle or high: their preferred third of prices", "p.interests ->> 'priceLevel'",
+            _levels),
         Share("discount_share", "share of orders with a discount, 0 to 1", "(p.interests ->> 'discounts')::float8"),
         Number("usual_hour", "hour of the day at which they usually visit, 0 to 23", "(p.interests ->> 'hour')::int")
             with { Max = 23 },
@@ -69,10 +67,7 @@ internal sealed class CustomerFields
             IsInteger = false,
         },
         Number("lifetime_value", "value of those orders, in minor units", "s.lifetime_value"),
-        TextField("device", "mobile, tablet or desktop: what they use most", "p.interests ->> 'device'") with
-        {
-            Allows = _devices.Contains,
-        },
+        Choice("device", "mobile, tablet or desktop: what they use most", "p.interests ->> 'device'", _devices),
     ];
 
     /// <summary>The windows over which events are counted, in days, in ascending order.</summary>
@@ -181,6 +176,9 @@ internal sealed class CustomerFields
 
     private static CustomerField TextField(string name, string text, string sql) =>
         new() { Name = name, Text = text, Form = FieldForm.Text, Sql = sql };
+
+    private static CustomerField Choice(string name, string text, string sql, IReadOnlyList<string> values) =>
+        TextField(name, text, sql) with { Values = values, Allows = values.Contains };
 
     private static CustomerField Days(string name, string since, string sql) =>
         new() { Name = name, Text = $"full days since {since}", Form = FieldForm.DaysSince, Sql = sql };

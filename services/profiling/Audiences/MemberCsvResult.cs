@@ -6,9 +6,11 @@ namespace Ecom.Profiling.Audiences;
 /// <summary>Streams audience members as a CSV file for spreadsheets.</summary>
 /// <param name="members">The members.</param>
 /// <param name="hasProducts">Whether to include a product to offer for each member.</param>
-internal sealed class MemberCsvResult(IAsyncEnumerable<AudienceMember> members, bool hasProducts) : IResult
+/// <param name="unit">The number of minor units in one unit of the amounts.</param>
+internal sealed class MemberCsvResult(IAsyncEnumerable<AudienceMember> members, bool hasProducts, decimal unit)
+    : IResult
 {
-    private static readonly (string Header, Func<AudienceMember, object?> Value)[] _columns =
+    private readonly (string Header, Func<AudienceMember, object?> Value)[] _columns =
     [
         ("customerId", member => member.CustomerId),
         ("enteredAt", member => member.EnteredAt),
@@ -19,7 +21,7 @@ internal sealed class MemberCsvResult(IAsyncEnumerable<AudienceMember> members, 
         ("birthYear", member => member.BirthYear),
         ("segment", member => member.Segment),
         ("orders", member => member.Orders),
-        ("spent", member => member.Spent),
+        ("spent", member => member.Spent / unit),
         ("lastOrderAt", member => member.LastOrderAt),
         ("lastSeenAt", member => member.LastSeenAt),
     ];

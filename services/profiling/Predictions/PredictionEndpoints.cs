@@ -22,7 +22,7 @@ internal static class PredictionEndpoints
                 "The response has the probability of an order within 30 and 90 days, the expected date and amount, "
                 + "and the most influential factors.")
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.Customers);
         app.MapGet("/v1/customers/{customerId}/lifetime", GetLifetime)
             .WithName(nameof(GetLifetime))
             .WithSummary("Returns the lifetime predictions for a customer.")
@@ -30,14 +30,14 @@ internal static class PredictionEndpoints
                 "The response has the orders and value expected within a year, and the probability that the "
                 + "customer is still active.")
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.Customers);
         app.MapGet("/v1/predictions", GetAllPredictions)
             .WithName(nameof(GetAllPredictions))
             .WithSummary("Lists customers ranked by their predictions.")
             .WithDescription(
                 "The predictions of all customers are updated at least once an hour. The sort order is atRisk, "
                 + "buysWithin30Days or expectedSpend, and the format is json or csv.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.Customers);
     }
 
     private static async Task<Results<Ok<IReadOnlyList<ScoredCustomer>>, ValidationProblem, FileContentHttpResult>>

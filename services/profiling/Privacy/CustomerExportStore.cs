@@ -1,4 +1,5 @@
 using Ecom.Profiling.Behaviour;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -10,7 +11,8 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database)
     public Task<IReadOnlyList<ExportedAudience>> ReadAudiencesAsync(string customerId, CancellationToken cancellation)
     {
         const string Sql = """
-            select name as audience, purpose, entered_at from audience_members join audiences using (audience_id)
+            select audience_id, name as audience, purpose, entered_at, is_control
+            from audience_members join audiences using (audience_id)
             where customer_id = @customerId and retired_at is null order by entered_at, name
             """;
 
@@ -36,6 +38,12 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database)
             Sql, new { customerId, new Owner(customerId, IsBrowser: false).Key }, cancellation);
     }
 
+    public async Task AuditExportAsync(string customerId, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await connection.AuditAsync($"customer:{customerId}", null, null, cancellation);
+    }
+
     private async Task<IReadOnlyList<T>> ReadAsync<T>(string sql, object values, CancellationToken cancellation)
     {
         return await database.QueryAsync<T>(sql, values, cancellation);
@@ -45,11 +53,16 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database)
 /// <summary>An audience that a customer belongs to.</summary>
 internal sealed record ExportedAudience
 {
+    public required Guid AudienceId { get; init; }
+
     public required string Audience { get; init; }
 
     public required string Purpose { get; init; }
 
     public required DateTimeOffset EnteredAt { get; init; }
+
+    /// <summary>Whether the customer is in the audience's control group.</summary>
+    public required bool IsControl { get; init; }
 }
 
 /// <summary>A product that a customer interacted with.</summary>

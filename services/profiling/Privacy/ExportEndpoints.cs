@@ -1,6 +1,7 @@
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Profiling.Profiles;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Privacy;
@@ -14,7 +15,7 @@ internal static class ExportEndpoints
             .ProducesErrors(404)
             .WithSummary("Exports all data that profiling stores about a customer.")
             .WithTags("Privacy")
-            .RequireScope(Scopes.Admin);
+            .RequireScope(Scopes.Privacy).Audited();
 
     private static async Task<Results<Ok<CustomerExport>, ProblemHttpResult>> ExportCustomer(
         string customerId,
@@ -31,6 +32,7 @@ internal static class ExportEndpoints
                 title: "Nothing is held about this customer", statusCode: StatusCodes.Status404NotFound);
         }
 
+        await holdings.AuditExportAsync(customerId, cancellation);
         return TypedResults.Ok(new CustomerExport(
             known,
             await holdings.ReadAudiencesAsync(customerId, cancellation),

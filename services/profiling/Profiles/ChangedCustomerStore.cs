@@ -1,3 +1,4 @@
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -13,7 +14,11 @@ internal sealed class ChangedCustomerStore(NpgsqlDataSource database)
             insert into changed_customers (customer_id, live, visit) select customer_id, false, false from customers
             """;
 
-        await database.ExecuteAsync(Sql, null, cancellation, timeoutSeconds: 0);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var customers = await connection.ExecuteAsync(Sql, null, cancellation, timeoutSeconds: 0);
+        await connection.AuditAsync("profiles:all", null, new { customers }, cancellation);
+        await transaction.CommitAsync(cancellation);
     }
 
     /// <summary>Returns whether any customer is marked, for any reason.</summary>

@@ -23,18 +23,18 @@ internal static class ProfileEndpoints
                 "The profile has orders, spend, recency, visits, segment, interests and predictions. With "
                 + "nextProducts=3, for example, it also has up to three recommended products.")
             .IgnoreUnknownParameters()
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.Customers);
         app.MapGet("/v1/segments", GetSegments)
             .WithName(nameof(GetSegments))
             .ProducesErrors(404)
             .WithSummary("Lists the segments with their sizes and their centres in natural units.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/segments/{segment}/customers", GetCustomersOfSegment)
             .WithName(nameof(GetCustomersOfSegment))
             .ProducesErrors(404)
             .WithSummary("Lists the customers of a segment, ordered by id.")
             .WithDescription("To read the next page, pass the last id of the previous page as cursor.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.Customers);
     }
 
     private static async Task<Results<ProfileJson, ValidationProblem, ProblemHttpResult>> GetProfile(

@@ -1,4 +1,5 @@
 using Ecom.Hosting.Keys;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Profiles;
@@ -11,12 +12,12 @@ internal static class RefreshEndpoints
         app.MapGet("/v1/profile-refresh", GetRefresh)
             .WithName(nameof(GetRefresh))
             .WithSummary("Returns the number of profiles that are waiting for an update.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.System);
         app.MapPost("/v1/profile-refresh", BeginRefresh)
             .WithName(nameof(BeginRefresh))
             .WithSummary("Rebuilds all profiles from the database.")
             .WithDescription("Profiles are also rebuilt automatically after Redis has lost data.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.System).Audited();
     }
 
     private static async Task<Ok<ProfileBacklog>> GetRefresh(

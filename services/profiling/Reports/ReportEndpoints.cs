@@ -15,7 +15,7 @@ internal static class ReportEndpoints
 
     public static void MapReports(this IEndpointRouteBuilder app)
     {
-        var reports = app.MapGroup("/v1/reports").RequireScope(Scopes.Read);
+        var reports = app.MapGroup("/v1/reports").RequireScope(Scopes.Read, Scopes.View);
         reports.MapGet("/cohorts", RetentionReports.GetCohorts)
             .WithName(nameof(RetentionReports.GetCohorts))
             .AlsoProduces<string>("image/svg+xml")
@@ -29,6 +29,9 @@ internal static class ReportEndpoints
             .AlsoProduces<string>("image/svg+xml")
             .WithSummary("Reports customers and their spend by order recency and frequency.")
             .WithDescription("The format is json, csv or svg.");
+        reports.MapGet("/buyers", GetBuyers)
+            .WithName(nameof(GetBuyers))
+            .WithSummary("Reports the new and returning customers of each of the last 24 months that has orders.");
         reports.MapGet("/segments", GetSegmentValues)
             .WithName(nameof(GetSegmentValues))
             .WithSummary("Reports the value of each segment, highest first.")
@@ -56,6 +59,9 @@ internal static class ReportEndpoints
                 + "days (90 by default). The isCertain field is true if the difference from other products is "
                 + "statistically significant. The format is json or csv.");
     }
+
+    private static Task<IReadOnlyList<MonthlyBuyers>> GetBuyers(ReportStore reports, CancellationToken cancellation) =>
+        reports.ReadBuyersAsync(cancellation);
 
     private static async Task<Results<Ok<IReadOnlyList<SegmentValue>>, ValidationProblem, FileContentHttpResult>>
         GetSegmentValues(ReportStore reports, CancellationToken cancellation, string format = CsvFile.Json)

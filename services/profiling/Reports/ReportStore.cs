@@ -58,6 +58,24 @@ internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProv
         return await ReadAsync<CohortPeriod>(sql, new { periods, zone = Zone, now = clock.GetUtcNow() }, cancellation);
     }
 
+    /// <summary>Returns the customers who ordered in each of the last 24 months.</summary>
+    public Task<IReadOnlyList<MonthlyBuyers>> ReadBuyersAsync(CancellationToken cancellation)
+    {
+        const string Sql = """
+            with own as (
+                select distinct customer_id, date_trunc('month', placed_at at time zone @Zone)::date as month
+                from reported_orders
+            )
+            select month, (count(*) filter (where is_first))::int as "new",
+                   (count(*) filter (where not is_first))::int as "returning"
+            from (select month, month = min(month) over (partition by customer_id) as is_first from own) months
+            where month > (@now at time zone @Zone) - interval '24 months'
+            group by month order by month
+            """;
+
+        return ReadAsync<MonthlyBuyers>(Sql, new { Zone, now = clock.GetUtcNow() }, cancellation);
+    }
+
     /// <summary>Returns customer counts and spend by recency and frequency.</summary>
     public Task<IReadOnlyList<GridCell>> ReadGridAsync(CancellationToken cancellation)
     {
@@ -174,6 +192,12 @@ internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProv
 /// <param name="Orders">The number of their orders in the period.</param>
 /// <param name="Spent">The total of these orders after refunds, in minor units of the base currency.</param>
 internal sealed record CohortPeriod(DateOnly Cohort, int After, int Customers, int Orders, long Spent);
+
+/// <summary>The customers who ordered in one month.</summary>
+/// <param name="Month">The first day of the month.</param>
+/// <param name="New">The number of customers who placed their first order.</param>
+/// <param name="Returning">The number of customers who had also ordered in an earlier month.</param>
+internal sealed record MonthlyBuyers(DateOnly Month, int New, int Returning);
 
 /// <summary>The customers in one recency and frequency range.</summary>
 /// <param name="Recency">The row index. Row 0 has the most recent customers.</param>

@@ -2,6 +2,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Profiling.Segments;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Rules;
@@ -20,22 +21,22 @@ internal static class RuleEndpoints
                 "The between parameter selects products or categories. The rules cover all baskets or those of one "
                 + "segment's customers, and are sorted by confidence, lift or support.")
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/baskets/complete", CompleteBasket)
             .WithName(nameof(CompleteBasket))
             .WithParameter("products", "The ids of the products in the basket, separated by commas.")
             .WithParameter("count", "The maximum number of products to suggest.")
             .WithSummary("Suggests products that complete a basket.")
             .WithDescription("Each product comes with the rule that suggests it and the source of that rule.")
-            .RequireScope(Scopes.Read);
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/rule-runs", GetRuleRuns)
             .WithName(nameof(GetRuleRuns))
             .WithSummary("Lists the rule mining runs, newest first.")
-            .RequireScope(Scopes.Ops, Scopes.Read);
+            .RequireScope(Scopes.Ops, Scopes.Read, Scopes.View);
         app.MapPost("/v1/rule-runs", PostRuleRun)
             .WithName(nameof(PostRuleRun))
             .WithSummary("Starts a rule mining run.")
-            .RequireScope(Scopes.Ops);
+            .RequireScope(Scopes.Ops, Scopes.Models, Scopes.System).Audited();
     }
 
     private static async Task<Results<Ok<IEnumerable<RuleResponse>>, ValidationProblem, ProblemHttpResult>> GetRules(

@@ -1,4 +1,5 @@
 using Dapper;
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -67,7 +68,12 @@ internal sealed class RuleStore(NpgsqlDataSource database)
             select * from rule_runs where state = 'queued';
             """;
 
-        return await database.QuerySingleAsync<RuleRun>(Sql, null, cancellation);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var run = await connection.QuerySingleAsync<RuleRun>(Sql, null, cancellation);
+        await connection.AuditAsync($"rule-run:{run.RunId}", null, new { run.State }, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return run;
     }
 
     /// <summary>Returns the latest runs, newest first.</summary>

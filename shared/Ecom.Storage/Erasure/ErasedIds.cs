@@ -30,6 +30,21 @@ public sealed class ErasedIds(IOptions<PrivacyOptions> options)
         await connection.ExecuteAsync(Sql, new { Hashes = ComputeHashes(ids) }, cancellation);
     }
 
+    /// <summary>Records that all data about an erased id has been deleted.</summary>
+    public Task FinishAsync(NpgsqlConnection connection, string id, CancellationToken cancellation) =>
+        connection.ExecuteAsync(
+            "update erased_ids set finished_at = now() where id_hash = @Hash",
+            new { Hash = ComputeHashes([id])[0] },
+            cancellation);
+
+    /// <summary>Returns when the erasure of an id finished, or null if it has not.</summary>
+    public async Task<DateTimeOffset?> ReadFinishedAtAsync(
+        NpgsqlConnection connection, string id, CancellationToken cancellation) =>
+        await connection.ExecuteScalarAsync<DateTime?>(
+            "select finished_at from erased_ids where id_hash = @Hash",
+            new { Hash = ComputeHashes([id])[0] },
+            cancellation);
+
     /// <summary>Records an erased customer's period on a shared browser, in the open transaction.</summary>
     public Task RecordPeriodAsync(
         NpgsqlConnection connection,
