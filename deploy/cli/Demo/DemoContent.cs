@@ -5,6 +5,6 @@ internal static class DemoContent
 {
     public static async Task AddAsync(SystemClient client, TimeProvider clock, CancellationToken cancellation)
     {
-        await Task.CompletedTask;
+        await DemoRules.AddAsync(client, cancellation);
     }
 }

@@ -33,11 +33,13 @@ internal sealed class ListFileParser(
             throw new BadHttpRequestException("The header names a column twice. Remove one of them.");
         }
 
+        var expires = Array.IndexOf(columns, Column.Expires);
+        var orders = FindDateOrders([.. rows.Select(row => row.Fields.ElementAtOrDefault(expires))]);
         var entries = new OrderedDictionary<string, NewEntry>();
         var errors = new List<RowError>();
         foreach (var (line, fields) in rows.Where(row => !row.Fields.SequenceEqual(header)))
         {
-            if (ParseRow(columns, fields, out var error) is { } entry)
+            if (ParseRow(columns, fields, orders, out var error) is { } entry)
             {
                 entries[entry.Value] = entry;
             }
@@ -86,7 +88,7 @@ internal sealed class ListFileParser(
         }
     }
 
-    private NewEntry? ParseRow(Column[] columns, string[] fields, out string? error)
+    private NewEntry? ParseRow(Column[] columns, string[] fields, DateOrder[] orders, out string? error)
     {
         var value = Get(Column.Value).AsSpan();
         DateTimeOffset? expiry = null;
@@ -94,7 +96,7 @@ internal sealed class ListFileParser(
                 ? "A field has no column. Put text that contains a comma or semicolon in quotes."
             : SpreadsheetId.Repair(ref value) is not null
                 ? "A spreadsheet has damaged the value. Format its column as text."
-            : ParseExpiry(Get(Column.Expires), out expiry);
+            : ParseExpiry(Get(Column.Expires), orders, out expiry);
         if (error is not null)
         {
             return null;
@@ -114,10 +116,20 @@ internal sealed class ListFileParser(
         string? Get(Column column) => CleanText.Clean(fields.ElementAtOrDefault(Array.IndexOf(columns, column)));
     }
 
-    /// <returns>The error, or null if the field is empty or has exactly one meaning.</returns>
-    private string? ParseExpiry(string? text, out DateTimeOffset? expiry)
+    // One date such as 25/03/2030 settles the order of day and month for the whole file, unless another contradicts it.
+    private DateOrder[] FindDateOrders(string?[] dates)
     {
-        var readings = Enum.GetValues<DateOrder>()
+        var all = Enum.GetValues<DateOrder>();
+        var required = dates.Select(date => Array.FindAll(all, order => TimeText.TryRead(date, order, zone, out _)))
+            .Where(orders => orders.Length == 1)
+            .Select(orders => orders[0]);
+        return required.Distinct().ToArray() is [var only] ? [only] : all;
+    }
+
+    /// <returns>The error, or null if the field is empty or has exactly one meaning.</returns>
+    private string? ParseExpiry(string? text, DateOrder[] orders, out DateTimeOffset? expiry)
+    {
+        var readings = orders
             .Select(order => TimeText.TryRead(text, order, zone, out var time) ? time : (DateTimeOffset?)null)
             .Where(time => time is not null)
             .Distinct()

@@ -261,7 +261,7 @@ internal static class RuleEndpoints
         CancellationToken cancellation)
     {
         var approver = ApiErrors.GetCallerName(user);
-        var isAlone = !user.IsPerson() && keys.CountClients(Scopes.Fraud) <= 1;
+        var isAlone = RuleLifecycle.MayApproveOwn(user.IsPerson(), keys.CountClients(Scopes.Fraud));
         return ToResponse(await store.TransitionAsync(
             code, version, approver,
             (versions, rule, now) => RuleLifecycle.Activate(versions, rule, approver, isAlone, now), cancellation));

@@ -27,6 +27,9 @@ internal static class RuleLifecycle
             RetiredBy = null,
         };
 
+    /// <summary>Only a key may approve its own version, and only if no other key could.</summary>
+    public static bool MayApproveOwn(bool isPerson, int clients) => !isPerson && clients <= 1;
+
     /// <summary>Activates a version and retires the previously active one.</summary>
     /// <param name="versions">All versions of the rule.</param>
     /// <param name="rule">The version to activate.</param>

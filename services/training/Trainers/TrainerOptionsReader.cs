@@ -36,7 +36,8 @@ internal static class TrainerOptionsReader
         catch (JsonException error)
         {
             var field = error.Path is { Length: > 2 } path ? path[2..] : "options";
-            throw new TrainerOptionsException(new Dictionary<string, string[]> { [field] = [error.Message] });
+            var message = GetRequirement<T>(field) ?? error.Message;
+            throw new TrainerOptionsException(new Dictionary<string, string[]> { [field] = [message] });
         }
 
         var results = new List<ValidationResult>();
@@ -51,4 +52,12 @@ internal static class TrainerOptionsReader
 
         return options;
     }
+
+    private static string? GetRequirement<T>(string option) =>
+        _strict.GetTypeInfo(typeof(T)).Properties.FirstOrDefault(one => one.Name == option)?.PropertyType switch
+        {
+            { IsEnum: true } type => $"Must be one of {string.Join(", ", Enum.GetNames(type))}.",
+            var type when type == typeof(int) || type == typeof(int?) => "Must be a whole number.",
+            _ => null,
+        };
 }

@@ -147,6 +147,7 @@ public sealed class DemoShop : IAsyncLifetime
         var settings = new Dictionary<string, string>
         {
             ["Console__LoginsPerMinute"] = "1000",
+            ["Fraud__Model__CheckInterval"] = "00:00:05",
             ["Fraud__Webhooks__AllowLoopback"] = "true",
             ["Profiling__Webhooks__AllowLoopback"] = "true",
         };

@@ -1,0 +1,37 @@
+using Ecom.Console.Fraud.Rules;
+
+namespace Ecom.Console.Fraud.Lists;
+
+/// <summary>A list of cards, devices or other values of one kind.</summary>
+public sealed record FraudList(string Name, string Entity, string? Action, string Description, long Entries)
+{
+    public static IReadOnlyList<(string Value, string Text)> Kinds { get; } =
+    [
+        ("email", "E-mail address"), ("email_domain", "E-mail domain"), ("card", "Card"), ("card_bin", "Card BIN"),
+        ("customer", "Customer"), ("device", "Device"), ("ip", "IP address"), ("ip_network", "IP network"),
+        ("billing_address", "Billing address"), ("shipping_address", "Shipping address"),
+        ("card_country", "Card country"), ("ip_country", "IP country"), ("billing_country", "Billing country"),
+        ("shipping_country", "Shipping country"), ("currency", "Currency"), ("terminal", "Terminal"),
+        ("card_scheme", "Card scheme"), ("card_funding", "Card funding"), ("address_check", "Address check"),
+        ("code_check", "Security code check"), ("authentication", "3-D Secure result"),
+    ];
+
+    public static IReadOnlyList<(string Value, string Text)> Actions { get; } =
+        [.. FraudNames.Actions, ("Score", "Only used by rules")];
+
+    public string Address => Links.Escape($"/fraud/lists/{Name}");
+
+    public string Kind => Kinds.FirstOrDefault(kind => kind.Value == Entity).Text ?? Format.Words(Entity);
+
+    public string Effect => Actions.First(action => action.Value == (Action ?? "Score")).Text;
+
+    public bool IsHashed =>
+        Entity is "card" or "ip" or "ip_network" or "email" or "billing_address" or "shipping_address";
+}
+
+internal sealed record ListEntry(
+    long Position, string Value, string Reason, string Author, DateTimeOffset AddedAt, DateTimeOffset? ExpiresAt);
+
+internal sealed record ListImport(int Saved, RowError[] Errors, string[] IgnoredColumns);
+
+internal sealed record RowError(int Line, string Message);

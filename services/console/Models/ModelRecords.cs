@@ -1,0 +1,78 @@
+using System.Text.Json;
+
+namespace Ecom.Console.Models;
+
+/// <summary>A model with its champion and its history, newest first.</summary>
+public sealed record ModelDetails(string Name, int? Champion, ChampionChange[] Promotions, LiveQuality[] Outcomes);
+
+/// <summary>A promotion or a rollback.</summary>
+public sealed record ChampionChange(
+    int Version, string Kind, string PromotedBy, string Reason, DateTimeOffset PromotedAt)
+{
+    public bool IsRollback => Kind == "rolled-back";
+}
+
+/// <summary>The quality of a version in use, over one period.</summary>
+public sealed record LiveQuality(
+    int Version, DateTimeOffset From, DateTimeOffset To, int SampleSize, Dictionary<string, double> Metrics);
+
+/// <summary>A trained version with its evaluation.</summary>
+public sealed record ModelVersion(
+    string Model,
+    int Version,
+    string Trainer,
+    Guid RunId,
+    Dictionary<string, JsonElement> Options,
+    string Metric,
+    Dictionary<string, double> Metrics,
+    Dictionary<string, Dictionary<string, double>> Baselines,
+    bool PassedGate,
+    string Verdict,
+    TrainingData DataSet,
+    DateTimeOffset TrainedAt,
+    string[] Aliases)
+{
+    public bool IsChampion => Aliases.Contains("champion");
+
+    public string Address => Links.Escape($"/models/{Model}?version={Version}");
+}
+
+/// <summary>The data that a run read.</summary>
+public sealed record TrainingData(long Rows, string Checksum, DateTimeOffset From, DateTimeOffset To);
+
+/// <summary>A training run.</summary>
+public sealed record TrainingRun(
+    Guid RunId,
+    string Trainer,
+    string Model,
+    string Reason,
+    string RequestedBy,
+    Dictionary<string, JsonElement> Options,
+    string State,
+    double Progress,
+    string Stage,
+    string? Error,
+    string Log,
+    bool CancelRequested,
+    TrainingData? DataSet,
+    DateTimeOffset QueuedAt,
+    DateTimeOffset? StartedAt,
+    DateTimeOffset? EndedAt)
+{
+    public string Address => $"/runs/{RunId}";
+}
+
+internal sealed record ModelSummary(string Name, int LastVersion, int? Champion, int? Challenger);
+
+internal sealed record Trainer(string Name, string Model, Dictionary<string, JsonElement> DefaultOptions);
+
+internal sealed record FraudModels(ServedModel? Champion, ServedModel? Challenger, ChallengeCounts? Challenge);
+
+internal sealed record ServedModel(int Version, string? SuspendedBecause, string? SuspendedBy, ModelDrift? Drift);
+
+internal sealed record ChallengeCounts(long Asked, long Differing, long Caught, long Insulted, long Missed);
+
+internal sealed record ModelDrift(
+    int Payments, double Score, double Chance, FeatureDrift[] Features, DateTimeOffset MeasuredAt, string? Alarm);
+
+internal sealed record FeatureDrift(string Name, double Index);

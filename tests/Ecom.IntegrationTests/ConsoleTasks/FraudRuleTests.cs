@@ -1,0 +1,173 @@
+using System.Net;
+using System.Text;
+using Ecom.Hosting.Keys;
+using Ecom.Testing;
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace Ecom.IntegrationTests.ConsoleTasks;
+
+/// <summary>The fraud team's work on rules and lists.</summary>
+[Collection(nameof(DemoShop))]
+public sealed class FraudRuleTests(DemoShop shop)
+{
+    private readonly string _name = DemoShop.NewId("test");
+    private readonly ShopApi _analyst = shop.As(Roles.Fraud);
+
+    private object Draft => new { code = _name, when = $"device == \"{_name}\"", action = "Block", text = "A test." };
+
+    [Fact]
+    public async Task One_analyst_drafts_and_tests_a_rule_and_only_the_other_approves_it()
+    {
+        await AssessAsync();
+        await using var author = await shop.OpenAsync(Roles.Fraud, "/fraud/rules");
+        await author.CheckLayoutAsync("fraud-rules");
+        await author.Page.GetByText("New rule").ClickAsync();
+        await author.FillAsync("Name", _name);
+        await author.FillAsync("Reason", "A <b>known</b> device.");
+        await author.FillAsync("Condition", "amont > 1");
+        await author.SeeAsync("Did you mean 'amount'?");
+        await author.Button("Save draft").ClickAsync();
+        await author.SeeAsync("Correct the condition first.");
+        await author.CheckLayoutAsync("fraud-rule-editor");
+        await author.FillAsync("Condition", $"device == \"{_name}\" and 1 <");
+        await author.Button("amount").ClickAsync();
+        await author.SeeAsync("The condition is valid.");
+        await author.Page.GetByLabel("Action", new() { Exact = true }).SelectOptionAsync("Block");
+        await author.Button("Save draft").ClickAsync();
+
+        await author.Button("Run back-test").ClickAsync();
+        await author.SeeAsync("→ Block", author.Card("Back-test"));
+        await author.Button("Run in shadow").ClickAsync();
+        await author.SeeAsync("Matched", author.Card("Shadow results"));
+        await author.SeeAsync("A <b>known</b> device.");
+        await author.CheckLayoutAsync("fraud-rule");
+        await Expect(author.Button("Approve")).ToHaveCountAsync(0);
+
+        await using var colleague = await shop.OpenAsync(Roles.Fraud, author.Page.Url, number: 2);
+        await colleague.Button("Approve").ClickAsync();
+        await colleague.SubmitAsync();
+        await Expect(colleague.Row("Version 1 activated")).ToContainTextAsync(DemoShop.GetName(Roles.Fraud, 2));
+        await WaitUntilActiveAsync();
+        Assert.Contains(_name, await AssessAsync());
+        await colleague.Button("Disable").ClickAsync();
+        await colleague.SubmitAsync();
+        await colleague.GoToAsync($"/fraud/rules?search={_name}");
+        await Expect(colleague.Row(_name)).ToContainTextAsync("Disabled");
+    }
+
+    [Fact]
+    public async Task An_edit_becomes_a_new_version_that_can_be_rolled_back()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Fraud, $"/fraud/rules/{_name}");
+        await tab.SeeAsync("There is no rule with this name");
+        await _analyst.PostAsync("fraud", "/v1/rules", Draft);
+        await shop.As(Roles.Fraud, 2).PostAsync("fraud", $"/v1/rules/{_name}/versions/1/activate");
+
+        await tab.GoToAsync($"/fraud/rules/{_name}?edit=true");
+        await tab.FillAsync("Weight", "0.35");
+        await tab.Button("Save draft").ClickAsync();
+        await tab.SeeAsync("Block, with a weight of 0.35", tab.Card("Version 2"));
+        await shop.As(Roles.Fraud, 2).PostAsync("fraud", $"/v1/rules/{_name}/versions/2/activate");
+        await tab.GoToAsync(tab.Page.Url);
+        await tab.Button("Roll back").ClickAsync();
+        await tab.SubmitAsync();
+
+        await tab.SeeAsync("Active", tab.Card("Version 1"));
+        await _analyst.PostAsync("fraud", $"/v1/rules/{_name}/versions/1/retire");
+    }
+
+    [Theory]
+    [InlineData(Roles.Fraud)]
+    [InlineData(Roles.Admin)]
+    public async Task The_service_lets_no_person_approve_their_own_rule(string role)
+    {
+        var version = $"/v1/rules/{_name}/versions/1";
+        await shop.As(role).PostAsync("fraud", "/v1/rules", Draft);
+
+        using var response = await shop.As(role).SendAsync(HttpMethod.Post, "fraud", $"{version}/activate");
+
+        Assert.Equal(HttpStatusCode.Conflict, response.StatusCode);
+        await _analyst.PostAsync("fraud", $"{version}/retire");
+    }
+
+    [Fact]
+    public async Task An_analyst_fills_a_list_by_hand_and_from_a_file()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/lists");
+        await tab.CheckLayoutAsync("fraud-lists");
+        await tab.Button("New list").ClickAsync();
+        await tab.FillAsync("Name", _name, tab.Dialog);
+        await tab.FillAsync("Description", "Known fraudsters", tab.Dialog);
+        await tab.SubmitAsync();
+        await tab.Button("Add entry").ClickAsync();
+        await tab.FillAsync("E-mail", "thief", tab.Dialog);
+        await tab.FillAsync("Reason", "<b>Chargebacks</b>", tab.Dialog);
+        await tab.Button("Add", tab.Dialog).ClickAsync();
+        await tab.SeeAsync("Required: an e-mail address", tab.Dialog);
+        await tab.FillAsync("E-mail", $"thief@{_name}.example", tab.Dialog);
+        await tab.SubmitAsync();
+        await tab.SeeAsync("<b>Chargebacks</b>");
+
+        await UploadAsync(tab, new string('a', 2_100_000));
+        await tab.SeeAsync("larger than 2 MB");
+        await UploadAsync(tab, $"E-mail;Reason;Expires\na@{_name}.example;Stolen card;2099-01-31\nb\nc@d.example");
+        await tab.SeeAsync("2 entries saved, 1 row rejected.");
+        await Expect(tab.Row("Line 3")).ToContainTextAsync("an e-mail address");
+        await Expect(tab.Row("Stolen card")).ToContainTextAsync("31 Jan 2099");
+        await tab.CheckLayoutAsync("fraud-list");
+
+        await tab.FillAsync("Search", $"A@{_name}.example");
+        await tab.SeeAsync("1 result");
+        await tab.Button("Remove", tab.Row("Stolen card")).ClickAsync();
+        await tab.SubmitAsync();
+        await tab.SeeAsync("No entry matches");
+        await tab.Button("Edit").ClickAsync();
+        await tab.Dialog.GetByLabel("Action").SelectOptionAsync("Score");
+        await tab.SubmitAsync();
+        await tab.SeeAsync("Only used by rules", tab.Card("Settings"));
+    }
+
+    [Fact]
+    public async Task Every_change_to_a_rule_or_list_is_audited_without_personal_data()
+    {
+        var (rule, list) = ($"/v1/rules/{_name}", $"/v1/lists/{_name}");
+        await shop.As(Roles.Fraud, 2).PostAsync("fraud", "/v1/rules", Draft);
+        await _analyst.PostAsync("fraud", $"{rule}/versions/1/shadow");
+        await _analyst.PostAsync("fraud", $"{rule}/versions/1/activate");
+        await _analyst.PostAsync("fraud", "/v1/rules", Draft);
+        await shop.As(Roles.Fraud, 2).PostAsync("fraud", $"{rule}/versions/2/activate");
+        await _analyst.PostAsync("fraud", $"{rule}/rollback");
+        await _analyst.PostAsync("fraud", $"{rule}/versions/1/retire");
+        await _analyst.PostAsync("fraud", "/v1/lists", new { name = _name, entity = "customer", description = "Old" });
+        await _analyst.PutAsync("fraud", list, new { description = "New" });
+        var entry = await _analyst.PostAsync("fraud", $"{list}/entries", new { value = "private", reason = "private" });
+        await _analyst.DeleteAsync("fraud", $"{list}/entries/{entry["position"]}");
+        await _analyst.PostAsync("fraud", $"{list}/import?reason=x", new StringContent("value\nprivate\nprivate-2"));
+        await _analyst.PostAsync("fraud", $"{list}/clear");
+
+        await _analyst.AssertAuditedAsync("fraud", operation => operation.Path.Split('/')[2] is "rules" or "lists");
+        var records = await _analyst.GetAsync("fraud", $"/v1/audit?subject=list:{_name}");
+        Assert.Equal(2, (int)records[0]!["before"]!["entries"]!);
+        Assert.DoesNotContain("private", records.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    private static async Task UploadAsync(ConsoleTab tab, string text)
+    {
+        await tab.Page.Locator("[type=file]").SetInputFilesAsync(
+            new FilePayload { Name = "list.csv", MimeType = "text/csv", Buffer = Encoding.UTF8.GetBytes(text) });
+        await tab.Button("Upload").ClickAsync();
+    }
+
+    private Task WaitUntilActiveAsync() => Eventually.BeTrueAsync(async () =>
+        (await _analyst.GetAsync("fraud", "/v1/rules"))["rules"]!.AsArray().Any(one => $"{one!["code"]}" == _name));
+
+    // Returns the codes of the rules that match a payment from the test's device.
+    private async Task<string[]> AssessAsync()
+    {
+        var payment = new { paymentId = DemoShop.NewId("pay"), deviceId = _name, amount = 2500, currency = "GBP" };
+        var decision = await _analyst.PostAsync("fraud", "/v1/assess", payment);
+        return [.. decision["reasons"]!.AsArray().Select(reason => (string)reason!["code"]!)];
+    }
+}

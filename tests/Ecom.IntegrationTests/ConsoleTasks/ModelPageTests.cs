@@ -1,0 +1,144 @@
+using System.Text.Json.Nodes;
+using Ecom.Hosting.Keys;
+using Ecom.Testing;
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace Ecom.IntegrationTests.ConsoleTasks;
+
+/// <summary>A data scientist's work on models, runs and features.</summary>
+[Collection(nameof(DemoShop))]
+public sealed class ModelPageTests(DemoShop shop)
+{
+    private const string Recommender = "/v1/models/recommendation";
+
+    private readonly ShopApi _scientist = shop.As(Roles.Scientist);
+
+    [Fact]
+    public async Task A_scientist_trains_compares_promotes_and_rolls_back_and_each_step_is_audited()
+    {
+        var champion = (int)(await _scientist.GetAsync("training", Recommender))["champion"]!;
+        await using var tab = await shop.OpenAsync(Roles.Scientist, "/models");
+        await tab.CheckLayoutAsync("models");
+        await tab.Button("Train a model").ClickAsync();
+        await tab.Dialog.GetByLabel("Trainer").SelectOptionAsync("popularity");
+        await tab.FillAsync("Half life", "7", tab.Dialog);
+        await tab.FillAsync("Seed", "1.5", tab.Dialog);
+        await tab.Button("Start training", tab.Dialog).ClickAsync();
+        await tab.SeeAsync("Must be a whole number.", tab.Dialog);
+        await tab.FillAsync("Seed", "2", tab.Dialog);
+        await tab.SubmitAsync();
+        await tab.SeeAsync("did not pass its evaluation");
+        await tab.CheckLayoutAsync("run");
+
+        await tab.Page.GetByRole(AriaRole.Link, new() { Name = "Compare versions" }).ClickAsync();
+        await Expect(tab.Row("Option: Half life days").Locator("td").Nth(1)).ToHaveTextAsync("7");
+        await Expect(tab.Card("Compare versions").Locator("th").Last).ToHaveTextAsync($"Version {champion}");
+        await tab.CheckLayoutAsync("model");
+        await ConfirmAsync(tab, tab.Button("Promote", tab.Row("Challenger")));
+        await Expect(tab.Card("Versions").Locator("tbody tr").First).ToContainTextAsync("Champion");
+
+        await tab.GoToAsync("/models/recommendation?sort=version");
+        var former = tab.Row($"Version {champion}").And(tab.Card("Versions").Locator("tr")).First;
+        await ConfirmAsync(tab, tab.Button("Roll back", former));
+        await tab.SeeAsync("Automatic promotion is paused");
+        await ConfirmAsync(tab, tab.Button("Promote", former));
+        Assert.Equal(champion, (int)(await _scientist.GetAsync("training", Recommender))["champion"]!);
+        await _scientist.AssertAuditedAsync("training", operation => operation.Path.Split('/')[2] == "models");
+    }
+
+    [Fact]
+    public async Task A_scientist_cancels_a_run()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Scientist, "/runs/unknown");
+        await tab.SeeAsync("There is no such run");
+        var reason = DemoShop.NewId("<b>slow</b>");
+        var run = await _scientist.PostAsync(
+            "training", "/v1/runs", new { trainer = "als", options = new { factors = 512, iterations = 200 }, reason });
+
+        await tab.GoToAsync($"/runs/{run["runId"]}");
+        await Expect(tab.Page.GetByRole(AriaRole.Progressbar)).ToBeVisibleAsync();
+        await tab.Button("Cancel run").ClickAsync();
+        await tab.SeeAsync("Cancelled");
+
+        await tab.GoToAsync("/runs");
+        await Expect(tab.Row(reason)).ToContainTextAsync("Cancelled");
+        await tab.CheckLayoutAsync("runs");
+        await _scientist.AssertAuditedAsync("training", operation => operation.Path.Split('/')[2] == "runs");
+    }
+
+    [Fact]
+    public async Task A_scientist_sees_drift_and_suspends_the_fraud_model()
+    {
+        await EnsureSuspendedFraudModelAsync();
+        await shop.As(Roles.Fraud).PostAsync(
+            "fraud", "/v1/assess", new { paymentId = DemoShop.NewId("pay"), amount = 2500, currency = "GBP" });
+        await Eventually.ReadAsync(GetFraudChampionAsync, model => (int?)model!["drift"]?["payments"] > 0);
+
+        await using var tab = await shop.OpenAsync(Roles.Scientist, "/features");
+        await Expect(tab.Row("Customer spend 30d")).ToContainTextAsync("£");
+        await Expect(tab.Card("Drift").Locator("dd")).ToHaveCountAsync(10);
+        await tab.CheckLayoutAsync("features");
+        await tab.GoToAsync("/models/fraud");
+        await ConfirmAsync(tab, tab.Button("Resume the model"));
+        await ConfirmAsync(tab, tab.Button("Suspend the model"));
+
+        await tab.SeeAsync($"{_scientist.Name} suspended the model");
+        await _scientist.AssertAuditedAsync("fraud", operation => operation.Path.Split('/')[2] == "models");
+    }
+
+    [Fact]
+    public async Task A_viewer_sees_models_but_no_button_that_changes_them()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Viewer, "/models/recommendation?version=x");
+        await tab.SeeAsync("Compare versions");
+        await Expect(tab.Button("Promote").Or(tab.Button("Roll back")).Or(tab.Button("Train"))).ToHaveCountAsync(0);
+
+        await tab.GoToAsync("/models/unknown");
+        await tab.SeeAsync("There is no model with this name");
+    }
+
+    [Fact]
+    public async Task The_export_of_a_training_set_is_audited()
+    {
+        await _scientist.PostAsync(
+            "feature-store", "/v1/training-sets", new { entity = "customer", at = "2020-01-01T00:00:00Z" });
+
+        await _scientist.AssertAuditedAsync("feature-store", operation => operation.Path == "/v1/training-sets");
+    }
+
+    private static async Task ConfirmAsync(ConsoleTab tab, ILocator button)
+    {
+        await button.ClickAsync();
+        await tab.FillAsync("Reason", "A trial", tab.Dialog);
+        await tab.SubmitAsync();
+    }
+
+    private async Task<JsonNode?> GetFraudChampionAsync() =>
+        (await _scientist.GetAsync("fraud", "/v1/models"))["champion"];
+
+    // The model stays suspended, so that only rules decide on the payments of other tests.
+    private async Task EnsureSuspendedFraudModelAsync()
+    {
+        if (await GetFraudChampionAsync() is null)
+        {
+            var started = await _scientist.PostAsync(
+                "training", "/v1/runs", new { trainer = "fraud-logistic", options = new { minimumFrauds = 1 } });
+            var run = await Eventually.ReadAsync(
+                () => _scientist.GetAsync("training", $"/v1/runs/{started["runId"]}"), one => one["endedAt"] != null);
+            Assert.Null((string?)run["error"]);
+            if ((await _scientist.GetAsync("training", "/v1/models/fraud"))["challenger"] is { } version)
+            {
+                await _scientist.PostAsync("training", "/v1/models/fraud/promote", new { version, reason = "A trial" });
+            }
+        }
+
+        var champion = await Eventually.ReadAsync(GetFraudChampionAsync, model => model is not null);
+        if ((string?)champion!["suspendedBy"] != _scientist.Name)
+        {
+            await _scientist.PostAsync(
+                "fraud", "/v1/models/suspend", new { version = champion["version"], reason = "A trial" });
+        }
+    }
+}
