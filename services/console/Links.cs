@@ -14,6 +14,8 @@ internal static class Links
 
     public static string Case(object id) => Escape($"/fraud/cases/{id}");
 
+    public static string Ring(Guid id) => Escape($"/fraud/rings/{id}");
+
     public static string Model(string name) => Escape($"/models/{name}");
 
     public static string Trace(string id) => Escape($"/traces/{id}");

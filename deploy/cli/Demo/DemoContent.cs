@@ -6,5 +6,6 @@ internal static class DemoContent
     public static async Task AddAsync(SystemClient client, TimeProvider clock, CancellationToken cancellation)
     {
         await DemoRules.AddAsync(client, cancellation);
+        await DemoCases.AddAsync(client, cancellation);
     }
 }

@@ -20,6 +20,7 @@ internal static class Sections
             Icons.Material.Outlined.Shield,
             new("Queue", "/fraud", Access.Fraud),
             new("Payments", "/fraud/payments", Access.Fraud),
+            new("Rings", "/fraud/rings", Access.Fraud),
             new("Rules", "/fraud/rules", Access.Fraud),
             new("Lists", "/fraud/lists", Access.Fraud),
             new("Results", "/fraud/results", Access.Fraud)),

@@ -8,7 +8,8 @@ internal static partial class FeatureDescriptions
     /// <summary>The only time feature that can be negative.</summary>
     public const string Signed = "terminal_fraud_before_cleared";
 
-    private const string WithThis = "_with_this";
+    /// <summary>Ends the name of a feature that includes the payment itself.</summary>
+    public const string WithThis = "_with_this";
 
     private static readonly Dictionary<string, string> _entityPhrases = new(StringComparer.Ordinal)
     {

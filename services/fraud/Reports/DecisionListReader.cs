@@ -44,6 +44,9 @@ internal sealed class DecisionListReader(NpgsqlDataSource database)
                 and customer_id = any(array(
                     select customer_id from cases where case_id = @RelatedToCase
                     union
+                    select r.customer_id from alerts join ring_customers r using (ring_id)
+                    where case_id = @RelatedToCase
+                    union
                     select customer_id from decisions where payment_id in ({OfCase} where case_id = @RelatedToCase))))
             and (@Ring::uuid is null
                 or customer_id = any(array(select customer_id from ring_customers where ring_id = @Ring)))

@@ -37,16 +37,20 @@ internal sealed class ExplanationReader(
         };
     }
 
-    // A count with this payment and one without it would read as a contradiction.
+    // Of a feature that exists with and without this payment, one sentence is enough.
     private static IEnumerable<FeatureSentence> Describe(
         IReadOnlyDictionary<string, double?> features, string currency) =>
         from feature in features
-        where feature.Value is not null && feature.Key != "amount" && !features.ContainsKey($"{feature.Key}_with_this")
+        where feature.Value is not null && feature.Key != "amount"
+            && !features.ContainsKey(feature.Key + FeatureDescriptions.WithThis)
+        let text = FeatureDescriptions.Sentence(feature.Key, feature.Value!.Value, double.NaN, currency)
         select new FeatureSentence
         {
             Name = feature.Key,
             Subject = FeatureDescriptions.FindEntity(feature.Key)
                 ?? (feature.Key.Split('_')[0] is ("ring" or "shop") and var subject ? subject : "payment"),
-            Text = FeatureDescriptions.Sentence(feature.Key, feature.Value!.Value, double.NaN, currency),
+            Text = feature.Key.EndsWith(FeatureDescriptions.WithThis, StringComparison.Ordinal)
+                ? $"{text.TrimEnd('.')}, including this payment."
+                : text,
         };
 }

@@ -14,6 +14,7 @@ using Ecom.Fraud.Lists;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Privacy;
 using Ecom.Fraud.Replay;
+using Ecom.Fraud.Reports;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
@@ -175,6 +176,26 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         {
             await AssertPagesAsync<CaseStore>((store, after) => store.ListAsync(filter, after, Page, default), filter);
         }
+    }
+
+    [Fact]
+    public async Task The_queue_and_the_payment_search_do_not_read_the_past()
+    {
+        DecisionFilter[] filters =
+        [
+            new() { Search = "o40" }, new() { Case = GetId(Many + 1) }, new() { RelatedToCase = GetId(Many + 1) },
+            new() { Ring = GetId(19) }, new() { From = _now.AddHours(-10) },
+        ];
+        foreach (var filter in filters)
+        {
+            await AssertCheapAsync<DecisionListReader>(
+                list => list.ListAsync(filter, "-time", 0, Page, default), $"{filter}");
+        }
+
+        await AssertCheapAsync<QueueReader>(
+            queue => queue.ListAsync(new() { IsActive = true }, "due", 0, Page, default));
+        await AssertCheapAsync<QueueReader>(queue => queue.CountAsync("anna", default));
+        await AssertCheapAsync<CaseStore>(cases => cases.TakeNextAsync("anna", default));
     }
 
     [Fact]

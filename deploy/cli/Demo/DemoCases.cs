@@ -1,0 +1,43 @@
+using System.Text.Json.Nodes;
+
+namespace Ecom.Cli.Demo;
+
+/// <summary>Decides two of the fraud cases that the simulated attacks opened, and adds a note to the first.</summary>
+internal static class DemoCases
+{
+    public static async Task AddAsync(SystemClient client, CancellationToken cancellation)
+    {
+        var waiting = await ListAsync("queue");
+        if (waiting is not [var first, ..])
+        {
+            return;
+        }
+
+        if ((await ListAsync($"{first["caseId"]}/notes")).Count == 0)
+        {
+            await PostAsync(first, "notes", new { note = "Asked the warehouse to hold these orders." });
+        }
+
+        if ((await ListAsync("queue?view=closed&limit=1")).Count > 0)
+        {
+            return;
+        }
+
+        // Only a guest is marked as a fraudster, so that no imported customer is.
+        if (waiting.Skip(1).FirstOrDefault(one => one["customerId"] is null) is { } guest)
+        {
+            await PostAsync(guest, "close", new { outcome = "confirmed_fraud", note = "The card was stolen." });
+        }
+
+        if (waiting.Skip(1).LastOrDefault(one => one["customerId"] is not null) is { } mildest)
+        {
+            await PostAsync(mildest, "close", new { outcome = "false_positive", note = "The customer confirmed it." });
+        }
+
+        async Task<IReadOnlyList<JsonNode>> ListAsync(string path) =>
+            (await client.GetAsync("fraud", $"/v1/cases/{path}", cancellation)).Rows();
+
+        Task PostAsync(JsonNode target, string action, object body) =>
+            client.PostAsync("fraud", $"/v1/cases/{target["caseId"]}/{action}", body, cancellation);
+    }
+}

@@ -1,0 +1,59 @@
+using Ecom.Console.Components;
+using Ecom.Contracts;
+
+namespace Ecom.Console.Fraud.Cases;
+
+/// <summary>A group of alerts that an analyst decides together.</summary>
+public sealed record FraudCase(
+    Guid CaseId,
+    long Position,
+    string State,
+    string? Outcome,
+    string Severity,
+    int Payments,
+    Money? AmountAtRisk,
+    string? Reason,
+    int? RingCustomers,
+    string? CustomerId,
+    string? DeviceId,
+    string? Assignee,
+    string? LockedBy,
+    DateTimeOffset? LockedUntil,
+    DateTimeOffset? SnoozedUntil,
+    DateTimeOffset? DueAt,
+    Guid? MergedInto,
+    string? Note,
+    int Version,
+    DateTimeOffset OpenedAt,
+    DateTimeOffset? ClosedAt,
+    string? ClosedBy)
+{
+    /// <summary>The outcomes of cases and alerts, with their names.</summary>
+    public static IReadOnlyList<(string Value, string Text)> Outcomes { get; } =
+    [
+        ("confirmed_fraud", "Fraud"), ("false_positive", "Genuine"), ("suspected", "Suspected fraud"),
+        ("inconclusive", "Inconclusive"),
+    ];
+
+    public bool IsActive => State is "open" or "investigating";
+
+    public long? Amount => AmountAtRisk?.BaseAmount;
+
+    public string Title =>
+        RingCustomers is { } size ? $"Ring of {size} customers"
+        : CustomerId is not null ? $"Customer {CustomerId}"
+        : DeviceId is not null ? $"Device {DeviceId}"
+        : "Guest checkout";
+
+    public string Status => SnoozedUntil is null ? NameOutcome(Outcome) ?? Format.Words(State) : "Snoozed";
+
+    public Tone SeverityTone => Severity switch
+    {
+        "Critical" => Tone.Bad,
+        "High" => Tone.Warning,
+        "Medium" => Tone.Info,
+        _ => Tone.Neutral,
+    };
+
+    public static string? NameOutcome(string? outcome) => Outcomes.FirstOrDefault(one => one.Value == outcome).Text;
+}

@@ -1,0 +1,41 @@
+namespace Ecom.Console.Fraud.Payments;
+
+/// <summary>Why a payment was allowed, held or blocked.</summary>
+public sealed record Explanation(
+    Payment Payment, StoredDecision Decision, Reason[] Reasons, FeatureSentence[] Features, Guid? RingId);
+
+public sealed record StoredDecision(
+    Prediction? Model,
+    Prediction? Challenger,
+    string? Fallback,
+    bool Backfill,
+    bool Degraded,
+    IReadOnlyDictionary<string, string> Texts,
+    string[] Shadow,
+    string? TraceId);
+
+public sealed record Prediction(int Version, double Score, double? Anomaly, string Decision);
+
+public sealed record FeatureSentence(string Name, string Subject, string Text);
+
+/// <summary>A rule that matched, with its weight, or a feature that raised the model's log-odds.</summary>
+public sealed record Reason(string Code, string Text, double? Weight, double? Contribution)
+{
+    /// <summary>The weight of a rule, or the share of the odds that would disappear without the feature.</summary>
+    public double Strength => Weight ?? 1 - Math.Exp(-Contribution ?? 0);
+
+    /// <summary>Names the rule, list or model behind a reason code.</summary>
+    public static string NameSource(string code) => code.Split(':') switch
+    {
+        ["model", _] => "Fraud model",
+        [_, var list] => $"List {list}",
+        _ => Format.Words(code),
+    };
+
+    public static string LinkSource(string code) => code.Split(':') switch
+    {
+        ["model", _] => Links.Model("fraud"),
+        [_, var list] => Links.Escape($"/fraud/lists/{list}"),
+        _ => Links.Escape($"/fraud/rules/{code}"),
+    };
+}

@@ -1,0 +1,25 @@
+namespace Ecom.Console.Fraud.Results;
+
+/// <summary>The decisions of a period, and what the payments turned out to be.</summary>
+public sealed record ScreeningResults(ResultCounts Total, ResultCounts[] Days, ResultCounts[] Rules);
+
+/// <summary>The results of a period, a day or a rule.</summary>
+public sealed record ResultCounts(
+    DateOnly? Day,
+    string? Code,
+    long Payments,
+    long Held,
+    long Blocked,
+    long FraudStopped,
+    long FraudStoppedAmount,
+    long GenuineStopped,
+    long GenuineStoppedAmount,
+    long FraudMissed,
+    long FraudMissedAmount)
+{
+    public long Stopped => Held + Blocked;
+
+    public long Unknown => Stopped - FraudStopped - GenuineStopped;
+
+    public double? Precision => Stopped == Unknown ? null : (double)FraudStopped / (FraudStopped + GenuineStopped);
+}
