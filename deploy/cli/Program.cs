@@ -14,6 +14,7 @@ var root = new RootCommand("Ecom: analytics and decisions for online shops.")
     StatusCommand.Create(),
     LogsCommand.Create(),
     DemoCommand.Create(),
+    PeopleCommand.Create(),
     ShopCommand.Create(),
     ImportCommand.Create(),
     PlanCommand.Create(),

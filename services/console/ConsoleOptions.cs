@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Ecom.Console.Sessions;
 
 namespace Ecom.Console;
 
@@ -33,11 +34,14 @@ internal sealed class ConsoleOptions
     [Range(typeof(TimeSpan), "00:00:00.100", "00:01:00")]
     public TimeSpan PollInterval { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long a session lasts after its last request. The default is 8 hours.</summary>
+    /// <summary>How long a session lasts after the user's last action. The default is 8 hours.</summary>
     [Range(typeof(TimeSpan), "00:05:00", "7.00:00:00")]
     public TimeSpan SessionLength { get; init; } = TimeSpan.FromHours(8);
 
     /// <summary>The maximum number of sign-in attempts per IP address per minute. The default is 10.</summary>
     [Range(1, 1_000)]
     public int LoginsPerMinute { get; init; } = 10;
+
+    /// <summary>The provider for single sign-on.</summary>
+    public OidcOptions Oidc { get; init; } = new();
 }

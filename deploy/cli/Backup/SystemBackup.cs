@@ -20,6 +20,10 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
     private static readonly TimeSpan _reportInterval = TimeSpan.FromSeconds(2);
     private static readonly string[] _schemas = [.. ServiceDefinition.All.Select(service => service.Schema)];
 
+    // These rows would let a reader of the backup act as anyone, and a restore revive ended sessions and used links.
+    private static readonly string[] _secretTables =
+        ["console.signing_key", "console.data_protection_keys", "console.sessions", "console.one_time_links"];
+
     /// <summary>Returns the free space on the disk that contains a folder.</summary>
     public Func<string, long> FreeBytes { get; init; } = folder => new DriveInfo(folder).AvailableFreeSpace;
 
@@ -200,7 +204,7 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
     {
         var target = Path.Combine(folder, BackupManifest.Database);
         var dump = new PostgresTools(administrator).DumpAsync(
-            EcomSystem.Database, _schemas, snapshot, target, cancellation);
+            EcomSystem.Database, _schemas, _secretTables, snapshot, target, cancellation);
         while (await Task.WhenAny(dump, Task.Delay(_reportInterval, cancellation)) != dump)
         {
             report($"tables: {GetSize(target) / 1e6:N0} MB written");

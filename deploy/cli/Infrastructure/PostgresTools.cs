@@ -20,16 +20,22 @@ internal sealed class PostgresTools(string administrator)
         "/etc/ssl/certs/ca-certificates.crt",
     ];
 
-    /// <summary>Dumps schemas from a snapshot into a new folder.</summary>
+    /// <summary>Dumps schemas from a snapshot into a new folder, without the rows of the excluded tables.</summary>
     /// <exception cref="SetupException">The program failed. The message has its last output lines.</exception>
     public Task DumpAsync(
-        string database, IEnumerable<string> schemas, string snapshot, string folder, CancellationToken cancellation) =>
+        string database,
+        IEnumerable<string> schemas,
+        IEnumerable<string> excluded,
+        string snapshot,
+        string folder,
+        CancellationToken cancellation) =>
         RunAsync(
             "pg_dump",
             database,
             [
                 $"--file={folder}", "--format=directory", $"--jobs={_jobs}", "--compress=1",
                 $"--snapshot={snapshot}", .. schemas.Select(schema => $"--schema={schema}"),
+                .. excluded.Select(table => $"--exclude-table-data={table}"),
             ],
             cancellation);
 

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Console.Sessions;
 
-/// <summary>Limits sign-in attempts per IP address per minute, to slow down key guessing.</summary>
+/// <summary>Limits sign-in attempts per IP address per minute, to slow down guessing.</summary>
 internal sealed class LoginLimit(IOptions<ConsoleOptions> options) : IDisposable
 {
     private readonly PartitionedRateLimiter<IPAddress> _limiter = PartitionedRateLimiter.Create<IPAddress, IPAddress>(

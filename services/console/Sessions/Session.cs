@@ -1,57 +1,68 @@
 using System.Security.Claims;
-using System.Security.Cryptography;
-using System.Text;
 using Ecom.Hosting.Keys;
-using Microsoft.AspNetCore.Authentication.Cookies;
 
 namespace Ecom.Console.Sessions;
 
-/// <summary>
-/// A console user's session. Users sign in with an API key, of which the cookie contains only the hash.
-/// </summary>
-internal static class Session
+/// <summary>The sign-in of one browser, either as a person or with an API key.</summary>
+public sealed record Session
 {
     /// <summary>The name of the cookie authentication scheme.</summary>
     public const string Scheme = "Session";
 
-    private const string KeyClaim = "key";
+    private const string IdClaim = "session";
+    private const string CookieClaim = "cookie";
 
-    /// <summary>Creates the principal for a user who signs in with a key.</summary>
-    /// <returns>Null if the key is unknown or has no scope that allows signing in.</returns>
-    public static ClaimsPrincipal? Begin(ApiKeys keys, string presented)
+    /// <summary>Stays the same when the user signs in again after an expiry, so that open tabs continue.</summary>
+    public Guid Id { get; init; } = Guid.NewGuid();
+
+    /// <summary>Changes with each sign-in, so that a copy of an expired cookie stays useless.</summary>
+    public Guid CookieId { get; init; } = Guid.NewGuid();
+
+    public string? Email { get; init; }
+
+    public string[] Roles { get; init; } = [];
+
+    public bool SingleSignOn { get; init; }
+
+    public byte[]? KeyHash { get; init; }
+
+    public DateTimeOffset ExpiresAt { get; init; }
+
+    /// <summary>The time beyond which activity does not extend the session.</summary>
+    public DateTimeOffset MaxExpiresAt { get; init; }
+
+    /// <summary>Whether only this replica knows the session, because it began while PostgreSQL was down.</summary>
+    public bool IsLocal { get; init; }
+
+    public static Guid? GetId(ClaimsPrincipal user) =>
+        Guid.TryParse(user.FindFirstValue(IdClaim), out var id) ? id : null;
+
+    public bool IsCurrentCookie(ClaimsPrincipal cookie) => cookie.HasClaim(CookieClaim, CookieId.ToString());
+
+    public bool HasSameUser(Session other) => Email == other.Email && KeyHash.AsSpan().SequenceEqual(other.KeyHash);
+
+    /// <summary>Returns the user with their current rights. A key that is no longer accepted has none.</summary>
+    public ClaimsPrincipal ToPrincipal(ApiKeys keys)
     {
-        if (keys.Find(presented) is not { } key)
+        var key = KeyHash is null ? null : keys.FindByHash(KeyHash);
+        var name = Email ?? key?.Client ?? "";
+        var scopes = key?.Scopes ?? Hosting.Keys.Roles.GetScopes(Roles);
+        var identity = new ClaimsIdentity(
+            [
+                new Claim(ClaimTypes.Name, name),
+
+                // Antiforgery tokens are bound to this claim, so they outlast a change of the others.
+                new Claim(ClaimTypes.NameIdentifier, name),
+                new Claim(IdClaim, Id.ToString()),
+                new Claim(CookieClaim, CookieId.ToString()),
+                .. scopes.Select(scope => new Claim(Scopes.ClaimType, scope)),
+            ],
+            Scheme);
+        if (Email is not null)
         {
-            return null;
+            identity.AddClaim(new Claim(ConsoleTokens.PersonClaim, Email));
         }
 
-        var identity = new ClaimsIdentity(Scheme);
-        identity.AddClaim(new Claim(ClaimTypes.Name, key.Client));
-        identity.AddClaim(new Claim(
-            KeyClaim, Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(presented)))));
-        identity.AddClaims(key.Scopes.Select(scope => new Claim(Scopes.ClaimType, scope)));
-        var user = new ClaimsPrincipal(identity);
-        return Access.AllowsAnything(user) ? user : null;
-    }
-
-    /// <summary>Returns whether the key is still valid and still has the scopes that it had at sign-in.</summary>
-    public static bool IsValid(ApiKeys keys, ClaimsPrincipal user)
-    {
-        var hash = user.FindFirstValue(KeyClaim);
-        return hash is not null
-            && keys.FindByHash(Convert.FromHexString(hash)) is { } key
-            && user.FindAll(Scopes.ClaimType).All(claim => key.Scopes.Contains(claim.Value));
-    }
-
-    /// <summary>Ends a session at its next request if its key has been removed from the key file.</summary>
-    public static async Task ValidateAsync(CookieValidatePrincipalContext context)
-    {
-        var keys = context.HttpContext.RequestServices.GetRequiredService<ApiKeys>();
-        if (context.Principal is null || !IsValid(keys, context.Principal))
-        {
-            context.RejectPrincipal();
-            await Microsoft.AspNetCore.Authentication.AuthenticationHttpContextExtensions.SignOutAsync(
-                context.HttpContext, Scheme);
-        }
+        return new ClaimsPrincipal(identity);
     }
 }

@@ -1,5 +1,7 @@
+using Ecom.Console.People;
 using Ecom.Hosting.Keys;
-using Microsoft.AspNetCore.Authentication;
+using Ecom.Storage.Postgres;
+using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -8,45 +10,78 @@ namespace Ecom.Console.Sessions;
 /// <summary>The endpoints that the console's forms post to. Each requires its page's antiforgery token.</summary>
 internal static class SessionEndpoints
 {
-    public static void MapSessions(this IEndpointRouteBuilder app)
+    public static void MapSessions(this WebApplication app)
     {
-        var forms = app.MapGroup("").ExcludeFromDescription();
-        forms.MapPost("/login", Login).AllowAnonymous();
-        forms.MapPost("/logout", Logout).AllowAnonymous();
+        app.UseWhen(IsSignInPage, pages => pages.Use(ExplainFailureAsync));
+        var forms = app.MapGroup("").ExcludeFromDescription().AllowAnonymous();
+        forms.MapPost("/login", Login);
+        forms.MapPost("/logout", Logout);
+        forms.MapGet("/login/sso", (string? returnUrl, HttpContext context, SingleSignOn provider) =>
+            provider.ChallengeAsync(context, returnUrl));
     }
 
     private static async Task<RedirectHttpResult> Login(
-        [FromForm] string? key, [FromForm] string? returnUrl, HttpContext context, ApiKeys keys, LoginLimit limit)
+        [FromForm] string? key,
+        [FromForm] string? email,
+        [FromForm] string? password,
+        [FromForm] string? returnUrl,
+        HttpContext context,
+        ApiKeys keys,
+        Passwords passwords,
+        SessionCookies cookies,
+        LoginLimit limit)
     {
-        if (!limit.TryAcquire(context.Connection.RemoteIpAddress))
+        var session = email is null
+            ? new Session { KeyHash = keys.Find(key?.Trim() ?? "")?.Hash }
+            : new Session { Email = Account.Normalize(email) };
+        var rejection = !limit.TryAcquire(context.Connection.RemoteIpAddress) ? "wait"
+            : email is null ? (Access.AllowsAnything(session.ToPrincipal(keys)) ? null : "refused")
+            : await passwords.CheckAsync(email, password ?? "", context.RequestAborted) switch
+            {
+                { Succeeded: true } => null,
+                { IsLockedOut: true } => "locked",
+                { IsNotAllowed: true } => "disabled",
+                _ => "wrong",
+            };
+        if (rejection is not null)
         {
-            return BackToLogin("wait", returnUrl);
+            // Anything but an address may be a password in the wrong field, which must not appear in a URL.
+            return TypedResults.LocalRedirect(
+                SignInPaths.GetLogin(rejection, returnUrl, Account.IsEmail(email) ? email : null));
         }
 
-        if (Session.Begin(keys, key?.Trim() ?? "") is not { } user)
+        await cookies.SignInAsync(context, session, email is null ? "API key" : "Password");
+        return TypedResults.LocalRedirect(SignInPaths.GetLocal(returnUrl));
+    }
+
+    private static async Task<RedirectHttpResult> Logout(
+        [FromForm] string? returnUrl, HttpContext context, SessionCookies cookies)
+    {
+        await cookies.SignOutAsync(context);
+        return TypedResults.LocalRedirect(SignInPaths.GetLogin(null, returnUrl));
+    }
+
+    private static bool IsSignInPage(HttpContext context) =>
+        (context.Request.Path.StartsWithSegments("/login") || context.Request.Path == "/logout")
+        && context.Request.Headers.Accept.ToString().Contains("text/html", StringComparison.Ordinal);
+
+    // A browser gets the sign-in page with a message, instead of an error in JSON.
+    private static async Task ExplainFailureAsync(HttpContext context, RequestDelegate next)
+    {
+        if (context.Features.Get<IAntiforgeryValidationFeature>() is { IsValid: false })
         {
-            return BackToLogin("refused", returnUrl);
+            var isSignedOut = context.Request.Path == "/logout" && context.User.Identity?.IsAuthenticated != true;
+            context.Response.Redirect(SignInPaths.GetLogin(isSignedOut ? null : "stale", null));
+            return;
         }
 
-        await context.SignInAsync(Session.Scheme, user);
-        return TypedResults.LocalRedirect(LocalPath(returnUrl));
+        try
+        {
+            await next(context);
+        }
+        catch (Exception error) when (PostgresFailure.Describe(error) is not null)
+        {
+            context.Response.Redirect(SignInPaths.GetLogin("unavailable", null));
+        }
     }
-
-    private static async Task<RedirectHttpResult> Logout([FromForm] string? returnUrl, HttpContext context)
-    {
-        await context.SignOutAsync(Session.Scheme);
-        return BackToLogin(null, returnUrl);
-    }
-
-    private static RedirectHttpResult BackToLogin(string? reason, string? returnUrl)
-    {
-        var query = new QueryString();
-        query = reason is null ? query : query.Add("reason", reason);
-        query = LocalPath(returnUrl) is "/" ? query : query.Add("returnUrl", LocalPath(returnUrl));
-        return TypedResults.LocalRedirect($"/login{query}");
-    }
-
-    // Allow only redirects within the console: not "//host", "/\host" or a URL with a scheme.
-    private static string LocalPath(string? returnUrl) =>
-        returnUrl is ['/', not ('/' or '\\'), ..] && !returnUrl.Any(char.IsControl) ? returnUrl : "/";
 }

@@ -1,7 +1,4 @@
 using System.Security.Claims;
-using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
@@ -11,7 +8,6 @@ using Ecom.Console.Sessions;
 using Ecom.Hosting.Keys;
 using Ecom.Import.Sending;
 using Ecom.Simulator;
-using Ecom.Testing;
 using Microsoft.Playwright;
 using Npgsql;
 using Xunit;
@@ -33,10 +29,11 @@ public sealed class DemoShop : IAsyncLifetime
 
     private readonly Dictionary<string, string> _signIns = [];
     private IPlaywright _playwright = null!;
-    private NpgsqlDataSource _consoleDatabase = null!;
     private TokenIssuer _tokens = null!;
 
     public IBrowser Browser { get; private set; } = null!;
+
+    public NpgsqlDataSource ConsoleDatabase { get; private set; } = null!;
 
     public Uri Console => GetAddress("console");
 
@@ -56,18 +53,18 @@ public sealed class DemoShop : IAsyncLifetime
             await StartAsync();
         }
 
-        _consoleDatabase = NpgsqlDataSource.Create(
+        ConsoleDatabase = NpgsqlDataSource.Create(
             new NpgsqlConnectionStringBuilder(new PostgresServer(Instance, durable: true).ConnectionString)
             {
                 Database = EcomSystem.Database,
                 SearchPath = "console",
             });
-        _tokens = new TokenIssuer(new SigningKeyStore(_consoleDatabase), TimeProvider.System);
+        _tokens = new TokenIssuer(new SigningKeyStore(ConsoleDatabase), TimeProvider.System);
         _playwright = await Playwright.CreateAsync();
         Browser = await _playwright.Chromium.LaunchAsync(new()
         {
             ExecutablePath = $"/usr/bin/{DebianPackages.Chromium}",
-            Args = ["--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
+            Args = ["--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"],
         });
         Assertions.SetDefaultExpectTimeout(ConsoleTab.TimeoutMilliseconds);
     }
@@ -78,7 +75,7 @@ public sealed class DemoShop : IAsyncLifetime
         {
             await Browser.DisposeAsync();
             _playwright.Dispose();
-            await _consoleDatabase.DisposeAsync();
+            await ConsoleDatabase.DisposeAsync();
         }
 
         if (_keptFolder is null)
@@ -126,16 +123,24 @@ public sealed class DemoShop : IAsyncLifetime
     public ShopApi WithKey(string client) =>
         new(this, client, _ => Task.FromResult(("X-Api-Key", ApiKeyFile.Read(Instance)[client])));
 
+    /// <summary>Invites a person, and returns the path of the invitation.</summary>
+    public async Task<string> InviteAsync(string email, string role, ShopApi? by = null)
+    {
+        var link = await (by ?? WithKey("admin")).PostAsync(
+            "console", "/v1/people", new { email, roles = new[] { role } });
+        return (string)link["path"]!;
+    }
+
+    // A shop that is kept between runs already has the person.
     private async Task SignInAsync(IPage page, string role, string name)
     {
-        await Eventually.BeTrueAsync(async () =>
+        using var forms = new SignInForms(Console);
+        if (await forms.SignInAsync(name) != "/")
         {
-            await page.GotoAsync("/login");
-            await page.GetByLabel("API key").FillAsync($"key-{name}");
-            await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
-            await page.WaitForURLAsync(url => !url.EndsWith("/login", StringComparison.Ordinal));
-            return !page.Url.Contains("/login", StringComparison.Ordinal) && role is not null;
-        });
+            await forms.SetPasswordAsync(await InviteAsync(name, role));
+        }
+
+        await forms.CopyToAsync(page);
     }
 
     private async Task StartAsync()
@@ -153,13 +158,6 @@ public sealed class DemoShop : IAsyncLifetime
         };
         await new EcomSystem(Instance).UpAsync(
             new UpOptions { Built = true, OwnServers = true, Variables = settings }, Log, default);
-        var file = JsonNode.Parse(await File.ReadAllTextAsync(ApiKeyFile.HashedPath(Instance)))!;
-        foreach (var (role, name) in Roles.All.SelectMany(role => new[] { (role, GetName(role)), (role, GetName(role, 2)) }))
-        {
-            file["keys"]!.AsArray().Add(new { client = name, scopes = Roles.GetScopes(role), sha256 = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"key-{name}"))) });
-        }
-
-        await File.WriteAllTextAsync(ApiKeyFile.HashedPath(Instance), file.ToJsonString());
         using var client = new SystemClient(Instance);
         var gateway = IngestionGateway.Connect(
             client.Address("ingestion"), ApiKeyFile.Read(Instance)["simulator"], TimeProvider.System);

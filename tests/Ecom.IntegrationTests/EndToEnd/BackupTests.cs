@@ -24,6 +24,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
     private readonly InstanceDirectory _fresh = new(Path.Combine(Repository.OwnTestInstances, "backup-fresh"));
 
     private long _sold;
+    private string? _signingKey;
 
     private string Backup => Path.Combine(_folder, "monday");
 
@@ -43,6 +44,9 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.True(verified.Compared > 1_000, "The recount compared next to nothing.");
         using var client = new SystemClient(_fresh);
         Assert.Equal("Kept", (await client.GetAsync("ingestion", "/v1/shop", default))!["name"]!.GetValue<string>());
+        var people = await client.GetAsync("console", "/v1/people", default);
+        Assert.Equal("invitation_expired", $"{people![0]!["status"]}");
+        Assert.NotEqual(_signingKey, $"{await client.GetAsync("console", "/.well-known/jwks.json", default)}");
 
         // A reader that had read the log up to the backup resumes from there.
         await SendAsync(_fresh, "later", default);
@@ -89,6 +93,9 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         using (var client = new SystemClient(_lost))
         {
             await client.PutAsync("ingestion", "/v1/shop", new { name = "Kept" }, default);
+            await client.PostAsync(
+                "console", "/v1/people", new { email = "ann@shop.example", roles = new[] { "fraud" } }, default);
+            _signingKey = $"{await client.GetAsync("console", "/.well-known/jwks.json", default)}";
         }
 
         using var selling = new CancellationTokenSource();

@@ -1,0 +1,38 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Net.Mail;
+
+namespace Ecom.Console.People;
+
+/// <summary>A person's credentials and rights. It is the user type of ASP.NET Core Identity.</summary>
+internal sealed record Account
+{
+    public const int MaxEmailLength = 200;
+
+    public required string Email { get; init; }
+
+    public required string[] Roles { get; init; }
+
+    public bool Disabled { get; init; }
+
+    public string? PasswordHash { get; init; }
+
+    /// <summary>The issuer and subject of a person who uses single sign-on.</summary>
+    public string? ExternalId { get; init; }
+
+    public int FailedAttempts { get; init; }
+
+    public DateTimeOffset? LockedUntil { get; set; }
+
+    /// <summary>The subject of the person's audit records.</summary>
+    public string Subject => $"person:{Email}";
+
+    /// <summary>What audit records show of the person.</summary>
+    public object State => new { Roles, Disabled };
+
+    public static string Normalize(string email) => email.Trim().ToLowerInvariant();
+
+    public static bool IsEmail([NotNullWhen(true)] string? text) =>
+        text?.Trim() is { Length: <= MaxEmailLength } email
+        && MailAddress.TryCreate(email, out var parsed)
+        && parsed.Address == email;
+}

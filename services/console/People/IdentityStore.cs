@@ -1,0 +1,100 @@
+using Ecom.Console.Sessions;
+using Ecom.Storage.Audit;
+using Ecom.Storage.Postgres;
+using Microsoft.AspNetCore.Identity;
+using Npgsql;
+
+namespace Ecom.Console.People;
+
+/// <summary>
+/// Lets ASP.NET Core Identity check passwords and lock accounts. Each setter writes at once, so that concurrent wrong
+/// passwords all count. People are added and removed only by <see cref="PersonStore"/>.
+/// </summary>
+internal sealed class IdentityStore(NpgsqlDataSource database, PersonStore people, SignInAudit audit)
+    : IUserPasswordStore<Account>, IUserLockoutStore<Account>
+{
+    public Task<Account?> FindByIdAsync(string userId, CancellationToken cancellationToken) =>
+        people.FindAsync(userId, cancellationToken);
+
+    public Task<Account?> FindByNameAsync(string normalizedUserName, CancellationToken cancellationToken) =>
+        people.FindAsync(normalizedUserName, cancellationToken);
+
+    public Task<string> GetUserIdAsync(Account user, CancellationToken cancellationToken) =>
+        Task.FromResult(user.Email);
+
+    public Task<string?> GetUserNameAsync(Account user, CancellationToken cancellationToken) =>
+        Task.FromResult<string?>(user.Email);
+
+    public Task<string?> GetNormalizedUserNameAsync(Account user, CancellationToken cancellationToken) =>
+        GetUserNameAsync(user, cancellationToken);
+
+    public Task<string?> GetPasswordHashAsync(Account user, CancellationToken cancellationToken) =>
+        Task.FromResult(user.PasswordHash);
+
+    public Task<bool> HasPasswordAsync(Account user, CancellationToken cancellationToken) =>
+        Task.FromResult(user.PasswordHash is not null);
+
+    // Identity upgrades a weaker hash at sign-in. That must not undo a concurrent change of the password.
+    public Task SetPasswordHashAsync(Account user, string? passwordHash, CancellationToken cancellationToken) =>
+        database.ExecuteAsync(
+            "update people set password_hash = @passwordHash where email = @Email and password_hash = @previous",
+            new { user.Email, passwordHash, previous = user.PasswordHash },
+            cancellationToken);
+
+    public Task<int> GetAccessFailedCountAsync(Account user, CancellationToken cancellationToken) =>
+        Task.FromResult(user.FailedAttempts);
+
+    public Task<int> IncrementAccessFailedCountAsync(Account user, CancellationToken cancellationToken) =>
+        database.ExecuteScalarAsync<int>(
+            "update people set failed_attempts = failed_attempts + 1 where email = @Email returning failed_attempts",
+            new { user.Email },
+            cancellationToken);
+
+    public Task ResetAccessFailedCountAsync(Account user, CancellationToken cancellationToken) =>
+        database.ExecuteAsync(
+            "update people set failed_attempts = 0 where email = @Email", new { user.Email }, cancellationToken);
+
+    public Task<bool> GetLockoutEnabledAsync(Account user, CancellationToken cancellationToken) =>
+        Task.FromResult(true);
+
+    public Task<DateTimeOffset?> GetLockoutEndDateAsync(Account user, CancellationToken cancellationToken) =>
+        Task.FromResult(user.LockedUntil);
+
+    public async Task SetLockoutEndDateAsync(
+        Account user, DateTimeOffset? lockoutEnd, CancellationToken cancellationToken)
+    {
+        audit.Begin("LockAccount", user.Email);
+        user.LockedUntil = lockoutEnd;
+        await using var connection = await database.OpenConnectionAsync(cancellationToken);
+        await using var transaction = await connection.BeginTransactionAsync(cancellationToken);
+        await connection.ExecuteAsync(
+            "update people set locked_until = @LockedUntil where email = @Email",
+            new { user.Email, user.LockedUntil },
+            cancellationToken);
+        await connection.AuditAsync(
+            SignInAudit.GetSubject(user.Email), null, new { user.LockedUntil }, cancellationToken);
+        await transaction.CommitAsync(cancellationToken);
+    }
+
+    public Task<IdentityResult> UpdateAsync(Account user, CancellationToken cancellationToken) =>
+        Task.FromResult(IdentityResult.Success);
+
+    public Task SetNormalizedUserNameAsync(Account user, string? normalizedName, CancellationToken cancellationToken) =>
+        Task.CompletedTask;
+
+    public Task SetUserNameAsync(Account user, string? userName, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
+
+    public Task SetLockoutEnabledAsync(Account user, bool enabled, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
+
+    public Task<IdentityResult> CreateAsync(Account user, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
+
+    public Task<IdentityResult> DeleteAsync(Account user, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
+
+    public void Dispose()
+    {
+    }
+}

@@ -1,0 +1,18 @@
+namespace Ecom.Console.People;
+
+/// <summary>A link that works once. It is a secret, and cannot be read again.</summary>
+/// <param name="Path">The path and query to append to the console's address.</param>
+/// <param name="ExpiresAt">When the link stops working.</param>
+public sealed record OneTimeLink(string Path, DateTimeOffset ExpiresAt);
+
+/// <summary>Whom a link is for, and whether it still works. An unknown link is for nobody.</summary>
+internal sealed record LinkTarget(string? Email, byte[]? KeyHash, bool Used, bool Expired)
+{
+    public bool IsOpen => !Used && !Expired;
+
+    /// <summary>Tells the visitor why the link is rejected.</summary>
+    public string Rejection =>
+        Used ? "This link has already been used."
+        : Expired ? "This link has expired."
+        : "This link is incomplete, or it was replaced or withdrawn.";
+}

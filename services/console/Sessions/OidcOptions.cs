@@ -1,0 +1,33 @@
+namespace Ecom.Console.Sessions;
+
+/// <summary>The <c>Console:Oidc</c> settings for single sign-on with OpenID Connect.</summary>
+internal sealed class OidcOptions
+{
+    /// <summary>The provider's issuer address. Without it, single sign-on is off.</summary>
+    public Uri? Authority { get; init; }
+
+    public string? ClientId { get; init; }
+
+    public string? ClientSecret { get; init; }
+
+    /// <summary>The scopes to request besides openid, profile and email.</summary>
+    public string[] Scopes { get; init; } = [];
+
+    /// <summary>The claim that lists a person's groups.</summary>
+    public string GroupsClaim { get; init; } = "groups";
+
+    /// <summary>For each role, the groups whose members have it.</summary>
+    public Dictionary<string, string[]> Roles { get; init; } = new(StringComparer.OrdinalIgnoreCase);
+
+    public string[] GetRoles(IEnumerable<string> groups) =>
+        [.. Hosting.Keys.Roles.All.Where(role => Roles.GetValueOrDefault(role, []).Intersect(groups).Any())];
+
+    /// <summary>Returns what is wrong with the settings of a provider, or null.</summary>
+    public string? Validate() =>
+        Authority is not { IsAbsoluteUri: true } || (Authority.Scheme != Uri.UriSchemeHttps && !Authority.IsLoopback)
+            ? "Console:Oidc:Authority must be an https address."
+        : string.IsNullOrEmpty(ClientId) ? "Console:Oidc:ClientId is required."
+        : Roles.Count == 0 || Roles.Keys.Except(Hosting.Keys.Roles.All, StringComparer.OrdinalIgnoreCase).Any()
+            ? $"Console:Oidc:Roles must list groups for some of {string.Join(", ", Hosting.Keys.Roles.All)}."
+        : null;
+}

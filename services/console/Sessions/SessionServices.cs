@@ -1,0 +1,73 @@
+using Ecom.Console.People;
+using Ecom.Hosting;
+using Ecom.Hosting.Keys;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.DataProtection;
+using Microsoft.AspNetCore.DataProtection.KeyManagement;
+using Microsoft.AspNetCore.Identity;
+using Microsoft.AspNetCore.StaticAssets;
+
+namespace Ecom.Console.Sessions;
+
+/// <summary>Registers accounts, sessions and the ways to sign in.</summary>
+internal static class SessionServices
+{
+    private const string KeyOrSession = "KeyOrSession";
+
+    public static void AddSessions(this WebApplicationBuilder builder)
+    {
+        var services = builder.Services;
+        services.AddAuthentication()
+            .AddPolicyScheme(KeyOrSession, null, scheme => scheme.ForwardDefaultSelector = SelectScheme)
+            .AddCookie(Session.Scheme, SessionCookies.Configure)
+            .AddSingleSignOn(builder.Configuration);
+        services.PostConfigure<AuthenticationOptions>(schemes => schemes.DefaultScheme = KeyOrSession);
+        services.AddAuthorization(Access.AddPolicies);
+        services.AddAntiforgery(antiforgery =>
+        {
+            antiforgery.Cookie.Name = "ecom-form";
+            antiforgery.Cookie.SameSite = SameSiteMode.Lax;
+        });
+        services.AddDataProtection().SetApplicationName("ecom-console");
+        services.AddSingleton<DataProtectionKeyStore>().AddOptions<KeyManagementOptions>()
+            .Configure<DataProtectionKeyStore>((keys, store) => keys.XmlRepository = store);
+
+        services.AddIdentityCore<Account>(Passwords.Configure).AddUserStore<IdentityStore>().AddSignInManager();
+        services.AddScoped<Passwords>();
+        services.AddSingleton<PersonStore>();
+        services.AddSingleton<OneTimeLinkStore>();
+
+        services.AddMemoryCache();
+        services.AddCascadingAuthenticationState();
+        services.AddScoped<CurrentUser>();
+        services.AddSingleton<SessionStore>();
+        services.AddSingleton<SessionCookies>();
+        services.AddSingleton<SingleSignOn>();
+        services.AddSingleton<SignInAudit>();
+        services.AddSingleton<LoginLimit>();
+        services.AddHosted<SigningKeyStore>();
+        services.AddSingleton<TokenIssuer>();
+    }
+
+    private static void AddSingleSignOn(this AuthenticationBuilder authentication, IConfiguration configuration)
+    {
+        var settings = configuration.GetSection($"{ConsoleOptions.Section}:Oidc").Get<OidcOptions>();
+        if (settings?.Authority is not null)
+        {
+            if (settings.Validate() is { } problem)
+            {
+                throw new InvalidOperationException(problem);
+            }
+
+            authentication.AddOpenIdConnect(oidc => SingleSignOn.Configure(oidc, settings));
+        }
+    }
+
+    // The API accepts only keys and tokens, so a browser's cookie can never be used against it. Scripts and styles are
+    // public, and need no query for the session.
+    private static string SelectScheme(HttpContext context) =>
+        context.Request.Path.StartsWithSegments("/v1")
+        || context.GetEndpoint()?.Metadata.GetMetadata<StaticAssetDescriptor>() is not null
+            ? ApiKeys.Scheme
+            : Session.Scheme;
+}
