@@ -7,5 +7,6 @@ internal static class DemoContent
     {
         await DemoRules.AddAsync(client, cancellation);
         await DemoCases.AddAsync(client, cancellation);
+        await DemoAudiences.AddAsync(client, cancellation);
     }
 }

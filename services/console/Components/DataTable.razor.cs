@@ -29,6 +29,10 @@ public sealed partial class DataTable<T>
     [Parameter]
     public Resource? From { get; set; }
 
+    /// <summary>Returns all rows of an export in one array. It is for personal data, whose export is audited.</summary>
+    [Parameter]
+    public Resource? ExportFrom { get; set; }
+
     /// <summary>The field of the response that holds the rows, if the response is not an array.</summary>
     [Parameter]
     public string? Property { get; set; }
@@ -180,7 +184,7 @@ public sealed partial class DataTable<T>
         (_, var value) => Format.Any(value),
     };
 
-    private async Task ExportAsync()
+    private async Task<List<T>> ReadAllAsync()
     {
         var rows = new List<T>();
         ListPage<T> page;
@@ -193,6 +197,12 @@ public sealed partial class DataTable<T>
         }
         while (page.Items.Count > 0 && rows.Count < page.Total);
 
+        return rows;
+    }
+
+    private async Task ExportAsync()
+    {
+        var rows = await (ExportFrom?.With("sort", Sort).GetAsync<List<T>>() ?? ReadAllAsync());
         var columns = _columns.Where(column => column.Value is not null).ToArray();
         var names = await Names.GetAsync(columns
             .Where(column => column.Kind == ColumnKind.Product)

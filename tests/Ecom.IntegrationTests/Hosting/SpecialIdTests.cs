@@ -87,7 +87,7 @@ public sealed class SpecialIdProfileTests(ConsoleFixture console, Backends backe
     : ProfilingFixture(backends), IClassFixture<ConsoleFixture>
 {
     [Fact]
-    public async Task The_client_and_the_console_find_each_customer()
+    public async Task The_client_finds_each_customer_and_a_sign_in_returns_to_their_page()
     {
         var yesterday = TimeProvider.System.GetUtcNow().AddDays(-1);
         foreach (var (n, id) in RouteTests.Ids.Index())
@@ -98,17 +98,12 @@ public sealed class SpecialIdProfileTests(ConsoleFixture console, Backends backe
         await Eventually.BeTrueAsync(async () => await CountAsync("profiles") == RouteTests.Ids.Length);
         await using var host = await console.StartAsync(
             new Dictionary<string, string?> { ["Services:Profiling"] = Service.Address.ToString() });
-        using var browser = await PagesTests.SignInAsync(host.Address, ServiceHost.GetKey(Scopes.Read));
         using var reader = Service.CreateClient(Scopes.Read);
         using var stranger = host.CreateClient();
-        foreach (var (n, id) in RouteTests.Ids.Index())
+        foreach (var id in RouteTests.Ids)
         {
             var escaped = Uri.EscapeDataString(id);
             Assert.Equal(id, (await new CustomerClient(reader).GetProfileAsync(id)).CustomerId);
-
-            var page = WebUtility.HtmlDecode(await browser.GetStringAsync($"/customers?id={escaped}"));
-            Assert.Contains($"<h1>{id}</h1>", page, StringComparison.Ordinal);
-            Assert.Contains($"<dt>Spent</dt><dd>{n + 1} GBP</dd>", page, StringComparison.Ordinal);
 
             using var login = await stranger.GetAsync($"/customers/{escaped}");
             var returnUrl = Uri.UnescapeDataString(login.RequestMessage!.RequestUri!.Query["?returnUrl=".Length..]);

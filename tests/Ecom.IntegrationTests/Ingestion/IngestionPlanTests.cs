@@ -88,6 +88,24 @@ public sealed class IngestionPlanTests(Backends backends)
     }
 
     [Fact]
+    public async Task A_customer_is_found_without_reading_the_others()
+    {
+        await RunAsync($"""
+            insert into customers (customer_id, email_hash, changed_at)
+            select 'c' || i, md5(i::text), now() from generate_series(10, {Many}) i;
+            update events set kind = 'PaymentAttempted', body = '"emailHash":"' || md5(message_id)
+            where kind = 'CustomEvent';
+            analyze customers, events;
+            """);
+
+        await AssertCheapAsync<CustomerSearchReader>(search => search.FindAsync("ann@example.com", default));
+        await AssertCheapAsync<CustomerSearchReader>(
+            async search => Assert.Single(await search.FindAsync("c7", default)));
+        await AssertCheapAsync<CustomerDataStore>(
+            async data => Assert.Equal(2, (await data.ReadLatestAsync("c7", Page, default)).Count));
+    }
+
+    [Fact]
     public async Task A_shared_browser_is_divided_without_reading_the_others()
     {
         await RunAsync($"""

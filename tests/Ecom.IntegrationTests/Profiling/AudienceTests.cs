@@ -3,8 +3,10 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Profiles;
+using Ecom.Profiling.Audiences;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
@@ -109,6 +111,30 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
         _clock.Advance(TimeSpan.FromHours(1));
         await Eventually.BeTrueAsync(async () => await CountAsync("audience_members") == 1);
         Assert.Equal(["ann"], await MembersAsync(kept));
+    }
+
+    [Fact]
+    public async Task An_edit_announces_its_moves_and_keeps_the_earlier_sizes()
+    {
+        var now = _clock.GetUtcNow();
+        await PublishAsync(Consenting("ann", now) with { City = "Brest" });
+        await PublishAsync(Consenting("bob", now) with { City = "Rennes" });
+        await SettleAsync();
+        var audience = await SaveAsync("French", "country == \"FR\"");
+        await Service.Services.GetRequiredService<AudienceSizeStore>().RecordAsync(default);
+        _clock.Advance(TimeSpan.FromDays(2));
+        using var client = Service.CreateClient("admin");
+        var edit = new { name = "Brest", purpose = "marketing", condition = "city == \"Brest\"" };
+
+        using var rejected = await client.PutAsJsonAsync($"/v1/audiences/{audience}", edit with { purpose = "sms" });
+        using var saved = await client.PutAsJsonAsync($"/v1/audiences/{audience}", edit);
+
+        Assert.Equal((HttpStatusCode.Conflict, HttpStatusCode.OK), (rejected.StatusCode, saved.StatusCode));
+        await Eventually.BeTrueAsync(() => !Moves.IsEmpty);
+        var left = Assert.IsType<CustomerLeftAudience>(Assert.Single(Moves));
+        Assert.Equal(("bob", "edit"), (left.CustomerId, left.Cause));
+        var sizes = await client.GetFromJsonAsync<DailySize[]>($"/v1/audiences/{audience}/sizes");
+        Assert.Equal((2, 1), (sizes![0].Size, sizes[^1].Size));
     }
 
     private static CustomerIdentified Consenting(string customer, DateTimeOffset at, bool granted = true) =>

@@ -1,0 +1,103 @@
+using Ecom.Hosting.Keys;
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace Ecom.IntegrationTests.ConsoleTasks;
+
+/// <summary>A marketer's way from a group of customers to a measured campaign.</summary>
+[Collection(nameof(DemoShop))]
+public sealed class AudienceTests(DemoShop shop)
+{
+    private readonly TestCustomers _customers = new(shop);
+
+    [Fact]
+    public async Task A_marketer_builds_exports_edits_and_deletes_an_audience()
+    {
+        var name = $"<i>{_customers.City}</i>";
+        await _customers.AddAsync(4, consenting: 3);
+        await _customers.OrderAsync(_customers.GetId(0), _customers.GetId(3));
+        await using var tab = await shop.OpenAsync(Roles.Marketer, "/audiences");
+        await tab.CheckLayoutAsync("audiences");
+
+        await tab.Page.GetByRole(AriaRole.Link, new() { Name = "New audience" }).ClickAsync();
+        await tab.Button("Lapsed customers").ClickAsync();
+        await SetConditionAsync(tab, 2, "Amount spent", "lots");
+        await SetConditionAsync(tab, 1, "City", _customers.City);
+        await tab.FillAsync("Name", name);
+        await tab.Button("Save audience").ClickAsync();
+        await tab.SeeAsync("Give every condition a value", tab.Page.GetByRole(AriaRole.Alert));
+        await tab.FillAsync("Value", "12.50", GetGroup(tab, "Condition 2"));
+        await tab.SeeAsync("2 match, and 50% of them have consented");
+        await tab.CheckLayoutAsync("audience-builder");
+        await tab.Button("Save audience").ClickAsync();
+
+        await Expect(tab.Page.Locator("h1")).ToHaveTextAsync(name);
+        await tab.Button("Export").ClickAsync();
+        var lines = (await tab.DownloadAsync(tab.Button("Download CSV", tab.Dialog))).TrimEnd().Split("\r\n");
+        Assert.StartsWith(_customers.GetId(0), Assert.Single(lines.Skip(1)), StringComparison.Ordinal);
+        Assert.Contains(",1,12.5,", lines[1], StringComparison.Ordinal);
+        await tab.SeeAsync("Exported", tab.Card("History"));
+
+        await tab.Page.GetByRole(AriaRole.Link, new() { Name = "Edit" }).ClickAsync();
+        await tab.Button("Remove", GetGroup(tab, "Condition 2")).ClickAsync();
+        await tab.SeeAsync("4 match, and 75%");
+        await tab.Button("Save audience").ClickAsync();
+        await tab.SeeAsync("3 results", tab.Card("Members"));
+
+        var address = tab.Page.Url;
+        await tab.Button("Delete").ClickAsync();
+        await tab.FillAsync("Reason", "The campaign is over", tab.Dialog);
+        await tab.SubmitAsync();
+        await tab.GoToAsync(address);
+        await tab.SeeAsync("does not exist or was deleted");
+    }
+
+    [Fact]
+    public async Task A_wrong_formula_and_a_colleagues_edit_lose_nothing_typed()
+    {
+        var colleague = shop.As(Roles.Marketer, 2);
+        var path = await _customers.SaveAudienceAsync(colleague);
+        await using var tab = await shop.OpenAsync(Roles.Marketer, $"{path}/edit");
+
+        await tab.Button("Edit as formula").ClickAsync();
+        await tab.FillAsync("Formula", "orders > 5 and orders < 2");
+        await tab.SeeAsync("It can never hold", tab.Card("Live size"));
+        await tab.FillAsync("Formula", "orders > 500");
+        await colleague.PutAsync("profiling", $"/v1{path}", _customers.DescribeAudience(DemoShop.NewId("Renamed")));
+        await tab.Button("Save audience").ClickAsync();
+        await tab.SeeAsync($"{colleague.Name} changed this");
+        await tab.Button("Save audience").ClickAsync();
+
+        await tab.SeeAsync("Number of orders over 500");
+        await colleague.PostAsync("profiling", $"/v1{path}/retire");
+    }
+
+    [Fact]
+    public async Task A_marketer_reads_the_result_against_the_control_group()
+    {
+        // Each group needs 30 customers. With 120, one is smaller in fewer than one in ten million runs.
+        var marketer = shop.As(Roles.Marketer);
+        await _customers.AddAsync(120, consenting: 120);
+        var path = await _customers.SaveAudienceAsync(marketer, controlShare: 0.5);
+        var members = await marketer.GetAsync("profiling", $"/v1{path}/members?limit=20");
+        await _customers.OrderAsync([.. members["items"]!.AsArray().Select(one => (string)one!["customerId"]!)]);
+
+        await using var tab = await shop.OpenAsync(Roles.Marketer, path);
+
+        await tab.SeeAsync("Members ordered significantly more than the control group");
+        await tab.CheckLayoutAsync("audience");
+        await marketer.PostAsync("profiling", $"/v1{path}/retire");
+    }
+
+    private static ILocator GetGroup(ConsoleTab tab, string name) =>
+        tab.Page.GetByRole(AriaRole.Group, new() { Name = name });
+
+    private static async Task SetConditionAsync(ConsoleTab tab, int number, string field, string value)
+    {
+        var condition = GetGroup(tab, $"Condition {number}");
+        await condition.GetByLabel("Field").SelectOptionAsync(field);
+        await Expect(condition.Locator("input")).ToHaveValueAsync("");
+        await tab.FillAsync("Value", value, condition);
+    }
+}

@@ -1,0 +1,145 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Ecom.Console;
+using Ecom.Hosting.Keys;
+using Ecom.Storage.Audit;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace Ecom.IntegrationTests.ConsoleTasks;
+
+/// <summary>Reading reports about customers, finding one, and handling their privacy requests.</summary>
+[Collection(nameof(DemoShop))]
+public sealed class CustomerTests(DemoShop shop)
+{
+    private readonly TestCustomers _customers = new(shop);
+
+    [Fact]
+    public async Task A_marketer_reads_retention_and_opens_the_people_of_a_cell()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Marketer, "/customer-reports");
+        await tab.CheckLayoutAsync("customer-reports");
+        var cell = tab.Card("Retention").Locator("td:has(a[href*=orderedIn])").First;
+        var count = (await cell.GetAttributeAsync("title"))!.Split(' ')[0];
+
+        await cell.Locator("a").ClickAsync();
+
+        await tab.SeeAsync("First order:");
+        await Expect(tab.Page.Locator(".table-footer > span"))
+            .ToHaveTextAsync(new Regex($"^{count} result|of {count}$"));
+        await tab.CheckLayoutAsync("customers");
+        var lines = (await tab.DownloadAsync(tab.Button("Export CSV"))).TrimEnd().Split("\r\n");
+        Assert.Equal(count, $"{lines.Length - 1}");
+        await tab.Page.Locator("tbody a").First.ClickAsync();
+        await tab.SeeAsync("First order", tab.Card("Details"));
+        await tab.CheckLayoutAsync("customer");
+        await Expect(tab.Button("Erase").Or(tab.Card("Fraud cases"))).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task A_viewer_sees_the_reports_but_no_customer()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Viewer, "/customer-reports?period=week&by=age,gender");
+
+        await tab.SeeAsync("Week 1", tab.Card("Retention"));
+        await Expect(tab.Page.Locator("main :is(a[href^='/customers'], [role=alert])")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task A_marketer_finds_a_customer_by_e_mail_address_order_number_or_id()
+    {
+        var (id, city) = (_customers.GetId(0), _customers.City);
+        await _customers.AddAsync(1, consenting: 1);
+        await _customers.OrderAsync(id);
+        var properties = new { payment_id = city, amount = 12.5, email = _customers.GetEmail(1) };
+        await _customers.SendAsync(new { type = "track", @event = "Payment Attempted", userId = id, properties });
+        await using var tab = await shop.OpenAsync(Roles.Marketer, "/customers");
+
+        await tab.FillAsync("Search", _customers.GetEmail(2));
+        await tab.SeeAsync("No customer matches");
+        (string, string)[] searches =
+        [
+            (_customers.GetEmail(0).ToUpperInvariant(), "E-mail address"), ($"#{city}-0", "Order number"),
+            (_customers.GetEmail(1), "E-mail address of a payment"), ($"gid://{city}", "Id"),
+        ];
+        foreach (var (text, foundBy) in searches)
+        {
+            await tab.FillAsync("Search", text);
+            await Expect(tab.Row(id).Locator("[data-title='Found by']")).ToHaveTextAsync(foundBy);
+            Assert.DoesNotContain("example", tab.Page.Url, StringComparison.OrdinalIgnoreCase);
+        }
+
+        await tab.Row(id).Locator("a").ClickAsync();
+        await Expect(tab.Page.Locator("h1")).ToHaveTextAsync(id);
+        await tab.SeeAsync("Given", tab.Card("Consents"));
+        await tab.SeeAsync("12.50", tab.Card("Recent activity"));
+        await tab.GoToAsync($"/customers?id={city}");
+        await tab.SeeAsync("No profile has this id");
+    }
+
+    [Fact]
+    public async Task An_analyst_sees_the_fraud_cases_of_a_customer()
+    {
+        var cases = await shop.As(Roles.Fraud).GetAsync("fraud", "/v1/cases");
+        var known = cases["items"]!.AsArray().First(one => one!["customerId"] is not null)!;
+
+        await using var tab = await shop.OpenAsync(Roles.Fraud, Links.Customer((string)known["customerId"]!));
+
+        await Expect(tab.Card("Fraud cases").Locator($"a[href$='{known["caseId"]}']")).ToBeVisibleAsync();
+    }
+
+    [Fact]
+    public async Task An_operator_exports_and_erases_a_customer()
+    {
+        var id = _customers.GetId(0);
+        await _customers.AddAsync(1, consenting: 1);
+        await using var tab = await shop.OpenAsync(Roles.Ops, Links.Customer(id));
+
+        var export = JsonNode.Parse(await tab.DownloadAsync(tab.Button("Export data")))!;
+        Assert.Single(export["received"]!["events"]!.AsArray());
+        Assert.Equal(id, (string?)export["derived"]!["profile"]!["customerId"]);
+
+        await tab.Button("Erase").ClickAsync();
+        await tab.FillAsync("Reason", " ", tab.Dialog);
+        await tab.Button("Erase customer", tab.Dialog).ClickAsync();
+        await tab.SeeAsync("Give a reason", tab.Dialog);
+        await tab.FillAsync("Reason", "Ticket 4711", tab.Dialog);
+        await tab.SubmitAsync();
+
+        await Expect(tab.Card("Erasure").GetByText("Erased", new() { Exact = true })).ToHaveCountAsync(5);
+        await tab.SeeAsync("Ticket 4711", tab.Card("Exports and erasures"));
+        await tab.CheckLayoutAsync("customer-erased");
+        await tab.GoToAsync(Links.Escape($"/customers?search={id}"));
+        await tab.SeeAsync("No customer matches");
+    }
+
+    [Fact]
+    public async Task Changes_and_exports_are_audited_without_naming_the_customer()
+    {
+        var admin = shop.As(Roles.Admin, 2);
+        var customer = $"/v1{Links.Customer(_customers.GetId(0))}";
+        await _customers.AddAsync(1, consenting: 1);
+
+        var audience = $"/v1{await _customers.SaveAudienceAsync(admin)}";
+        await admin.PutAsync("profiling", audience, _customers.DescribeAudience(DemoShop.NewId("Renamed")));
+        await admin.GetAsync("profiling", $"{audience}/export");
+        await admin.PostAsync("profiling", $"{audience}/retire");
+        await admin.PostAsync("profiling", "/v1/rule-runs");
+        await admin.PostAsync("profiling", "/v1/profile-refresh");
+        await admin.GetAsync("profiling", Links.Escape($"/v1/customers/export?search={_customers.GetId(0)}"));
+        await admin.GetAsync("profiling", $"{customer}/export");
+        await admin.GetAsync("ingestion", $"{customer}/export");
+        using var erased = await admin.SendAsync(
+            HttpMethod.Post, "ingestion", $"{customer}/erase", null, (AuditContext.ReasonHeader, "Requested"));
+
+        Assert.Equal(HttpStatusCode.Accepted, erased.StatusCode);
+        await admin.AssertAuditedAsync("profiling", one => one.Path.Split('/')[2] is not ("webhooks" or "errors"));
+        await admin.AssertAuditedAsync("ingestion", one => one.Path.Split('/')[2] is "customers");
+        foreach (var service in new[] { "ingestion", "profiling" })
+        {
+            var records = await admin.GetAsync(service, $"/v1/audit?actor={admin.Name}");
+            Assert.DoesNotContain($"gid://{_customers.City}", records.ToJsonString(), StringComparison.Ordinal);
+        }
+    }
+}
