@@ -24,8 +24,8 @@ x-environment: &environment
   ConnectionStrings__RabbitMq: "amqp://ecom:${RABBITMQ_PASSWORD:?run deploy/compose/secrets.sh first}@rabbitmq:5672/ecom"
   Keys__Path: /config/keys.json
   Privacy__HashKey: "${PRIVACY_HASH_KEY:?run deploy/compose/secrets.sh first}"
-  Shop__TimeZone: "${SHOP_TIME_ZONE:-UTC}"
-  Shop__BaseCurrency: "${SHOP_BASE_CURRENCY:-GBP}"
+  Shop__TimeZone: "${SHOP_TIME_ZONE:-}"
+  Shop__BaseCurrency: "${SHOP_BASE_CURRENCY:-}"
   Telemetry__SampleRatio: "${TELEMETRY_SAMPLE_RATIO:-}"
   OTEL_EXPORTER_OTLP_ENDPOINT: http://console:8080
   OTEL_EXPORTER_OTLP_PROTOCOL: http/protobuf

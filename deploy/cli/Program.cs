@@ -16,6 +16,7 @@ var root = new RootCommand("Ecom: analytics and decisions for online shops.")
     DemoCommand.Create(),
     PeopleCommand.Create(),
     ShopCommand.Create(),
+    KeysCommand.Create(),
     ImportCommand.Create(),
     PlanCommand.Create(),
     SimulateCommand.Create(),

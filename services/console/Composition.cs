@@ -1,6 +1,7 @@
 using Ecom.Console.Api;
 using Ecom.Console.Components;
 using Ecom.Console.Health;
+using Ecom.Console.Keys;
 using Ecom.Console.Layout;
 using Ecom.Console.Live;
 using Ecom.Console.Metrics;
@@ -23,6 +24,7 @@ internal static class Composition
     {
         builder.AddServiceDefaults("console");
         builder.AddPostgres(typeof(Composition).Assembly);
+        builder.Services.AddSingleton<KeyStore>().AddHosted<KeyPublisher>();
 
         builder.Services.AddOptions<ConsoleOptions>()
             .BindConfiguration(ConsoleOptions.Section).ValidateDataAnnotations().ValidateOnStart();
@@ -50,6 +52,7 @@ internal static class Composition
         app.UseSecurityHeaders();
         app.MapServiceDefaults();
         app.UseAntiforgery();
+        app.MapKeys();
         app.MapOtlp();
         app.MapTraces();
         app.MapMetricHistory();

@@ -27,6 +27,7 @@ internal static class Composition
     {
         builder.AddServiceDefaults("ingestion");
         builder.AddPostgres(typeof(Composition).Assembly, needsWrites: true);
+        builder.Services.AddSingleton<ShopStore>().AddHosted<ShopPublisher>();
         builder.AddMessaging(typeof(Composition).Assembly);
         builder.Services.Configure<MessagingOptions>(
             options => options.Bundled = [typeof(OrderPlaced), typeof(PaymentAttempted), typeof(CustomerIdentified)]);

@@ -98,12 +98,13 @@ public static class ServiceDefaults
     private static void AddShop(this WebApplicationBuilder builder, string service)
     {
         builder.Services.AddOptions<ShopOptions>()
-            .Configure<IConfiguration>(ShopFile.Bind)
+            .Configure<IConfiguration, StoredShop>(ShopFile.Bind)
             // A service's own base currency setting overrides the shop's.
             .PostConfigure<IConfiguration>((shop, configuration) =>
                 shop.BaseCurrency = configuration[$"{service}:BaseCurrency"] ?? shop.BaseCurrency)
             .ValidateOnStart();
         builder.Services.AddSingleton<IValidateOptions<ShopOptions>, ShopOptions.Validator>();
+        builder.Services.AddSingleton(services => new StoredShop(services));
         builder.Services.AddSingleton<Shop>();
         if (ShopFile.GetPath(builder.Configuration) is not null)
         {

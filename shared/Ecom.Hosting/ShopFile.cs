@@ -1,29 +1,34 @@
+using System.Text;
 using Ecom.Hosting.Jobs;
 using Ecom.Shops;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 
 namespace Ecom.Hosting;
 
-/// <summary>Reloads the shop's settings file, so that the settings can change while services run.</summary>
-internal sealed partial class ShopFile(
-    Shop shop, IOptionsFactory<ShopOptions> read, IConfiguration configuration, ILogger<ShopFile> logger)
+/// <summary>Reloads the shop's settings file, which applies until the service has stored settings.</summary>
+internal sealed class ShopFile(StoredShop stored, IConfiguration configuration, ILogger<ShopFile> logger)
     : PollingCache("the shop's file", TimeSpan.FromSeconds(2), logger)
 {
     private string? _loadedText;
 
-    /// <summary>Binds options from the file and then overrides them with values from the configuration.</summary>
-    public static void Bind(ShopOptions options, IConfiguration configuration)
+    /// <summary>Binds the stored settings or else the file, and overrides them with the configuration.</summary>
+    public static void Bind(ShopOptions options, IConfiguration configuration, StoredShop stored)
     {
-        var section = configuration.GetSection(ShopOptions.Section);
         var merged = new ConfigurationBuilder();
-        if (GetPath(configuration) is { } path)
+        if (stored.Json is { } json)
+        {
+            merged.AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes(json)));
+        }
+        else if (GetPath(configuration) is { } path)
         {
             merged.AddJsonFile(path, optional: true, reloadOnChange: false);
         }
 
-        merged.AddConfiguration(section).Build().Bind(options);
+        // Compose passes a variable that is not set as an empty text.
+        var overrides = configuration.GetSection(ShopOptions.Section).AsEnumerable(makePathsRelative: true)
+            .Where(setting => !string.IsNullOrEmpty(setting.Value));
+        merged.AddInMemoryCollection(overrides).Build().Bind(options);
     }
 
     public static string? GetPath(IConfiguration configuration) => configuration[$"{ShopOptions.Section}:Path"];
@@ -36,14 +41,8 @@ internal sealed partial class ShopFile(
         if (text != _loadedText)
         {
             // An invalid file fails on every refresh, so that it is reported. The last valid settings stay in effect.
-            shop.Update(read.Create(Options.DefaultName));
+            stored.Reload();
             _loadedText = text;
-            LogLoaded(shop.TimeZone.Id, shop.BaseCurrency);
         }
     }
-
-    [LoggerMessage(
-        Level = LogLevel.Information,
-        Message = "The shop's time zone is {Zone} and its currency is {Currency}")]
-    private partial void LogLoaded(string zone, string currency);
 }

@@ -11,9 +11,13 @@ namespace Ecom.OnlineState;
 internal sealed partial class CountedEventsWatch(
     Shop shop, IHostApplicationLifetime lifetime, ILogger<CountedEventsWatch> logger) : IHostedService
 {
+    // The features are defined at construction, and newer settings may arrive before the start.
+    private readonly IReadOnlyList<string> _counted = shop.Description.Events;
+
     public Task StartAsync(CancellationToken cancellationToken)
     {
         shop.Changing += Compare;
+        Compare(shop.Description);
         return Task.CompletedTask;
     }
 
@@ -25,7 +29,7 @@ internal sealed partial class CountedEventsWatch(
 
     private void Compare(ShopOptions next)
     {
-        if (!next.Events.ToHashSet(StringComparer.Ordinal).SetEquals(shop.Description.Events))
+        if (!next.Events.ToHashSet(StringComparer.Ordinal).SetEquals(_counted))
         {
             LogChanged(string.Join(", ", next.Events));
             lifetime.StopApplication();

@@ -16,8 +16,8 @@ public sealed partial class ShopOptions
     private const int MaxEvents = 20;
 
     /// <summary>
-    /// A JSON file with the same settings, reloaded within two seconds of a change. Values in the configuration take
-    /// precedence.
+    /// A JSON file with the same settings, whose changes ingestion stores within two seconds. Values in the
+    /// configuration take precedence.
     /// </summary>
     public string? Path { get; init; }
 

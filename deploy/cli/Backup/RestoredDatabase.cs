@@ -59,6 +59,22 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
         }
     }
 
+    /// <summary>Copies the API keys from the shop's database to the restored one.</summary>
+    public async Task KeepKeysAsync(InstanceDirectory instance, Action<string> report, CancellationToken cancellation)
+    {
+        await using var current = await OpenAsync(EcomSystem.Database, cancellation);
+        await using var restored = await OpenAsync(Unfinished, cancellation);
+        try
+        {
+            await KeptKeys.CopyAsync(current, restored, instance, cancellation);
+        }
+        catch (PostgresException failure)
+        {
+            // Damage to the shop's database may be the reason for the restore.
+            report($"changes to API keys since the backup may be lost ({failure.MessageText}): check ./ecom keys");
+        }
+    }
+
     /// <summary>Drops the shop's database and replaces it with the restored one.</summary>
     public async Task ActivateAsync(CancellationToken cancellation)
     {

@@ -71,6 +71,11 @@ internal sealed class SystemRestore(InstanceDirectory instance)
         // The instance is unchanged up to this point. The remaining steps are quick.
         UnfinishedRestore.Begin(instance, folder);
         report("switching to the restored shop");
+        if (events is not null && IsSameShop(backup))
+        {
+            await database.KeepKeysAsync(instance, report, cancellation);
+        }
+
         await database.ActivateAsync(cancellation);
         InstanceFiles.Restore(
             Path.Combine(folder, BackupManifest.Files), instance, IsSameShop(backup) ? backup.TakenAt : null);

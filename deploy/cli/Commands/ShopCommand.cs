@@ -50,7 +50,7 @@ internal static class ShopCommand
                 shop = (await response.Content.ReadFromJsonAsync<JsonObject>(cancellation))!;
                 if (!response.IsSuccessStatusCode)
                 {
-                    throw new SetupException($"{DescribeProblem(shop)} Nothing was changed.");
+                    throw new SetupException($"{SystemClient.DescribeProblem(shop)} Nothing was changed.");
                 }
             }
 
@@ -63,11 +63,6 @@ internal static class ShopCommand
                 $"The system does not respond ({failure.Message}). Start it with ./ecom up.", failure);
         }
     }
-
-    private static string DescribeProblem(JsonObject problem) =>
-        problem["errors"] is JsonObject errors
-            ? string.Join('\n', errors.Select(error => $"{error.Key}: {error.Value![0]}"))
-            : $"{problem["detail"] ?? problem["title"]}";
 
     private static void Show(JsonObject shop, bool json)
     {

@@ -110,6 +110,12 @@ internal sealed class SystemClient : IDisposable
         error is HttpRequestException or IOException or JsonException
         || (error is OperationCanceledException && !cancellation.IsCancellationRequested);
 
+    /// <summary>Returns the message of an error response.</summary>
+    public static string DescribeProblem(JsonNode problem) =>
+        problem["errors"] is JsonObject errors
+            ? string.Join('\n', errors.Select(error => $"{error.Key}: {error.Value![0]}"))
+            : $"{problem["detail"] ?? problem["title"]}";
+
     /// <summary>Creates a separate client for bulk requests, with the administrator key and without tracing.</summary>
     public HttpClient Connect()
     {

@@ -36,7 +36,8 @@ internal static class ShopSettingsLookup
         var instance = new InstanceDirectory(Repository.MainInstance);
         var running = instance.Processes.Find(Ingestion) is { } process
             ? InstanceProcesses.GetEnvironment(process) : new Dictionary<string, string>();
-        var settings = instance.Load<JsonObject>("config/shop.json");
+        var settings = instance.Load<JsonObject>("storage/ingestion/current-shop.json")
+            ?? instance.Load<JsonObject>("config/shop.json");
         return new ShopSettings(
             Value("Ingestion__BaseCurrency") ?? Value("Shop__BaseCurrency")
                 ?? (string?)settings?["baseCurrency"] ?? "GBP",

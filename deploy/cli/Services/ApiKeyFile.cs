@@ -36,6 +36,8 @@ internal static class ApiKeyFile
     private const string HashedFile = "config/keys.json";
     private const string ClearFile = "secrets/keys.json";
 
+    private static readonly string[] _usedByCommand = ["admin", "importer", "simulator", Telemetry];
+
     public static string HashedPath(InstanceDirectory instance) => Path.Combine(instance.Root, HashedFile);
 
     public static string ClearPath(InstanceDirectory instance) => Path.Combine(instance.Root, ClearFile);
@@ -46,10 +48,14 @@ internal static class ApiKeyFile
 
     /// <summary>
     /// Adds missing keys and keeps those added by the user. A key whose hash was removed is revoked, and its client
-    /// gets a new one.
+    /// gets a new one. So does a client that this command needs, if its key has ended in the console.
     /// </summary>
+    /// <param name="instance">The instance.</param>
+    /// <param name="report">Called for each replaced key.</param>
+    /// <param name="stored">The result of <see cref="StoredKeyReader.ReadAsync"/>.</param>
     /// <returns>The plain-text keys by client.</returns>
-    public static IReadOnlyDictionary<string, string> Ensure(InstanceDirectory instance, Action<string>? report = null)
+    public static IReadOnlyDictionary<string, string> Ensure(
+        InstanceDirectory instance, Action<string>? report = null, IReadOnlyDictionary<string, bool>? stored = null)
     {
         var clear = Read(instance);
         var before = instance.Load<KeyFile>(HashedFile) is { } file ? file.Keys ?? [] : null;
@@ -60,7 +66,9 @@ internal static class ApiKeyFile
             var (client, scopes, rate, origins) = (columns[0], columns[1], columns[2], columns[3]);
             if (clear.TryGetValue(client, out var key) && before is not null)
             {
-                if (before.Any(entry => $"{entry}".Contains(Hash(key), StringComparison.OrdinalIgnoreCase)))
+                if (stored is not null && stored.TryGetValue(Hash(key), out var isActive)
+                    ? isActive || !_usedByCommand.Contains(client)
+                    : before.Any(entry => HasHash(entry, Hash(key))))
                 {
                     continue;
                 }
@@ -93,6 +101,25 @@ internal static class ApiKeyFile
     /// <summary>Replaces the instance's plain-text keys.</summary>
     public static void Restore(InstanceDirectory instance, IReadOnlyDictionary<string, string> clear) =>
         instance.Save(ClearFile, clear);
+
+    /// <summary>Replaces the plain-text key whose hash starts with an id, if the instance has it.</summary>
+    public static void ReplaceSecret(InstanceDirectory instance, string id, string secret) => Restore(
+        instance,
+        Read(instance).ToDictionary(
+            key => key.Key, key => Hash(key.Value).StartsWith(id, StringComparison.Ordinal) ? secret : key.Value));
+
+    /// <summary>Removes the entries with the given hashes from the key file.</summary>
+    public static void Remove(InstanceDirectory instance, string[] hashes)
+    {
+        var entries = instance.Load<KeyFile>(HashedFile)?.Keys?.ToList() ?? [];
+        if (entries.RemoveAll(entry => hashes.Any(hash => HasHash(entry, hash))) > 0)
+        {
+            instance.Save(HashedFile, new KeyFile(entries));
+        }
+    }
+
+    private static bool HasHash(object? entry, string hash) =>
+        $"{entry}".Contains(hash, StringComparison.OrdinalIgnoreCase);
 
     private static string Hash(string key) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key)));
 

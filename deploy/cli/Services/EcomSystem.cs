@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Net.Sockets;
 using Ecom.Cli.Infrastructure;
+using Npgsql;
 
 namespace Ecom.Cli.Services;
 
@@ -49,12 +50,9 @@ internal sealed class EcomSystem(InstanceDirectory instance)
 
         await building;
         var settings = new GivenSettings(instance, Variables(), KnownSettings.FromPrograms);
-        var environment = new ServiceEnvironment(
-            instance,
-            addresses,
-            await CreateDatabaseAsync(addresses, cancellation),
-            ApiKeyFile.Ensure(instance, report),
-            options.SampleRatio);
+        var postgres = await CreateDatabaseAsync(addresses, cancellation);
+        var keys = ApiKeyFile.Ensure(instance, report, await ReadStoredKeysAsync(postgres["console"], cancellation));
+        var environment = new ServiceEnvironment(instance, addresses, postgres, keys, options.SampleRatio);
         servers.Save();
         await _services.AssignPortsAsync(cancellation);
         var given = ServiceDefinition.All.ToDictionary(service => service.Name, settings.GetSettings);
@@ -236,6 +234,14 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         UpOptions options, Action<string> report, CancellationToken cancellation) => options.Docker
             ? _containers.StartAsync(_given, report, cancellation)
             : _infrastructure.StartAsync(_given, report, cancellation);
+
+    private static async Task<Dictionary<string, bool>> ReadStoredKeysAsync(
+        string postgres, CancellationToken cancellation)
+    {
+        await using var connection = new NpgsqlConnection($"{postgres};Pooling=false");
+        await connection.OpenAsync(cancellation);
+        return await StoredKeyReader.ReadAsync(connection, cancellation);
+    }
 
     private static Dictionary<string, string> Variables() =>
         Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()

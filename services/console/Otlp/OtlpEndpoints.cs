@@ -20,7 +20,7 @@ internal static class OtlpEndpoints
     {
         app.MapPost("/v1/traces", ReceiveTraces)
             .WithOwnBodyLimit()
-            .RequireScope(Scopes.Ingest, Scopes.Ops)
+            .RequireScope(Scopes.Telemetry, Scopes.Ingest, Scopes.Ops)
             .WithName(nameof(ReceiveTraces))
             .WithBody<Stream>(MediaType)
             .Produces<Stream>(contentType: MediaType)
@@ -28,7 +28,7 @@ internal static class OtlpEndpoints
             .WithDescription("The response reports the number of spans that could not be stored.");
         app.MapPost("/v1/logs", ReceiveLogs)
             .WithOwnBodyLimit()
-            .RequireScope(Scopes.Ingest, Scopes.Ops)
+            .RequireScope(Scopes.Telemetry, Scopes.Ingest, Scopes.Ops)
             .WithName(nameof(ReceiveLogs))
             .WithBody<Stream>(MediaType)
             .Produces<Stream>(contentType: MediaType)
@@ -36,7 +36,7 @@ internal static class OtlpEndpoints
             .WithDescription("Only records that belong to a trace and have severity warning or higher are stored.");
         app.MapPost("/v1/metrics", ReceiveMetrics)
             .WithOwnBodyLimit()
-            .RequireScope(Scopes.Ingest, Scopes.Ops)
+            .RequireScope(Scopes.Telemetry, Scopes.Ingest, Scopes.Ops)
             .WithName(nameof(ReceiveMetrics))
             .WithBody<Stream>(MediaType)
             .Produces<Stream>(contentType: MediaType)

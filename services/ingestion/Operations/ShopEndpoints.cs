@@ -7,6 +7,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops;
+using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Operations;
@@ -18,15 +19,14 @@ internal static class ShopEndpoints
     private static readonly string[] _withAmounts =
         [nameof(OrderPlaced), nameof(OrderRefunded), nameof(PaymentAttempted), nameof(ProductChanged)];
 
-    private static readonly JsonSerializerOptions _file = new(JsonSerializerDefaults.Web) { WriteIndented = true };
-
     public static void MapShop(this IEndpointRouteBuilder app)
     {
+        app.ServiceProvider.GetRequiredService<ShopPublisher>().Map(app);
         app.MapGet("/v1/shop", GetShop).WithName(nameof(GetShop)).WithTags("Shop")
-            .RequireScope(Scopes.Ingest, Scopes.Read, Scopes.Ops)
+            .RequireScope(Scopes.Ingest, Scopes.View, Scopes.Read, Scopes.Ops, Scopes.Service)
             .WithSummary("Returns the shop's settings.")
             .WithDescription("These are its name, country, time zone, base currency, languages and exchange rates.");
-        app.MapPut("/v1/shop", PutShop).WithName(nameof(PutShop))
+        app.MapPut("/v1/shop", PutShop).WithName(nameof(PutShop)).Audited()
             .ProducesErrors(409)
             .WithTags("Shop")
             .WithBodyLimit(8 * BodyLimits.MiB)
@@ -40,10 +40,17 @@ internal static class ShopEndpoints
     private static async Task<Results<Ok<ShopDescription>, ValidationProblem, ProblemHttpResult>> PutShop(
         ShopDescription requested,
         Shop shop,
+        ShopStore store,
+        ShopPublisher publisher,
         CounterStore counters,
         IConfiguration configuration,
         CancellationToken cancellation)
     {
+        if (requested.HasNull())
+        {
+            return ApiErrors.Field("", "No setting may be null. Omit a field to use its default.");
+        }
+
         var options = requested.ToOptions();
         var problems = options.Problems().ToDictionary(
             problem => JsonNamingPolicy.CamelCase.ConvertName(problem.Field), problem => new[] { problem.Problem });
@@ -52,12 +59,8 @@ internal static class ShopEndpoints
             return TypedResults.ValidationProblem(problems);
         }
 
-        if (configuration[$"{ShopOptions.Section}:{nameof(ShopOptions.Path)}"] is not { } path)
-        {
-            return Conflict("There is no settings file: set Shop__Path for all services, or Shop__TimeZone etc.");
-        }
-
-        if (FindOverride(ShopDescription.From(shop.Description), requested, configuration) is { } variable)
+        var current = ShopDescription.From(shop.Description);
+        if (FindOverride(current, requested, configuration) is { } variable)
         {
             return Conflict($"{variable} is set in the environment of the services, which takes precedence. Start them "
                 + "without it (./ecom up keeps it in .local/config/shop-variables.json), then set it here.");
@@ -70,32 +73,21 @@ internal static class ShopEndpoints
                 + "be converted. Only an empty shop can change its base currency.");
         }
 
-        // Other services may reach the file through their own links, so the target is replaced instead of the link.
-        if (new FileInfo(path) is { LinkTarget: not null } link)
-        {
-            path = link.ResolveLinkTarget(returnFinalTarget: true)!.FullName;
-        }
-
-        await using (var file = File.Create(path + ".new"))
-        {
-            await JsonSerializer.SerializeAsync(file, requested, _file, cancellation);
-            file.Flush(flushToDisk: true);
-        }
-
-        File.Move(path + ".new", path, overwrite: true);
+        await store.SaveAsync(requested, current, cancellation);
+        await publisher.ReloadAsync(cancellation);
         return TypedResults.Ok(requested);
     }
 
-    // Finds a changed setting that the environment overrides, because changing it in the file would have no effect.
+    // Finds a changed setting that the environment overrides, because storing it would have no effect.
     private static string? FindOverride(ShopDescription now, ShopDescription provided, IConfiguration configuration)
     {
-        var before = JsonSerializer.SerializeToElement(now, _file);
-        var after = JsonSerializer.SerializeToElement(provided, _file);
+        var before = JsonSerializer.SerializeToElement(now, JsonSerializerOptions.Web);
+        var after = JsonSerializer.SerializeToElement(provided, JsonSerializerOptions.Web);
         return after.EnumerateObject()
             .Where(field => !JsonElement.DeepEquals(field.Value, before.GetProperty(field.Name)))
             .Select(field => string.Concat(field.Name[..1].ToUpperInvariant(), field.Name.AsSpan(1)))
             .SelectMany(field => new[] { $"{ShopOptions.Section}:{field}", $"{IngestionOptions.Section}:{field}" })
-            .Where(key => configuration.GetSection(key).Exists())
+            .Where(key => configuration.GetSection(key).AsEnumerable().Any(one => !string.IsNullOrEmpty(one.Value)))
             .Select(key => key.Replace(":", "__", StringComparison.Ordinal))
             .FirstOrDefault();
     }
@@ -148,6 +140,11 @@ internal sealed record ShopDescription
         Rates = options.Rates,
         Events = options.Events,
     };
+
+    public bool HasNull() =>
+        Name is null || Country is null || TimeZone is null || BaseCurrency is null
+        || Languages is null || Rates is null || Events is null
+        || Languages.Concat(Events).Concat(Rates.Select(rate => rate?.Currency)).Contains(null);
 
     public ShopOptions ToOptions() => new()
     {

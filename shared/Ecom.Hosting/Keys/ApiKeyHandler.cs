@@ -52,7 +52,7 @@ internal sealed class ApiKeyHandler(
         {
             return TypedResults.Problem(
                 title: "Origin not allowed",
-                detail: $"Pages of {_rejectedOrigin} may not use the key. Add them to its \"origins\" in the key file.",
+                detail: $"Pages of {_rejectedOrigin} may not use the key. Add them to its \"origins\" in the console.",
                 statusCode: StatusCodes.Status403Forbidden).ExecuteAsync(Context);
         }
 

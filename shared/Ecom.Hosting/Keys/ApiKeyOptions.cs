@@ -9,7 +9,7 @@ public sealed class ApiKeyOptions
     public const string Section = "Keys";
 
     /// <summary>
-    /// The file of hashed keys, reloaded within two seconds of a change. Without it, every request is rejected.
+    /// The file of hashed keys, reloaded within two seconds of a change. Without it, only stored keys work.
     /// </summary>
     public string? Path { get; init; }
 

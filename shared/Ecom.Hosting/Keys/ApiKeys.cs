@@ -8,7 +8,8 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Hosting.Keys;
 
 /// <summary>
-/// The keys that this service accepts, read from a file of hashes and reloaded when the file changes.
+/// The keys that this service accepts: those of the key file, which is reloaded when it changes, and those that the
+/// console has stored.
 /// </summary>
 public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvider clock, ILogger<ApiKeys> logger)
     : PollingCache("the key file", TimeSpan.FromSeconds(2), logger)
@@ -16,6 +17,9 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
     /// <summary>Name of the authentication scheme that reads keys from requests.</summary>
     public const string Scheme = "ApiKey";
 
+    private readonly Lock _lock = new();
+    private IReadOnlyList<StoredKey> _stored = [];
+    private volatile IReadOnlyList<StoredKey> _fileKeys = [];
     private volatile IReadOnlyList<ApiKey> _keys = [];
     private volatile string? _badEntries;
     private string? _loadedText;
@@ -58,6 +62,9 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
     public bool IsPublic(string client)
     {
         var keys = _keys.Where(key => key.Client == client).ToArray();
+
+        // The name of a revoked key can be given to a key with other scopes.
+        keys = keys.Any(IsValid) ? Array.FindAll(keys, IsValid) : keys;
         return keys.Length > 0 && keys.All(key => !key.Principal.HasScope(Hosting.Keys.Scopes.Ingest));
     }
 
@@ -70,6 +77,29 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
         .Select(key => key.Client)
         .Distinct(StringComparer.Ordinal)
         .Count();
+
+    /// <summary>Replaces the stored keys.</summary>
+    public void SetStored(IReadOnlyList<StoredKey> stored)
+    {
+        lock (_lock)
+        {
+            _keys = [.. Merge(stored).Select(key => key.ToApiKey())];
+            _stored = stored;
+        }
+    }
+
+    /// <summary>Combines stored keys with those of the file. If both have a key, the stored values apply.</summary>
+    public IReadOnlyList<StoredKey> Merge(IReadOnlyList<StoredKey> stored)
+    {
+        var file = _fileKeys;
+        var inFile = file.Select(key => key.Sha256).ToHashSet();
+        var inStore = stored.Select(key => key.Sha256).ToHashSet();
+        return
+        [
+            .. file.Where(key => !inStore.Contains(key.Sha256)),
+            .. stored.Where(key => !key.FromFile || inFile.Contains(key.Sha256)),
+        ];
+    }
 
     /// <inheritdoc />
     protected override async Task RefreshAsync(CancellationToken cancellation)
@@ -96,11 +126,16 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
     private void Load(IReadOnlyList<JsonElement> entries)
     {
         var bad = new List<string>();
-        _keys = [.. entries.Select(Read).OfType<ApiKey>()];
-        _badEntries = bad.Count == 0 ? null : $"The key file has mistakes in {string.Join(", ", bad.Distinct())}.";
-        LogLoaded(_keys.Count);
+        lock (_lock)
+        {
+            _fileKeys = [.. entries.Select(Read).OfType<StoredKey>()];
+            SetStored(_stored);
+        }
 
-        ApiKey? Read(JsonElement entry, int index) => KeyEntry.Read(entry, mistake =>
+        _badEntries = bad.Count == 0 ? null : $"The key file has mistakes in {string.Join(", ", bad.Distinct())}.";
+        LogLoaded(_fileKeys.Count);
+
+        StoredKey? Read(JsonElement entry, int index) => KeyEntry.Read(entry, mistake =>
         {
             var name = DescribeEntry(entry, index);
             bad.Add(name);

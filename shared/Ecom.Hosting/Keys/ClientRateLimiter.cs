@@ -16,7 +16,7 @@ internal sealed class ClientRateLimiter(VisitorRateLimiter visitors, IOptions<Ap
 {
     private const int RefillsPerSecond = 10;
 
-    // Bounded by the number of distinct clients and rates that the key file has contained.
+    // Bounded by the number of distinct clients and rates that keys have had.
     private readonly ConcurrentDictionary<(string Client, int Rate), TokenBucketRateLimiter> _buckets = [];
 
     /// <summary>Passes the request on, or rejects it with 429.</summary>

@@ -7,6 +7,10 @@ namespace Ecom.Hosting.Keys;
 /// <summary>An unvalidated entry of the key file.</summary>
 internal sealed record KeyEntry
 {
+    // Older key files don't give the services' own keys the scope "service".
+    private static readonly string[] _services =
+        ["ingestion", "feature-store", "training", "recommendation", "forecasting", "profiling", "fraud", "console"];
+
     public string? Client { get; init; }
 
     public string? Sha256 { get; init; }
@@ -26,7 +30,7 @@ internal sealed record KeyEntry
 
     /// <summary>Parses an entry and reports each of its errors.</summary>
     /// <returns>Null if an error makes the key unusable.</returns>
-    public static ApiKey? Read(JsonElement json, Action<string> report)
+    public static StoredKey? Read(JsonElement json, Action<string> report)
     {
         string? error;
         try
@@ -57,7 +61,7 @@ internal sealed record KeyEntry
         : VisitorRequestsPerSecond < 1 ? "visitorRequestsPerSecond must be at least 1"
         : null;
 
-    private ApiKey ToKey(Action<string> report)
+    private StoredKey ToKey(Action<string> report)
     {
         foreach (var name in UnknownFields.Keys)
         {
@@ -69,19 +73,23 @@ internal sealed record KeyEntry
             report($"the unknown scope \"{scope}\" is ignored");
         }
 
-        return new ApiKey
+        foreach (var origin in Origins?.Where(origin => !StoredKey.IsOrigin(origin)) ?? [])
         {
-            Client = Client!,
-            Hash = Convert.FromHexString(Sha256!),
-            Scopes = Scopes!,
+            report($"\"{origin}\" is not an origin like https://shop.example");
+        }
+
+        return new StoredKey
+        {
+            Name = Client!,
+            Sha256 = Sha256!.ToLowerInvariant(),
+            Scopes = [.. Scopes!.Union(_services.Contains(Client) ? [Hosting.Keys.Scopes.Service] : [])],
+            FromFile = true,
             ExpiresAt = ExpiresAt is { Kind: DateTimeKind.Unspecified } withoutOffset
                 ? DateTime.SpecifyKind(withoutOffset, DateTimeKind.Utc)
                 : ExpiresAt,
             RequestsPerSecond = RequestsPerSecond,
             VisitorRequestsPerSecond = VisitorRequestsPerSecond,
-            Origins = Origins is null
-                ? null
-                : new Origins(Origins, wrong => report($"\"{wrong}\" is not an origin like https://shop.example")),
+            Origins = Origins?.ToArray(),
         };
     }
 }

@@ -6,7 +6,7 @@ using Microsoft.Net.Http.Headers;
 
 namespace Ecom.Hosting.Keys;
 
-/// <summary>Allows browser calls (CORS) to endpoints that opt in, from the origins listed in the key file.</summary>
+/// <summary>Allows browser calls (CORS) to endpoints that opt in, from the origins that the keys list.</summary>
 public static class PageAccess
 {
     /// <summary>

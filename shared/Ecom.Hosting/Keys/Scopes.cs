@@ -59,6 +59,12 @@ public static class Scopes
     /// <summary>Export and erase a customer's data.</summary>
     public const string Privacy = "privacy";
 
+    /// <summary>Send traces and logs to the console.</summary>
+    public const string Telemetry = "telemetry";
+
+    /// <summary>Follow the stored keys and shop settings. Only the services' own keys have this scope.</summary>
+    public const string Service = "service";
+
     /// <summary>Everything, erasure included. Implies all other scopes.</summary>
     public const string Admin = "admin";
 
@@ -66,7 +72,7 @@ public static class Scopes
     public static IReadOnlyList<string> All { get; } =
     [
         Ingest, Collect, Read, Assess, Fraud, Ops, Recommend, View, Customers, Planning, Marketing, Merchandising,
-        Models, System, Privacy, Admin,
+        Models, System, Privacy, Telemetry, Service, Admin,
     ];
 
     /// <summary>Returns whether the caller has the scope or admin.</summary>

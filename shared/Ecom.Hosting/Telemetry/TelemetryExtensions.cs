@@ -83,9 +83,10 @@ internal static class TelemetryExtensions
         _ => null,
     };
 
-    // Probes and scrapes would drown the requests that matter.
+    // Probes, scrapes and polls would drown the requests that matter.
     public static bool IsBusiness(HttpContext context) =>
-        !context.Request.Path.StartsWithSegments("/health") && !context.Request.Path.StartsWithSegments("/metrics");
+        !context.Request.Path.StartsWithSegments("/health") && !context.Request.Path.StartsWithSegments("/metrics")
+        && !context.Request.Path.StartsWithSegments("/v1/shared-settings");
 
     // Each metrics exporter records every measurement again, and the SDK does not read OTEL_METRICS_EXPORTER itself.
     // Only the combined exporter for all three signals reads the per-signal settings.

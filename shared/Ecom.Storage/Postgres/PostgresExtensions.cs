@@ -7,6 +7,7 @@ using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Jobs;
+using Ecom.Storage.Settings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -22,7 +23,7 @@ public static class PostgresExtensions
     /// <summary>
     /// Adds the data source for <c>ConnectionStrings:Postgres</c>, with at most 10 connections unless the string sets a
     /// limit. Runs the assembly's embedded <c>Migrations/*.sql</c> at startup under an advisory lock. Also adds the
-    /// audit log, and the inbox, outbox and leases with their pruning.
+    /// audit log, the copies of shared settings, and the inbox, outbox and leases with their pruning.
     /// </summary>
     /// <param name="builder">The service's builder.</param>
     /// <param name="migrations">Assembly with the migrations.</param>
@@ -45,6 +46,7 @@ public static class PostgresExtensions
             services => CreateDataSource(configured, services.GetRequiredService<ServiceIdentity>()));
         builder.Services.AddHostedService(
             services => ActivatorUtilities.CreateInstance<Migrator>(services, migrations));
+        SharedSettings.AddFollowers(builder);
         builder.Services.AddOptions<PrivacyOptions>()
             .BindConfiguration(PrivacyOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddSingleton(services => new PersonalData(

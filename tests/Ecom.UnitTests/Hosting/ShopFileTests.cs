@@ -2,6 +2,7 @@ using Ecom.Hosting;
 using Ecom.Shops;
 using Ecom.Testing;
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
@@ -18,12 +19,15 @@ public sealed class ShopFileTests : IDisposable
     {
         await File.WriteAllTextAsync(_path, "{ broken");
         var configuration = new ConfigurationBuilder().AddInMemoryCollection([new("Shop:Path", _path)]).Build();
+        await using var services = new ServiceCollection()
+            .AddLogging()
+            .AddSingleton(new Shop(Options.Create(new ShopOptions())))
+            .AddSingleton(provider => new StoredShop(provider))
+            .AddOptions<ShopOptions>()
+            .Configure<StoredShop>((options, stored) => ShopFile.Bind(options, configuration, stored))
+            .Services.BuildServiceProvider();
         using var file = new ShopFile(
-            new Shop(Options.Create(new ShopOptions())),
-            new OptionsFactory<ShopOptions>(
-                [new ConfigureOptions<ShopOptions>(options => ShopFile.Bind(options, configuration))], []),
-            configuration,
-            NullLogger<ShopFile>.Instance);
+            services.GetRequiredService<StoredShop>(), configuration, NullLogger<ShopFile>.Instance);
 
         await file.StartAsync(default);
         await Eventually.BeTrueAsync(() => file.Cycles >= 2);

@@ -1,0 +1,86 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using Ecom.Cli.Demo;
+using Ecom.Cli.Infrastructure;
+
+namespace Ecom.Cli.Services;
+
+/// <summary>Manages the API keys of a running system through its console. Keys are given by name or id.</summary>
+internal sealed class KeyClient(InstanceDirectory instance)
+{
+    private const int PageSize = 500;
+
+    private static readonly string[] _rights = ["scopes", "origins", "requestsPerSecond", "visitorRequestsPerSecond"];
+
+    public async Task<List<JsonNode>> ListAsync(CancellationToken cancellation)
+    {
+        var keys = new List<JsonNode>();
+        for (var offset = 0; keys.Count == offset; offset += PageSize)
+        {
+            var page = await SendAsync(HttpMethod.Get, $"?limit={PageSize}&cursor={offset}", null, cancellation);
+            keys.AddRange(page.AsArray()!);
+        }
+
+        return keys;
+    }
+
+    /// <returns>The new secret.</returns>
+    public async Task<string> CreateAsync(object key, CancellationToken cancellation) =>
+        (string)(await SendAsync(HttpMethod.Post, "", key, cancellation))["secret"]!;
+
+    /// <returns>The new secret. That of a generated key also replaces the old one in the instance's secrets.</returns>
+    public async Task<string> RotateAsync(
+        string key, int overlapHours, DateTimeOffset? expiresAt, CancellationToken cancellation)
+    {
+        var id = (string)(await FindAsync(key, cancellation))["id"]!;
+        var created = await SendAsync(HttpMethod.Post, $"/{id}/rotate", new { overlapHours, expiresAt }, cancellation);
+        var secret = (string)created["secret"]!;
+        ApiKeyFile.ReplaceSecret(instance, id, secret);
+        return secret;
+    }
+
+    public async Task ExpireAsync(string key, DateTimeOffset? expiresAt, CancellationToken cancellation)
+    {
+        var found = await FindAsync(key, cancellation);
+        var rights = _rights.ToDictionary(name => name, name => found[name]);
+        rights[nameof(expiresAt)] = expiresAt;
+        await SendAsync(HttpMethod.Put, $"/{found["id"]}", rights, cancellation);
+    }
+
+    public async Task RevokeAsync(string key, CancellationToken cancellation) =>
+        await SendAsync(HttpMethod.Post, $"/{(await FindAsync(key, cancellation))["id"]}/revoke", null, cancellation);
+
+    private async Task<JsonNode> FindAsync(string given, CancellationToken cancellation) =>
+        (await ListAsync(cancellation)).FindAll(key => (string?)key["id"] == given
+            || ((string?)key["name"] == given && (string?)key["status"] == "active")) switch
+        {
+            [var key] => key,
+            [] => throw new SetupException($"No active key has the name or id {given}. ./ecom keys lists them."),
+            var several => throw new SetupException(
+                $"Several keys are named {given}. Give one of their ids: "
+                + $"{string.Join(", ", several.Select(key => key["id"]))}."),
+        };
+
+    private async Task<JsonNode> SendAsync(HttpMethod method, string path, object? body, CancellationToken cancellation)
+    {
+        using var system = new SystemClient(instance);
+        using var http = system.Connect();
+        using var request = new HttpRequestMessage(method, system.Address("console", $"/v1/keys{path}"));
+        request.Content = body is null ? null : JsonContent.Create(body);
+        try
+        {
+            using var response = await http.SendAsync(request, cancellation);
+            var json = (await response.Content.ReadFromJsonAsync<JsonNode>(cancellation))!;
+            return response.IsSuccessStatusCode ? json : throw new SetupException(
+                response.StatusCode == HttpStatusCode.Unauthorized
+                    ? "The admin key has expired or was revoked. Run ./ecom up to get a new one."
+                    : SystemClient.DescribeProblem(json));
+        }
+        catch (Exception failure) when (SystemClient.IsNoResponse(failure, cancellation))
+        {
+            throw new SetupException(
+                $"The console does not respond ({failure.Message}). Start it with ./ecom up.", failure);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+using Ecom.Shops;
+using Ecom.Storage.Settings;
+
+namespace Ecom.Ingestion.Operations;
+
+/// <summary>Publishes the shop's settings to all services, and takes over changes to the shop's file.</summary>
+internal sealed class ShopPublisher(
+    ShopStore store, IConfiguration configuration, IServiceProvider services, ILogger<ShopPublisher> logger)
+    : SettingsPublisher(SharedSettings.Shop, services, logger)
+{
+    private byte[]? _imported;
+    private string _exported = "";
+
+    protected override Task<string?> ReadAsync(CancellationToken cancellation) => store.ReadAsync(cancellation);
+
+    protected override async Task RefreshAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            await ImportAsync(cancellation);
+        }
+        finally
+        {
+            await ReloadAsync(cancellation);
+            await ExportAsync(cancellation);
+        }
+    }
+
+    private async Task ImportAsync(CancellationToken cancellation)
+    {
+        var path = configuration[$"{ShopOptions.Section}:{nameof(ShopOptions.Path)}"];
+        var content = File.Exists(path) ? await File.ReadAllBytesAsync(path, cancellation) : null;
+        if (content is null || _imported?.SequenceEqual(content) == true)
+        {
+            return;
+        }
+
+        using var stream = new MemoryStream(content);
+        var file = new ConfigurationBuilder().AddJsonStream(stream).Build().Get<ShopOptions>() ?? new ShopOptions();
+        if (file.Problems().FirstOrDefault() is ({ } field, var problem))
+        {
+            throw new InvalidDataException($"{path}, {field}: {problem}");
+        }
+
+        await store.ImportAsync(ShopDescription.From(file), cancellation);
+        _imported = content;
+    }
+
+    // The dry run of an import reads this file to learn the currency and time zone while the system is stopped.
+    private async Task ExportAsync(CancellationToken cancellation)
+    {
+        if (Json is var json && json != _exported && configuration["Storage:Path"] is var folder
+            && Directory.Exists(folder))
+        {
+            var path = Path.Combine(folder, "current-shop.json");
+            await File.WriteAllTextAsync(path + ".new", json, cancellation);
+            File.Move(path + ".new", path, overwrite: true);
+            _exported = json;
+        }
+    }
+}

@@ -1,0 +1,88 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Ecom.Storage.Audit;
+using Ecom.Storage.Postgres;
+using Ecom.Storage.Settings;
+using Npgsql;
+
+namespace Ecom.Ingestion.Operations;
+
+/// <summary>Stores the shop's settings.</summary>
+internal sealed class ShopStore(NpgsqlDataSource database)
+{
+    private const string ImportedFile = "shop-file";
+    private const int MaxAuditedRates = 100;
+
+    private static readonly string _name = SharedSettings.Shop.Name;
+    private static readonly JsonSerializerOptions _json = JsonSerializerOptions.Web;
+
+    public async Task<string?> ReadAsync(CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return await SettingsStore.ReadAsync(connection, _name, cancellation);
+    }
+
+    /// <param name="shop">The new settings.</param>
+    /// <param name="current">The settings in effect, which count as the former ones if none are stored.</param>
+    /// <param name="cancellation">Cancels the change.</param>
+    public async Task SaveAsync(ShopDescription shop, ShopDescription current, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var before = await LockAsync(connection, cancellation) is { } stored
+            ? JsonSerializer.Deserialize<ShopDescription>(stored, _json)!
+            : current;
+        await SettingsStore.WriteAsync(connection, _name, JsonSerializer.Serialize(shop, _json), cancellation);
+        await connection.AuditAsync("shop:settings", ToAudited(before, shop), ToAudited(shop, before), cancellation);
+        await transaction.CommitAsync(cancellation);
+    }
+
+    /// <summary>Takes over the settings that have changed in the shop's file since its last import.</summary>
+    public async Task ImportAsync(ShopDescription file, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var defaults = JsonSerializer.Serialize(new ShopDescription(), _json);
+        var shop = JsonNode.Parse(await LockAsync(connection, cancellation) ?? defaults)!;
+        var before = JsonNode.Parse(await SettingsStore.ReadAsync(connection, ImportedFile, cancellation) ?? defaults)!;
+        var after = JsonSerializer.SerializeToNode(file, _json)!.AsObject();
+        if (JsonNode.DeepEquals(before, after))
+        {
+            return;
+        }
+
+        foreach (var (name, value) in after.Where(field => !JsonNode.DeepEquals(field.Value, before[field.Key])))
+        {
+            shop[name] = value!.DeepClone();
+        }
+
+        await SettingsStore.WriteAsync(connection, _name, shop.ToJsonString(), cancellation);
+        await SettingsStore.WriteAsync(connection, ImportedFile, after.ToJsonString(), cancellation);
+        await transaction.CommitAsync(cancellation);
+    }
+
+    private static async Task<string?> LockAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        await connection.ExecuteAsync("select pg_advisory_xact_lock(hashtext('shop settings'))", null, cancellation);
+        return await SettingsStore.ReadAsync(connection, _name, cancellation);
+    }
+
+    // A shop may have years of daily rates, so a record lists only those that differ.
+    private static object ToAudited(ShopDescription shop, ShopDescription other) => new
+    {
+        shop.Name,
+        shop.Country,
+        shop.TimeZone,
+        shop.BaseCurrency,
+        shop.Languages,
+        shop.Events,
+        Rates = DescribeRates(shop).Except(DescribeRates(other)).Take(MaxAuditedRates).ToArray() is [_, ..] rates
+            ? rates
+            : null,
+    };
+
+    private static IEnumerable<string> DescribeRates(ShopDescription shop) => shop.Rates.Select(rate =>
+        string.Create(CultureInfo.InvariantCulture, $"{rate.Currency} {rate.Rate}")
+        + (rate.From == DateOnly.MinValue ? "" : $" from {rate.From:O}"));
+}
