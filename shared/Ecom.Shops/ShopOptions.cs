@@ -95,7 +95,7 @@ public sealed partial class ShopOptions
             yield return (nameof(Languages), $"\"{wrong}\" is not a language. Write a code such as de or de-AT.");
         }
 
-        if (Events.Count > MaxEvents || Events.Any(name => name.Length is 0 or > MaxNameLength)
+        if (Events.Count > MaxEvents || Events.Any(name => name.Length is 0 or > MaxNameLength || name.Contains('\0'))
             || Events.Distinct(StringComparer.OrdinalIgnoreCase).Count() < Events.Count)
         {
             yield return (

@@ -25,7 +25,7 @@ internal static class KeptKeys
 
         await CopyRowsAsync("console.api_keys", "sha256", "true");
 
-        // A service uses its copy until the console has started.
+        // A service uses its copy until the console has started. The empty copy of a new database adds nothing.
         foreach (var service in ServiceDefinition.All)
         {
             await CopyRowsAsync($"{service.Schema}.shared_settings", "name", "name = 'keys' and value <> '[]'");

@@ -96,6 +96,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
             await client.PostAsync(
                 "console", "/v1/people", new { email = "ann@shop.example", roles = new[] { "fraud" } }, default);
             _signingKey = $"{await client.GetAsync("console", "/.well-known/jwks.json", default)}";
+            await new KeyClient(_lost).RotateAsync("checkout", overlapHours: 0, null, default);
         }
 
         using var selling = new CancellationTokenSource();
@@ -193,6 +194,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         var system = new EcomSystem(_fresh);
         var servers = await system.StartServersAsync(_built, Log, default);
         await Eventually.BeTrueAsync(HasLaterProfileAsync);
+        await new KeyClient(_fresh).RevokeAsync("checkout", default);
         using var done = new CancellationTokenSource();
         var isSwitching = false;
 
@@ -203,6 +205,12 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         var database = new RestoredDatabase(servers.Postgres, system.Owners);
         Assert.Equal(manifest.Events, await database.CountEventsAsync(default));
         Assert.False(await HasLaterProfileAsync());
+
+        // One key was revoked before the backup, and its successor afterwards.
+        await using var restored =
+            new NpgsqlConnection($"{servers.Postgres};Pooling=false;Database={EcomSystem.Database}");
+        await restored.OpenAsync();
+        Assert.Equal([false, false], (await StoredKeyReader.ReadAsync(restored, default)).Values);
 
         async Task<bool> HasLaterProfileAsync()
         {

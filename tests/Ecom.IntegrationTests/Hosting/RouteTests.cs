@@ -70,8 +70,8 @@ public sealed class RouteTests
         {
             using var request = RequestTo(host, route, "a");
             request.Content = new ByteArrayContent(body);
-            request.Content.Headers.ContentType =
-                new(service == "console" ? "application/x-protobuf" : GetMediaType(route));
+            var isOtlp = route.RoutePattern.RawText is "/v1/traces" or "/v1/logs" or "/v1/metrics";
+            request.Content.Headers.ContentType = new(isOtlp ? "application/x-protobuf" : GetMediaType(route));
             request.Headers.TransferEncodingChunked = isChunked;
             request.Headers.ExpectContinue = !isChunked;
             using var response = await client.SendAsync(request);

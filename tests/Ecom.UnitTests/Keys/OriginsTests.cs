@@ -20,7 +20,7 @@ public sealed class OriginsTests
     [InlineData("http://[::1]:*", "http://[::1]:3000", true)]
     [InlineData("https://shop.example", "null", false)]
     public void An_origin_must_match_completely(string allowed, string origin, bool fits) =>
-        Assert.Equal(fits, new Origins([allowed], wrong => Assert.Fail(wrong)).Allow(origin));
+        Assert.Equal(fits, new Origins([allowed]).Allow(origin));
 
     [Theory]
     [InlineData("shop.example")]
@@ -31,16 +31,14 @@ public sealed class OriginsTests
     [InlineData("")]
     public void An_invalid_origin_is_reported_and_allows_nothing(string configured)
     {
-        var reported = new List<string>();
+        var origins = new Origins([configured, "https://right.example"]);
 
-        var origins = new Origins([configured, "https://right.example"], reported.Add);
-
-        Assert.Equal([configured], reported);
+        Assert.False(Origins.IsValid(configured));
         Assert.True(origins.Allow("https://right.example"));
         Assert.False(origins.Allow("https://shop.example"));
     }
 
     [Fact]
     public void Without_an_origin_no_page_may_call() =>
-        Assert.False(new Origins([], _ => { }).Allow("https://shop.example"));
+        Assert.False(new Origins([]).Allow("https://shop.example"));
 }
