@@ -8,5 +8,6 @@ internal static class DemoContent
         await DemoRules.AddAsync(client, cancellation);
         await DemoCases.AddAsync(client, cancellation);
         await DemoAudiences.AddAsync(client, cancellation);
+        await DemoSystem.AddAsync(client, cancellation);
     }
 }

@@ -40,6 +40,9 @@ public sealed class ConsolePlanTests(Backends backends)
             new() { Limit = Page, Service = "ecom-1" },
             new() { Limit = Page, Service = "absent" },
             new() { Limit = Page, OrderId = "o500" },
+            new() { Limit = Page, Id = "o500" },
+            new() { Limit = Page, Failed = true },
+            new() { Limit = Page, MinDurationUs = 500_000 },
             new() { Limit = Page, CustomerId = "c500", Service = "ecom-0" },
             new() { Limit = Page, From = Newest.AddHours(-30), To = Newest.AddHours(-20) },
         ];

@@ -11,7 +11,7 @@ public sealed class IngestionTraceTests(ConsoleFixture console, IngestionFixture
     : IClassFixture<ConsoleFixture>, IClassFixture<IngestionFixture>
 {
     [Fact]
-    public async Task A_batch_sent_to_ingestion_is_found_in_the_console_by_each_order_and_its_customer()
+    public async Task A_batch_sent_to_ingestion_is_found_in_the_console_by_each_of_its_ids()
     {
         var (service, database) = await ingestion.StartIsolatedAsync(
             null,
@@ -31,7 +31,12 @@ public sealed class IngestionTraceTests(ConsoleFixture console, IngestionFixture
 
         var traceId = reply.Body.GetProperty("traceId").GetString();
         using var ops = console.Host.CreateClient(Scopes.Ops);
-        foreach (var query in new[] { "orderId=traced-1", "orderId=traced-2", "customerId=traced-customer" })
+        string[] queries =
+        [
+            "orderId=traced-1", "orderId=traced-2", "customerId=traced-customer",
+            "id=traced-1", "id=85123A", "id=m-traced-2", $"id={traceId}",
+        ];
+        foreach (var query in queries)
         {
             await Eventually.BeTrueAsync(async () =>
             {

@@ -1,0 +1,126 @@
+using System.Net;
+using System.Text;
+using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
+using Ecom.Console;
+using Ecom.Hosting.Keys;
+using Ecom.Testing;
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace Ecom.IntegrationTests.ConsoleTasks;
+
+/// <summary>An operator checks the health and the metrics of the services.</summary>
+[Collection(nameof(DemoShop))]
+public sealed class SystemTests(DemoShop shop)
+{
+    [Fact]
+    public async Task The_status_page_puts_trouble_first_and_folds_healthy_queues()
+    {
+        await SystemRepairTests.RejectAsync(shop);
+        await using var tab = await shop.OpenAsync(Roles.Ops, "/system");
+
+        await tab.SeeAsync("rejected event", tab.Card("Needs attention"));
+        await Expect(tab.Page.Locator("main h2").First).ToHaveTextAsync("Needs attention");
+        await Expect(tab.Card("Services").Locator("tbody tr")).ToHaveCountAsync(8);
+        await Expect(tab.Card("Newest events").Locator("tbody tr")).ToHaveCountAsync(15);
+        await Expect(tab.Card("Rebuilds").GetByRole(AriaRole.Button)).ToHaveCountAsync(5);
+        await Expect(tab.Row("fraud-model-trained")).ToHaveCountAsync(0);
+        await tab.CheckLayoutAsync("system");
+
+        await tab.Button("Show all queues").ClickAsync();
+        await Expect(tab.Row("fraud-model-trained")).ToBeVisibleAsync();
+        await tab.Page.GetByRole(AriaRole.Link, new() { Name = "Review events" }).ClickAsync();
+        await Expect(tab.Card("Reasons")).ToBeVisibleAsync();
+    }
+
+    [Fact]
+    public async Task A_rebuild_is_started_and_recorded()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Ops, "/system");
+        var counters = tab.Page.GetByRole(AriaRole.Group, new() { Name = "Fraud counters" });
+        await Expect(counters).ToContainTextAsync("Built");
+
+        await tab.Button("Rebuild", counters).ClickAsync();
+        await tab.SubmitAsync();
+
+        await shop.As(Roles.Ops).AssertAuditedAsync("fraud", operation => operation.Path == "/v1/generations");
+        await Eventually.ReadAsync(
+            () => shop.As(Roles.Ops).GetAsync("fraud", "/v1/generations"), all => $"{all[0]!["state"]}" == "active");
+        await Expect(counters).ToContainTextAsync("compared records differed");
+    }
+
+    [Fact]
+    public async Task A_service_that_is_down_is_named_while_the_rest_works()
+    {
+        await using var replica = await StartConsoleAsync(without: "fraud");
+        await using var tab = await shop.OpenAsync(Roles.Ops, $"{replica.Address}system");
+
+        await tab.SeeAsync("Fraud does not respond", tab.Card("Needs attention"));
+        await tab.SeeAsync("The fraud service is unavailable", tab.Card("Rebuilds"));
+        await Expect(tab.Card("Newest events").Locator("tbody tr")).ToHaveCountAsync(15);
+
+        await tab.GoToAsync($"{replica.Address}system/messages");
+        await tab.SeeAsync("The fraud service is unavailable");
+        await Expect(tab.Card("Messages")).Not.ToContainTextAsync("No failed messages");
+        await tab.GoToAsync($"{replica.Address}system/messages/fraud/{Guid.NewGuid()}");
+        await tab.SeeAsync("The fraud service is unavailable");
+        await tab.GoToAsync($"{replica.Address}system/messages/profiling/{Guid.NewGuid()}");
+        await tab.SeeAsync("No such message");
+    }
+
+    [Fact]
+    public async Task The_metrics_of_a_week_lead_to_slow_requests()
+    {
+        var ops = shop.As(Roles.Ops);
+        await Eventually.BeTrueAsync(async () =>
+        {
+            await ops.GetAsync("ingestion", "/v1/summary");
+            return (await ops.GetAsync("console", "/v1/metrics"))["services"]!.AsArray()
+                .Any(one => $"{one!["service"]}" == "ingestion" && (double?)one["total"]!["p50Ms"] < 10_000);
+        });
+        await using var tab = await shop.OpenAsync(Roles.Ops, "/system/metrics");
+        await Expect(tab.Card("Latency").Locator("svg")).ToContainTextAsync("Ingestion");
+        await tab.CheckLayoutAsync("system-metrics");
+
+        await tab.Page.GetByLabel("Period", new() { Exact = true }).SelectOptionAsync("168");
+        await tab.Row("Ingestion").Locator("a[href*='minutes=10080&slower']").ClickAsync();
+
+        await Expect(tab.Page.Locator("h1")).ToHaveTextAsync("Traces");
+        await Expect(tab.Page.GetByLabel("Service", new() { Exact = true })).ToHaveValueAsync("ecom-ingestion");
+        using var tooLong = await ops.SendAsync(HttpMethod.Get, "console", "/v1/metrics?hours=169");
+        Assert.Equal(HttpStatusCode.BadRequest, tooLong.StatusCode);
+    }
+
+    [Fact]
+    public async Task A_viewer_does_not_see_the_newest_events()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Viewer, "/system");
+
+        await tab.SeeAsync("Your role does not include this page");
+    }
+
+    // A second replica of the shop's console, which accepts the same sign-ins.
+    private Task<ServiceHost> StartConsoleAsync(string without)
+    {
+        var instance = shop.Instance;
+        var program = ServicePrograms.BuiltProgram(ServiceDefinition.All.Single(service => service.Name == "console"));
+        var addresses = ServiceDefinition.All.ToDictionary(
+            service => $"Services:{service.Key}",
+            string? (service) => service.Name == without ? AbsentService.Address : $"{shop.GetAddress(service.Name)}");
+        var settings = new Dictionary<string, string?>(addresses)
+        {
+            ["ConnectionStrings:Postgres"] =
+                $"{new PostgresServer(instance, durable: true).ConnectionString};Database={EcomSystem.Database}",
+            ["Keys:Path"] = ApiKeyFile.HashedPath(instance),
+            ["Keys:Own"] = ApiKeyFile.Read(instance)["console"],
+            ["Privacy:HashKey"] =
+                Convert.ToBase64String(Encoding.UTF8.GetBytes(instance.Secret(ServiceEnvironment.PrivacyKey))),
+            ["Storage:Path"] = Path.Combine(instance.Root, "storage", "console"),
+            ["Telemetry:SampleRatio"] = "0",
+            ["StaticWebAssets"] = Path.ChangeExtension(program, "staticwebassets.runtime.json"),
+        };
+        return ServiceHost.StartAsync(builder => builder.AddConsole(), app => app.MapConsole(), settings);
+    }
+}
