@@ -13,6 +13,9 @@ internal static class DebianPackages
     /// <summary>A browser, for tests.</summary>
     public const string Chromium = "chromium";
 
+    /// <summary>Chromium without its own user interface, which opens tabs much faster.</summary>
+    public const string HeadlessChromium = "chromium-headless-shell";
+
     /// <summary>A connection pooler, for tests.</summary>
     public const string PgBouncer = "pgbouncer";
 

@@ -56,7 +56,8 @@ internal static class TestInfrastructure
     // Client libraries are tested in their real environments: Node.js and a browser.
     private static async Task InstallLibrariesAsync(Action<string> report, CancellationToken cancellation)
     {
-        await DebianPackages.EnsureAsync([DebianPackages.Npm, DebianPackages.Chromium], report, cancellation);
+        await DebianPackages.EnsureAsync(
+            [DebianPackages.Npm, DebianPackages.Chromium, DebianPackages.HeadlessChromium], report, cancellation);
         foreach (var package in new[] { "tests/libraries", "shared/ecom-browser" })
         {
             await NodeModules.EnsureAsync(package, report, cancellation);

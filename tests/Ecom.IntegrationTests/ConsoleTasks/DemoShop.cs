@@ -63,7 +63,7 @@ public sealed class DemoShop : IAsyncLifetime
         _playwright = await Playwright.CreateAsync();
         Browser = await _playwright.Chromium.LaunchAsync(new()
         {
-            ExecutablePath = $"/usr/bin/{DebianPackages.Chromium}",
+            ExecutablePath = $"/usr/bin/{DebianPackages.HeadlessChromium}",
             Args = ["--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"],
         });
         Assertions.SetDefaultExpectTimeout(ConsoleTab.TimeoutMilliseconds);

@@ -13,12 +13,12 @@ internal sealed class ConsoleBrowser(IPlaywright playwright, IBrowserContext con
     public static async Task<ConsoleBrowser> StartAsync(
         SystemClient client, Action<string> report, CancellationToken cancellation)
     {
-        await DebianPackages.EnsureAsync([DebianPackages.Chromium], report, cancellation);
+        await DebianPackages.EnsureAsync([DebianPackages.HeadlessChromium], report, cancellation);
         var link = await SignInLink.CreateAsync(client, cancellation);
         var playwright = await Playwright.CreateAsync();
         var browser = await playwright.Chromium.LaunchAsync(new()
         {
-            ExecutablePath = $"/usr/bin/{DebianPackages.Chromium}",
+            ExecutablePath = $"/usr/bin/{DebianPackages.HeadlessChromium}",
             Args = ["--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
         });
         var context = await browser.NewContextAsync(new()
