@@ -23,6 +23,9 @@ public sealed record Resource(ServiceApi Api, string Service, string Path)
     /// <summary>The version for the <c>If-Match</c> header.</summary>
     public string? IfMatch { get; init; }
 
+    /// <summary>Whether to check a change for edit conflicts. By default, PUT and PATCH requests are checked.</summary>
+    public bool? IsEdit { get; init; }
+
     /// <summary>Adds a query parameter, unless its value is null or empty.</summary>
     public Resource With(string name, object? value) => Escape(value) is { Length: > 0 } text
         ? this with { Path = $"{Path}{(Path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{name}={text}" }

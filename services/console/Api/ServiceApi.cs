@@ -120,7 +120,7 @@ public sealed class ServiceApi
         var token = await _tokens.CreateAsync(await _user.RequireAsync(), resource.Service, cancellation);
         var request = new HttpRequestMessage(method, new Uri($"{address.TrimEnd('/')}/{resource.Path}", _exactPath));
         request.Headers.Add(ConsoleTokens.Header, token);
-        if (method == HttpMethod.Put || method == HttpMethod.Patch)
+        if (resource.IsEdit ?? (method == HttpMethod.Put || method == HttpMethod.Patch))
         {
             request.Headers.Add(AuditContext.ReadAtHeader, _readAt.ToString("O", CultureInfo.InvariantCulture));
         }

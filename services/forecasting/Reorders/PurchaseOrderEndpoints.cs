@@ -64,6 +64,7 @@ internal static class PurchaseOrderEndpoints
         string? supplier = null,
         string? search = null,
         string? sort = null,
+        string? productId = null,
         bool? late = null,
         bool? open = null,
         string format = CsvFile.Json,
@@ -77,7 +78,7 @@ internal static class PurchaseOrderEndpoints
         }
 
         var count = ListQuery.MaxRows(format, limit);
-        var filter = new StockFilter(state, supplier, search, sort) { Late = late, Open = open };
+        var filter = new StockFilter(state, supplier, search, sort) { Late = late, Open = open, ProductId = productId };
         var rows = await paging.PageAsync(
             await orders.ReadAsync(filter, paging.Offset, count, cancellation),
             count,

@@ -191,9 +191,19 @@ internal sealed class PurchaseOrderStore(NpgsqlDataSource database, TimeProvider
             { Open: true } or { State: "placed" or "partly_received" } => IsOpen,
             _ => "true",
         };
-        return $"{StockFilter.Matches} and (@Late is null or late = @Late) and {open}";
+        return $"{StockFilter.Matches} and (@Late is null or late = @Late) and {open} "
+            + "and (@ProductId is null or product_id = @ProductId)";
     }
 
-    private object GetArguments(StockFilter filter, int skip = 0, int count = 0) =>
-        new { filter.State, filter.Supplier, filter.Search, filter.Late, skip, count, now = clock.GetUtcNow() };
+    private object GetArguments(StockFilter filter, int skip = 0, int count = 0) => new
+    {
+        filter.State,
+        filter.Supplier,
+        filter.Search,
+        filter.ProductId,
+        filter.Late,
+        skip,
+        count,
+        now = clock.GetUtcNow(),
+    };
 }

@@ -12,6 +12,9 @@ internal sealed record StockFilter(
         and (@Search is null or strpos(lower(concat_ws(' ', product_id, name)), lower(@Search)) > 0)
         """;
 
+    /// <summary>The product of a purchase order.</summary>
+    public string? ProductId { get; init; }
+
     /// <summary>Whether a purchase order is overdue.</summary>
     public bool? Late { get; init; }
 

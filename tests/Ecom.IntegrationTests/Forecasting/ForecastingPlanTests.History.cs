@@ -128,8 +128,8 @@ public sealed partial class ForecastingPlanTests
         Assert.Single(await OpenAsync());
 
         async Task<IEnumerable<ReorderProposal>> OpenAsync() =>
-            (await
-            Get<ProposalStore>().ReadAsync(new("open"), 0, Page, default)).Where(proposal => proposal.ProductId == "p1");
+            (await Get<ProposalStore>().ReadAsync(new("open"), 0, Page, default))
+                .Where(proposal => proposal.ProductId == "p1");
 
         // Revises the proposals, repeats if one changed, and afterwards only polls for changes.
         async Task SettleAsync()

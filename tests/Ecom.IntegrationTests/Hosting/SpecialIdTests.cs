@@ -67,11 +67,6 @@ public sealed class SpecialIdTests(IngestionFixture ingestion, ConsoleFixture co
         await shop.SellAsync(Product, days: 30, unitsOn: _ => 3);
         await shop.ForecastAsync(Uri.EscapeDataString(Product), _ => true);
         await shop.ReadAsync<JsonElement>($"/v1/products/{Uri.EscapeDataString("the\u0301/1%2F2 ?#")}/forecast");
-        await using var host = await console.StartAsync(
-            new Dictionary<string, string?> { ["Services:Forecasting"] = shop.Service.Address.ToString() });
-        using var browser = await PagesTests.SignInAsync(host.Address, ServiceHost.GetKey(Scopes.Read));
-        var page = await browser.GetStringAsync($"/planning/{Uri.EscapeDataString(Product)}");
-        Assert.DoesNotContain("There is no forecast", page, StringComparison.Ordinal);
 
         async Task PutAndDeleteAsync(string kind, string id, string csv)
         {

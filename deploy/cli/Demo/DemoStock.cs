@@ -1,0 +1,70 @@
+using System.Text.Json.Nodes;
+
+namespace Ecom.Cli.Demo;
+
+/// <summary>Adds suppliers, purchase orders and plans to a shop that has no suppliers.</summary>
+internal static class DemoStock
+{
+    private const string Service = "forecasting";
+
+    private static readonly (string Id, object Terms)[] _suppliers =
+    [
+        ("harbour", new { name = "Harbour Trading", leadTimeDays = 7, minimumQuantity = 12, packSize = 6 }),
+        ("meridian", new { name = "Meridian Imports", leadTimeDays = 12, leadTimeDeviation = 2, orderCost = 750 }),
+        ("valley", new { name = "Valley Goods", leadTimeDays = 5, minimumQuantity = 4, packSize = 2 }),
+    ];
+
+    public static async Task AddAsync(SystemClient client, TimeProvider clock, CancellationToken cancellation)
+    {
+        if ((await ListAsync("/v1/suppliers")).Count > 0)
+        {
+            return;
+        }
+
+        foreach (var (id, terms) in _suppliers)
+        {
+            await client.PutAsync(Service, $"/v1/suppliers/{id}", terms, cancellation);
+        }
+
+        var due = await ListAsync("/v1/reorder-proposals?state=open&sort=-revenueAtRisk&limit=50");
+        var bestSellers = await ListAsync("/v1/forecasts?limit=20");
+        foreach (var (index, product) in due.Concat(bestSellers).Select(GetProduct).Distinct().Index())
+        {
+            var terms = new { supplier = _suppliers[index % _suppliers.Length].Id };
+            await client.PutAsync(Service, $"/v1/products/{Uri.EscapeDataString(product)}/supply", terms, cancellation);
+        }
+
+        // The orders are small, so that these products stay due.
+        foreach (var (index, proposal) in due.Take(5).Index())
+        {
+            var order = new
+            {
+                productId = GetProduct(proposal),
+                quantity = Math.Max(2, (int)proposal["quantity"]! / 4),
+                expectedAt = clock.GetUtcNow().AddDays(2 + index),
+            };
+            await client.PostAsync(Service, "/v1/purchase-orders", order, cancellation);
+        }
+
+        var today = DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime);
+        var closure = new { name = "Stocktaking", kind = "closed", firstDay = today.AddDays(28) };
+        await client.PutAsync(Service, "/v1/events/stocktaking", closure, cancellation);
+        if (bestSellers.Count > 0 && (await ListAsync($"/v1/promotions?from={today:O}")).Count == 0)
+        {
+            var promotion = new
+            {
+                name = "Bestseller week",
+                discount = 0.15,
+                firstDay = today.AddDays(14),
+                lastDay = today.AddDays(20),
+                products = due.Take(1).Concat(bestSellers.Take(7)).Select(GetProduct),
+            };
+            await client.PutAsync(Service, "/v1/promotions/bestseller-week", promotion, cancellation);
+        }
+
+        async Task<IReadOnlyList<JsonNode>> ListAsync(string path) =>
+            (await client.GetAsync(Service, path, cancellation)).Rows();
+    }
+
+    private static string GetProduct(JsonNode row) => (string)row["productId"]!;
+}

@@ -1,0 +1,57 @@
+using Ecom.Console.Api;
+using Ecom.Console.Stock;
+
+namespace Ecom.Console.Products;
+
+/// <summary>What the forecasting service knows of a product. A part is null if it knows nothing of it.</summary>
+public sealed record ProductPlan(
+    Forecast? Forecast,
+    ProductPrices? Prices,
+    ProductStock? Stock,
+    IReadOnlyList<PurchaseOrder> Orders,
+    IReadOnlyList<Promotion> Promotions)
+{
+    /// <summary>The open orders that still count as stock, earliest first.</summary>
+    public IEnumerable<PurchaseOrder> Deliveries => Orders.Where(order => !order.Late);
+
+    public static async Task<ProductPlan> LoadAsync(
+        ServiceApi api, string id, DateOnly today, int days, CancellationToken cancellation)
+    {
+        var forecast = api.Forecasting($"v1/products/{id}/forecast").FindAsync<Forecast>(cancellation);
+        var prices = api.Forecasting($"v1/products/{id}/prices?days={days}").FindAsync<ProductPrices>(cancellation);
+        var stock = api.Forecasting($"v1/products/{id}/stock?days={days}").FindAsync<ProductStock>(cancellation);
+        var orders = api.Forecasting($"v1/purchase-orders?open=true&sort=expectedAt&productId={id}")
+            .GetAllAsync<PurchaseOrder>(cancellation);
+        var promotions = api.Forecasting($"v1/promotions?productId={id}&from={today.AddDays(-days)}")
+            .GetAllAsync<Promotion>(cancellation);
+        await Task.WhenAll(forecast, prices, stock, orders, promotions);
+        return new(await forecast, await prices, await stock, await orders, await promotions);
+    }
+}
+
+/// <summary>A product's past, current and planned prices, in minor units of the shop's currency.</summary>
+public sealed record ProductPrices(
+    long? Price,
+    long? Cost,
+    PriceElasticity? Elasticity,
+    ListPrice[] ListPrices,
+    PlannedPrice[] Planned,
+    PaidPrice[] Paid);
+
+/// <summary>The percentage by which demand changes if the price rises by 1%.</summary>
+public sealed record PriceElasticity(double Expected);
+
+/// <summary>The list price from a past day on.</summary>
+public sealed record ListPrice(DateOnly From, long? Price);
+
+/// <summary>The list price from a coming day on.</summary>
+public sealed record PlannedPrice(DateOnly FirstDay, long Price);
+
+/// <summary>The mean price that customers paid on a day.</summary>
+public sealed record PaidPrice(DateOnly Day, double Price);
+
+/// <summary>A product's current stock and its recent days.</summary>
+public sealed record ProductStock(int? Stock, StockDay[] Days);
+
+/// <summary>The closing stock and the units sold on a day.</summary>
+public sealed record StockDay(DateOnly Day, int? Stock, int Sold);

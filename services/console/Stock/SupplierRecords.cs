@@ -1,0 +1,65 @@
+namespace Ecom.Console.Stock;
+
+/// <summary>The terms that a supplier sets and a product can override. A null value is inherited.</summary>
+public abstract record DeliveryTerms
+{
+    public int? LeadTimeDays { get; set; }
+
+    public double? LeadTimeDeviation { get; set; }
+
+    public int? MinimumQuantity { get; set; }
+
+    public int? PackSize { get; set; }
+
+    public long? OrderCost { get; set; }
+}
+
+/// <summary>A supplier with its terms and deliveries.</summary>
+public sealed record Supplier(
+    string SupplierId, string Name, long Products = 0, long OpenOrders = 0, double? DeliveryDays = null)
+    : DeliveryTerms;
+
+/// <summary>How a product is bought.</summary>
+public sealed record SupplyTerms(string? ProductId = null) : DeliveryTerms
+{
+    public const string DefaultPolicy = "order_up_to";
+
+    public static IReadOnlyList<(string Value, string Text)> Policies { get; } =
+    [
+        (DefaultPolicy, "Top up to a target"),
+        ("fixed_quantity", "Order a fixed quantity"),
+        ("base_stock", "Replace what was sold"),
+        ("once", "Order once"),
+    ];
+
+    public string? Supplier { get; set; }
+
+    public long? UnitCost { get; set; }
+
+    public string? Policy { get; set; }
+
+    public int? CoverDays { get; set; }
+
+    public int? OrderQuantity { get; set; }
+
+    public DateOnly? LastDay { get; set; }
+
+    public double? ServiceLevel { get; set; }
+
+    public long? ShortageCost { get; set; }
+
+    public long? HoldingCost { get; set; }
+
+    public string DescribePolicy() => Policies.First(policy => policy.Value == (Policy ?? DefaultPolicy)).Text;
+}
+
+/// <summary>All suppliers of the shop.</summary>
+public sealed record SupplierDirectory(IReadOnlyList<Supplier> All)
+{
+    public Supplier? Find(string? id) => All.FirstOrDefault(supplier => supplier.SupplierId == id);
+
+    public string GetName(string? id) => Find(id)?.Name ?? id ?? "No supplier";
+
+    public IEnumerable<(string, string)> GetOptions(string none) =>
+        [("", none), .. All.Select(supplier => (supplier.SupplierId, supplier.Name))];
+}
