@@ -86,9 +86,9 @@ internal sealed class PromotionStore(NpgsqlDataSource database)
         var other = await connection.QuerySingleOrDefaultAsync<Promotion>(Other, promotion, cancellation);
         if (other is not null)
         {
-            return $"Some of its products are in the promotion \"{other.PromotionId}\" at that time "
+            return $"Some of its products are in the promotion \"{other.Name}\" at that time "
                 + $"({other.FirstDay:yyyy-MM-dd} to {other.LastDay:yyyy-MM-dd}). A product has one price per day: "
-                + $"the {other.Discount:0.##%} off of \"{other.PromotionId}\" counts. Change or delete that one first.";
+                + $"the {other.Discount:0.##%} off of \"{other.Name}\" counts. Change or delete that one first.";
         }
 
         await transaction.CommitAsync(cancellation);

@@ -16,8 +16,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Hosting;
 
 /// <summary>Tests ids that contain reserved URL characters, from storage to erasure.</summary>
-public sealed class SpecialIdTests(IngestionFixture ingestion, ConsoleFixture console, Backends backends)
-    : IClassFixture<IngestionFixture>, IClassFixture<ConsoleFixture>, IClassFixture<Backends>
+public sealed class SpecialIdTests(IngestionFixture ingestion, Backends backends)
+    : IClassFixture<IngestionFixture>, IClassFixture<Backends>
 {
     [Fact]
     public async Task Each_customer_is_exported_and_erased_alone()

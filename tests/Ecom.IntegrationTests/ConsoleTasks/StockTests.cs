@@ -1,0 +1,228 @@
+using System.Text;
+using Ecom.Hosting.Keys;
+using Microsoft.Playwright;
+using Xunit;
+using static Ecom.IntegrationTests.ConsoleTasks.StockedProducts;
+using static Microsoft.Playwright.Assertions;
+
+namespace Ecom.IntegrationTests.ConsoleTasks;
+
+/// <summary>The everyday tasks of a planner.</summary>
+[Collection(nameof(DemoShop))]
+public sealed class StockTests(DemoShop shop)
+{
+    private const string Markup = "<img src=x> sale";
+
+    [Fact]
+    public async Task A_planner_sees_the_urgent_first_orders_together_and_downloads_the_order()
+    {
+        var products = await CreateAsync(shop);
+        await using var tab = await shop.OpenAsync(Roles.Planner, "/stock");
+        await tab.CheckLayoutAsync("stock");
+        await tab.Page.GetByLabel("Supplier", new() { Exact = true }).SelectOptionAsync(products.Supplier);
+        await Expect(tab.Page.Locator(".product a")).ToHaveTextAsync(Enumerable.Reverse(products.Names));
+
+        await tab.Button("Select all").ClickAsync();
+        await tab.SeeAsync("3 selected");
+        await tab.FillAsync("Quantity of Jug", "0");
+        await tab.Button("Order selected").ClickAsync();
+        await tab.SeeToastAsync($"The quantity of {products.Names[1]} must be between");
+        await tab.FillAsync("Quantity of Jug", "240");
+
+        var colleague = shop.As(Roles.Planner, 2);
+        var proposals = await products.ListProposalsAsync(colleague);
+        await colleague.PostAsync(Service, $"/v1/reorder-proposals/{proposals[0]}/dismiss");
+        await tab.Button("Order selected").ClickAsync();
+        await tab.SeeToastAsync($"Nothing was ordered. {products.Names[0]}: the proposal was dismissed");
+        await tab.SeeAsync("2 selected");
+        await tab.Button("Order selected").ClickAsync();
+
+        var file = await tab.DownloadAsync(tab.Button("Download order", tab.Card("2 orders recorded")));
+        Assert.Equal(3, file.TrimEnd().Split("\r\n").Length);
+        Assert.Contains($"{products.Ids[1]},{products.Names[1]},240,1,240,", file, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_order_is_placed_changed_received_and_cancelled_and_its_history_says_by_whom()
+    {
+        var products = await CreateAsync(shop);
+        await using var tab = await shop.OpenAsync(Roles.Planner, "/stock/orders");
+        await tab.CheckLayoutAsync("stock-orders");
+        await tab.FillAsync("Search", products.Supplier);
+        await tab.SeeAsync("No orders found");
+        await FillDialogAsync(tab, tab.Button("New order"), ("Quantity", "10"));
+        await PickAsync(tab, products.Names[0]);
+        await tab.SubmitAsync();
+        await tab.Row(products.Names[0]).GetByText("Details").ClickAsync();
+
+        await FillDialogAsync(tab, tab.Button("Change"), ("Quantity", "12"));
+        var admin = shop.As(Roles.Admin);
+        var order = new Uri(tab.Page.Url).Segments[^1];
+        await admin.PostAsync(Service, $"/v1/purchase-orders/{order}/change", new { quantity = 1_000 });
+        await SeeRejectionAsync(tab, $"{admin.Name} changed this");
+        await tab.SubmitAsync();
+        await Expect(tab.Row(admin.Name)).ToContainTextAsync("Quantity: 10 → 1,000");
+        await Expect(tab.Row("1,000 → 12")).ToContainTextAsync(DemoShop.GetName(Roles.Planner));
+
+        await FillDialogAsync(tab, tab.Button("Receive"), ("Units received", "13"));
+        await SeeRejectionAsync(tab, "Only 12 were ordered");
+        await tab.FillAsync("Units received", "5", tab.Dialog);
+        await tab.SubmitAsync();
+        await tab.SeeAsync("Partly received");
+        await tab.CheckLayoutAsync("stock-order");
+        await FillDialogAsync(tab, tab.Button("Cancel order"), ("Reason", "Discontinued"));
+        await tab.SubmitAsync();
+        await tab.SeeAsync("Discontinued", tab.Card("History"));
+        await Expect(tab.Button("Receive")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task A_planner_sees_a_promotions_effect_plans_it_and_finds_its_name_as_text_in_the_chart()
+    {
+        var products = await CreateAsync(shop);
+        await using var tab = await shop.OpenAsync(Roles.Planner, "/stock/promotions");
+        await tab.CheckLayoutAsync("stock-promotions");
+        await FillDialogAsync(tab, tab.Button("New promotion"), ("Name", Markup), ("Discount", "120"));
+        await SeeRejectionAsync(tab, "below 100%");
+        await tab.FillAsync("Discount", "20", tab.Dialog);
+        await tab.FillAsync("First day", $"{Today:O}", tab.Dialog);
+        await tab.FillAsync("Last day", $"{Today.AddDays(30):O}", tab.Dialog);
+        await Expect(tab.Row("Demand in units")).ToContainTextAsync("+");
+        await tab.CheckLayoutAsync("stock-promotion-editor");
+        await PickAsync(tab, products.Names[0]);
+        await tab.SeeAsync("Remove", tab.Dialog);
+        await tab.SubmitAsync();
+        await tab.SeeAsync($"{Markup}, 20% off");
+
+        await tab.Row(products.Names[0]).GetByRole(AriaRole.Link).ClickAsync();
+        await tab.Page.Locator(".chart svg").HoverAsync(new() { Position = new() { X = 950, Y = 410 } });
+        await tab.SeeAsync(Markup, tab.Page.Locator(".chart > div:not(:has(svg))"));
+        await Expect(tab.Page.Locator("main img")).ToHaveCountAsync(0);
+
+        await tab.Page.GoBackAsync();
+        var fair = DemoShop.NewId("Fair");
+        await FillDialogAsync(tab, tab.Button("New event"), ("Name", fair), ("First day", $"{Today.AddDays(3):O}"));
+        await tab.SubmitAsync();
+        foreach (var row in new[] { tab.Row(fair), tab.Row(products.Names[0]) })
+        {
+            await tab.Button("Delete", row).ClickAsync();
+            await tab.SubmitAsync();
+            await Expect(row).ToHaveCountAsync(0);
+        }
+    }
+
+    [Fact]
+    public async Task A_planner_finds_a_forecast_by_name_and_adjusts_a_product_whose_id_has_a_slash()
+    {
+        var products = await CreateAsync(shop);
+        await using var tab = await shop.OpenAsync(Roles.Planner, "/products");
+        await tab.FillAsync("Search", products.Names[2]);
+        await Expect(tab.Page.Locator("tbody tr")).ToHaveCountAsync(1);
+        await tab.Row(products.Names[2]).GetByRole(AriaRole.Link).ClickAsync();
+        await Expect(tab.Page.Locator("h1")).ToHaveTextAsync(products.Names[2]);
+        await tab.GoToAsync(tab.Page.Url);
+        await tab.SeeAsync("units in 8 of 10 cases");
+
+        await tab.FillAsync("Units in stock", "5000");
+        await tab.Button("Compare").ClickAsync();
+        await Expect(tab.Row("Units to order now").Locator("[data-title=Changed]")).ToHaveTextAsync("0");
+        await FillDialogAsync(tab, tab.Button("Correct forecast"), ("Change", "50"), ("Reason", "On television"));
+        await tab.SubmitAsync();
+        await Expect(tab.Row("On television")).ToContainTextAsync("50.0%");
+        await FillDialogAsync(tab, tab.Button("Plan a price"), ("List price", "4.50"));
+        await tab.SubmitAsync();
+        await tab.SeeAsync("4.50 is planned from");
+        await FillDialogAsync(tab, tab.Button("Choose method"), ("Reason", "A steady trend"));
+        await tab.Dialog.GetByLabel("Method", new() { Exact = true }).SelectOptionAsync("theta");
+        await tab.SubmitAsync();
+        await Expect(tab.Row("A steady trend")).ToContainTextAsync("theta");
+        await FillDialogAsync(tab, tab.Button("Edit terms"), ("Pack size", "6"), ("Lead time", "400"));
+        await SeeRejectionAsync(tab, "forecasts reach 28");
+        await tab.CheckLayoutAsync("stock-supply-editor");
+        await tab.FillAsync("Lead time", "9", tab.Dialog);
+        await tab.SubmitAsync();
+        await tab.SeeAsync("in packs of 6");
+        await tab.SeeAsync(products.Supplier, tab.Card("Supply"));
+    }
+
+    [Fact]
+    public async Task Suppliers_are_added_and_uploaded_and_two_editors_do_not_overwrite_each_other_unawares()
+    {
+        var name = DemoShop.NewId("Mill A/S");
+        await using var tab = await shop.OpenAsync(Roles.Planner, "/stock/suppliers");
+        await tab.CheckLayoutAsync("stock-suppliers");
+        await FillDialogAsync(tab, tab.Button("New supplier"), ("Name", name));
+        await tab.SubmitAsync();
+        await tab.Button("Upload a sheet").ClickAsync();
+        await tab.Dialog.GetByLabel("CSV file").SetInputFilesAsync(new FilePayload
+        {
+            Name = "suppliers.csv",
+            MimeType = "text/csv",
+            Buffer = Encoding.UTF8.GetBytes($"Supplier,Pack size\n{name},48\nOther,many"),
+        });
+        await SeeRejectionAsync(tab, "Line 3, Pack size");
+        await tab.Button("Cancel", tab.Dialog).ClickAsync();
+        await tab.FillAsync("Search", name);
+        await Expect(tab.Page.Locator("tbody tr")).ToHaveCountAsync(1);
+        await tab.Row(name).GetByRole(AriaRole.Link).ClickAsync();
+        await tab.SeeAsync("In packs of 48");
+
+        await FillDialogAsync(tab, tab.Button("Edit supplier"), ("Lead time", "11"));
+        var colleague = shop.As(Roles.Planner, 2);
+        await colleague.PutAsync(Service, $"/v1/suppliers/{Uri.EscapeDataString(name)}", new { leadTimeDays = 3 });
+        await SeeRejectionAsync(tab, $"{colleague.Name} changed this");
+        await tab.SeeAsync("3 days");
+        await tab.SubmitAsync();
+        await tab.SeeAsync("11 days");
+        await FillDialogAsync(tab, tab.Button("Delete"), ("Reason", "Closed down"));
+        await tab.SubmitAsync();
+        await Expect(tab.Page.Locator("h1")).ToHaveTextAsync("Suppliers");
+    }
+
+    [Fact]
+    public async Task A_viewer_reads_everything_changes_nothing_and_is_told_of_an_unknown_product()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Viewer, "/planning");
+        await Expect(tab.Button("Dismiss")).ToHaveCountAsync(0);
+        await tab.Page.Locator(".product a").First.ClickAsync();
+        await tab.SeeAsync("Bought together");
+        await tab.CheckLayoutAsync("product");
+        await Expect(tab.Page.Locator("main [role=alert]")).ToHaveCountAsync(0);
+        await Expect(tab.Page.Locator("main button")).ToHaveTextAsync(["Compare"]);
+
+        foreach (var (path, text) in new[]
+        {
+            ("health", "Days left"), ("accuracy", "Daily error"), ("suppliers/harbour", "Top up to a target"),
+        })
+        {
+            await tab.GoToAsync($"/stock/{path}");
+            await tab.SeeAsync(text);
+            await tab.CheckLayoutAsync($"stock-{path.Replace('/', '-')}");
+        }
+
+        await tab.GoToAsync("/planning/no-such-product");
+        await tab.SeeAsync("This product is not in the catalogue");
+        await tab.SeeAsync("No sales or stock are known");
+    }
+
+    private static async Task FillDialogAsync(ConsoleTab tab, ILocator button, params (string, string)[] fields)
+    {
+        await button.ClickAsync();
+        foreach (var (label, value) in fields)
+        {
+            await tab.FillAsync(label, value, tab.Dialog);
+        }
+    }
+
+    private static async Task SeeRejectionAsync(ConsoleTab tab, string message)
+    {
+        await tab.Dialog.Locator("[type=submit]").ClickAsync();
+        await tab.SeeAsync(message, tab.Dialog);
+    }
+
+    private static async Task PickAsync(ConsoleTab tab, string product)
+    {
+        await tab.Dialog.GetByPlaceholder("Name or id").FillAsync(product);
+        await tab.Page.Locator(".mud-popover-open").GetByText(product).ClickAsync();
+    }
+}
