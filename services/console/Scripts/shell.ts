@@ -113,11 +113,11 @@ function createChart(element: HTMLElement, owner: DotNetObject): EChart {
 
   // Removing the element also changes its size.
   const observer = new ResizeObserver(() => {
-    if (element.isConnected) {
-      chart.resize();
-    } else {
+    if (!element.isConnected) {
       observer.disconnect();
       chart.dispose();
+    } else if (element.clientWidth > 0) {
+      chart.resize();
     }
   });
   observer.observe(element);

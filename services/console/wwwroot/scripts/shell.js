@@ -78,12 +78,12 @@ function createChart(element, owner) {
         }
     });
     const observer = new ResizeObserver(() => {
-        if (element.isConnected) {
-            chart.resize();
-        }
-        else {
+        if (!element.isConnected) {
             observer.disconnect();
             chart.dispose();
+        }
+        else if (element.clientWidth > 0) {
+            chart.resize();
         }
     });
     observer.observe(element);
