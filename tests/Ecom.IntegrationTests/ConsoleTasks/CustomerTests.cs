@@ -79,6 +79,25 @@ public sealed class CustomerTests(DemoShop shop)
     }
 
     [Fact]
+    public async Task An_unavailable_service_is_not_reported_as_an_unknown_customer()
+    {
+        await using var console = new OwnConsole(shop);
+        await console.StartAsync(("Services:Ingestion", null), ("Services:Profiling", null));
+        using var forms = new SignInForms(console.Address);
+        await forms.SetPasswordAsync(await console.InviteAsync(DemoShop.GetName(Roles.Marketer), Roles.Marketer));
+        await using var tab = await ConsoleTab.OpenAsync(shop);
+        await forms.CopyToAsync(tab.Page);
+
+        foreach (var path in new[] { "customers?search=ann", "customers/ann" })
+        {
+            await tab.GoToAsync($"{console.Address}{path}");
+
+            await tab.SeeAsync("The profiling service is unavailable");
+            await Expect(tab.Page.Locator(".empty")).ToHaveCountAsync(0);
+        }
+    }
+
+    [Fact]
     public async Task An_analyst_sees_the_fraud_cases_of_a_customer()
     {
         var cases = await shop.As(Roles.Fraud).GetAsync("fraud", "/v1/cases");
@@ -130,10 +149,11 @@ public sealed class CustomerTests(DemoShop shop)
         await admin.GetAsync("profiling", Links.Escape($"/v1/customers/export?search={_customers.GetId(0)}"));
         await admin.GetAsync("profiling", $"{customer}/export");
         await admin.GetAsync("ingestion", $"{customer}/export");
+        using var noReason = await admin.SendAsync(HttpMethod.Post, "ingestion", $"{customer}/erase");
         using var erased = await admin.SendAsync(
             HttpMethod.Post, "ingestion", $"{customer}/erase", null, (AuditContext.ReasonHeader, "Requested"));
 
-        Assert.Equal(HttpStatusCode.Accepted, erased.StatusCode);
+        Assert.Equal((HttpStatusCode.BadRequest, HttpStatusCode.Accepted), (noReason.StatusCode, erased.StatusCode));
         await admin.AssertAuditedAsync("profiling", one => one.Path.Split('/')[2] is not ("webhooks" or "errors"));
         await admin.AssertAuditedAsync("ingestion", one => one.Path.Split('/')[2] is "customers");
         foreach (var service in new[] { "ingestion", "profiling" })

@@ -1,8 +1,12 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Contracts.Customers;
+using Ecom.Storage.Erasure;
+using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
 using Xunit;
 using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
@@ -49,6 +53,25 @@ public sealed class PrivacyTests(Backends backends) : ProfilingFixture(backends)
         {
             Assert.Equal(0, await CountAsync($"{table} where customer_id = 'eve-7'"));
         }
+    }
+
+    [Fact]
+    public async Task An_erasure_is_reported_as_finished_only_when_it_has_succeeded()
+    {
+        var database = Service.Services.GetRequiredService<NpgsqlDataSource>();
+        using var client = Service.CreateClient("admin");
+        await database.ExecuteAsync("alter table audience_entries rename to missing", null, default);
+
+        await PublishAsync(Erased("eve", Now));
+        await Service.Log.WaitAsync("next attempt in", "audience_entries");
+        Assert.False(await IsFinishedAsync());
+
+        await database.ExecuteAsync("alter table missing rename to audience_entries", null, default);
+        await PublishAsync(Erased("eve", Now));
+        await Eventually.BeTrueAsync(IsFinishedAsync);
+
+        async Task<bool> IsFinishedAsync() =>
+            (await client.GetFromJsonAsync<ErasureStatus>("/v1/customers/eve/erasure"))!.FinishedAt is not null;
     }
 
     // Searches the members and exports of two audiences, and the list of predictions.

@@ -41,5 +41,14 @@ public sealed class ConditionDraft
         return draft.Formula ?? string.Join($", {draft.Joiner} ", clauses);
     }
 
+    /// <summary>Removes a clause. A double click may ask for one that is gone, or for the only one left.</summary>
+    public void Remove(int index)
+    {
+        if (Clauses.Count > Math.Max(1, index))
+        {
+            Clauses.RemoveAt(index);
+        }
+    }
+
     public void SwitchToFormula() => Formula = string.Join($" {Joiner} ", Written.OfType<string>());
 }
