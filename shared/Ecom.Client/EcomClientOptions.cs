@@ -20,8 +20,8 @@ public sealed class EcomClientOptions
     public Uri? ProfilingAddress { get; set; }
 
     /// <summary>
-    /// The API key. It needs the read scope for recommendations, forecasts and customers, ingest for events and
-    /// feedback, and ops for planning.
+    /// The API key. It needs the scope ingest for events and feedback, recommend for recommendations, view for
+    /// forecasts, planning for changes to plans, and customers for predictions.
     /// </summary>
     [Required]
     public string ApiKey { get; set; } = "";

@@ -6,6 +6,7 @@ internal static class DemoContent
     public static async Task AddAsync(SystemClient client, TimeProvider clock, CancellationToken cancellation)
     {
         await DemoStock.AddAsync(client, clock, cancellation);
+        await DemoSettings.AddAsync(client, cancellation);
         await DemoRules.AddAsync(client, cancellation);
         await DemoCases.AddAsync(client, cancellation);
         await DemoAudiences.AddAsync(client, cancellation);

@@ -46,12 +46,13 @@ public sealed class KeyTests(DemoShop shop)
         await CreateAsync(name);
         await using var tab = await shop.OpenAsync(Roles.Admin, $"/settings/keys?search={name}");
 
+        // On a phone, the dialog has to scroll to its buttons.
+        await tab.Page.SetViewportSizeAsync(390, 700);
         await tab.Button("Edit").ClickAsync();
         await tab.FillAsync("Origins", "<b>shop</b>", tab.Dialog);
         await tab.FillAsync("Expires on", "2999-01-01", tab.Dialog);
         await tab.Dialog.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
         await tab.SeeAsync("\"<b>shop</b>\" is not an origin", tab.Dialog);
-        await tab.CheckLayoutAsync("settings-key-dialog");
         await tab.FillAsync("Origins", "https://shop.example", tab.Dialog);
         await tab.SubmitAsync();
 

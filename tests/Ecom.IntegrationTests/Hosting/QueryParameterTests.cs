@@ -134,12 +134,15 @@ public sealed partial class QueryParameterTests
     /// <summary>Starts a service without its servers and background work.</summary>
     /// <param name="service">Its name.</param>
     /// <param name="handler">Responds in place of the endpoints, after all middleware.</param>
-    internal static Task<ServiceHost> StartAsync(string service, RequestDelegate? handler = null)
+    /// <param name="keyFile">Replaces the test keys.</param>
+    internal static Task<ServiceHost> StartAsync(
+        string service, RequestDelegate? handler = null, string? keyFile = null)
     {
         var absent = new Uri(AbsentService.Address);
         return ServiceHost.StartAsync(
             builder =>
             {
+                builder.Configuration["Keys:Path"] = keyFile ?? builder.Configuration["Keys:Path"];
                 _services[service].Add(builder);
                 builder.Services.RemoveAll<IHostedService>();
                 builder.Services.AddHostedService(provider => provider.GetRequiredService<ApiKeys>());

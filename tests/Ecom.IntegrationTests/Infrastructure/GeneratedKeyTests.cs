@@ -1,6 +1,8 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.IntegrationTests.Hosting;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Infrastructure;
@@ -21,7 +23,7 @@ public sealed class GeneratedKeyTests : IDisposable
         await RunScriptAsync();
 
         Assert.Equal(Describe(ApiKeyFile.HashedPath(_instance)), Describe(ComposeKeys));
-        Assert.Contains("""training ["ops","read"] 100000 """, Describe(ComposeKeys));
+        Assert.Contains("""training ["service","ops","read"] 100000 """, Describe(ComposeKeys));
     }
 
     [Theory]
@@ -44,7 +46,7 @@ public sealed class GeneratedKeyTests : IDisposable
 
         await RunScriptAsync();
 
-        Assert.Equal(["""training ["ops","read"] 100000 """], Describe(ComposeKeys).Except(before));
+        Assert.Equal(["""training ["ops","service","read"] 100000 """], Describe(ComposeKeys).Except(before));
         Assert.Equal(before.Length, Describe(ComposeKeys).Length);
         Assert.Equal(secrets, await File.ReadAllTextAsync(Path.Combine(_instance.Root, ".env")));
     }
@@ -62,6 +64,54 @@ public sealed class GeneratedKeyTests : IDisposable
 
         Assert.True(JsonNode.DeepEquals(JsonNode.Parse(entry), Read(path)[0]));
         Assert.Equal(generated.Count + 1, Read(path).Count);
+    }
+
+    [Theory]
+    [InlineData("ingestion", "GET /v1/log", "")]
+    [InlineData("ingestion", "PUT /v1/products/mug", "importer simulator storefront")]
+    [InlineData(
+        "recommendation",
+        "GET /v1/recommendations",
+        "browser fraud-team marketer merchandiser ops planner scientist simulator storefront")]
+    [InlineData("profiling", "GET /v1/predictions", "fraud-team marketer")]
+    [InlineData("profiling", "GET /v1/audiences/00000000-0000-0000-0000-000000000000/export", "marketer")]
+    [InlineData("training", "GET /v1/models/fraud/versions/1/artefact", "")]
+    [InlineData("training", "POST /v1/models/fraud/rollback", "scientist")]
+    [InlineData("forecasting", "GET /v1/suppliers", "fraud-team marketer merchandiser ops planner scientist")]
+    [InlineData("forecasting", "POST /v1/purchase-orders", "planner")]
+    [InlineData("console", "POST /v1/traces", "importer simulator storefront telemetry")]
+    public async Task Each_new_key_can_do_only_its_job(string service, string route, string clients)
+    {
+        var keys = ApiKeyFile.Ensure(_instance);
+        await using var host = await QueryParameterTests.StartAsync(
+            service, _ => Task.CompletedTask, ApiKeyFile.HashedPath(_instance));
+        using var http = host.CreateClient();
+        var allowed = new List<string>();
+
+        foreach (var client in keys.Keys.Except(ServiceDefinition.All.Select(one => one.Name)))
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Parse(route.Split(' ')[0]), route.Split(' ')[1]);
+            request.Headers.Add("X-Api-Key", keys[client]);
+            using var response = await http.SendAsync(request);
+            if (response.StatusCode != HttpStatusCode.Forbidden)
+            {
+                allowed.Add(client);
+            }
+        }
+
+        Assert.Equal($"admin {clients}".Trim(), string.Join(' ', allowed));
+    }
+
+    [Fact]
+    public void The_command_keeps_the_wider_rights_of_an_existing_key()
+    {
+        ApiKeyFile.Ensure(_instance);
+        var path = ApiKeyFile.HashedPath(_instance);
+        File.WriteAllText(path, File.ReadAllText(path).Replace("\"recommend\"", "\"read\"", StringComparison.Ordinal));
+
+        ApiKeyFile.Ensure(_instance);
+
+        Assert.Contains("""storefront ["ingest","read"]  """, Describe(path));
     }
 
     private static JsonArray Read(string path) => JsonNode.Parse(File.ReadAllText(path))!["keys"]!.AsArray();

@@ -88,7 +88,7 @@ internal static class ForecastBench
 
         var address = trial.Client.Address(Service);
         var requests = Array.ConvertAll(products, product => HttpLane.Post(
-            address, $"/v1/products/{product}/what-if", trial.SenderKey, """{"discount":0.2,"leadTimeDays":10}"""u8));
+            address, $"/v1/products/{product}/what-if", trial.AdminKey, """{"discount":0.2,"leadTimeDays":10}"""u8));
         using var lanes = await HttpLanes.OpenAsync(address, Lanes, requests, cancellation);
         await lanes.RunAsync(RequestsPerSecond, _warmUp, cancellation);
         return await lanes.RunAsync(RequestsPerSecond, _duration, cancellation);

@@ -78,7 +78,7 @@ internal sealed class RebuildBench(SystemClient client, IngestionTarget target, 
         var keys = instance.Load<Dictionary<string, string>>("secrets/keys.json")!;
 
         // Reads are quicker than the admin's rate limit allows.
-        var load = new LiveLoad(client, target, service, readKey: keys["console"], assessKey: keys["admin"]);
+        var load = new LiveLoad(client, target, service, readKey: keys["feature-store"], assessKey: keys["admin"]);
         report($"{service}: warming up");
         await load.WriteAsync(window, cancellation);
         await new Backlog(client).DrainAsync(report, cancellation);

@@ -33,6 +33,8 @@ internal sealed class TrialSystem : IDisposable
     /// <summary>Key of the client that sends the load.</summary>
     public string SenderKey => _keys["simulator"];
 
+    public string AdminKey => _keys["admin"];
+
     /// <summary>Where the load is sent.</summary>
     public IngestionTarget Target => new(Client.Address("ingestion"), SenderKey);
 

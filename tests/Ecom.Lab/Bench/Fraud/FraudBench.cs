@@ -182,7 +182,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
     }
 
     private Task<AssessRequests> RequestsAsync(CancellationToken cancellation) =>
-        AssessRequests.OpenAsync(client.Address(Service), _keys["console"], HttpLanes, cancellation);
+        AssessRequests.OpenAsync(client.Address(Service), _keys["checkout"], HttpLanes, cancellation);
 
     private string GetConnectionString() =>
         new NpgsqlConnectionStringBuilder(

@@ -1,0 +1,17 @@
+using System.Text.Json.Nodes;
+
+namespace Ecom.Cli.Demo;
+
+/// <summary>Names a shop that has no name. A country or exchange rates would change its results.</summary>
+internal static class DemoSettings
+{
+    public static async Task AddAsync(SystemClient client, CancellationToken cancellation)
+    {
+        var shop = await client.GetAsync<JsonObject>("ingestion", "/v1/shop", cancellation);
+        if ((string?)shop["name"] is "")
+        {
+            shop["name"] = "Demo Shop";
+            await client.PutAsync("ingestion", "/v1/shop", shop, cancellation);
+        }
+    }
+}
