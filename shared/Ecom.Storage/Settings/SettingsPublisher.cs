@@ -21,6 +21,9 @@ public abstract class SettingsPublisher(SharedSettings settings, IServiceProvide
     private readonly SemaphoreSlim _reloading = new(1);
     private volatile Snapshot _current = new("");
 
+    /// <summary>The version in effect, or an empty text if none is stored.</summary>
+    protected string Json => _current.Json;
+
     /// <summary>Reads the settings. The service does not start without them.</summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -51,9 +54,6 @@ public abstract class SettingsPublisher(SharedSettings settings, IServiceProvide
             _reloading.Release();
         }
     }
-
-    /// <summary>The version in effect, or an empty text if none is stored.</summary>
-    protected string Json => _current.Json;
 
     /// <summary>Returns the stored document, or null if there is none.</summary>
     protected abstract Task<string?> ReadAsync(CancellationToken cancellation);

@@ -26,7 +26,10 @@ public sealed class RouteTests
     // The first route queries the database before it reads the body. The others allow larger bodies, like the CSV
     // routes.
     private static readonly string[] _skipped =
-        ["/v1/rejected/{id:guid}/replay", "/v1/training-sets", "/v1/promotions/{promotionId}", "/v1/shop"];
+    [
+        "/v1/rejected/{id:guid}/replay", "/v1/training-sets", "/v1/promotions/{promotionId}", "/v1/promotions/preview",
+        "/v1/shop",
+    ];
 
     public static TheoryData<string> Services => QueryParameterTests.Services;
 
