@@ -26,6 +26,8 @@ public sealed record ModelVersion(
     string Metric,
     Dictionary<string, double> Metrics,
     Dictionary<string, Dictionary<string, double>> Baselines,
+    int? ChampionVersion,
+    Dictionary<string, double>? ChampionMetrics,
     bool PassedGate,
     string Verdict,
     TrainingData DataSet,
@@ -35,6 +37,12 @@ public sealed record ModelVersion(
     public bool IsChampion => Aliases.Contains("champion");
 
     public string Address => Links.Escape($"/models/{Model}?version={Version}");
+
+    /// <summary>Returns this version as the other's run measured it, if this was the champion at that time.</summary>
+    public ModelVersion MeasuredWith(ModelVersion other) =>
+        other.ChampionVersion == Version && other.ChampionMetrics is { } metrics
+            ? this with { Metrics = metrics, Baselines = other.Baselines, DataSet = other.DataSet }
+            : this;
 }
 
 /// <summary>The data that a run read.</summary>

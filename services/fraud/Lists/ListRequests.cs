@@ -107,7 +107,9 @@ internal sealed record ListEntryRequest
         string entity, PersonalData personal, DateTimeOffset now, out (string Field, string Message) error)
     {
         var value = ListedText.Parse(entity, this, personal);
-        error = value is null ? ("value", ListedText.GetRequirement(entity))
+        error = value is null && Hash is not null && ListedText.IsHashed(entity)
+                ? ("value", "Required: either a value, or a hash of 32 lower-case hexadecimal digits.")
+            : value is null ? ("value", ListedText.GetRequirement(entity))
             : string.IsNullOrWhiteSpace(Reason) || Reason.Length > MaxReasonLength
                 ? ("reason", $"Required: why it is on the list, at most {MaxReasonLength} characters.")
             : ExpiresAt <= now ? ("expiresAt", "It has already expired: give a time in the future, or none.")

@@ -58,15 +58,15 @@ internal static class ListedText
     /// <summary>Returns the validation message for an invalid value of the entity.</summary>
     public static string GetRequirement(string entity) => entity switch
     {
-        "card" => "Required: a full card number, a processor's fingerprint, or ingestion's hash. The first digits "
+        "card" => "Required: a full card number or a processor's fingerprint. The first digits "
             + "alone match no card.",
         "email_domain" => "Required: a full domain, such as example.com; subdomains need their own entries.",
         "currency" => "Required: an ISO 4217 code, such as GBP.",
-        "ip" => "Required: an IP address, or ingestion's hash.",
-        "ip_network" => "Required: an IP address or its network, such as 198.51.100.0/24 (IPv6: /48), or ingestion's "
-            + "hash. A larger network needs an entry for each of these.",
-        "billing_address" or "shipping_address" => "Required: an address as one string, or ingestion's hash.",
-        "email" => "Required: an e-mail address, or ingestion's hash.",
+        "ip" => "Required: an IP address.",
+        "ip_network" => "Required: an IP address or its network, such as 198.51.100.0/24 (IPv6: /48). "
+            + "A larger network needs an entry for each of these.",
+        "billing_address" or "shipping_address" => "Required: an address as one string.",
+        "email" => "Required: an e-mail address.",
         "card_country" or "ip_country" or "billing_country" or "shipping_country" =>
             "Required: an ISO 3166 code of a country, such as GB.",
         "card_bin" => "Required: the first six to eight digits of a card's number.",

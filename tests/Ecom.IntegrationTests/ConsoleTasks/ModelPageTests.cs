@@ -22,8 +22,8 @@ public sealed class ModelPageTests(DemoShop shop)
         await using var tab = await shop.OpenAsync(Roles.Scientist, "/models");
         await tab.CheckLayoutAsync("models");
         await tab.Button("Train a model").ClickAsync();
-        await tab.Dialog.GetByLabel("Trainer").SelectOptionAsync("popularity");
-        await tab.FillAsync("Half life", "7", tab.Dialog);
+        await tab.Dialog.GetByLabel("Trainer").SelectOptionAsync("item-knn");
+        await tab.FillAsync("Neighbours", "1", tab.Dialog);
         await tab.FillAsync("Seed", "1.5", tab.Dialog);
         await tab.Button("Start training", tab.Dialog).ClickAsync();
         await tab.SeeAsync("Must be a whole number.", tab.Dialog);
@@ -33,8 +33,11 @@ public sealed class ModelPageTests(DemoShop shop)
         await tab.CheckLayoutAsync("run");
 
         await tab.Page.GetByRole(AriaRole.Link, new() { Name = "Compare versions" }).ClickAsync();
-        await Expect(tab.Row("Option: Half life days").Locator("td").Nth(1)).ToHaveTextAsync("7");
+        await Expect(tab.Row("Option: Neighbours").Locator("td").Nth(1)).ToHaveTextAsync("1");
         await Expect(tab.Card("Compare versions").Locator("th").Last).ToHaveTextAsync($"Version {champion}");
+        var newest = (await _scientist.GetAsync("training", $"{Recommender}/versions"))[0]!;
+        await Expect(tab.Row("NDCG@10").First.Locator("td").Last).ToContainTextAsync(
+            FormattableString.Invariant($"{(double)newest["championMetrics"]!["ndcg@10"]!:F4}"));
         await tab.CheckLayoutAsync("model");
         await ConfirmAsync(tab, tab.Button("Promote", tab.Row("Challenger")));
         await Expect(tab.Card("Versions").Locator("tbody tr").First).ToContainTextAsync("Champion");
@@ -55,7 +58,7 @@ public sealed class ModelPageTests(DemoShop shop)
         await tab.SeeAsync("There is no such run");
         var reason = DemoShop.NewId("<b>slow</b>");
         var run = await _scientist.PostAsync(
-            "training", "/v1/runs", new { trainer = "als", options = new { factors = 512, iterations = 200 }, reason });
+            "training", "/v1/runs", new { trainer = "als", options = new { factors = 512, iterations = 500 }, reason });
 
         await tab.GoToAsync($"/runs/{run["runId"]}");
         await Expect(tab.Page.GetByRole(AriaRole.Progressbar)).ToBeVisibleAsync();

@@ -187,6 +187,7 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
     {
         using var begun = await client.PostAsync("/v1/log-fills", null);
         begun.EnsureSuccessStatusCode();
+        Assert.NotEmpty((await client.GetFromJsonAsync<JsonElement[]>("/v1/audit?subject=log-fill"))!);
         await Eventually.ReadAsync(
             async () => (await client.GetFromJsonAsync<JsonElement[]>("/v1/log-fills"))![0],
             fill => fill.GetProperty("done").GetBoolean());

@@ -11,4 +11,6 @@ internal static class FraudNames
 
     /// <summary>Turns a typed name such as "Large order" into the service's "large_order".</summary>
     public static string ToCode(string? name) => (name ?? "").Trim().ToLowerInvariant().Replace(' ', '_');
+
+    public static string ToTitle(string code) => char.ToUpperInvariant(code[0]) + code[1..].Replace('_', ' ');
 }

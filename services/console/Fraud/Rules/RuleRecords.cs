@@ -1,9 +1,10 @@
+using System.Text.RegularExpressions;
 using Ecom.Console.Components;
 
 namespace Ecom.Console.Fraud.Rules;
 
 /// <summary>A version of a fraud rule.</summary>
-public sealed record RuleVersion(
+public sealed partial record RuleVersion(
     string Code,
     int Version,
     string State,
@@ -20,6 +21,9 @@ public sealed record RuleVersion(
 {
     public string Address => Links.Escape($"/fraud/rules/{Code}?version={Version}");
 
+    /// <summary>The reason, with a letter in place of each value that a payment fills in.</summary>
+    public string Summary => Placeholder().Replace(Text, "X");
+
     public bool AwaitsApproval => State is "draft" or "shadow";
 
     public (string Text, Tone Tone) Status => State switch
@@ -32,6 +36,9 @@ public sealed record RuleVersion(
 
     /// <summary>Names the author of a change, which is the configuration for default rules.</summary>
     public static string? GetActor(string? name) => name == "configuration" ? "Default settings" : name;
+
+    [GeneratedRegex(@"\{[^{}]+\}")]
+    private static partial Regex Placeholder();
 }
 
 internal sealed record RuleChange(int Version, string Change, string ChangedBy, DateTimeOffset ChangedAt);
