@@ -31,7 +31,7 @@ public sealed record FailedMessage(
     public string Advice => Fault.Split('.')[^1] switch
     {
         "UnknownMessageException" or "JsonException" or "SerializationException" =>
-            "The service cannot read this message. Update it or roll back the sender, and then replay.",
+            "The service cannot read this message. Update the service or roll back the sender, and then replay.",
         "UnusableMessageException" => "The message itself is wrong. Correct its source, and then discard it.",
         "DeliveryLimit" => "The service crashed each time it had this message. Find the cause in its log first.",
         _ => "Fix the cause, and then replay. Replaying is safe, even twice.",

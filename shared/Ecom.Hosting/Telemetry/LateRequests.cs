@@ -76,7 +76,9 @@ internal sealed class LateRequests : IObserver<KeyValuePair<string, object?>>, I
             }
         }
 
-        return false;
+        // A WebSocket starts with status 101 in HTTP/1.1, and with CONNECT in HTTP/2.
+        return response.StatusCode == StatusCodes.Status101SwitchingProtocols
+            || HttpMethods.IsConnect(response.HttpContext.Request.Method);
     }
 
     // Only the route is recorded, because the path and query may identify a customer.

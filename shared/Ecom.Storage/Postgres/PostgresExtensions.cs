@@ -85,7 +85,9 @@ public static class PostgresExtensions
         // itself. Resetting each session before reuse took a twentieth of the server's time.
         connection.NoResetOnClose = true;
         connection.ApplicationName ??= identity.Name;
-        var source = new NpgsqlDataSourceBuilder(connection.ConnectionString);
+
+        // Without a name, every span would carry the connection string.
+        var source = new NpgsqlDataSourceBuilder(connection.ConnectionString) { Name = identity.Name };
 
         // A command without a parent span is a job polling for work. There are many per second and they belong to no
         // trace.
