@@ -29,7 +29,8 @@ internal static class DemoCases
             await PostAsync(guest, "close", new { outcome = "confirmed_fraud", note = "The card was stolen." });
         }
 
-        if (waiting.Skip(1).LastOrDefault(one => one["customerId"] is not null) is { } mildest)
+        var ofCustomers = waiting.Skip(1).Where(one => one["customerId"] is not null);
+        if (ofCustomers.MinBy(one => (long?)one["amountAtRisk"]?["amount"]) is { } mildest)
         {
             await PostAsync(mildest, "close", new { outcome = "false_positive", note = "The customer confirmed it." });
         }

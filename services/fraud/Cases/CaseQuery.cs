@@ -50,7 +50,7 @@ internal static class CaseQuery
                     where decisions.device_id = @Device and decisions.decision <> 'Allow')))
                 and (@Severity::smallint is null or a.severity = @Severity)
                 and (@Snoozed::boolean is null or @Snoozed = {IsSnoozed})
-                and (@Overdue::boolean is null or @Overdue = coalesce({DueAt} < @now, false))
+                and (@Overdue::boolean is null or @Overdue = ({IsActive} and {DueAt} < @now))
             """;
     }
 

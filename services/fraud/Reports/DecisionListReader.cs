@@ -33,6 +33,7 @@ internal sealed class DecisionListReader(NpgsqlDataSource database)
 
     private const string OfCase = "select p.payment_id from alerts join alert_payments p using (alert_id)";
 
+    // One flagged payment does not make a whole ring relevant, and would be lost among its payments.
     private const string Matching = $"""
         from decisions d
         where (@Search::text is null or payment_id = @Search or order_id = @Search or customer_id = @Search)
@@ -45,7 +46,7 @@ internal sealed class DecisionListReader(NpgsqlDataSource database)
                     select customer_id from cases where case_id = @RelatedToCase
                     union
                     select r.customer_id from alerts join ring_customers r using (ring_id)
-                    where case_id = @RelatedToCase
+                    where case_id = @RelatedToCase and occurrences > 1
                     union
                     select customer_id from decisions where payment_id in ({OfCase} where case_id = @RelatedToCase))))
             and (@Ring::uuid is null

@@ -146,6 +146,23 @@ public sealed class FraudCaseTests(DemoShop shop)
     }
 
     [Fact]
+    public async Task The_card_of_a_payment_is_added_to_a_list()
+    {
+        var name = (await PlantedRing.CreateAsync(shop)).Name;
+        await Analyst.PostAsync("fraud", "/v1/lists", new { name, entity = "card", description = "Stolen cards" });
+        await using var tab = await shop.OpenAsync(Roles.Fraud, $"/fraud/payments/{name}%2Fpay-6");
+
+        await tab.Button("Add to list").ClickAsync();
+        await tab.Dialog.Locator("select").SelectOptionAsync(name);
+        await tab.FillAsync("Reason", "Reported stolen", tab.Dialog);
+        await tab.SubmitAsync();
+
+        var decision = await Analyst.GetAsync("fraud", $"/v1/decisions/{name}%2Fpay-6");
+        var entries = await Analyst.GetAsync("fraud", $"/v1/lists/{name}/entries");
+        Assert.Equal((string?)decision["texts"]!["card"], (string?)entries["items"]![0]!["value"]);
+    }
+
+    [Fact]
     public async Task The_results_of_a_rule_lead_to_its_payments()
     {
         var ring = await PlantedRing.CreateAsync(shop);

@@ -40,7 +40,7 @@ public sealed record FraudCase(
     public long? Amount => AmountAtRisk?.BaseAmount;
 
     public string Title =>
-        RingCustomers is { } size ? $"Ring of {size} customers"
+        RingCustomers is { } size && Payments > 1 ? $"Ring of {size} customers"
         : CustomerId is not null ? $"Customer {CustomerId}"
         : DeviceId is not null ? $"Device {DeviceId}"
         : "Guest checkout";

@@ -9,7 +9,7 @@ internal static class PaymentFilters
         [("1", "Today"), ("7", "Last 7 days"), ("", "Last 30 days"), ("90", "Last 90 days"), ("365", "Last year")];
 
     public static readonly (string, string)[] Sources =
-        [("", "Live and imported"), ("false", "Live"), ("true", "Imported")];
+        [("", "Any"), ("false", "Live"), ("true", "Imported")];
 
     public static int ParseDays(string? period) =>
         int.TryParse(period, CultureInfo.InvariantCulture, out var days) && days is >= 1 and <= 365 ? days : 30;
