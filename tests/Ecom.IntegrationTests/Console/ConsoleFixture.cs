@@ -1,8 +1,6 @@
 using Ecom.Console;
-using Ecom.Console.Live;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
-using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Console;
@@ -26,13 +24,7 @@ public sealed class ConsoleFixture : IAsyncLifetime
 
     /// <summary>Starts another console on the same database.</summary>
     public Task<ServiceHost> StartAsync(IReadOnlyDictionary<string, string?> configuration) => ServiceHost.StartAsync(
-        builder =>
-        {
-            builder.AddConsole();
-
-            // A page omits any section whose service does not respond within five seconds.
-            builder.Services.AddHttpClient<ServiceSource>(http => http.Timeout = TimeSpan.FromMinutes(1));
-        },
+        builder => builder.AddConsole(),
         app => app.MapConsole(),
         new Dictionary<string, string?>(configuration)
         {

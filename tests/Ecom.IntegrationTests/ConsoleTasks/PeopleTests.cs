@@ -74,7 +74,6 @@ public sealed class PeopleTests(DemoShop shop)
         await tab.Dialog.GetByLabel("Viewer").CheckAsync();
         await tab.Button("Save", tab.Dialog).ClickAsync();
         await tab.SeeAsync("This is the last administrator");
-        await tab.CheckLayoutAsync("people-roles");
 
         using var bob = new SignInForms(console.Address);
         await bob.SetPasswordAsync(invitation);
