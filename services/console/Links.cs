@@ -18,6 +18,10 @@ internal static class Links
 
     public static string Ring(Guid id) => Escape($"/fraud/rings/{id}");
 
+    public static string Placement(string name) => Escape($"/recommendations/placements/{name}");
+
+    public static string Experiment(string name) => Escape($"/recommendations/experiments/{name}");
+
     public static string Model(string name) => Escape($"/models/{name}");
 
     public static string Trace(string id) => Escape($"/traces/{id}");

@@ -1,0 +1,39 @@
+namespace Ecom.Console.Recommendations;
+
+/// <summary>A place in the shop that shows recommendations.</summary>
+public sealed record StoredPlacement(
+    string Name, PlacementSettings Settings, string ChangedBy, DateTimeOffset ChangedAt)
+{
+    /// <summary>Whether its lists depend on the product of the page or the cart.</summary>
+    public bool NeedsProduct =>
+        Settings.Sources.Concat(Settings.Fallback).Any(source => source is "similar" or "bought-together");
+}
+
+/// <summary>How a placement is filled. Forms edit a copy.</summary>
+public sealed record PlacementSettings
+{
+    public string[] Sources { get; set; } = ["personal", "session"];
+
+    public string[] Fallback { get; set; } = ["popular"];
+
+    public int Count { get; set; } = 10;
+
+    public double Diversity { get; set; }
+
+    public double Rotation { get; set; }
+
+    public double Exploration { get; set; }
+
+    public bool ExcludeBought { get; set; } = true;
+
+    public bool ExcludeSeen { get; set; } = true;
+
+    public bool Strict { get; set; }
+}
+
+/// <summary>What last week's click rate would have been with other settings.</summary>
+public sealed record ClickEstimate(double LoggedClickRate, double ClickRate, double Low, double High);
+
+/// <summary>The outcomes of one day's lists for a placement, model version and arm.</summary>
+public sealed record PlacementDay(
+    DateOnly Day, string Placement, long Answers, long Impressions, long Clicks, long Carts, long Orders, long Revenue);

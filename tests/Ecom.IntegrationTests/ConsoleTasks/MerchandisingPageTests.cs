@@ -1,0 +1,196 @@
+using Ecom.Hosting.Keys;
+using Ecom.Testing;
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace Ecom.IntegrationTests.ConsoleTasks;
+
+/// <summary>A merchandiser's tasks.</summary>
+[Collection(nameof(DemoShop))]
+public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(shop)
+{
+    [Fact]
+    public async Task A_merchandiser_previews_a_list_and_asks_why_and_why_not()
+    {
+        var soldOut = DemoShop.NewId("vase");
+        await Shop.WithKey("importer").PutAsync(
+            "ingestion", $"/v1/products/{soldOut}", new { name = $"<b>{soldOut}</b>", price = 5, stock = 0 });
+        await using var tab = await Shop.OpenAsync(Roles.Merchandiser, "/recommendations");
+        await tab.SeeAsync("Because you");
+        await tab.CheckLayoutAsync("recommendations");
+
+        await tab.Page.GetByRole(AriaRole.Link, new() { Name = "Why?" }).First.ClickAsync();
+        await tab.SeeAsync("is shown at position 1.");
+        await Eventually.BeTrueAsync(async () =>
+        {
+            using var known = await Api.SendAsync(HttpMethod.Get, Service, $"/v1/products/{soldOut}/similar");
+            return known.IsSuccessStatusCode;
+        });
+        await tab.Page.GetByLabel("Why not this one?").First.FillAsync(soldOut);
+        await tab.Page.Locator(".mud-list-item", new() { HasText = soldOut }).ClickAsync();
+        await tab.SeeAsync($"<b>{soldOut}</b> is not shown, because it is sold out");
+
+        await tab.FillAsync("Customer id", "nobody/at all");
+        await tab.SeeAsync("This list is not personal");
+        await tab.Page.GetByLabel("Placement", new() { Exact = true }).SelectOptionAsync("product");
+        await tab.SeeAsync("Goes with");
+    }
+
+    [Fact]
+    public async Task A_merchandiser_sees_the_effect_of_a_pin_before_saving_it()
+    {
+        await using var tab = await Shop.OpenAsync(
+            Roles.Merchandiser, $"/recommendations?placement={Placement}&visitor=new");
+        var cards = tab.Page.GetByRole(AriaRole.Article);
+        var name = (await cards.Last.GetAttributeAsync("aria-label"))!;
+
+        await tab.Button("Pin", cards.Last).ClickAsync();
+        await tab.FillAsync("Position", "0", tab.Dialog);
+        await tab.SeeAsync("Must be between 1 and 200", tab.Dialog);
+        await tab.FillAsync("Position", "2", tab.Dialog);
+        await Expect(tab.Dialog.GetByLabel("After").Locator("li").Nth(1)).ToContainTextAsync(name);
+        Assert.All(await PreviewAsync(), item => Assert.Empty(item!["rules"]!.AsArray()));
+        await tab.CheckLayoutAsync("recommendations-pin");
+        await tab.SubmitAsync();
+        await tab.SeeAsync("Pinned", cards.Nth(1));
+        Assert.Equal(name, (string?)(await ServeAsync())["items"]![1]!["name"]);
+
+        await cards.Nth(1).GetByText("Why?").ClickAsync();
+        await tab.SeeAsync("is shown at position 2.");
+        await tab.Button("Hide", cards.Nth(1)).ClickAsync();
+        await tab.SeeAsync("Removed", tab.Dialog);
+        await tab.SubmitAsync();
+        await tab.SeeAsync("is not shown, because a rule hides it.");
+    }
+
+    [Fact]
+    public async Task The_second_of_two_editors_is_warned_and_loses_nothing()
+    {
+        var path = $"/recommendations/placements/{Placement}";
+        await using var first = await Shop.OpenAsync(Roles.Merchandiser, path);
+        await using var second = await Shop.OpenAsync(Roles.Merchandiser, path, number: 2);
+        await second.Button("Edit settings").ClickAsync();
+        await second.FillAsync("Product count", "7", second.Dialog);
+        await first.Button("Edit settings").ClickAsync();
+        await first.FillAsync("Product count", "6", first.Dialog);
+        await first.Button("Estimate the click rate", first.Dialog).ClickAsync();
+        await first.SeeAsync("say too little about these settings");
+        await first.SubmitAsync();
+
+        await second.Button("Save", second.Dialog).ClickAsync();
+
+        await second.SeeAsync($"{Api.Name} changed this after you opened it");
+        Assert.Equal(6, (await PreviewAsync()).Count);
+        await second.SubmitAsync();
+        await second.SeeAsync("7 products", second.Card("Settings"));
+        await Expect(second.Card("History")).ToContainTextAsync(new System.Text.RegularExpressions.Regex(@"6\s+→\s+7"));
+    }
+
+    [Fact]
+    public async Task A_merchandiser_creates_a_placement_and_gives_it_a_rule()
+    {
+        await Api.DeleteAsync(Service, $"/v1/placements/{Placement}");
+        await using var tab = await Shop.OpenAsync(Roles.Merchandiser, "/recommendations/placements");
+        await tab.CheckLayoutAsync("placements");
+        await tab.Button("New placement").ClickAsync();
+        await tab.FillAsync("Name", "home", tab.Dialog);
+        await tab.Button("Save", tab.Dialog).ClickAsync();
+        await tab.SeeAsync("A placement with this name exists already.");
+        await tab.FillAsync("Name", Placement, tab.Dialog);
+        await tab.SubmitAsync();
+
+        await tab.Button("New rule").ClickAsync();
+        await tab.FillAsync("Title", "<i>Premium</i>", tab.Dialog);
+        await tab.Button("Save draft", tab.Dialog).ClickAsync();
+        await tab.SeeAsync("Provide a condition");
+        await tab.FillAsync("Price from", "49.90", tab.Dialog);
+        await tab.SubmitAsync();
+        await Expect(tab.Row("<i>Premium</i>")).ToContainTextAsync("49.90");
+        await tab.CheckLayoutAsync("placement");
+        await tab.Button("Activate").ClickAsync();
+        await tab.SeeAsync("No lists were served last week");
+        await tab.SubmitAsync();
+        await tab.Button("Retire").ClickAsync();
+        await tab.SubmitAsync();
+        await tab.SeeAsync("No rules apply here");
+    }
+
+    [Fact]
+    public async Task A_merchandiser_runs_an_experiment_and_applies_the_winner()
+    {
+        await using var tab = await Shop.OpenAsync(Roles.Merchandiser, "/recommendations/experiments");
+        await tab.CheckLayoutAsync("experiments");
+        await tab.Button("New experiment").ClickAsync();
+        await tab.FillAsync("Name", $"Short {Placement}", tab.Dialog);
+        await tab.Dialog.GetByLabel("Placement", new() { Exact = true }).SelectOptionAsync(Placement);
+        await Expect(tab.Dialog.GetByLabel("Product count")).ToHaveValueAsync("5");
+        await tab.FillAsync("Product count", "3", tab.Dialog);
+        await tab.FillAsync("Window", "0.001", tab.Dialog);
+        await tab.FillAsync("Planned visitors", "5", tab.Dialog);
+        await tab.Button("Save draft", tab.Dialog).ClickAsync();
+        await tab.SeeAsync("Planned visitors: Must be between 200");
+        await tab.FillAsync("Planned visitors", "200", tab.Dialog);
+        await tab.CheckLayoutAsync("experiment-new");
+        await tab.SubmitAsync();
+        await tab.Button("Start").ClickAsync();
+        await tab.SeeAsync("Too little data to tell.");
+
+        await SendVisitorsAsync();
+        await Eventually.BeTrueAsync(async () =>
+            $"{(await Api.GetAsync(Service, $"/v1/experiments/short-{Placement}/results"))["verdict"]}" == "Variant 1");
+        await tab.GoToAsync(tab.Page.Url);
+        await tab.SeeAsync("“Variant 1” wins.");
+        await tab.CheckLayoutAsync("experiment");
+        await tab.Button("Apply a winner").ClickAsync();
+        await tab.SubmitAsync();
+
+        await tab.SeeAsync("Stopped", tab.Card("Verdict"));
+        Assert.Equal(3, (await PreviewAsync()).Count);
+    }
+
+    [Fact]
+    public async Task A_viewer_sees_the_earnings_and_can_change_nothing()
+    {
+        await Eventually.BeTrueAsync(async () =>
+            (await Api.GetAsync(Service, "/v1/metrics/placements")).AsArray().Any(day => (long)day!["revenue"]! > 0));
+        await using var tab = await Shop.OpenAsync(Roles.Viewer, "/recommendations/results");
+        await tab.SeeAsync("Credited revenue by day");
+        await tab.CheckLayoutAsync("recommendation-results");
+
+        await tab.Row("Home").GetByRole(AriaRole.Link).ClickAsync();
+        await tab.SeeAsync("Product of the month");
+        await Expect(tab.Page.Locator("main button")).ToHaveTextAsync(["Export CSV"]);
+        await tab.GoToAsync("/recommendations/placements/unknown");
+        await tab.SeeAsync("There is no such placement");
+        await tab.GoToAsync("/recommendations/experiments/unknown");
+        await tab.SeeAsync("There is no such experiment");
+    }
+
+    // Serves exactly 100 visitors in each arm. 60 of the variant's click, and 10 of the control's.
+    private async Task SendVisitorsAsync()
+    {
+        await PreviewAsync();
+        var left = new Dictionary<string, int> { ["Control"] = 100, ["Variant 1"] = 100 };
+        var batch = new List<object>();
+        while (left.Values.Max() > 0)
+        {
+            var (anonymousId, timestamp) = (DemoShop.NewId("browser"), TimeProvider.System.GetUtcNow());
+            var arm = $"{(await ServeAsync($"anonymousId={anonymousId}&preview=true"))["arm"]}";
+            if (left[arm]-- <= 0)
+            {
+                continue;
+            }
+
+            var list = await ServeAsync($"anonymousId={anonymousId}");
+            if (left[arm] < (arm == "Control" ? 10 : 60))
+            {
+                var product = list["items"]![0]!["productId"];
+                var properties = new { product_id = product, recommendation_id = list["recommendationId"] };
+                batch.Add(new { Event = "Recommendation Clicked", anonymousId, timestamp, properties });
+            }
+        }
+
+        await Shop.WithKey("storefront").PostAsync("ingestion", "/v1/batch", new { batch });
+    }
+}
