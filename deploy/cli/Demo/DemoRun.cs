@@ -56,7 +56,8 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
             await new Backlog(client).DrainAsync(report, cancellation);
             await new FirstDecisions(client).PrepareAsync(report, cancellation);
         });
-        await StepAsync("filling the console", _ => DemoContent.AddAsync(client, clock, cancellation));
+        await StepAsync("filling the console", _ =>
+            DemoContent.AddAsync(client, clock, isSimulated: options.Data is null, cancellation));
 
         var shop = SavedShop.Load(ImportCommand.StateFolder)
             ?? throw new SetupException("The loaded shop was not saved: run the demo again.");

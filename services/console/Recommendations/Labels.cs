@@ -35,6 +35,9 @@ internal static class Labels
     public static string Get(this IReadOnlyList<(string Value, string Text)> labels, string code) =>
         labels.FirstOrDefault(label => label.Value == code).Text ?? Format.Words(code);
 
+    /// <summary>Turns the name of a placement or an experiment, such as "b2b-home", into "B2b home".</summary>
+    public static string Name(string name) => char.ToUpperInvariant(name[0]) + name[1..].Replace('-', ' ');
+
     public static string Chain(IEnumerable<string> sources) => string.Join(" → ", sources.Select(Sources.Get));
 
     /// <summary>Formats the value of a metric, which is an amount of money or a share.</summary>

@@ -144,8 +144,21 @@ internal sealed class ExperimentStore(NpgsqlDataSource database, ChangeStore cha
         return true;
     }
 
-    private static object? Describe(ExperimentRow? row) =>
-        row is null ? null : new { row.State, row.Winner, row.ToExperiment().Plan };
+    private static object? Describe(ExperimentRow? row) => row?.ToExperiment().Plan is not { } plan ? null : new
+    {
+        row.State,
+        row.Winner,
+        plan.Placement,
+        plan.Owner,
+        plan.Hypothesis,
+        plan.Metric,
+        plan.Share,
+        plan.WindowHours,
+        plan.Alpha,
+        plan.PlannedVisitors,
+        plan.Arms,
+        plan.GuardRails,
+    };
 
     private async Task<IReadOnlyList<Experiment>> ReadAsync(
         string where, object? parameters, CancellationToken cancellation)

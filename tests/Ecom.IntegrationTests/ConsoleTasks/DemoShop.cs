@@ -169,6 +169,6 @@ public sealed class DemoShop : IAsyncLifetime
         await simulation.RunOnTopAsync(new OnTopOptions(), rate: 0, (_, _, _) => { }, default);
         await new Backlog(client).DrainAsync(Log, default);
         await new FirstDecisions(client).PrepareAsync(Log, default);
-        await DemoContent.AddAsync(client, TimeProvider.System, default);
+        await DemoContent.AddAsync(client, TimeProvider.System, isSimulated: true, default);
     }
 }

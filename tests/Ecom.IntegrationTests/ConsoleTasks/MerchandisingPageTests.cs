@@ -106,6 +106,13 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await tab.SeeAsync("Provide a condition");
         await tab.FillAsync("Price from", "49.90", tab.Dialog);
         await tab.SubmitAsync();
+        await tab.Button("Edit").ClickAsync();
+        await tab.Dialog.GetByLabel("Add a product").First.FillAsync("p-0001");
+        await tab.Page.Locator(".mud-list-item").First.ClickAsync();
+        await tab.SeeAsync("Remove", tab.Dialog);
+        await tab.CheckLayoutAsync("placement-rule");
+        await tab.SubmitAsync();
+        await Expect(tab.Row("<i>Premium</i>").GetByRole(AriaRole.Link)).ToHaveCountAsync(1);
         await Expect(tab.Row("<i>Premium</i>")).ToContainTextAsync("49.90");
         await tab.CheckLayoutAsync("placement");
         await tab.Button("Activate").ClickAsync();
@@ -114,6 +121,11 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await tab.Button("Retire").ClickAsync();
         await tab.SubmitAsync();
         await tab.SeeAsync("No rules apply here");
+
+        await tab.Button("Delete").ClickAsync();
+        await tab.FillAsync("Reason", "Not used", tab.Dialog);
+        await tab.SubmitAsync();
+        await tab.SeeAsync("Filled from");
     }
 
     [Fact]
@@ -131,8 +143,14 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await tab.Button("Save draft", tab.Dialog).ClickAsync();
         await tab.SeeAsync("Planned visitors: Must be between 200");
         await tab.FillAsync("Planned visitors", "200", tab.Dialog);
-        await tab.CheckLayoutAsync("experiment-new");
         await tab.SubmitAsync();
+        await tab.Button("Edit draft").ClickAsync();
+        await tab.Card("Variant 1").GetByLabel("Rules", new() { Exact = true }).SelectOptionAsync("own");
+        await tab.Button("Add a guard rail", tab.Dialog).ClickAsync();
+        await tab.FillAsync("By more than", "2", tab.Dialog);
+        await tab.CheckLayoutAsync("experiment-draft");
+        await tab.SubmitAsync();
+        await tab.SeeAsync("at most 2.0 points worse");
         await tab.Button("Start").ClickAsync();
         await tab.SeeAsync("Too little data to tell.");
 
