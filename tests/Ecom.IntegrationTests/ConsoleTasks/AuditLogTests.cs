@@ -66,7 +66,9 @@ public sealed class AuditLogTests(DemoShop shop)
         }));
 
         var saved = Assert.Single(edits, edit => edit.Status != HttpStatusCode.PreconditionFailed);
-        Assert.Equal(saved.Days, (int)(await planner.GetAsync("forecasting", path))["leadTimeDays"]!);
+        var stored = (await planner.GetAsync("forecasting", "/v1/suppliers?limit=500")).AsArray()
+            .Single(supplier => (string?)supplier!["supplierId"] == _supplier)!;
+        Assert.Equal(saved.Days, (int)stored["leadTimeDays"]!);
         Assert.Equal(2, (await planner.GetAsync("forecasting", audit)).AsArray().Count);
     }
 

@@ -14,11 +14,43 @@ public sealed partial class RoleTests(DemoShop shop)
     // everything, and an operation without a rule is for administrators only.
     private static readonly (string Pattern, string Roles)[] _jobs =
     [
+        (".* /v1/audit", "fraud planner marketer merchandiser scientist ops"),
+        (".* /v1/(errors|generations|log-fills|consistency|profile-refresh|rejected|summary|events/recent)", "ops"),
+        (".* /v1/customers/{customerId}/(erase|erasure|export)", "ops"),
+        (".* /v1/(customers|predictions|segments/.*/customers|audiences/.*/members)", "fraud marketer ops"),
+        (".* /v1/(history|.*/artefact)", ""),
+        ("console GET /v1/(trace|metrics)", "ops"),
+        ("ingestion GET /v1/products", "everyone"),
+        ("feature-store GET /v1/(definitions|freshness|statistics)", "everyone"),
+        ("feature-store .* /v1/features", "fraud"),
+        ("feature-store POST /v1/training-sets", "scientist"),
+        ("training GET", "everyone"),
+        ("training", "scientist"),
+        ("recommendation .* /v1/(feedback|ratings)", ""),
+        ("recommendation GET (?!/v1/recommendations/)", "everyone"),
+        ("recommendation", "merchandiser"),
+        ("forecasting (GET|POST .*/(what-if|preview))", "everyone"),
+        ("forecasting POST /v1/forecast-runs", "planner ops"),
+        ("forecasting", "planner"),
+        ("profiling .* /v1/webhooks", ""),
+        ("profiling POST /v1/rule-runs", "scientist ops"),
+        ("profiling GET (?!.*/export)", "everyone"),
+        ("profiling .* /v1/audiences", "marketer"),
+        ("fraud GET /v1/models", "everyone"),
+        ("fraud POST /v1/models", "fraud scientist"),
+        ("fraud GET /v1/decisions/verification", "fraud ops"),
+        ("fraud", "fraud"),
     ];
 
     // Requests that are not GET, but only compute something or take in the shop's data.
     private static readonly string[] _notAudited =
     [
+        "SendAlias", "SendBatch", "SendCloudEvents", "SendGoogleEvents", "SendGroup", "SendIdentify", "SendPage",
+        "SendScreen", "SendTrack", "PutProduct", "PutProducts", "PostFeedback", "Assess",
+        "ReceiveLogs", "ReceiveMetrics", "ReceiveTraces",
+        "SearchCustomers", "SearchListEntries", "ReadFeatures", "EstimatePlacement", "PreviewRecommendations",
+        "SimulateRule", "PostWhatIf", "PreviewPromotion", "PreviewAudience", "ExplainRule", "ValidateRule",
+        "BacktestRule", "TestWebhook",
     ];
 
     [Fact]

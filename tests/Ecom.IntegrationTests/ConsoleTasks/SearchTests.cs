@@ -1,0 +1,54 @@
+using Ecom.Hosting.Keys;
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace Ecom.IntegrationTests.ConsoleTasks;
+
+/// <summary>The search box above every page.</summary>
+[Collection(nameof(DemoShop))]
+public sealed class SearchTests(DemoShop shop)
+{
+    [Fact]
+    public async Task One_box_finds_products_customers_payments_and_cases()
+    {
+        var id = DemoShop.NewId("found");
+        var server = shop.WithKey("storefront");
+        await server.PutAsync("ingestion", $"/v1/products/{id}", new { name = "Walnut Tray", price = 12 });
+        await server.PostAsync(
+            "ingestion", "/v1/identify", new { userId = id, traits = new { email = $"{id}@x.example" } });
+        await shop.WithKey("checkout").PostAsync(
+            "fraud", "/v1/assess", new { paymentId = id, amount = 1234, currency = "GBP" });
+        var caseId = (string)(await shop.As(Roles.Fraud).GetAsync("fraud", "/v1/cases"))["items"]![0]!["caseId"]!;
+        await using var tab = await shop.OpenAsync(Roles.Fraud, "/search");
+
+        await SearchAsync(tab, $"{id}@X.example");
+        await tab.SeeAsync(id, tab.Card("Customers"));
+
+        await SearchAsync(tab, id);
+        await tab.SeeAsync("Walnut Tray", tab.Card("Products"));
+        await tab.SeeAsync("£12.34", tab.Card("Payments"));
+        await tab.CheckLayoutAsync("search");
+        await Expect(tab.Page.Locator(".notice")).ToHaveCountAsync(0);
+
+        await SearchAsync(tab, caseId);
+        await Expect(tab.Page.GetByRole(AriaRole.Link, new() { Name = "Open case" }))
+            .ToHaveAttributeAsync("href", $"/fraud/cases/{caseId}");
+    }
+
+    [Fact]
+    public async Task A_role_searches_only_what_it_may_see()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Planner, "/search?q=c-00001");
+
+        await Expect(tab.Page.Locator("main h2")).ToHaveTextAsync(["Products"]);
+        await tab.SeeAsync("your role does not include them");
+    }
+
+    private static async Task SearchAsync(ConsoleTab tab, string text)
+    {
+        var box = tab.Page.GetByLabel("Search everything");
+        await box.FillAsync(text);
+        await box.PressAsync("Enter");
+    }
+}
