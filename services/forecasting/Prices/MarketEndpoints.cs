@@ -34,7 +34,10 @@ internal static class MarketEndpoints
                 + "optionally currency and source.")
             .Accepts<MarketPriceRequest[]>("application/json")
             .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
+
+        // A request without a content type matches both routes, so they need an order.
         app.MapPost("/v1/market-prices", PostMarketPriceFile)
+            .WithOrder(1)
             .WithBodyLimit(BodyLimits.Bulk)
             .Accepts<string>("text/csv", "text/tab-separated-values")
             .WithName(nameof(PostMarketPriceFile))

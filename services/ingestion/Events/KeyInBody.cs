@@ -29,7 +29,8 @@ internal sealed class KeyInBody
         app.Use(next => context =>
         {
             var headers = context.Request.Headers;
-            if (headers.Authorization.Count > 0 || headers.ContainsKey(KeyHeader))
+            if (headers.Authorization.Count > 0 || headers.ContainsKey(KeyHeader)
+                || headers.ContainsKey(ConsoleTokens.Header))
             {
                 return next(context);
             }

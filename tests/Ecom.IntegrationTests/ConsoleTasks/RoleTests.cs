@@ -20,7 +20,7 @@ public sealed partial class RoleTests(DemoShop shop)
         (".* /v1/(customers|predictions|segments/.*/customers|audiences/.*/members)", "fraud marketer ops"),
         (".* /v1/(history|.*/artefact)", ""),
         ("console GET /v1/(trace|metrics)", "ops"),
-        ("ingestion GET /v1/products", "everyone"),
+        ("ingestion GET /v1/(products|shop)", "everyone"),
         ("feature-store GET /v1/(definitions|freshness|statistics)", "everyone"),
         ("feature-store .* /v1/features", "fraud"),
         ("feature-store POST /v1/training-sets", "scientist"),
