@@ -3,7 +3,6 @@ using Ecom.Console.Components;
 using Ecom.Console.Health;
 using Ecom.Console.Keys;
 using Ecom.Console.Layout;
-using Ecom.Console.Live;
 using Ecom.Console.Metrics;
 using Ecom.Console.Otlp;
 using Ecom.Console.People;
@@ -40,7 +39,6 @@ internal static class Composition
         builder.Services.AddSingleton<HealthCache>();
         builder.Services.AddSingleton<MetricStore>();
         builder.Services.AddHosted<SamplingJob>();
-        builder.Services.AddHttpClient<ServiceSource>(http => http.Timeout = TimeSpan.FromSeconds(5));
 
         builder.AddSessions();
         builder.AddPages();
