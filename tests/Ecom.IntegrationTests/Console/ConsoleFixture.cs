@@ -19,7 +19,7 @@ public sealed class ConsoleFixture : IAsyncLifetime
     {
         await _backends.InitializeAsync();
         Database = await _backends.CreateDatabaseAsync("console");
-        _host = await StartAsync(new Dictionary<string, string?>());
+        _host = await StartAsync(new Dictionary<string, string?> { ["Console:LoginsPerMinute"] = "1000" });
     }
 
     /// <summary>Starts another console on the same database.</summary>
