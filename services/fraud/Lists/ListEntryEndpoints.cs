@@ -36,6 +36,12 @@ internal static class ListEntryEndpoints
             .ProducesErrors(404)
             .WithSummary("Searches and sorts the entries of a list.")
             .WithDescription("The search is in the body, so that a card number never appears in an address.");
+        group.MapGet("/{name}/export", ExportListEntries)
+            .WithName(nameof(ExportListEntries))
+            .Audited()
+            .ProducesErrors(404)
+            .WithParameter("sort", ListStore.Sorts.Description)
+            .WithSummary("Returns all unexpired entries of a list, and records the export.");
         group.MapPost("/{name}/import", ImportListEntries)
             .WithBodyLimit(2 * BodyLimits.MiB)
             .WithName(nameof(ImportListEntries))
@@ -117,6 +123,12 @@ internal static class ListEntryEndpoints
         var value = ListedText.Parse(entity, new ListEntryRequest { Value = search.Text }, personal);
         return TypedResults.Ok(await lists.SearchAsync(name, search, value, cancellation));
     }
+
+    private static async Task<Results<Ok<IReadOnlyList<ListEntry>>, ProblemHttpResult>> ExportListEntries(
+        string name, ListStore lists, CancellationToken cancellation, string sort = "addedAt") =>
+        await lists.FindEntityAsync(name, cancellation) is null
+            ? NotFound()
+            : TypedResults.Ok(await lists.ExportAsync(name, sort, cancellation));
 
     private static async Task<Results<Ok<ListImport>, ProblemHttpResult>> ImportListEntries(
         string name,

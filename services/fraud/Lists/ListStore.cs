@@ -15,7 +15,7 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
     private const string EntryColumns = "position, list, value, reason, author, added_at, expires_at";
     private const string SelectEntity = "select entity from lists where name = @name";
 
-    private static readonly SortFields<string> _sorts = new(
+    public static SortFields<string> Sorts { get; } = new(
         ("addedAt", "added_at"), ("expiresAt", "expires_at"), ("value", "value"), ("author", "author"));
 
     /// <summary>Returns all lists, ordered by name.</summary>
@@ -159,13 +159,29 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
             """;
 
         var arguments = new { list, search.Text, value, search.Offset, search.Limit };
-        var order = _sorts.ToSql(search.Sort ?? "-addedAt");
+        var order = Sorts.ToSql(search.Sort ?? "-addedAt");
         return new FoundEntries(
             await database.ReadFilteredAsync<ListEntry>(
                 $"select {EntryColumns} {Matching} order by {order}, position offset @Offset limit @Limit",
                 arguments,
                 cancellation),
             await database.ExecuteScalarAsync<long>($"select count(*) {Matching}", arguments, cancellation));
+    }
+
+    /// <summary>Returns a list's unexpired entries, and audits that.</summary>
+    public async Task<IReadOnlyList<ListEntry>> ExportAsync(string list, string sort, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        var entries = await connection.QueryAsync<ListEntry>(
+            $"""
+            select {EntryColumns} from list_entries
+            where list = @list and (expires_at is null or expires_at > @Now)
+            order by {Sorts.ToSql(sort)}, position
+            """,
+            new { list, Now = clock.GetUtcNow().UtcDateTime },
+            cancellation);
+        await connection.AuditAsync($"list:{list}", null, new { Exported = entries.Count }, cancellation);
+        return entries;
     }
 
     /// <summary>Returns a page of a list's entries by position, including expired ones.</summary>

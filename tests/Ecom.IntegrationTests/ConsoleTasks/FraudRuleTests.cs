@@ -117,6 +117,9 @@ public sealed class FraudRuleTests(DemoShop shop)
         await Expect(tab.Row("Line 3")).ToContainTextAsync("an e-mail address");
         await Expect(tab.Row("Stolen card")).ToContainTextAsync("31 Jan 2099");
         await tab.CheckLayoutAsync("fraud-list");
+        await UploadAsync(tab, await tab.DownloadAsync(tab.Button("Export CSV", tab.Card("Entries"))));
+        await tab.SeeAsync("3 entries saved, 0 rows rejected.");
+        await tab.SeeAsync("3 results");
 
         await tab.FillAsync("Search", $"A@{_name}.example");
         await tab.SeeAsync("1 result");
@@ -145,6 +148,7 @@ public sealed class FraudRuleTests(DemoShop shop)
         var entry = await _analyst.PostAsync("fraud", $"{list}/entries", new { value = "private", reason = "private" });
         await _analyst.DeleteAsync("fraud", $"{list}/entries/{entry["position"]}");
         await _analyst.PostAsync("fraud", $"{list}/import?reason=x", new StringContent("value\nprivate\nprivate-2"));
+        await _analyst.GetAsync("fraud", $"{list}/export");
         await _analyst.PostAsync("fraud", $"{list}/clear");
 
         await _analyst.AssertAuditedAsync("fraud", operation => operation.Path.Split('/')[2] is "rules" or "lists");
