@@ -118,6 +118,23 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
+    public async Task Revenue_at_risk_and_a_promotions_effect_follow_the_forecast()
+    {
+        await SellAsync(stock: 5);
+        await SeedAsync(Known);
+        await Shop.ReadProposalsAsync(list => list.Any(one => one.RevenueAtRisk == (84 - 5) * 1000));
+
+        // The forecast ends on 18 December.
+        using var response = await Shop.Service.CreateClient("read").PostAsJsonAsync(
+            "/v1/promotions/preview", new { discount = 0.5, firstDay = "2026-12-15", lastDay = "2026-12-31" });
+        var effect = await response.Content.ReadFromJsonAsync<JsonElement>();
+        string[] figures = ["units", "revenue", "margin"];
+        Assert.Equal(4, Rounded(effect, "days"));
+        Assert.Equal([12, 12_000, 4_800], figures.Select(name => Rounded(effect.GetProperty("regular"), name)));
+        Assert.Equal([24, 12_000, -2_400], figures.Select(name => Rounded(effect.GetProperty("promoted"), name)));
+    }
+
+    [Fact]
     public async Task The_supply_cost_is_used_when_the_catalogue_has_no_cost()
     {
         await SellAsync(stock: 500, cost: null);
