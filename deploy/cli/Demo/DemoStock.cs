@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>Adds suppliers, purchase orders and plans to a shop that has no suppliers.</summary>
+/// <summary>Adds suppliers, purchase orders and plans once. Existing supply terms are kept.</summary>
 internal static class DemoStock
 {
     private const string Service = "forecasting";
@@ -16,7 +16,7 @@ internal static class DemoStock
 
     public static async Task AddAsync(SystemClient client, TimeProvider clock, CancellationToken cancellation)
     {
-        if ((await ListAsync("/v1/suppliers")).Count > 0)
+        if ((await ListAsync("/v1/suppliers?limit=500")).Any(one => (string?)one["supplierId"] == _suppliers[0].Id))
         {
             return;
         }
@@ -27,11 +27,15 @@ internal static class DemoStock
         }
 
         var due = await ListAsync("/v1/reorder-proposals?state=open&sort=-revenueAtRisk&limit=50");
-        var bestSellers = await ListAsync("/v1/forecasts?limit=20");
+        var bestSellers = await ListAsync("/v1/forecasts?sort=revenue&limit=20");
         foreach (var (index, product) in due.Concat(bestSellers).Select(GetProduct).Distinct().Index())
         {
-            var terms = new { supplier = _suppliers[index % _suppliers.Length].Id };
-            await client.PutAsync(Service, $"/v1/products/{Uri.EscapeDataString(product)}/supply", terms, cancellation);
+            var id = Uri.EscapeDataString(product);
+            if ((await ListAsync($"/v1/supply?productId={id}")).Count == 0)
+            {
+                var terms = new { supplier = _suppliers[index % _suppliers.Length].Id };
+                await client.PutAsync(Service, $"/v1/products/{id}/supply", terms, cancellation);
+            }
         }
 
         // The orders are small, so that these products stay due.
@@ -57,7 +61,7 @@ internal static class DemoStock
                 discount = 0.15,
                 firstDay = today.AddDays(14),
                 lastDay = today.AddDays(20),
-                products = due.Take(1).Concat(bestSellers.Take(7)).Select(GetProduct),
+                products = due.Take(5).Concat(bestSellers.Take(5)).Select(GetProduct),
             };
             await client.PutAsync(Service, "/v1/promotions/bestseller-week", promotion, cancellation);
         }

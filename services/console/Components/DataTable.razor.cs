@@ -81,6 +81,10 @@ public sealed partial class DataTable<T>
     [Parameter]
     public string? EmptyText { get; set; }
 
+    /// <summary>The button that an empty table offers.</summary>
+    [Parameter]
+    public RenderFragment? EmptyAction { get; set; }
+
     protected override object? LoadKey => (From, For, Sort, PageNumber);
 
     [Inject]

@@ -5,7 +5,7 @@ namespace Ecom.Console.Products;
 /// <summary>Builds the chart of a product's sales, stock and price: three panels that share their days.</summary>
 internal sealed class ProductTimeline(ProductPlan plan, Format format, int pastDays)
 {
-    public const int Height = 470;
+    public const int Height = 490;
 
     private const string SalesColor = "#6c63ff";
     private const string StockColor = "#0ea5b7";
@@ -29,10 +29,18 @@ internal sealed class ProductTimeline(ProductPlan plan, Format format, int pastD
     public object ToOption()
     {
         (string Name, int Top, int Height)[] panels =
-            [("Units a day", 56, 170), ("Stock", 264, 80), ($"Price ({format.Currency})", 382, 60)];
+            [("Units a day", 56, 170), ("Stock", 272, 80), ($"Price ({format.Currency})", 398, 64)];
         return new
         {
-            legend = new { selectedMode = false, icon = "roundRect", itemWidth = 12, itemHeight = 4 },
+            legend = new
+            {
+                type = "scroll",
+                selectedMode = false,
+                pageIconSize = 10,
+                pageIconColor = "var(--text)",
+                pageIconInactiveColor = "var(--line)",
+                pageTextStyle = new { color = "var(--muted)" },
+            },
             tooltip = new { trigger = "axis" },
             axisPointer = new { link = new[] { new { xAxisIndex = "all" } } },
             grid = panels.Select(one => new { left = 44, right = 12, one.Top, one.Height, outerBoundsMode = "none" }),
@@ -41,7 +49,7 @@ internal sealed class ProductTimeline(ProductPlan plan, Format format, int pastD
                 type = "category",
                 gridIndex = panel,
                 data = Days.Select(day => Format.Day(day)),
-                axisLabel = new { show = panel == Panel.Price },
+                axisLabel = new { show = panel == Panel.Price, alignMaxLabel = "right" },
             }),
             yAxis = Enum.GetValues<Panel>().Select(panel => new
             {

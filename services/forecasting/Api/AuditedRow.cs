@@ -25,7 +25,7 @@ internal sealed class AuditedRow(string subject, string query)
     public async Task<int> ChangeAsync(
         NpgsqlConnection connection, string sql, object arguments, CancellationToken cancellation)
     {
-        var read = $"select (to_jsonb(found) - 'updated_at' - 'updated_by')::text from ({query} for update) as found";
+        var read = $"select to_jsonb(found) - 'updated_at' - 'updated_by' from ({query} for update) as found";
         var before = await connection.ExecuteScalarAsync<string>(read, arguments, cancellation);
         var affected = await connection.ExecuteAsync(sql, arguments, cancellation);
         var after = await connection.ExecuteScalarAsync<string>(read, arguments, cancellation);
