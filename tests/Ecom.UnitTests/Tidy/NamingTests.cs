@@ -68,6 +68,7 @@ public sealed partial class NamingTests
 
     private static bool MayHaveModels(string path) =>
         path.StartsWith("shared/Ecom.Contracts/", StringComparison.Ordinal)
+        || path.StartsWith("services/console/Models/", StringComparison.Ordinal)
         || path.StartsWith("services/training/", StringComparison.Ordinal);
 
     [GeneratedRegex("Helpers?$|Util(s|ity|ities)?(?![a-z])|Managers?$|Common(?![a-z])|^I?Base(?![a-z])")]

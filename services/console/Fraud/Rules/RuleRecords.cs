@@ -21,8 +21,8 @@ public sealed partial record RuleVersion(
 {
     public string Address => Links.Escape($"/fraud/rules/{Code}?version={Version}");
 
-    /// <summary>The reason, with a letter in place of each value that a payment fills in.</summary>
-    public string Summary => Placeholder().Replace(Text, "X");
+    /// <summary>The reason, with a gap in place of each value that a payment fills in.</summary>
+    public string Summary => Placeholder().Replace(Text, "[…]");
 
     public bool AwaitsApproval => State is "draft" or "shadow";
 
