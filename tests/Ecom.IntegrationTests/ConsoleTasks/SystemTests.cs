@@ -41,14 +41,20 @@ public sealed class SystemTests(DemoShop shop)
         await using var tab = await shop.OpenAsync(Roles.Ops, "/system");
         var counters = tab.Page.GetByRole(AriaRole.Group, new() { Name = "Fraud counters" });
         await Expect(counters).ToContainTextAsync("Built");
+        var before = (await ReadNewestAsync()).Number;
 
         await tab.Button("Rebuild", counters).ClickAsync();
         await tab.SubmitAsync();
 
         await shop.As(Roles.Ops).AssertAuditedAsync("fraud", operation => operation.Path == "/v1/generations");
-        await Eventually.ReadAsync(
-            () => shop.As(Roles.Ops).GetAsync("fraud", "/v1/generations"), all => $"{all[0]!["state"]}" == "active");
+        Assert.Equal(before + 1, (await Eventually.ReadAsync(ReadNewestAsync, one => one.State == "active")).Number);
         await Expect(counters).ToContainTextAsync("compared records differed");
+
+        async Task<(int Number, string State)> ReadNewestAsync()
+        {
+            var newest = (await shop.As(Roles.Ops).GetAsync("fraud", "/v1/generations"))[0]!;
+            return ((int)newest["number"]!, $"{newest["state"]}");
+        }
     }
 
     [Fact]
