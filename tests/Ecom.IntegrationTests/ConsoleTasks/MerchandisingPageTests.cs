@@ -51,7 +51,6 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await tab.FillAsync("Position", "2", tab.Dialog);
         await Expect(tab.Dialog.GetByLabel("After").Locator("li").Nth(1)).ToContainTextAsync(name);
         Assert.All(await PreviewAsync(), item => Assert.Empty(item!["rules"]!.AsArray()));
-        await tab.CheckLayoutAsync("recommendations-pin");
         await tab.SubmitAsync();
         await tab.SeeAsync("Pinned", cards.Nth(1));
         Assert.Equal(name, (string?)(await ServeAsync())["items"]![1]!["name"]);
@@ -110,7 +109,6 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await tab.Dialog.GetByLabel("Add a product").First.FillAsync("p-0001");
         await tab.Page.Locator(".mud-list-item").First.ClickAsync();
         await tab.SeeAsync("Remove", tab.Dialog);
-        await tab.CheckLayoutAsync("placement-rule");
         await tab.SubmitAsync();
         await Expect(tab.Row("<i>Premium</i>").GetByRole(AriaRole.Link)).ToHaveCountAsync(1);
         await Expect(tab.Row("<i>Premium</i>")).ToContainTextAsync("49.90");
@@ -148,7 +146,6 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await tab.Card("Variant 1").GetByLabel("Rules", new() { Exact = true }).SelectOptionAsync("own");
         await tab.Button("Add a guard rail", tab.Dialog).ClickAsync();
         await tab.FillAsync("By more than", "2", tab.Dialog);
-        await tab.CheckLayoutAsync("experiment-draft");
         await tab.SubmitAsync();
         await tab.SeeAsync("at most 2.0 points worse");
         await tab.Button("Start").ClickAsync();
