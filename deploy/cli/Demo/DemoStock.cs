@@ -9,7 +9,7 @@ internal static class DemoStock
 
     private static readonly (string Id, object Terms)[] _suppliers =
     [
-        ("harbour", new { name = "Harbour Trading", leadTimeDays = 7, minimumQuantity = 12, packSize = 6 }),
+        ("harbour", new { name = "Harbour Trading", leadTimeDays = 7, minimumQuantity = 4, packSize = 4 }),
         ("meridian", new { name = "Meridian Imports", leadTimeDays = 12, leadTimeDeviation = 2, orderCost = 750 }),
         ("valley", new { name = "Valley Goods", leadTimeDays = 5, minimumQuantity = 4, packSize = 2 }),
     ];
@@ -38,13 +38,13 @@ internal static class DemoStock
             }
         }
 
-        // The orders are small, so that these products stay due.
+        // The orders are small, so that the most urgent products stay due.
         foreach (var (index, proposal) in due.Take(5).Index())
         {
             var order = new
             {
                 productId = GetProduct(proposal),
-                quantity = Math.Max(2, (int)proposal["quantity"]! / 4),
+                quantity = 4 * Math.Max(1, (int)proposal["quantity"]! / 12),
                 expectedAt = clock.GetUtcNow().AddDays(2 + index),
             };
             await client.PostAsync(Service, "/v1/purchase-orders", order, cancellation);

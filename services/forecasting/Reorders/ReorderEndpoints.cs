@@ -190,7 +190,8 @@ internal static class ReorderEndpoints
             statusCode: StatusCodes.Status409Conflict)
         : TypedResults.Problem(
             title: "Already decided",
-            detail: $"{proposal.Name ?? proposal.ProductId}: the proposal was {proposal.State} by {proposal.DecidedBy}.",
+            detail: $"{proposal.Name ?? proposal.ProductId}: the proposal was {proposal.State} "
+                + $"by {proposal.DecidedBy}.",
             statusCode: StatusCodes.Status409Conflict);
 }
 

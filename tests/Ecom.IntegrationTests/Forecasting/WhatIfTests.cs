@@ -122,7 +122,9 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
     {
         await SellAsync(stock: 5);
         await SeedAsync(Known);
-        await Shop.ReadProposalsAsync(list => list.Any(one => one.RevenueAtRisk == (84 - 5) * 1000));
+        await Eventually.ReadAsync(
+            () => Shop.ReadAsync<List<ReorderProposal>>("/v1/reorder-proposals"),
+            list => list.Any(one => one.RevenueAtRisk == (84 - 5) * 1000));
 
         // The forecast ends on 18 December.
         using var response = await Shop.Service.CreateClient("read").PostAsJsonAsync(
