@@ -8,7 +8,6 @@ internal static class DemoContent
     {
         await DemoStock.AddAsync(client, clock, cancellation);
         await DemoSettings.AddAsync(client, cancellation);
-        await DemoRules.AddAsync(client, cancellation);
         await DemoCases.AddAsync(client, cancellation);
         await DemoAudiences.AddAsync(client, cancellation);
         await DemoRecommendations.AddAsync(client, clock, isSimulated, cancellation);

@@ -50,6 +50,9 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         var training = new TrainingRuns(client, "demo");
         await StepAsync("training", async report =>
             noFraudModel = (await training.RunAsync(Models, report, cancellation))[Fraud.Trainer]);
+
+        // A rule in shadow mode counts only the payments that follow it.
+        await DemoRules.AddAsync(client, cancellation);
         var onTop = await SendOnTopAsync(cancellation);
         await StepAsync("deciding", async report =>
         {

@@ -44,7 +44,7 @@ internal sealed class ResultReader(NpgsqlDataSource database, Shop shop, TimePro
         return new ScreeningResults { Total = Sum(byDay), Days = byDay, Rules = byRule };
     }
 
-    private static ResultCounts Sum(IReadOnlyList<DayResult> days) => new()
+    private static PeriodResult Sum(IReadOnlyList<DayResult> days) => new()
     {
         Payments = days.Sum(day => day.Payments),
         Held = days.Sum(day => day.Held),

@@ -4,7 +4,7 @@ namespace Ecom.Fraud.Reports;
 internal sealed record ScreeningResults
 {
     /// <summary>The results of the whole period.</summary>
-    public required ResultCounts Total { get; init; }
+    public required PeriodResult Total { get; init; }
 
     /// <summary>The results of each day that has payments, oldest first.</summary>
     public required IReadOnlyList<DayResult> Days { get; init; }
@@ -14,7 +14,7 @@ internal sealed record ScreeningResults
 }
 
 /// <summary>Numbers of payments, and amounts in minor units of the base currency.</summary>
-internal record ResultCounts
+internal abstract record ResultCounts
 {
     /// <summary>The number of payments.</summary>
     public required long Payments { get; init; }
@@ -43,6 +43,9 @@ internal record ResultCounts
     /// <summary>The amount of the missed fraud.</summary>
     public required long FraudMissedAmount { get; init; }
 }
+
+/// <summary>The results of all payments of the period.</summary>
+internal sealed record PeriodResult : ResultCounts;
 
 /// <summary>The results of the payments of one day.</summary>
 internal sealed record DayResult : ResultCounts

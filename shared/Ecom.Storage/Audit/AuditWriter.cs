@@ -64,7 +64,8 @@ public static class AuditWriter
     private static async Task RejectConflictAsync(
         DbConnection connection, string subject, AuditContext context, CancellationToken cancellation)
     {
-        // The lock makes a concurrent edit commit first. Only a later statement sees its record.
+        // The lock makes a concurrent edit commit first. Only a later statement sees its record. An export is
+        // recorded, but changes nothing.
         await connection.ExecuteAsync(
             "select pg_advisory_xact_lock(hashtextextended('audit ' || current_schema() || @subject, 0))",
             new { subject },
@@ -72,7 +73,7 @@ public static class AuditWriter
         var other = await connection.ExecuteScalarAsync<string>(
             """
             select actor from audit_records
-            where subject = @subject and at > @ReadAt and actor <> @Actor
+            where subject = @subject and at > @ReadAt and actor <> @Actor and action not like 'Export%'
             order by id desc limit 1
             """,
             new { subject, context.ReadAt, context.Actor },

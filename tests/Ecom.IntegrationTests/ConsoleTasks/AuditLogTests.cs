@@ -72,5 +72,24 @@ public sealed class AuditLogTests(DemoShop shop)
         Assert.Equal(2, (await planner.GetAsync("forecasting", audit)).AsArray().Count);
     }
 
+    [Fact]
+    public async Task A_colleagues_export_is_no_conflicting_edit()
+    {
+        var marketer = shop.As(Roles.Marketer);
+        var created = await marketer.PostAsync(
+            "profiling", "/v1/audiences", new { name = _supplier, purpose = "marketing", condition = "orders >= 500" });
+        var path = $"/v1/audiences/{created["audience"]!["audienceId"]}";
+        await shop.As(Roles.Marketer, 2).GetAsync("profiling", $"{path}/export");
+
+        using var edit = await marketer.SendAsync(
+            HttpMethod.Put,
+            "profiling",
+            path,
+            new { name = _supplier, condition = "orders >= 600" },
+            (AuditContext.ReadAtHeader, "2000-01-01T00:00:00Z"));
+
+        Assert.Equal(HttpStatusCode.OK, edit.StatusCode);
+    }
+
     private static object Terms(int leadTimeDays) => new { name = "<b>Harbour</b>", leadTimeDays };
 }

@@ -83,17 +83,14 @@ public sealed class WebhookPageTests(DemoShop shop)
         Assert.Equal((string?)created["audience"]!["audienceId"], (string?)webhook["subjects"]![0]);
     }
 
+    // The demo blocks this IP address.
     private async Task RaiseAlertAsync() => await shop.WithKey("checkout").PostAsync("fraud", "/v1/assess", new
     {
         paymentId = DemoShop.NewId("pay"),
         customerId = DemoShop.NewId("buyer"),
-        cardFingerprint = DemoShop.NewId("card"),
-        amount = 150_000,
+        amount = 1_500,
         currency = "GBP",
-        cardCountry = "US",
-        ipCountry = "BR",
-        shippingCountry = "GB",
-        goods = new[] { new { productId = "gift-500", quantity = 3, unitPrice = 50_000, giftCard = true } },
+        ip = "2001:db8:bad::17",
     });
 
     private async Task<WebApplication> StartReceiverAsync()

@@ -46,7 +46,7 @@ const chartTheme = {
     useUTC: true,
     textStyle: { fontFamily: "Inter, system-ui, sans-serif" },
     grid: { left: 4, right: 12, top: 36, bottom: 4 },
-    legend: { top: 0, left: 0, bottom: "auto", type: "scroll", icon: "circle", itemWidth: 8, textStyle: chartText },
+    legend: { top: 0, left: 0, bottom: "auto", icon: "circle", itemWidth: 8, textStyle: chartText },
     tooltip: {
         confine: true,
         backgroundColor: "var(--surface)",
@@ -93,7 +93,9 @@ async function drawChart(element, option, owner) {
     await loadChartLibrary();
     if (element?.isConnected) {
         const chart = echarts.getInstanceByDom(element) ?? createChart(element, owner);
-        chart.setOption({ animation: false, useUTC: true, ...JSON.parse(option) }, { notMerge: true });
+        const given = JSON.parse(option);
+        const legend = given.legend && { type: "scroll", pageTextStyle: chartText, ...given.legend };
+        chart.setOption({ animation: false, useUTC: true, ...given, legend }, { notMerge: true });
     }
 }
 Object.assign(window, { saveFile, drawChart });
