@@ -85,7 +85,7 @@ public sealed class AuditLogTests(DemoShop shop)
             HttpMethod.Put,
             "profiling",
             path,
-            new { name = _supplier, condition = "orders >= 600" },
+            new { name = _supplier, purpose = "marketing", condition = "orders >= 600" },
             (AuditContext.ReadAtHeader, "2000-01-01T00:00:00Z"));
 
         Assert.Equal(HttpStatusCode.OK, edit.StatusCode);
