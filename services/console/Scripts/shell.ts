@@ -53,6 +53,28 @@ document.addEventListener("keydown", (press) => {
   }
 });
 
+// A dialog takes the focus as soon as it appears. The server would move it a round trip later, while the user types.
+let dialogForm: Element | null = null;
+let dialogOpener: HTMLElement | null = null;
+
+document.addEventListener("click", (click) => {
+  if (!dialogForm && click.target instanceof Element) {
+    dialogOpener = click.target.closest("button");
+  }
+});
+
+new MutationObserver(() => {
+  const form = document.querySelector(".mud-dialog form");
+  if (form !== dialogForm) {
+    dialogForm = form;
+    if (form) {
+      form.querySelector<HTMLElement>(":is(input, select, textarea, button):enabled")?.focus();
+    } else if (document.activeElement === document.body) {
+      dialogOpener?.focus({ preventScroll: true });
+    }
+  }
+}).observe(document, { childList: true, subtree: true });
+
 async function saveFile(name: string, stream: DotNetStream): Promise<void> {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(new Blob([await stream.arrayBuffer()]));

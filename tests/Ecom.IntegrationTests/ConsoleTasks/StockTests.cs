@@ -210,8 +210,6 @@ public sealed class StockTests(DemoShop shop)
     private static async Task FillDialogAsync(ConsoleTab tab, ILocator button, params (string, string)[] fields)
     {
         await button.First.ClickAsync();
-
-        // The dialog moves the focus to its first field, which would otherwise receive the text of another.
         await Expect(tab.Dialog.Locator("form :focus")).ToHaveCountAsync(1);
         foreach (var (label, value) in fields)
         {

@@ -25,6 +25,25 @@ document.addEventListener("keydown", (press) => {
         control.click();
     }
 });
+let dialogForm = null;
+let dialogOpener = null;
+document.addEventListener("click", (click) => {
+    if (!dialogForm && click.target instanceof Element) {
+        dialogOpener = click.target.closest("button");
+    }
+});
+new MutationObserver(() => {
+    const form = document.querySelector(".mud-dialog form");
+    if (form !== dialogForm) {
+        dialogForm = form;
+        if (form) {
+            form.querySelector(":is(input, select, textarea, button):enabled")?.focus();
+        }
+        else if (document.activeElement === document.body) {
+            dialogOpener?.focus({ preventScroll: true });
+        }
+    }
+}).observe(document, { childList: true, subtree: true });
 async function saveFile(name, stream) {
     const link = document.createElement("a");
     link.href = URL.createObjectURL(new Blob([await stream.arrayBuffer()]));
