@@ -23,7 +23,8 @@ internal static class DemoDisplay
             summary.Recommendations?["items"].Rows(),
             item => $"For {summary.Customer}: {item["name"]} ({item["reason"]?["text"]})")),
         .. Section("Customers", string.Join(", ", (summary.Segments?["segments"].Rows() ?? [])
-            .Select(segment => $"{segment["name"]} {segment["customers"]}")
+            .Take(3)
+            .Select(segment => $"{segment["customers"]} in “{segment["name"]}”")
             .DefaultIfEmpty("There are no segments yet."))),
         .. Section("Stock", Describe(
             summary.ReorderProposals,
@@ -61,7 +62,8 @@ internal static class DemoDisplay
     private static IEnumerable<string> Section(string title, params string[] lines) =>
         lines.Select((line, index) => Fit((index == 0 ? title : "").PadRight(TitleWidth) + line));
 
-    private static string Fit(string line) => line.Length > Width ? line[..(Width - 1)] + "…" : line;
+    private static string Fit(string line) =>
+        line.Length > Width ? line[..line.LastIndexOf(' ', Width - 2)] + " …" : line;
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }
