@@ -189,6 +189,7 @@ internal sealed class ChampionStore(
             select previous_version
             from promotions
             where model = @Model and version = @Version and kind = 'promoted'
+                and previous_version is distinct from version
             order by position desc
             limit 1
             """;

@@ -124,6 +124,26 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
+    public async Task A_champion_that_was_promoted_again_rolls_back_to_its_predecessor()
+    {
+        const string Model = "/v1/models/recommendation";
+        await using var training = await TrainingFixture.StartAsync(backends, ("Training:AutoPromote", "false"));
+        foreach (var version in Enumerable.Range(1, 3))
+        {
+            await training.TrainAsync("popularity");
+            (await training.PostAsync($"{Model}/promote", new { version, reason = "newer" })).Dispose();
+        }
+
+        (await training.PostAsync($"{Model}/rollback", new { reason = "complaints" })).Dispose();
+        (await training.PostAsync($"{Model}/promote", new { version = 2, reason = "resume" })).Dispose();
+        Assert.Equal(2, await training.ChampionAsync());
+
+        (await training.PostAsync($"{Model}/rollback", new { reason = "more complaints" })).Dispose();
+
+        Assert.Equal(1, await training.ChampionAsync());
+    }
+
+    [Fact]
     public async Task An_invalid_promotion_or_rollback_is_rejected()
     {
         await using var training = await TrainingFixture.StartAsync(backends, ("Training:AutoPromote", "false"));
