@@ -4,6 +4,7 @@ using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Pack;
 using Ecom.Cli.Services;
+using Ecom.IntegrationTests.ConsoleTasks;
 using Ecom.Testing;
 using Xunit;
 using Xunit.Abstractions;
@@ -78,6 +79,7 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
         using var http = client.Connect();
         var style = await http.GetStringAsync(client.Address("console", "/console.css"));
         Assert.Contains("body", style, StringComparison.Ordinal);
+        await InstalledConsole.AssertWorksAsync(client);
         Say("answered");
 
         var rejected = await RunAsync("test");

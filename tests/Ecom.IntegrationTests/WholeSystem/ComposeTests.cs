@@ -3,6 +3,7 @@ using Ecom.Cli.Import;
 using Ecom.Cli.Services;
 using Ecom.Cli.Training;
 using Ecom.Import.Sending;
+using Ecom.IntegrationTests.ConsoleTasks;
 using Ecom.Simulator;
 using Ecom.Testing;
 using Xunit;
@@ -47,6 +48,7 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
         Assert.NotEmpty(responses.FraudAlerts);
         var payment = new { paymentId = "first", customerId = "new", amount = 700, currency = "GBP" };
         Assert.Equal("Allow", (string?)(await client.PostAsync("fraud", "/v1/assess", payment, default))!["decision"]);
+        await InstalledConsole.AssertWorksAsync(client);
     }
 
     [Theory]

@@ -7,6 +7,7 @@ namespace Ecom.Lab.Browser;
 /// <summary>A headless Chromium that is signed in to the running system's console as an administrator.</summary>
 internal sealed class ConsoleBrowser(IPlaywright playwright, IBrowserContext context) : IAsyncDisposable
 {
+    private const int TimeoutMilliseconds = 180_000;
     private const string IsLoaded =
         """() => document.querySelector("h1") && !document.querySelector("[data-loading], .chart:empty")""";
 
@@ -26,6 +27,7 @@ internal sealed class ConsoleBrowser(IPlaywright playwright, IBrowserContext con
             BaseURL = client.Address("console").AbsoluteUri,
             ViewportSize = new() { Width = 1400, Height = 900 },
         });
+        context.SetDefaultTimeout(TimeoutMilliseconds);
         var page = await context.NewPageAsync();
         await page.GotoAsync($"{link}");
         await page.Locator("main [type=submit]").ClickAsync();
