@@ -9,7 +9,7 @@ namespace Ecom.Fraud.Reports;
 internal sealed class ExplanationReader(
     DecisionStore decisions, DecisionListReader list, RuleSetStore ruleSets, RingReader rings)
 {
-    public async Task<Explanation?> FindAsync(string paymentId, CancellationToken cancellation)
+    public async Task<DecisionExplanation?> FindAsync(string paymentId, CancellationToken cancellation)
     {
         if (await decisions.FindAsync(paymentId, cancellation) is not { } decision
             || await list.FindAsync(decision.PaymentId, cancellation) is not { } payment)
@@ -18,7 +18,7 @@ internal sealed class ExplanationReader(
         }
 
         var rules = (await ruleSets.FindAsync(decision.DecidedBy, cancellation))?.Rules ?? [];
-        return new Explanation
+        return new DecisionExplanation
         {
             Payment = payment,
             Decision = DecisionResponse.From(decision),

@@ -55,7 +55,7 @@ internal static class ReportEndpoints
         return TypedResults.Ok(paging.Page(found, limit));
     }
 
-    private static async Task<Results<Ok<Explanation>, ProblemHttpResult>> ExplainDecision(
+    private static async Task<Results<Ok<DecisionExplanation>, ProblemHttpResult>> ExplainDecision(
         string paymentId, ExplanationReader explanations, CancellationToken cancellation) =>
         await explanations.FindAsync(CleanText.ForLookup(paymentId), cancellation) is { } explanation
             ? TypedResults.Ok(explanation)

@@ -3,7 +3,7 @@ using Ecom.Fraud.Decisions;
 namespace Ecom.Fraud.Reports;
 
 /// <summary>Why a payment was allowed, held or blocked, in words.</summary>
-internal sealed record Explanation
+internal sealed record DecisionExplanation
 {
     /// <summary>The payment and its outcome.</summary>
     public required DecisionSummary Payment { get; init; }
