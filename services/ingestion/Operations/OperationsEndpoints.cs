@@ -16,7 +16,7 @@ internal static class OperationsEndpoints
     public static void MapOperations(this IEndpointRouteBuilder app)
     {
         app.MapGet("/v1/summary", GetSummary).WithName(nameof(GetSummary)).WithTags("Operations")
-            .RequireScope(Scopes.Ops, Scopes.Read, Scopes.System)
+            .RequireScope(Scopes.Ops, Scopes.Read, Scopes.System, Scopes.View)
             .WithSummary("Returns the total counts of received events.")
             .WithDescription(
                 "Accepted and duplicate events are counted by kind, and rejected events by reason. Order and "

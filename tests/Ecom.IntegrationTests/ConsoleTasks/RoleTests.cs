@@ -15,12 +15,12 @@ public sealed partial class RoleTests(DemoShop shop)
     private static readonly (string Pattern, string Roles)[] _jobs =
     [
         (".* /v1/audit", "fraud planner marketer merchandiser scientist ops"),
-        (".* /v1/(errors|generations|log-fills|consistency|profile-refresh|rejected|summary|events/recent)", "ops"),
+        (".* /v1/(errors|generations|log-fills|consistency|profile-refresh|rejected|events/recent)", "ops"),
         (".* /v1/customers/{customerId}/(erase|erasure|export)", "ops"),
         (".* /v1/(customers|predictions|segments/.*/customers|audiences/.*/members)", "fraud marketer ops"),
         (".* /v1/(history|.*/artefact)", ""),
         ("console GET /v1/(trace|metrics)", "ops"),
-        ("ingestion GET /v1/(products|shop)", "everyone"),
+        ("ingestion GET /v1/(products|shop|summary)", "everyone"),
         ("feature-store GET /v1/(definitions|freshness|statistics)", "everyone"),
         ("feature-store .* /v1/features", "fraud"),
         ("feature-store POST /v1/training-sets", "scientist"),

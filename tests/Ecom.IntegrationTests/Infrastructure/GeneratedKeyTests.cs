@@ -72,12 +72,12 @@ public sealed class GeneratedKeyTests : IDisposable
     [InlineData(
         "recommendation",
         "GET /v1/recommendations",
-        "browser fraud-team marketer merchandiser ops planner scientist simulator storefront")]
+        "browser fraud-team importer marketer merchandiser ops planner scientist simulator storefront")]
     [InlineData("profiling", "GET /v1/predictions", "fraud-team marketer")]
     [InlineData("profiling", "GET /v1/audiences/00000000-0000-0000-0000-000000000000/export", "marketer")]
     [InlineData("training", "GET /v1/models/fraud/versions/1/artefact", "")]
     [InlineData("training", "POST /v1/models/fraud/rollback", "scientist")]
-    [InlineData("forecasting", "GET /v1/suppliers", "fraud-team marketer merchandiser ops planner scientist")]
+    [InlineData("forecasting", "GET /v1/suppliers", "fraud-team importer marketer merchandiser ops planner scientist")]
     [InlineData("forecasting", "POST /v1/purchase-orders", "planner")]
     [InlineData("console", "POST /v1/traces", "importer simulator storefront telemetry")]
     public async Task Each_new_key_can_do_only_its_job(string service, string route, string clients)
