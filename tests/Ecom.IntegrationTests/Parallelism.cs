@@ -41,12 +41,10 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
     protected override ITestFrameworkExecutor CreateExecutor(AssemblyName assemblyName) =>
         new Executor(assemblyName, SourceInformationProvider, DiagnosticMessageSink);
 
-    // The browser tests run one after the other, so they lead. Unlisted classes follow with the most tests first.
+    // The others follow with the most tests first.
     private static (int Place, int Tests) GetRank(IGrouping<ITestCollection, IXunitTestCase> tests) =>
-        tests.Key.DisplayName == nameof(ConsoleTasks.DemoShop)
-            ? (-1, 0)
-            : (_longest.TakeWhile(type => type.FullName != tests.First().TestMethod.TestClass.Class.Name).Count(),
-                -tests.Count());
+        (_longest.TakeWhile(type => type.FullName != tests.First().TestMethod.TestClass.Class.Name).Count(),
+            -tests.Count());
 
     private sealed class Executor(AssemblyName name, ISourceInformationProvider sources, IMessageSink diagnostics)
         : XunitTestFrameworkExecutor(name, sources, diagnostics)
@@ -76,20 +74,23 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
             var summary = new RunSummary();
             var collections = TestCases
                 .GroupBy(test => test.TestMethod.TestClass.TestCollection, TestCollectionComparer.Instance)
-                .OrderBy(GetRank);
-            await Parallel.ForEachAsync(
-                collections,
-                new ParallelOptions { MaxDegreeOfParallelism = MaxParallelClasses },
-                async (collection, _) =>
-                {
-                    var ran = await RunTestCollectionAsync(
-                        messageBus, collection.Key, collection, cancellationTokenSource);
-                    lock (summary)
-                    {
-                        summary.Aggregate(ran);
-                    }
-                });
+                .OrderBy(GetRank)
+                .ToLookup(collection => collection.Key.DisplayName == nameof(ConsoleTasks.DemoShop));
+            var parallel = new ParallelOptions { MaxDegreeOfParallelism = MaxParallelClasses };
+
+            // The browser tests run alone, because a browser and eight services keep a small machine busy.
+            await Parallel.ForEachAsync(collections[true], parallel, RunAsync);
+            await Parallel.ForEachAsync(collections[false], parallel, RunAsync);
             return summary;
+
+            async ValueTask RunAsync(IGrouping<ITestCollection, IXunitTestCase> collection, CancellationToken _)
+            {
+                var ran = await RunTestCollectionAsync(messageBus, collection.Key, collection, cancellationTokenSource);
+                lock (summary)
+                {
+                    summary.Aggregate(ran);
+                }
+            }
         }
     }
 }

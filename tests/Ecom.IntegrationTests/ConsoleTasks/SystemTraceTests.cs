@@ -21,6 +21,10 @@ public sealed class SystemTraceTests(DemoShop shop)
         var order = DemoShop.NewId("order");
         var traceId = await OrderAsync(shop, order);
         await WaitForTracesAsync($"id={order}&service=ecom-feature-store", 1);
+        await WaitForTracesAsync($"id={traceId}&service=ecom-ingestion", 1);
+        await Eventually.ReadAsync(
+            async () => $"{await shop.As(Roles.Ops).GetAsync("console", $"/v1/traces/{traceId}")}",
+            trace => trace.Contains("POST /v1/track", StringComparison.Ordinal));
         await using var tab = await shop.OpenAsync(Roles.Ops, "/traces");
         await tab.CheckLayoutAsync("traces");
 
