@@ -19,7 +19,7 @@ internal static class RejectionEndpoints
         var group = app.MapGroup("/v1/rejected").RequireScope(Scopes.Ops, Scopes.System).WithTags("Rejected");
         group.MapGet("/", ListRejected).WithName(nameof(ListRejected))
             .WithParameter("state", "Selects events that are open, replayed or discarded, single lines (line), or all.")
-            .WithParameter("skip", "The number of items to leave out, to jump to a page. A cursor is faster.")
+            .WithParameter("offset", "The number of items to leave out, to jump to a page. A cursor is faster.")
             .WithSummary("Lists rejected events and lines, newest first.")
             .WithDescription("Personal values are sealed.");
         group.MapGet("/summary", SummariseRejected).WithName(nameof(SummariseRejected))
@@ -53,7 +53,7 @@ internal static class RejectionEndpoints
         CancellationToken cancellation,
         int limit = 50,
         string state = "all",
-        int skip = 0)
+        int offset = 0)
     {
         if (!RejectionStore.States.ContainsKey(state))
         {
@@ -78,7 +78,7 @@ internal static class RejectionEndpoints
         }
 
         var max = Math.Clamp(limit, 1, MaxPageSize);
-        var rows = await rejections.ListAsync(new(reason, state, Math.Max(0, skip)), before, max, cancellation);
+        var rows = await rejections.ListAsync(new(reason, state, Math.Max(0, offset)), before, max, cancellation);
         var next = paging.LinkNext(rows, max, row => row.Position);
         return TypedResults.Ok(new RejectedPage([.. rows.Select(RejectedItem.From)], next));
     }
