@@ -49,6 +49,7 @@ internal static class Composition
     {
         app.UseSecurityHeaders();
         app.MapServiceDefaults();
+        app.UseNotFoundPage();
         app.UseAntiforgery();
         app.MapKeys();
         app.MapOtlp();

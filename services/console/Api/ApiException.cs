@@ -7,6 +7,8 @@ namespace Ecom.Console.Api;
 /// <summary>A service rejected a request or is unavailable. The message is written for the person who asked.</summary>
 public sealed class ApiException(HttpStatusCode status, string message) : Exception(message)
 {
+    public const string CorrectFields = "Correct the following, then try again.";
+
     public HttpStatusCode Status => status;
 
     /// <summary>The validation messages, each starting with the name of its field.</summary>
@@ -30,7 +32,7 @@ public sealed class ApiException(HttpStatusCode status, string message) : Except
                 "Your role does not allow this. Ask an administrator for access.",
             HttpStatusCode.PreconditionFailed =>
                 $"{problem.Detail} Submit it again to overwrite theirs, or cancel to see it.",
-            _ when problem.Errors.Count > 0 => "Correct the following, then try again.",
+            _ when problem.Errors.Count > 0 => CorrectFields,
 
             // Such a detail tells a program which request to send next.
             HttpStatusCode.NotFound when problem.Detail?.Contains("/v1/", StringComparison.Ordinal) != false =>

@@ -7,10 +7,3 @@ public sealed class TextField : MudTextField<string>
 {
     public TextField() => (Variant, Margin, ShrinkLabel, Immediate) = (Variant.Outlined, Margin.Dense, true, true);
 }
-
-/// <summary>A number input in the console's style.</summary>
-public sealed class NumberField<T> : MudNumericField<T>
-{
-    public NumberField() =>
-        (Variant, Margin, ShrinkLabel, HideSpinButtons) = (Variant.Outlined, Margin.Dense, true, true);
-}

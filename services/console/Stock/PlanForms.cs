@@ -20,7 +20,8 @@ internal static class PlanForms
     }
 
     public static void RequireQuantity(int? quantity, string subject = "The quantity") => Require(
-        quantity is >= 1 and <= MaxQuantity, $"{subject} must be between 1 and {Format.Count(MaxQuantity)}.");
+        quantity is >= 1 and <= MaxQuantity,
+        $"{subject} must be between 1 and {Format.Count(MaxQuantity)}, and a whole number.");
 
     public static void RequirePeriod(DateOnly? first, DateOnly? last) =>
         Require(first <= last, "Choose a first day, and a last day that is not before it.");

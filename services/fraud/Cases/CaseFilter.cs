@@ -14,6 +14,8 @@ internal sealed record CaseFilter
 
     public string? Customer { get; init; }
 
+    public long? Position { get; init; }
+
     public string? Device { get; init; }
 
     public FraudSeverity? Severity { get; init; }

@@ -40,6 +40,7 @@ internal static class CaseQuery
             from cases c {CaseRow.Alerts}
             where (@State::text is null or c.state = @State) {narrowed}
                 and (@Assignee::text is null or c.assignee = @Assignee)
+                and (@Position::bigint is null or c.position = @Position)
                 and (@Customer::text is null or c.customer_id = @Customer or c.case_id = any(array(
                     select alerts.case_id from decisions join alert_payments using (payment_id)
                     join alerts using (alert_id)
@@ -64,6 +65,7 @@ internal static class CaseQuery
             filter.State,
             filter.Assignee,
             filter.Customer,
+            filter.Position,
             filter.Device,
             Severity = (short?)filter.Severity,
             filter.Snoozed,

@@ -33,6 +33,7 @@ internal static class QueueEndpoints
             .WithParameter("severity", "The severity to filter by: Low, Medium, High or Critical.")
             .WithParameter("assignee", "Returns only the cases that are assigned to this person or key.")
             .WithParameter("customer", "Returns only the cases that involve this customer.")
+            .WithParameter("position", "Returns only the case with this number.")
             .WithParameter("sort", CaseQuery.SortFields.Description)
             .WithSummary("Lists cases, most urgent first by default.")
             .WithDescription("Among the cases that are due in the same hour, the largest amount comes first.");
@@ -57,6 +58,7 @@ internal static class QueueEndpoints
         string? severity = null,
         string? assignee = null,
         string? customer = null,
+        long? position = null,
         string sort = "due",
         int limit = 50)
     {
@@ -71,6 +73,7 @@ internal static class QueueEndpoints
             Severity = ListFilter.Parse<FraudSeverity>(severity, nameof(severity), problems),
             Assignee = assignee,
             Customer = CleanText.ForLookup(customer),
+            Position = position,
         };
         if (problems.Count > 0)
         {

@@ -19,7 +19,8 @@ public sealed class SearchTests(DemoShop shop)
             "ingestion", "/v1/identify", new { userId = id, traits = new { email = $"{id}@x.example" } });
         await shop.WithKey("checkout").PostAsync(
             "fraud", "/v1/assess", new { paymentId = id, amount = 1234, currency = "GBP" });
-        var caseId = (string)(await shop.As(Roles.Fraud).GetAsync("fraud", "/v1/cases"))["items"]![0]!["caseId"]!;
+        var first = (await shop.As(Roles.Fraud).GetAsync("fraud", "/v1/cases"))["items"]![0]!;
+        var (caseId, number) = ($"{first["caseId"]}", $"{first["position"]}");
         await using var tab = await shop.OpenAsync(Roles.Fraud, "/search");
 
         await SearchAsync(tab, $"{id}@X.example");
@@ -33,6 +34,10 @@ public sealed class SearchTests(DemoShop shop)
 
         await SearchAsync(tab, caseId);
         await Expect(tab.Page.GetByRole(AriaRole.Link, new() { Name = "Open case" }))
+            .ToHaveAttributeAsync("href", $"/fraud/cases/{caseId}");
+
+        await SearchAsync(tab, $"Case {number}");
+        await Expect(tab.Page.GetByRole(AriaRole.Link, new() { Name = $"Open case {number}" }))
             .ToHaveAttributeAsync("href", $"/fraud/cases/{caseId}");
     }
 

@@ -21,5 +21,6 @@ public sealed record ResultCounts(
 
     public long Unknown => Stopped - FraudStopped - GenuineStopped;
 
-    public double? Precision => Stopped == Unknown ? null : (double)FraudStopped / (FraudStopped + GenuineStopped);
+    // Genuine payments get their label late, so a share of the labelled ones would flatter every rule.
+    public double? FraudShare => Stopped == 0 ? null : (double)FraudStopped / Stopped;
 }

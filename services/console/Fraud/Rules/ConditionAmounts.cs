@@ -1,0 +1,16 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace Ecom.Console.Fraud.Rules;
+
+/// <summary>Finds the limits that a condition sets for the amount. They are easily mistaken for major units.</summary>
+internal static partial class ConditionAmounts
+{
+    public static IEnumerable<decimal> Find(string? condition) => Comparison().Matches(condition ?? "")
+        .Select(match => decimal.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture));
+
+    // Only a whole comparison counts, because the number in "amount > 1.5 * mean" is a factor.
+    [GeneratedRegex(
+        @"(?<=^|\(|\band|\bor|\bnot)\s*\bamount\s*[<>=!]=?\s*([0-9]{1,12}(\.[0-9]{1,4})?)\s*(?=$|\)|and\b|or\b)")]
+    private static partial Regex Comparison();
+}
