@@ -40,6 +40,12 @@ public sealed class FraudRuleTests(DemoShop shop)
         await author.Button("Run back-test").ClickAsync();
         await author.SeeAsync("→ Block", author.Card("Back-test"));
         await author.Button("Run in shadow").ClickAsync();
+        await Expect(author.Card("Shadow results")).ToBeVisibleAsync();
+        await Eventually.BeTrueAsync(async () =>
+        {
+            await AssessAsync();
+            return (int?)(await _analyst.GetAsync("fraud", $"/v1/rules/{_name}/versions/1"))["shadow"]?["held"] > 0;
+        });
         await author.SeeAsync("Matched", author.Card("Shadow results"));
         await author.SeeAsync("A <b>known</b> device.");
         await author.CheckLayoutAsync("fraud-rule");
