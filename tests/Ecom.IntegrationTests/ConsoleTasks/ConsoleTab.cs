@@ -96,6 +96,17 @@ public sealed class ConsoleTab : IAsyncDisposable
         await field.BlurAsync();
     }
 
+    /// <summary>Types a text that only one product matches into a product field, and selects that product.</summary>
+    public async Task PickProductAsync(string text, ILocator? field = null)
+    {
+        await (field ?? Dialog.GetByPlaceholder("Name or id")).FillAsync(text);
+
+        // The list first shows any products. A click on one of them is lost when the matches replace it.
+        var matches = Page.Locator(".mud-popover-open .mud-list-item");
+        await Expect(matches).ToHaveCountAsync(1);
+        await matches.ClickAsync();
+    }
+
     /// <summary>Submits the open dialog and waits until it closes.</summary>
     public async Task SubmitAsync()
     {

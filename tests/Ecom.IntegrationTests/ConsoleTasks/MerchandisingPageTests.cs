@@ -27,8 +27,7 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
             using var known = await Api.SendAsync(HttpMethod.Get, Service, $"/v1/products/{soldOut}/similar");
             return known.IsSuccessStatusCode;
         });
-        await tab.Page.GetByLabel("Why not this one?").First.FillAsync(soldOut);
-        await tab.Page.Locator(".mud-list-item", new() { HasText = soldOut }).ClickAsync();
+        await tab.PickProductAsync(soldOut, tab.Page.GetByLabel("Why not this one?").First);
         await tab.SeeAsync($"<b>{soldOut}</b> is not shown, because it is sold out");
 
         await tab.FillAsync("Customer id", "nobody/at all");
@@ -106,8 +105,7 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await tab.FillAsync("Price from", "49.90", tab.Dialog);
         await tab.SubmitAsync();
         await tab.Button("Edit").ClickAsync();
-        await tab.Dialog.GetByLabel("Add a product").First.FillAsync("p-0001");
-        await tab.Page.Locator(".mud-list-item").First.ClickAsync();
+        await tab.PickProductAsync("p-0001");
         await tab.SeeAsync("Remove", tab.Dialog);
         await tab.SubmitAsync();
         await Expect(tab.Row("<i>Premium</i>").GetByRole(AriaRole.Link)).ToHaveCountAsync(1);

@@ -51,7 +51,7 @@ public sealed class StockTests(DemoShop shop)
         await tab.FillAsync("Search", products.Supplier);
         await tab.SeeAsync("No orders found");
         await FillDialogAsync(tab, tab.Button("New order"), ("Quantity", "10"));
-        await PickAsync(tab, products.Names[0]);
+        await tab.PickProductAsync(products.Names[0]);
         await tab.SubmitAsync();
         await tab.Row(products.Names[0]).GetByText("Details").ClickAsync();
 
@@ -91,7 +91,7 @@ public sealed class StockTests(DemoShop shop)
         // Whether the shop's history has enough price changes for an estimate depends on the season.
         await Expect(tab.Row("Demand in units").Or(tab.Dialog.GetByText("too rarely"))).ToBeVisibleAsync();
         await tab.CheckLayoutAsync("stock-promotion-editor");
-        await PickAsync(tab, products.Names[0]);
+        await tab.PickProductAsync(products.Names[0]);
         await tab.SeeAsync("Remove", tab.Dialog);
         await tab.SubmitAsync();
         await tab.SeeAsync($"{Markup}, 20% off");
@@ -221,11 +221,5 @@ public sealed class StockTests(DemoShop shop)
     {
         await tab.Dialog.Locator("[type=submit]").ClickAsync();
         await tab.SeeAsync(message, tab.Dialog);
-    }
-
-    private static async Task PickAsync(ConsoleTab tab, string product)
-    {
-        await tab.Dialog.GetByPlaceholder("Name or id").FillAsync(product);
-        await tab.Page.Locator(".mud-popover-open").GetByText(product).ClickAsync();
     }
 }
