@@ -19,6 +19,7 @@ internal sealed record ServiceDefinition(string Name, string Key)
         new("forecasting", "Forecasting"),
         new("profiling", "Profiling"),
         new("fraud", "Fraud"),
+        new("analytics", "Analytics"),
         new("console", "Console"),
     ];
 

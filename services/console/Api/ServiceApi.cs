@@ -43,7 +43,10 @@ public sealed class ServiceApi
 
     /// <summary>The names of all services.</summary>
     public static IReadOnlyList<string> Services { get; } =
-        ["ingestion", "feature-store", "training", "recommendation", "forecasting", "profiling", "fraud", "console"];
+    [
+        "ingestion", "feature-store", "training", "recommendation", "forecasting", "profiling", "fraud", "analytics",
+        "console",
+    ];
 
     public Resource Ingestion(FormattableString path) => At("ingestion", path);
 
@@ -58,6 +61,8 @@ public sealed class ServiceApi
     public Resource Profiling(FormattableString path) => At("profiling", path);
 
     public Resource Fraud(FormattableString path) => At("fraud", path);
+
+    public Resource Analytics(FormattableString path) => At("analytics", path);
 
     public Resource Console(FormattableString path) => At("console", path);
 

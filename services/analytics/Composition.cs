@@ -1,0 +1,21 @@
+using Ecom.Hosting;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
+
+namespace Ecom.Analytics;
+
+/// <summary>Registers the service's components and endpoints.</summary>
+internal static class Composition
+{
+    public static void AddAnalytics(this WebApplicationBuilder builder)
+    {
+        builder.AddServiceDefaults("analytics");
+        builder.AddPostgres(typeof(Composition).Assembly);
+        builder.AddMessaging(typeof(Composition).Assembly);
+    }
+
+    public static void MapAnalytics(this WebApplication app)
+    {
+        app.MapServiceDefaults();
+    }
+}
