@@ -1,4 +1,6 @@
+using Ecom.Analytics.Peers;
 using Ecom.Hosting;
+using Ecom.Hosting.Settings;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 
@@ -12,6 +14,9 @@ internal static class Composition
         builder.AddServiceDefaults("analytics");
         builder.AddPostgres(typeof(Composition).Assembly);
         builder.AddMessaging(typeof(Composition).Assembly);
+        builder.Services.AddOptions<AnalyticsOptions>()
+            .BindSettings(AnalyticsOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        PeerClient.Register(builder);
     }
 
     public static void MapAnalytics(this WebApplication app)
