@@ -1,4 +1,4 @@
-using System.ComponentModel.DataAnnotations;
+using Ecom.Webhooks;
 
 namespace Ecom.Analytics;
 
@@ -7,7 +7,6 @@ internal sealed class AnalyticsOptions
 {
     public const string Section = "Analytics";
 
-    /// <summary>How long a report waits for a response of another service. The default is 3 seconds.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.1", "00:01:00")]
-    public TimeSpan PeerTimeout { get; init; } = TimeSpan.FromSeconds(3);
+    /// <summary>How webhooks are delivered.</summary>
+    public WebhookOptions Webhooks { get; init; } = new();
 }

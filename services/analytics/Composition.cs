@@ -1,6 +1,7 @@
 using Ecom.Analytics.Peers;
 using Ecom.Hosting;
 using Ecom.Hosting.Settings;
+using Ecom.Hosting.Settings;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 
@@ -13,6 +14,8 @@ internal static class Composition
     {
         builder.AddServiceDefaults("analytics");
         builder.AddPostgres(typeof(Composition).Assembly);
+        builder.Services.AddOptions<AnalyticsOptions>()
+            .BindSettings(AnalyticsOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.AddMessaging(typeof(Composition).Assembly);
         builder.Services.AddOptions<AnalyticsOptions>()
             .BindSettings(AnalyticsOptions.Section).ValidateDataAnnotations().ValidateOnStart();
