@@ -8,6 +8,10 @@ internal static class Links
 {
     public static string Product(string id) => Escape($"/products/{id}");
 
+    /// <summary>Returns the address of the sales of some days, with filters such as "channel:email".</summary>
+    public static string Sales(DateOnly from, DateOnly to, params string[] filters) =>
+        Escape($"/sales?from={from}&to={to}") + string.Concat(filters.Select(filter => Escape($"&filter={filter}")));
+
     public static string Customer(string id) => Escape($"/customers/{id}");
 
     public static string Order(string id) => Escape($"/customers/orders/{id}");

@@ -1,3 +1,4 @@
+using Ecom.Console.Api;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.WebUtilities;
 
@@ -12,12 +13,20 @@ internal static class AddressExtensions
             : null;
 
     /// <summary>Sets or removes a filter, and returns all tables to their first page.</summary>
-    public static void SetQuery(this NavigationManager navigation, string name, string? value)
+    public static void SetQuery(this NavigationManager navigation, string name, string? value) =>
+        navigation.NavigateTo(navigation.GetAddress((name, string.IsNullOrWhiteSpace(value) ? null : value.Trim())));
+
+    /// <summary>Returns the page's address with other filters, and with all tables on their first page.</summary>
+    public static string GetAddress(this NavigationManager navigation, params (string Name, object? Value)[] filters)
     {
         var changes = QueryHelpers.ParseQuery(new Uri(navigation.Uri).Query).Keys
             .Where(key => key == "page" || key.EndsWith("-page", StringComparison.Ordinal))
             .ToDictionary(key => key, object? (_) => null);
-        changes[name] = string.IsNullOrWhiteSpace(value) ? null : value.Trim();
-        navigation.NavigateTo(navigation.GetUriWithQueryParameters(changes));
+        foreach (var (name, value) in filters)
+        {
+            changes[name] = value is DateOnly ? Resource.Escape(value) : value;
+        }
+
+        return navigation.GetUriWithQueryParameters(changes);
     }
 }

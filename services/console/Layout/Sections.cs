@@ -15,6 +15,15 @@ internal static class Sections
 {
     public static IReadOnlyList<Section> All { get; } =
     [
+        new("Today", Icons.Material.Outlined.WbSunny, new Tab("Today", "/today", Access.View)),
+
+        new(
+            "Sales",
+            Icons.Material.Outlined.BarChart,
+            new("Overview", "/sales", Access.View),
+            new("What changed", "/sales/changes", Access.View),
+            new("What Ecom earned", "/sales/value", Access.View)),
+
         new(
             "Fraud",
             Icons.Material.Outlined.Shield,
