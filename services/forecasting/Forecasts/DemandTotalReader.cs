@@ -1,13 +1,15 @@
 using Dapper;
 using Ecom.Algorithms.Forecasting;
+using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
+using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Forecasting.Forecasts;
 
 /// <summary>Sums product forecasts into the expected demand of categories, days and the entire shop.</summary>
-internal sealed class DemandTotalReader(NpgsqlDataSource database, TimeProvider clock)
+internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, TimeProvider clock)
 {
     // The width of an 80 % interval, in standard deviations.
     private const string Width = "2.5631";
@@ -70,6 +72,41 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, TimeProvider 
         return [.. rows.Select(row => row.With(correlation))];
     }
 
+    /// <summary>Values the units sold in the last four complete weeks as a forecast would have valued them.</summary>
+    public async Task<RevenueBaseline> ReadBaselineAsync(CancellationToken cancellation)
+    {
+        // The first known price also applies to earlier days.
+        const string Sql = $"""
+            with sold as (
+                select product_id, day, sum(units) as units, max(placed_at) as last_at
+                from order_lines
+                where day between @from and @to
+                  and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)
+                group by product_id, day
+            ), recent as materialized (
+                select * from promotions where last_day >= @from and first_day <= @to
+            )
+            select coalesce(sum(units * (1 - coalesce(promoted.discount, 0)) * coalesce(
+                (select price from price_changes
+                 where product_id = sold.product_id and changed_at <= last_at order by changed_at desc limit 1),
+                (select price from price_changes
+                 where product_id = sold.product_id and price is not null order by changed_at limit 1),
+                price)), 0)::bigint
+            from sold
+            join products using (product_id)
+            left join lateral (
+                select discount from recent as promotions
+                where day between first_day and last_day and {PromotionStore.Covers}
+                limit 1) as promoted on true
+            where price is not null
+            """;
+
+        var today = shop.GetDay(clock.GetUtcNow());
+        var (from, to) = (today.AddDays(-28), today.AddDays(-1));
+        return new RevenueBaseline(
+            from, to, await database.ExecuteScalarAsync<long>(Sql, new { from, to }, cancellation));
+    }
+
     private sealed record Sums(
         string Group,
         int Products,
@@ -95,6 +132,14 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, TimeProvider 
         }
     }
 }
+
+/// <summary>Recent sales at the prices that forecasts use.</summary>
+/// <param name="From">The first day.</param>
+/// <param name="To">The last day, which is yesterday.</param>
+/// <param name="Revenue">
+/// The units sold times each day's catalogue price, less entered promotions, in minor units of the base currency.
+/// </param>
+internal sealed record RevenueBaseline(DateOnly From, DateOnly To, long Revenue);
 
 /// <summary>The combined expected demand of a group of products.</summary>
 /// <param name="Group">The category, the day or "shop". It is empty for products without a category.</param>

@@ -12,7 +12,8 @@ internal static class TotalEndpoints
 {
     private const int MaxPageSize = 500;
 
-    public static void MapTotals(this IEndpointRouteBuilder app) =>
+    public static void MapTotals(this IEndpointRouteBuilder app)
+    {
         app.MapGet("/v1/demand", GetDemand)
             .WithName(nameof(GetDemand))
             .WithSummary("Returns the total expected demand and revenue for the next 28 days.")
@@ -21,6 +22,18 @@ internal static class TotalEndpoints
                 + "subcategories; a category that has no products is rejected. `format=csv` returns a CSV file. "
                 + "Without `limit`, a JSON response has 50 rows and a file has all of them.")
             .RequireScope(Scopes.Read, Scopes.View);
+        app.MapGet("/v1/demand/baseline", GetRevenueBaseline)
+            .WithName(nameof(GetRevenueBaseline))
+            .WithSummary("Returns the revenue of the last 28 days at the prices that forecasts use.")
+            .WithDescription("Expected revenue uses catalogue prices, so it includes any tax in them and ignores "
+                + "coupons and refunds. To convert it to net sales, multiply it by the net sales of these days and "
+                + "divide it by this revenue.")
+            .RequireScope(Scopes.Read, Scopes.View);
+    }
+
+    private static async Task<Ok<RevenueBaseline>> GetRevenueBaseline(
+        DemandTotalReader totals, CancellationToken cancellation) =>
+        TypedResults.Ok(await totals.ReadBaselineAsync(cancellation));
 
     private static async Task<Results<Ok<IReadOnlyList<DemandTotal>>, FileContentHttpResult, ValidationProblem>>
         GetDemand(

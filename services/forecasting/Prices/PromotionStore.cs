@@ -8,8 +8,8 @@ namespace Ecom.Forecasting.Prices;
 /// <summary>Stores past and planned promotions in the table <c>promotions</c>.</summary>
 internal sealed class PromotionStore(NpgsqlDataSource database)
 {
-    // Whether a promotion applies to a row of products. A category includes its subcategories.
-    private const string Covers = """
+    /// <summary>Whether a promotion applies to a row of products. A category includes its subcategories.</summary>
+    public const string Covers = """
         (promotions.products is null or product_id = any(promotions.products))
         and (promotions.category is null
              or starts_with(upper(products.category) || ' / ', upper(promotions.category) || ' / '))
