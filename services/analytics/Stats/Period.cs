@@ -1,0 +1,82 @@
+using Ecom.Shops;
+
+namespace Ecom.Analytics.Stats;
+
+/// <summary>A range of the shop's days, including both ends.</summary>
+internal sealed record Period(DateOnly From, DateOnly To)
+{
+    private const int DefaultDays = 30;
+    private static readonly DateOnly _minDay = new(1970, 1, 1);
+    private static readonly DateOnly _maxDay = new(2099, 12, 31);
+
+    /// <summary>If set, the last day counts only up to this time.</summary>
+    public DateTimeOffset? Until { get; init; }
+
+    public int Days => To.DayNumber - From.DayNumber + 1;
+
+    /// <exception cref="BadHttpRequestException">The period is reversed or out of range.</exception>
+    public static Period Parse(DateOnly? from, DateOnly? to, DateOnly today)
+    {
+        if (from < _minDay || from > _maxDay || to < _minDay || to > _maxDay)
+        {
+            throw new BadHttpRequestException($"from and to must be between {_minDay:O} and {_maxDay:O}.");
+        }
+
+        var last = to ?? today;
+        return from > last
+            ? throw new BadHttpRequestException(
+                $"from ({from:O}) is after to ({last:O}). Swap them, or omit both for the last {DefaultDays} days.")
+            : new Period(from ?? last.AddDays(1 - DefaultDays), last);
+    }
+
+    /// <summary>Returns the first instant, in UTC, at which the clock shows a time of a day or has passed it.</summary>
+    public static DateTimeOffset GetInstant(DateOnly day, TimeOnly time, TimeZoneInfo zone)
+    {
+        var local = day.ToDateTime(time);
+        while (zone.IsInvalidTime(local))
+        {
+            local = local.AddMinutes(1);
+        }
+
+        var offset = zone.IsAmbiguousTime(local) ? zone.GetAmbiguousTimeOffsets(local).Max() : zone.GetUtcOffset(local);
+        return new DateTimeOffset(local, offset).ToUniversalTime();
+    }
+
+    public DateTimeOffset GetStart(TimeZoneInfo zone) => GetInstant(From, TimeOnly.MinValue, zone);
+
+    /// <summary>Returns the first instant after the period.</summary>
+    public DateTimeOffset GetEnd(TimeZoneInfo zone) => Until ?? GetInstant(To.AddDays(1), TimeOnly.MinValue, zone);
+
+    public IEnumerable<DateOnly> ListDays() => Enumerable.Range(0, Days).Select(From.AddDays);
+
+    /// <summary>
+    /// Returns the earlier period that the parameter <c>compare</c> names. If this period is still running, the earlier
+    /// one ends at the same time of the corresponding day.
+    /// </summary>
+    /// <exception cref="BadHttpRequestException">The name is unknown.</exception>
+    public Comparison Compare(string compare, Shop shop, DateTimeOffset now)
+    {
+        var (years, days) = compare switch
+        {
+            "previous" => (0, Days),
+            "week" => (0, (Days + 6) / 7 * 7),
+            "year" => (1, 0),
+            _ => throw new BadHttpRequestException("compare must be previous, week or year."),
+        };
+        var today = shop.GetDay(now);
+        var time = TimeOnly.FromTimeSpan(TimeZoneInfo.ConvertTime(now, shop.TimeZone).TimeOfDay);
+        var earlier = From <= today && today <= To
+            ? new Period(Shift(From), Shift(today)) { Until = GetInstant(Shift(today), time, shop.TimeZone) }
+            : new Period(Shift(From), Shift(To));
+        return new Comparison(earlier, years, days);
+
+        DateOnly Shift(DateOnly day) => day.AddYears(-years).AddDays(-days);
+    }
+}
+
+/// <summary>An earlier period, and how far it lies before the reported one.</summary>
+internal sealed record Comparison(Period Period, int YearsBefore, int DaysBefore)
+{
+    /// <summary>Returns the reported day that corresponds to a day of the earlier period.</summary>
+    public DateOnly Align(DateOnly day) => day.AddYears(YearsBefore).AddDays(DaysBefore);
+}
