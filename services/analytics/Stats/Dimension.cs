@@ -40,7 +40,9 @@ internal sealed record Dimension(string Name, string Label, string Definition)
     public static readonly Dimension Segment = new("segment", "Segment", "The customer's current segment.");
 
     public static IReadOnlyList<Dimension> All { get; } =
-        [Product, Group, Category, Brand, Channel, Campaign, Coupon, LandingPage, Country, Device, CustomerType, Segment];
+    [
+        Product, Group, Category, Brand, Channel, Campaign, Coupon, LandingPage, Country, Device, CustomerType, Segment,
+    ];
 
     public static IReadOnlyList<Dimension> OfProducts { get; } = [Product, Group, Category, Brand];
 

@@ -15,6 +15,12 @@ internal sealed record StatsResponse
     /// <summary>The last day, inclusive.</summary>
     public required DateOnly To { get; init; }
 
+    /// <summary>The day of the shop's first order, regardless of the period and filters.</summary>
+    public DateOnly? FirstDay { get; init; }
+
+    /// <summary>The day of the shop's latest order, regardless of the period and filters.</summary>
+    public DateOnly? LastDay { get; init; }
+
     /// <summary>The earlier period, if the request has <c>compare</c>.</summary>
     public ComparedPeriod? Comparison { get; init; }
 

@@ -1,0 +1,71 @@
+using System.Data;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Analytics.Stats.Blocks;
+
+/// <summary>Rebuilds the blocks of the days that the triggers have marked as stale.</summary>
+internal sealed class BlockWriter(NpgsqlDataSource database)
+{
+    /// <param name="today">This day keeps changing, so it always waits for the maximum delay.</param>
+    /// <param name="minIdle">An earlier day is rebuilt once it has not changed for this long.</param>
+    /// <param name="maxDelay">Any day is rebuilt once it has been stale for this long.</param>
+    /// <param name="cancellation">Stops the work. The next call continues it.</param>
+    public async Task RebuildAsync(DateOnly today, TimeSpan minIdle, TimeSpan maxDelay, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select source, day
+            from stale_days
+            group by source, day
+            having min(marked_at) <= now() - @maxDelay or (day < @today and max(marked_at) <= now() - @minIdle)
+            order by day desc
+            """;
+        var due = await database.QueryAsync<(string Source, DateOnly Day)>(
+            Sql, new { today, minIdle, maxDelay }, cancellation);
+        foreach (var days in due.GroupBy(stale => stale.Source, stale => stale.Day))
+        {
+            var source = BlockSource.All.Single(one => one.Name == days.Key);
+            BlockColumn[] columns = [.. source.Columns.Select(name => new BlockColumn(name))];
+            foreach (var day in days)
+            {
+                await RebuildAsync(source, columns, day, cancellation);
+            }
+        }
+    }
+
+    // The marks and the rows come from one snapshot. A change that it does not see therefore keeps its mark.
+    private async Task RebuildAsync(
+        BlockSource source, BlockColumn[] columns, DateOnly day, CancellationToken cancellation)
+    {
+        const string Delete = $"""
+            delete from stale_days where source = @source and day = @day;
+            select {Planner.OnePlan}, set_config('synchronous_commit', 'off', true);
+            delete from blocks where source = @source and day = @day
+            """;
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction =
+            await connection.BeginTransactionAsync(IsolationLevel.RepeatableRead, cancellation);
+        await connection.ExecuteAsync(Delete, new { source = source.Name, day }, cancellation);
+
+        List<Dictionary<string, object>> blocks = [];
+        await new BlockReader(connection, source, columns, Pack).ReadRowsAsync(day, cancellation);
+        foreach (var block in blocks)
+        {
+            await connection.ExecuteAsync(
+                $"insert into blocks ({string.Join(", ", block.Keys)}) values (@{string.Join(", @", block.Keys)})",
+                block,
+                cancellation);
+        }
+
+        await transaction.CommitAsync(cancellation);
+
+        void Pack(DateOnly _, int count) =>
+            blocks.Add(new(columns.ToDictionary(column => column.Name, object (column) => column.Pack(count)))
+            {
+                ["source"] = source.Name,
+                ["day"] = day,
+                ["part"] = blocks.Count,
+                ["row_count"] = count,
+            });
+    }
+}
