@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Ecom.Webhooks;
 
 namespace Ecom.Analytics;
@@ -6,6 +7,10 @@ namespace Ecom.Analytics;
 internal sealed class AnalyticsOptions
 {
     public const string Section = "Analytics";
+
+    /// <summary>How long reading the figures of a report may take before its statement is cancelled.</summary>
+    [Range(typeof(TimeSpan), "00:00:00.1", "00:10:00")]
+    public TimeSpan StatsTimeout { get; init; } = TimeSpan.FromSeconds(25);
 
     /// <summary>How webhooks are delivered.</summary>
     public WebhookOptions Webhooks { get; init; } = new();

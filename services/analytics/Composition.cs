@@ -1,4 +1,6 @@
 using Ecom.Analytics.Peers;
+using Ecom.Analytics.Stats;
+using Ecom.Analytics.Stats.Blocks;
 using Ecom.Hosting;
 using Ecom.Hosting.Settings;
 using Ecom.Hosting.Settings;
@@ -20,10 +22,12 @@ internal static class Composition
         builder.Services.AddOptions<AnalyticsOptions>()
             .BindSettings(AnalyticsOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         PeerClient.Register(builder);
+        builder.Services.AddSingleton<StatsReader>().AddSingleton<BlockWriter>().AddHostedService<BlockJob>();
     }
 
     public static void MapAnalytics(this WebApplication app)
     {
         app.MapServiceDefaults();
+        app.MapStats();
     }
 }

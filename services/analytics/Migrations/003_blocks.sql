@@ -27,6 +27,8 @@ create table blocks (
     shipping bytea,
     total_sales bytea,
     units bytea,
+    units_ordered bytea,
+    units_returned bytea,
     margin bytea,
     costed_sales bytea,
     costed_lines bytea,

@@ -43,6 +43,12 @@ internal sealed record Metric(string Name, string Label, string Unit, string Def
 
     public static readonly Metric Units = new("units", "Units", Count, "Units sold minus units returned or cancelled.");
 
+    public static readonly Metric UnitsOrdered = new(
+        "units_ordered", "Units ordered", Count, "Units sold, before returns and cancellations.");
+
+    public static readonly Metric UnitsReturned = new(
+        "units_returned", "Units returned", Count, "Units refunded, without cancellations, on the day of the refund.");
+
     public static readonly Metric Margin = new(
         "margin", "Margin", Money, "Net sales minus the cost of the goods. Sales without a known cost are left out.")
     {
@@ -94,9 +100,9 @@ internal sealed record Metric(string Name, string Label, string Unit, string Def
 
     public static IReadOnlyList<Metric> All { get; } =
     [
-        Orders, GrossSales, Discounts, Refunds, NetSales, Tax, Shipping, TotalSales, Units, Margin, MarginRate,
-        CostedSales, OrderValue, CancelledOrders, Visits, Conversion, ProductVisits, CartVisits, CheckoutVisits,
-        OrderVisits,
+        Orders, GrossSales, Discounts, Refunds, NetSales, Tax, Shipping, TotalSales, Units, UnitsOrdered, UnitsReturned,
+        Margin, MarginRate, CostedSales, OrderValue, CancelledOrders, Visits, Conversion, ProductVisits, CartVisits,
+        CheckoutVisits, OrderVisits,
     ];
 
     /// <summary>The visits that reached each step of the funnel, in the order of the steps.</summary>

@@ -78,5 +78,7 @@ internal sealed class BlockSource(string name, string rowsOfDay, Dictionary<stri
             ["refunds"] = $"{table}.refunds",
             ["net_sales"] = $"{table}.gross - {table}.discounts - {table}.refunds",
             ["units"] = $"{table}.units",
+            ["units_ordered"] = $"{table}.units * (s.kind = 'order')::int",
+            ["units_returned"] = $"-{table}.units * (s.kind = 'refund')::int",
         };
 }
