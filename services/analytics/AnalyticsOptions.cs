@@ -8,6 +8,10 @@ internal sealed class AnalyticsOptions
 {
     public const string Section = "Analytics";
 
+    /// <summary>How long a report waits for a response of another service.</summary>
+    [Range(typeof(TimeSpan), "00:00:00.1", "00:10:00")]
+    public TimeSpan PeerTimeout { get; init; } = TimeSpan.FromSeconds(3);
+
     /// <summary>How long reading the figures of a report may take before its statement is cancelled.</summary>
     [Range(typeof(TimeSpan), "00:00:00.1", "00:10:00")]
     public TimeSpan StatsTimeout { get; init; } = TimeSpan.FromSeconds(25);

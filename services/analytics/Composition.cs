@@ -3,7 +3,6 @@ using Ecom.Analytics.Stats;
 using Ecom.Analytics.Stats.Blocks;
 using Ecom.Hosting;
 using Ecom.Hosting.Settings;
-using Ecom.Hosting.Settings;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 
@@ -19,8 +18,6 @@ internal static class Composition
         builder.Services.AddOptions<AnalyticsOptions>()
             .BindSettings(AnalyticsOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.AddMessaging(typeof(Composition).Assembly);
-        builder.Services.AddOptions<AnalyticsOptions>()
-            .BindSettings(AnalyticsOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         PeerClient.Register(builder);
         builder.Services.AddSingleton<StatsReader>().AddSingleton<BlockWriter>().AddHostedService<BlockJob>();
     }
