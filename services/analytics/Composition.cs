@@ -1,6 +1,7 @@
 using Ecom.Analytics.Peers;
 using Ecom.Analytics.Stats;
 using Ecom.Analytics.Stats.Blocks;
+using Ecom.Analytics.Value;
 using Ecom.Hosting;
 using Ecom.Hosting.Settings;
 using Ecom.Messaging;
@@ -26,5 +27,6 @@ internal static class Composition
     {
         app.MapServiceDefaults();
         app.MapStats();
+        app.MapValue();
     }
 }

@@ -152,7 +152,7 @@ internal static class Composition
         services.AddSingleton<VerificationReader>();
         services.AddSingleton<DecisionListReader>();
         services.AddSingleton<ExplanationReader>();
-        services.AddSingleton<ResultReader>();
+        services.AddSingleton<ResultReader>().AddSingleton<StoppedPurchaseReader>();
         services.AddSingleton<FeatureWriter>();
         services.AddSingleton<RecentChangeStore>();
         services.AddSingleton<ErasureStore>();

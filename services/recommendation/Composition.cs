@@ -121,7 +121,7 @@ internal static class Composition
         builder.Services.AddSingleton<OutcomeStore>();
         builder.Services.AddSingleton<ExperimentStore>();
         builder.Services.AddSingleton<WinnerStore>();
-        builder.Services.AddSingleton<ExposureStore>();
+        builder.Services.AddSingleton<ExposureStore>().AddSingleton<UpliftReader>();
         builder.Services.AddSingleton<RuleStore>();
         builder.Services.AddSingleton<SampleStore>();
         builder.Services.AddSingleton<ResponseSampling>();

@@ -17,6 +17,7 @@ internal static class Replenishment
         services.AddSingleton<OrderQuantityQuery>();
         services.AddSingleton<PurchaseOrderStore>();
         services.AddSingleton<StockHealthStore>();
+        services.AddSingleton<LostSalesReader>();
         services.AddHostedService<ReorderJob>();
         services.AddHostedService<StockJob>();
     }

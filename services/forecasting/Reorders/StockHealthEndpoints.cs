@@ -25,7 +25,17 @@ internal static class StockHealthEndpoints
             .WithSummary("Counts the products and their units in each state of stock health.")
             .WithDescription("A state without products is omitted.")
             .RequireScope(Scopes.Read, Scopes.View);
+        app.MapGet("/v1/stock-health/lost-sales", GetLostSales)
+            .WithName(nameof(GetLostSales))
+            .WithSummary("Estimates the sales that sold-out products lost in a period.")
+            .WithDescription("The days for which the shop reported no stock are multiplied by the current forecast "
+                + "of daily demand and by the price at the time.")
+            .RequireScope(Scopes.Read, Scopes.View);
     }
+
+    private static Task<LostSales> GetLostSales(
+        LostSalesReader lost, [AsParameters] TimeRange range, CancellationToken cancellation) =>
+        lost.ReadAsync(range, cancellation);
 
     private static async Task<Ok<List<StockTotal>>> GetStockHealthByState(
         StockHealthStore health, CancellationToken cancellation) =>

@@ -8,6 +8,9 @@ namespace Ecom.Forecasting.Reorders;
 /// <summary>Compares stock with expected sales.</summary>
 internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider clock)
 {
+    /// <summary>An SQL expression on a forecast: its mean daily demand over the next four weeks.</summary>
+    public const string ExpectedPerDay = "next28_days / nullif(least(28, cardinality(point)), 0)";
+
     // Stock that lasts longer than this many days is overstock.
     private const int MaxDaysOfCover = 90;
 
@@ -16,7 +19,7 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
         with {PurchaseOrderStore.Ordered}, known as (
             select products.product_id, products.name, supplier, stock, coalesce(units, 0)::int as under_way,
                    reorder_point, order_up_to, {ReorderStore.ArrivesInTime} as comes_in_time,
-                   coalesce(next28_days / nullif(least(28, cardinality(point)), 0), 0) as expected_per_day,
+                   coalesce({ExpectedPerDay}, 0) as expected_per_day,
                    greatest(out_at, case when stock <= 0 then (
                        select max(placed_at) from order_lines
                        where order_lines.product_id = products.product_id and day >= out_at::date) end) as out_at

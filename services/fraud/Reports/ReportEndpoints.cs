@@ -29,6 +29,12 @@ internal static class ReportEndpoints
             .WithParameter("days", $"The number of days up to and including today, from 1 to {MaxDays}.")
             .WithParameter("imported", "Counts only imported payments, or only live ones. By default both count.")
             .WithSummary("Counts stopped fraud, missed fraud and stopped genuine payments, by day and by rule.");
+        app.MapGet("/v1/results/stopped", GetStoppedPurchases)
+            .WithName(nameof(GetStoppedPurchases))
+            .WithSummary("Sums the purchases that screening stopped in a period. Retries count once.")
+            .WithDescription("Purchases that were imported, declined by the bank, disputed, or allowed on another "
+                + "attempt are left out.")
+            .RequireScope(Scopes.Fraud, Scopes.Read, Scopes.View);
     }
 
     private static async Task<Results<Ok<IReadOnlyList<DecisionSummary>>, ValidationProblem>> ListDecisions(
@@ -60,6 +66,10 @@ internal static class ReportEndpoints
         await explanations.FindAsync(CleanText.ForLookup(paymentId), cancellation) is { } explanation
             ? TypedResults.Ok(explanation)
             : ChangeResponses.NotFound("payment");
+
+    private static Task<StoppedPurchases> GetStoppedPurchases(
+        StoppedPurchaseReader purchases, [AsParameters] TimeRange range, CancellationToken cancellation) =>
+        purchases.ReadAsync(range, cancellation);
 
     private static async Task<Results<Ok<ScreeningResults>, ValidationProblem>> GetResults(
         ResultReader results, CancellationToken cancellation, int days = 30, bool? imported = null) =>

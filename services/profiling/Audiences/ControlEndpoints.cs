@@ -1,21 +1,20 @@
 using Ecom.Algorithms.Evaluation;
+using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Audiences;
 
-/// <summary>The endpoint that compares an audience's members with its control group.</summary>
+/// <summary>The endpoints that compare an audience's members with its control group.</summary>
 internal static class ControlEndpoints
 {
     // With fewer customers, one large order moves the mean more than any campaign.
     private const int MinCustomers = 30;
     private const double Z95 = 1.96;
 
-    // The normal approximation needs this many buyers to be expected in the smaller group.
-    private const double MinExpectedBuyers = 5;
-
-    public static void MapControlGroups(this IEndpointRouteBuilder app) =>
+    public static void MapControlGroups(this IEndpointRouteBuilder app)
+    {
         app.MapGet("/v1/audiences/{id:guid}/comparison", GetComparison).WithName(nameof(GetComparison))
             .ProducesErrors(404)
             .WithSummary("Compares the members of an audience with its control group.")
@@ -23,6 +22,38 @@ internal static class ControlEndpoints
                 "Orders and spend are counted from the time each customer entered. The differences have a 95 % "
                 + "confidence interval.")
             .WithTags("Audiences").RequireScope(Scopes.Read, Scopes.View);
+        app.MapGet("/v1/audiences/uplift", GetAudienceUplift).WithName(nameof(GetAudienceUplift))
+            .WithSummary("Returns the extra sales of each audience that had a control group in a period.")
+            .WithDescription("It counts the orders that customers placed in the period after entering, less refunds.")
+            .WithTags("Audiences").RequireScope(Scopes.Read, Scopes.View);
+    }
+
+    private static async Task<IReadOnlyList<AudienceUplift>> GetAudienceUplift(
+        ControlGroupReader groups, [AsParameters] TimeRange range, CancellationToken cancellation)
+    {
+        var found = new List<AudienceUplift>();
+        foreach (var audience in await groups.ListAsync(range, cancellation))
+        {
+            var (members, control) = await groups.ReadAsync(audience.Id, range, cancellation);
+            var note = audience.StoppedAt is null
+                ? FindShortage(members, control)
+                : "The audience was retired, which deleted its groups.";
+            double count = members?.Customers ?? 0;
+            var total = note is not null ? null : Difference.Compute(
+                members!, control!, one => count * one.Spent, one => count * count * one.VarianceOfSpent, digits: 0);
+            found.Add(audience with
+            {
+                Treated = members?.Customers ?? 0,
+                Control = control?.Customers ?? 0,
+                Amount = (long?)total?.Value,
+                Low = (long?)total?.From,
+                High = (long?)total?.To,
+                Note = note,
+            });
+        }
+
+        return found;
+    }
 
     private static async Task<Results<Ok<GroupComparison>, ProblemHttpResult>> GetComparison(
         Guid id, AudienceStore audiences, ControlGroupReader groups, CancellationToken cancellation)
@@ -35,9 +66,8 @@ internal static class ControlEndpoints
                 statusCode: StatusCodes.Status404NotFound);
         }
 
-        var found = await groups.ReadAsync(id, cancellation);
-        return TypedResults.Ok(
-            Compare(found.FirstOrDefault(one => !one.IsControl), found.FirstOrDefault(one => one.IsControl)));
+        var (members, control) = await groups.ReadAsync(id, new TimeRange(), cancellation);
+        return TypedResults.Ok(Compare(members, control));
     }
 
     /// <summary>Compares the groups if they have enough customers and buyers. An empty group is null.</summary>
@@ -67,9 +97,7 @@ internal static class ControlEndpoints
 
         // Only the total is checked, because a minimum for the control group alone would hide the strongest campaigns.
         var buyers = members.Buyers + control.Buyers;
-        var needed = (long)Math.Ceiling(
-            MinExpectedBuyers * (members.Customers + control.Customers)
-            / Math.Min(members.Customers, control.Customers));
+        var needed = ArmSample.GetMinBuyers(members.Customers, control.Customers);
         return buyers < needed
             ? $"Too few buyers to compare: both groups together have {buyers} and need {needed}."
             : null;

@@ -1,3 +1,4 @@
+using Ecom.Hosting.Http;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -9,11 +10,26 @@ namespace Ecom.Profiling.Audiences;
 /// </summary>
 internal sealed class ControlGroupReader(NpgsqlDataSource database)
 {
+    /// <summary>Lists the audiences that had a control group in a period, newest first and without results.</summary>
+    public Task<List<AudienceUplift>> ListAsync(TimeRange range, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select audience_id as id, name, created_at as started_at, retired_at as stopped_at
+            from audiences
+            where control_share > 0 and created_at < @to and (retired_at is null or retired_at >= @from)
+            order by created_at desc, audience_id
+            """;
+
+        var (from, to) = range.GetBounds();
+        return database.QueryAsync<AudienceUplift>(Sql, new { from, to }, cancellation);
+    }
+
     /// <summary>
     /// Returns the results of both groups, net of refunds. Former members are included, because a purchase is what
     /// removes many customers from an audience.
     /// </summary>
-    public async Task<IReadOnlyList<GroupResult>> ReadAsync(Guid audienceId, CancellationToken cancellation)
+    public async Task<(GroupResult? Members, GroupResult? Control)> ReadAsync(
+        Guid audienceId, TimeRange range, CancellationToken cancellation)
     {
         const string Sql = """
             with own as (
@@ -21,11 +37,12 @@ internal sealed class ControlGroupReader(NpgsqlDataSource database)
                        coalesce(sum(greatest(0, o.spent - coalesce(back.amount, 0))), 0)::float8 as spent
                 from audience_entries e
                 left join customer_orders o on o.customer_id = e.customer_id and o.placed_at >= e.entered_at
+                    and o.placed_at >= @from and o.placed_at < @to
                 left join lateral (
                     select sum(amount) as amount from customer_refunds r
                     where r.customer_id = e.customer_id and r.order_id = o.order_id
                 ) back on true
-                where e.audience_id = @audienceId
+                where e.audience_id = @audienceId and e.entered_at < @to
                 group by e.is_control, e.customer_id
             )
             select is_control, count(*)::int as customers, avg(orders) as orders, avg(spent) as spent,
@@ -35,7 +52,9 @@ internal sealed class ControlGroupReader(NpgsqlDataSource database)
             from own group by is_control
             """;
 
-        return await database.QueryAsync<GroupResult>(Sql, new { audienceId }, cancellation);
+        var (from, to) = range.GetBounds();
+        var found = await database.QueryAsync<GroupResult>(Sql, new { audienceId, from, to }, cancellation);
+        return (found.Find(one => !one.IsControl), found.Find(one => one.IsControl));
     }
 }
 

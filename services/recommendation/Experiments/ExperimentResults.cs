@@ -42,11 +42,7 @@ internal sealed record ExperimentResults
 
         // Bonferroni correction: each arm other than the control is a separate comparison.
         var alpha = plan.Alpha / (plan.Arms.Count - 1);
-        var ratio = SampleRatio.PValue(
-            [.. counts.Select(arm => arm.Visitors)], [.. plan.Arms.Select(arm => arm.Weight)]);
-
-        // A stopped arm receives no more visitors, so its share is meaningless.
-        var isMismatch = experiment.StoppedArms.Count == 0 && ratio < MismatchLevel;
+        var (ratio, isMismatch) = CheckRatio(experiment, counts.Select(arm => arm.Visitors));
         var arms = counts.Select(arm => ArmResult.Create(plan, arm, counts[0], alpha)).ToArray();
         var best = arms.Skip(1)
             .Where(arm => arm.Differences[plan.Metric].Low > 0 && !experiment.StoppedArms.Contains(arm.Arm))
@@ -66,6 +62,15 @@ internal sealed record ExperimentResults
             BrokenGuardRails = [.. FindViolations(experiment, counts)],
             Verdict = isMismatch ? "mismatch" : best?.Arm ?? (controlWins ? arms[0].Arm : "running"),
         };
+    }
+
+    /// <summary>Tests whether the arms received their planned shares of visitors.</summary>
+    public static (double PValue, bool IsMismatch) CheckRatio(Experiment experiment, IEnumerable<long> visitors)
+    {
+        var ratio = SampleRatio.PValue([.. visitors], [.. experiment.Plan.Arms.Select(arm => arm.Weight)]);
+
+        // A stopped arm receives no more visitors, so its share is meaningless.
+        return (ratio, experiment.StoppedArms.Count == 0 && ratio < MismatchLevel);
     }
 
     /// <summary>

@@ -10,6 +10,26 @@ namespace Ecom.Recommendation.Experiments;
 /// </summary>
 internal sealed class ExposureStore(NpgsqlDataSource database, ErasedIds erased)
 {
+    private const string Window = "(experiments.body ->> 'windowHours')::float8 * interval '1 hour'";
+
+    // Each order line counts once in an experiment, for the first of the buyer's ids that took part at the time.
+    // The hash is that of RunningExperiment.GetUnit.
+    private const string Spending = $"""
+        select buyer.*, line.at, 0, 0, 0, 0, line.amount
+        from unnest(@Customers, @Browsers, @Amounts, @Ordered) as line (customer_id, anonymous_id, amount, at)
+        cross join lateral (
+            select distinct on (experiment) experiment, unit, first_at
+            from exposures
+            join experiments on experiments.number = experiment
+            where line.at between first_at and first_at + {Window} and unit = any(array(
+                select ('x' || encode(sha256(convert_to(visitor, 'UTF8')), 'hex'))::bit(64)::bigint
+                from (values ('a:' || line.anonymous_id), ('c:' || line.customer_id)
+                      union all
+                      select 'a:' || anonymous_id from identities where customer_id = line.customer_id) ids (visitor)))
+            order by experiment, first_at, unit) buyer
+        where exists (select from experiments where started_at is not null)
+        """;
+
     /// <summary>Counts the responses that belong to experiments, in the connection's transaction.</summary>
     public async Task AddAsync(
         NpgsqlConnection connection, IReadOnlyList<ServedResponse> responses, CancellationToken cancellation)
@@ -59,27 +79,32 @@ internal sealed class ExposureStore(NpgsqlDataSource database, ErasedIds erased)
     /// and it counts once the response has set the arm.
     /// </remarks>
     public static Task CreditAsync(
-        NpgsqlConnection connection, IReadOnlyCollection<Credit> credits, CancellationToken cancellation)
+        NpgsqlConnection connection,
+        IReadOnlyCollection<Credit> credits,
+        IEnumerable<OutcomeEvent> events,
+        CancellationToken cancellation)
     {
-        const string Sql = """
-            insert into exposures (experiment, unit, arm, first_at, answers, clicks, carts, orders, revenue)
+        const string Sql = $"""
+            insert into exposures (experiment, unit, arm, first_at, answers, clicks, carts, orders, revenue, spent)
             select credit.experiment, credit.unit, 0, min(served_at), 0, sum(credit.clicks), sum(credit.carts),
-                   sum(credit.orders), sum(credit.revenue)
-            from unnest(@Experiments, @Units, @Served, @Times, @Clicks, @Carts, @Orders, @Revenues)
-                 as credit (experiment, unit, served_at, at, clicks, carts, orders, revenue)
+                   sum(credit.orders), sum(credit.revenue), sum(credit.spent)
+            from (select *, 0 from unnest(@Experiments, @Units, @Served, @Times, @Clicks, @Carts, @Orders, @Revenues)
+                  union all {Spending})
+                 as credit (experiment, unit, served_at, at, clicks, carts, orders, revenue, spent)
             join experiments on experiments.number = credit.experiment
             left join exposures seen on seen.experiment = credit.experiment and seen.unit = credit.unit
-            where credit.at <= coalesce(seen.first_at, served_at)
-                + (experiments.body ->> 'windowHours')::float8 * interval '1 hour'
+            where credit.at <= coalesce(seen.first_at, served_at) + {Window}
             group by 1, 2
             order by 1, 2
             on conflict (experiment, unit) do update
             set clicks = exposures.clicks + excluded.clicks, carts = exposures.carts + excluded.carts,
-                orders = exposures.orders + excluded.orders, revenue = exposures.revenue + excluded.revenue
+                orders = exposures.orders + excluded.orders, revenue = exposures.revenue + excluded.revenue,
+                spent = exposures.spent + excluded.spent
             """;
 
         var within = credits.Where(credit => credit.Response.Experiment > 0).ToArray();
-        return within.Length == 0
+        var lines = events.Where(one => one.Amount != 0).ToArray();
+        return within.Length + lines.Length == 0
             ? Task.CompletedTask
             : connection.ExecuteAsync(
                 Sql,
@@ -93,6 +118,10 @@ internal sealed class ExposureStore(NpgsqlDataSource database, ErasedIds erased)
                     Carts = within.Select(credit => credit.Carts).ToArray(),
                     Orders = within.Select(credit => credit.Orders).ToArray(),
                     Revenues = within.Select(credit => credit.Revenue).ToArray(),
+                    Customers = lines.Select(line => line.CustomerId).ToArray(),
+                    Browsers = lines.Select(line => line.AnonymousId).ToArray(),
+                    Amounts = lines.Select(line => line.Amount).ToArray(),
+                    Ordered = lines.Select(line => line.OccurredAt.ToUniversalTime()).ToArray(),
                 },
                 cancellation);
     }

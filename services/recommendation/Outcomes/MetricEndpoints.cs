@@ -1,6 +1,9 @@
+using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Recommendation.Experiments;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Outcomes;
 
@@ -10,7 +13,8 @@ internal static class MetricEndpoints
     private const int MaxDays = 92;
     private const int DefaultDays = 7;
 
-    public static void MapMetrics(this IEndpointRouteBuilder app) =>
+    public static void MapMetrics(this IEndpointRouteBuilder app)
+    {
         app.MapGet("/v1/metrics/placements", GetPlacementMetrics)
             .WithName(nameof(GetPlacementMetrics))
             .WithParameter("from", "The first day, in UTC. By default, the range covers seven days.")
@@ -19,6 +23,32 @@ internal static class MetricEndpoints
             .WithDescription("Clicks, carts, orders, revenue and coverage are grouped by day, placement, model version "
                 + "and experiment arm.")
             .RequireScope(Scopes.Read, Scopes.Ops, Scopes.View);
+        app.MapGet("/v1/metrics/credited-sales", GetCreditedSales)
+            .WithName(nameof(GetCreditedSales))
+            .WithSummary("Sums the sales that are credited to each placement in a period.")
+            .WithDescription("A sale counts at the start of the hour in which its recommendation was served.")
+            .RequireScope(Scopes.Read, Scopes.Ops, Scopes.View);
+        app.MapGet("/v1/metrics/uplift", GetExperimentUplift)
+            .WithName(nameof(GetExperimentUplift))
+            .WithSummary("Returns the extra sales of each experiment that ran in a period.")
+            .WithDescription("It compares the visitors who joined in the period, by everything that they ordered "
+                + "within the experiment's window.")
+            .RequireScope(Scopes.Read, Scopes.Ops, Scopes.View);
+    }
+
+    private static async Task<CreditedSales> GetCreditedSales(
+        MetricStore metrics,
+        IOptions<RecommendationOptions> options,
+        TimeProvider clock,
+        [AsParameters] TimeRange range,
+        CancellationToken cancellation) => new(
+            options.Value.AttributionWindow.TotalDays,
+            clock.GetUtcNow().AddDays(-options.Value.MetricDays),
+            await metrics.SumSalesAsync(range, cancellation));
+
+    private static Task<IReadOnlyList<ExperimentUplift>> GetExperimentUplift(
+        UpliftReader uplift, [AsParameters] TimeRange range, CancellationToken cancellation) =>
+        uplift.ReadAsync(range, cancellation);
 
     /// <param name="metrics">The metric store.</param>
     /// <param name="clock">The clock.</param>

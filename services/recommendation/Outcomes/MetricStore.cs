@@ -1,4 +1,5 @@
 using Ecom.Contracts.Models;
+using Ecom.Hosting.Http;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -52,6 +53,22 @@ internal sealed class MetricStore(NpgsqlDataSource database, Outbox outbox)
                 placement,
             },
             cancellation);
+    }
+
+    public Task<List<PlacementSales>> SumSalesAsync(TimeRange range, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select placement, sum(clicks)::bigint as clicks, sum(orders)::bigint as orders,
+                   sum(revenue)::bigint as revenue
+            from answer_hours
+            where hour >= @from and hour < @to
+            group by placement
+            having sum(answers) > 0
+            order by revenue desc, placement
+            """;
+
+        var (from, to) = range.GetBounds();
+        return database.QueryAsync<PlacementSales>(Sql, new { from, to }, cancellation);
     }
 
     /// <summary>

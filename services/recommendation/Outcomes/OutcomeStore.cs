@@ -169,7 +169,7 @@ internal sealed class OutcomeStore(
         credits.AddRange(await AttributionStore.AttributeAsync(
             connection, waiting, options.Value.AttributionWindow, cancellation));
         await AttributionStore.CreditAsync(connection, credits, cancellation);
-        await ExposureStore.CreditAsync(connection, credits, cancellation);
+        await ExposureStore.CreditAsync(connection, credits, waiting, cancellation);
         await connection.ExecuteAsync(
             Done,
             new

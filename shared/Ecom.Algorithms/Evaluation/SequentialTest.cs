@@ -17,6 +17,12 @@ public readonly record struct ArmSample(long Count, double Mean, double Variance
         return new ArmSample(count, mean, variance);
     }
 
+    /// <summary>
+    /// Returns how many buyers two groups need together for the normal approximation: five expected in the smaller one.
+    /// </summary>
+    public static long GetMinBuyers(long first, long second) =>
+        (long)Math.Ceiling(5.0 * (first + second) / Math.Min(first, second));
+
     /// <summary>The variance of the difference of two means: the larger of Welch's and the pooled estimate.</summary>
     /// <remarks>
     /// With rare or skewed values, Welch's estimate is too low when the smaller arm happens to have no large value, and

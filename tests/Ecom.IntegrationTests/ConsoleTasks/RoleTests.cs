@@ -42,6 +42,7 @@ public sealed partial class RoleTests(DemoShop shop)
         ("profiling .* /v1/audiences", "marketer"),
         ("fraud GET /v1/models", "everyone"),
         ("fraud POST /v1/models", "fraud scientist"),
+        ("fraud GET /v1/results/stopped", "everyone"),
         ("fraud GET /v1/decisions/verification", "fraud ops"),
         ("fraud", "fraud"),
     ];

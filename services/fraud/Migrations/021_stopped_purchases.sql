@@ -1,0 +1,1 @@
+create index ix_decisions_flagged on decisions (attempted_at) where decision <> 'Allow' and not backfill;
