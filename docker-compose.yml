@@ -16,6 +16,7 @@ x-service: &service
   security_opt: ["no-new-privileges:true"]
   depends_on:
     postgres: { condition: service_healthy }
+    roles: { condition: service_completed_successfully }
     redis: { condition: service_healthy }
     rabbitmq: { condition: service_healthy }
 
@@ -38,6 +39,7 @@ x-environment: &environment
   Services__Forecasting: http://forecasting:8080
   Services__Profiling: http://profiling:8080
   Services__Fraud: http://fraud:8080
+  Services__Analytics: http://analytics:8080
   Services__Console: http://console:8080
 
 services:
@@ -51,6 +53,30 @@ services:
       POSTGRES_DB: ecom
       POSTGRES_USER: postgres
       POSTGRES_PASSWORD: "${POSTGRES_PASSWORD:?run deploy/compose/secrets.sh first}"
+    volumes:
+      - postgres:/var/lib/postgresql/data
+      - ./deploy/settings/postgresql.conf:/ecom/postgresql.conf:ro
+    healthcheck:
+      # Check over TCP, because the temporary server of the first start listens only on a Unix socket.
+      test: ["CMD", "pg_isready", "-h", "127.0.0.1", "-U", "postgres", "-d", "ecom"]
+      interval: 3s
+      timeout: 5s
+      retries: 40
+
+  # Runs at every start and then exits, so that a service of a newer version gets its role in an existing database.
+  roles:
+    image: postgres:15
+    logging: *logging
+    user: postgres
+    cap_drop: [ALL]
+    entrypoint: [bash, /ecom/create-roles.sh]
+    depends_on:
+      postgres: { condition: service_healthy }
+    environment:
+      PGHOST: postgres
+      PGDATABASE: ecom
+      PGUSER: postgres
+      PGPASSWORD: "${POSTGRES_PASSWORD:?run deploy/compose/secrets.sh first}"
       INGESTION_DB_PASSWORD: "${INGESTION_DB_PASSWORD:?run deploy/compose/secrets.sh first}"
       FEATURE_STORE_DB_PASSWORD: "${FEATURE_STORE_DB_PASSWORD:?run deploy/compose/secrets.sh first}"
       TRAINING_DB_PASSWORD: "${TRAINING_DB_PASSWORD:?run deploy/compose/secrets.sh first}"
@@ -58,17 +84,11 @@ services:
       FORECASTING_DB_PASSWORD: "${FORECASTING_DB_PASSWORD:?run deploy/compose/secrets.sh first}"
       PROFILING_DB_PASSWORD: "${PROFILING_DB_PASSWORD:?run deploy/compose/secrets.sh first}"
       FRAUD_DB_PASSWORD: "${FRAUD_DB_PASSWORD:?run deploy/compose/secrets.sh first}"
+      ANALYTICS_DB_PASSWORD: "${ANALYTICS_DB_PASSWORD:?run deploy/compose/secrets.sh first}"
       CONSOLE_DB_PASSWORD: "${CONSOLE_DB_PASSWORD:?run deploy/compose/secrets.sh first}"
-    volumes:
-      - postgres:/var/lib/postgresql/data
-      - ./deploy/compose/create-roles.sh:/docker-entrypoint-initdb.d/create-roles.sh:ro
-      - ./deploy/settings/postgresql.conf:/ecom/postgresql.conf:ro
-    healthcheck:
-      # Check over TCP, because the temporary server that runs the init script listens only on a Unix socket.
-      test: ["CMD", "pg_isready", "-h", "127.0.0.1", "-U", "postgres", "-d", "ecom"]
-      interval: 3s
-      timeout: 5s
-      retries: 40
+    # Without this, the image creates an anonymous volume.
+    tmpfs: [/var/lib/postgresql/data]
+    volumes: ["./deploy/compose/create-roles.sh:/ecom/create-roles.sh:ro"]
 
   redis:
     image: redis:7
@@ -188,6 +208,17 @@ services:
     ports: ["127.0.0.1:${FRAUD_PORT:-5107}:8080"]
     volumes: ["./.local/compose/keys.json:/config/keys.json:ro", "fraud:/data"]
 
+  analytics:
+    <<: *service
+    image: ecom-analytics
+    build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: analytics } }
+    environment:
+      <<: *environment
+      ConnectionStrings__Postgres: "Host=postgres;Database=ecom;Username=ecom_analytics;Password=${ANALYTICS_DB_PASSWORD};Maximum Pool Size=10"
+      Keys__Own: "${ANALYTICS_SERVICE_KEY:?run deploy/compose/secrets.sh first}"
+    ports: ["127.0.0.1:${ANALYTICS_PORT:-5109}:8080"]
+    volumes: ["./.local/compose/keys.json:/config/keys.json:ro", "analytics:/data"]
+
   console:
     <<: *service
     image: ecom-console
@@ -210,4 +241,5 @@ volumes:
   forecasting:
   profiling:
   fraud:
+  analytics:
   console:

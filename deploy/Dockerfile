@@ -6,7 +6,7 @@ COPY Directory.Build.props Directory.Packages.props BannedSymbols.txt .editorcon
 COPY deploy/services.slnf deploy/
 COPY shared shared
 COPY services services
-# Build all services before SERVICE is declared, so that the eight images share this layer.
+# Build all services before SERVICE is declared, so that all images share this layer.
 RUN DOTNET_TieredPGO=0 dotnet build deploy/services.slnf -c Release -v q --nologo -p:RunAnalyzers=false
 
 ARG SERVICE

@@ -1,21 +1,22 @@
 #!/bin/bash
-# The PostgreSQL image runs this when its data folder is empty. It creates one role and one schema per service.
+# Creates one role and one schema for each service that has none yet. It runs before the services at every start.
 set -euo pipefail
 
-run() { psql -v ON_ERROR_STOP=1 --no-psqlrc --username "$POSTGRES_USER" --dbname "$POSTGRES_DB" "$@"; }
+run() { psql -v ON_ERROR_STOP=1 --no-psqlrc --quiet "$@"; }
 
 run <<'SQL'
-revoke all on database ecom from public;
+revoke all on database :"DBNAME" from public;
 revoke all on schema public from public;
 SQL
 
-for schema in ingestion feature_store training recommendation forecasting profiling fraud console; do
-    password="${schema^^}_DB_PASSWORD"
-    run -v schema="$schema" -v role="ecom_$schema" -v password="${!password}" <<'SQL'
-create role :"role" login password :'password';
-create schema :"schema" authorization :"role";
-grant connect, temporary on database ecom to :"role";
-alter role :"role" in database ecom set search_path = :"schema";
-alter role :"role" in database ecom set parallel_setup_cost = 20000;
+for password in $(compgen -e | grep '_DB_PASSWORD$'); do
+    service=${password%_DB_PASSWORD}
+    run -v schema="${service,,}" -v role="ecom_${service,,}" -v password="${!password}" <<'SQL'
+set client_min_messages = warning;
+select format('create role %I login password %L', :'role', :'password') where to_regrole(:'role') is null \gexec
+create schema if not exists :"schema" authorization :"role";
+grant connect, temporary on database :"DBNAME" to :"role";
+alter role :"role" in database :"DBNAME" set search_path = :"schema";
+alter role :"role" in database :"DBNAME" set parallel_setup_cost = 20000;
 SQL
 done

@@ -6,7 +6,7 @@ set -euo pipefail
 umask 077
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
-services=(ingestion feature-store training recommendation forecasting profiling fraud console)
+services=(ingestion feature-store training recommendation forecasting profiling fraud analytics console)
 keys=.local/compose
 newline=$'\n'
 
@@ -38,7 +38,7 @@ update_key() {
     local pattern="[{][^{}]*\"$hash\"[^{}]*[}]" before entry scope
     [[ $hashed =~ $pattern ]] || return 0
     before=${BASH_REMATCH[0]} entry=${BASH_REMATCH[0]}
-    if [[ " ${services[*]} " == *" $client "* ]]; then
+    if [[ ,$scopes, == *,service,* ]]; then
         for scope in ${scopes//,/ }; do
             pattern="\"scopes\"[^]]*\"$scope\""
             [[ $entry =~ $pattern ]] || entry=$(prepend "$entry" '"scopes"[^[]*\[' "\"$scope\"")

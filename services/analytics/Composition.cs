@@ -1,8 +1,10 @@
 using Ecom.Analytics.Peers;
+using Ecom.Analytics.Replay;
 using Ecom.Analytics.Stats;
 using Ecom.Analytics.Stats.Blocks;
 using Ecom.Analytics.Value;
 using Ecom.Hosting;
+using Ecom.Hosting.Http;
 using Ecom.Hosting.Settings;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
@@ -20,13 +22,22 @@ internal static class Composition
             .BindSettings(AnalyticsOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.AddMessaging(typeof(Composition).Assembly);
         PeerClient.Register(builder);
+        AddLogFill(builder);
         builder.Services.AddSingleton<StatsReader>().AddSingleton<BlockWriter>().AddHostedService<BlockJob>();
     }
 
     public static void MapAnalytics(this WebApplication app)
     {
         app.MapServiceDefaults();
+        app.MapLogFill();
         app.MapStats();
         app.MapValue();
+    }
+
+    private static void AddLogFill(WebApplicationBuilder builder)
+    {
+        builder.AddServiceClient<MessageLog>("Ingestion");
+        builder.AddServiceClient<SegmentClient>("Profiling");
+        builder.Services.AddSingleton<LogFillStore>();
     }
 }

@@ -89,6 +89,7 @@ internal static class Composition
         app.Services.GetRequiredService<ConnectorEndpoints>().Map(app);
         app.MapScripts();
         app.MapLog();
+        app.MapProductLog();
         app.MapOrders();
         app.MapImports();
         app.MapRejections();

@@ -16,14 +16,20 @@ public sealed class MessageLog(HttpClient http)
     /// <param name="cancellation">The cancellation token.</param>
     /// <param name="query">The page size and filters. The default is 2,000 events of all kinds.</param>
     /// <exception cref="HttpRequestException">The service is unreachable or rejects the request.</exception>
-    public async Task<LogPage> ReadAsync(
+    public Task<LogPage> ReadAsync(
         string? cursor, CancellationToken cancellation, string query = "limit=2000&customEvents=true&orderChanges=true")
     {
         var after = cursor is null ? string.Empty : $"&after={Uri.EscapeDataString(cursor)}";
-        var page = $"v1/log?{query}{after}";
-        return await http.GetFromJsonAsync<LogPage>(page, cancellation)
-            ?? throw new InvalidOperationException("The log's response was empty.");
+        return GetAsync($"v1/log?{query}{after}", cancellation);
     }
+
+    /// <summary>Reads a page of the newest messages of all products, including those older than the log.</summary>
+    public Task<LogPage> ReadProductsAsync(string? cursor, CancellationToken cancellation) =>
+        GetAsync($"v1/log/products?cursor={Uri.EscapeDataString(cursor ?? "")}", cancellation);
+
+    private async Task<LogPage> GetAsync(string path, CancellationToken cancellation) =>
+        await http.GetFromJsonAsync<LogPage>(path, cancellation)
+        ?? throw new InvalidOperationException("The log's response was empty.");
 }
 
 /// <summary>A page of the log.</summary>

@@ -80,7 +80,7 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
                     || collection.Key.DisplayName.EndsWith(nameof(NewShopTests), StringComparison.Ordinal));
             var parallel = new ParallelOptions { MaxDegreeOfParallelism = MaxParallelClasses };
 
-            // The browser tests run alone, because a browser and eight services keep a small machine busy.
+            // The browser tests run alone, because a browser and all services keep a small machine busy.
             await Parallel.ForEachAsync(collections[true], parallel, RunAsync);
             await Parallel.ForEachAsync(collections[false], parallel, RunAsync);
             return summary;

@@ -46,6 +46,9 @@ internal sealed record BackupManifest
     /// <summary>The fingerprint of the privacy key. The key cannot be derived from it.</summary>
     public required string PrivacyKey { get; init; }
 
+    /// <summary>The roles that were granted access, such as that of a BI tool. A restore needs them.</summary>
+    public IReadOnlyList<string> Grantees { get; init; } = [];
+
     public IReadOnlyList<StoredFile> Contents { get; init; } = [];
 
     public async Task WriteAsync(string folder, CancellationToken cancellation) =>

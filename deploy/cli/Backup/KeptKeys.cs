@@ -26,7 +26,8 @@ internal static class KeptKeys
         await CopyRowsAsync("console.api_keys", "sha256", "true");
 
         // A service uses its copy until the console has started. The empty copy of a new database adds nothing.
-        foreach (var service in ServiceDefinition.All)
+        var services = await StoredServices.ListAsync(current, cancellation);
+        foreach (var service in services.Intersect(await StoredServices.ListAsync(restored, cancellation)))
         {
             await CopyRowsAsync($"{service.Schema}.shared_settings", "name", "name = 'keys' and value <> '[]'");
         }

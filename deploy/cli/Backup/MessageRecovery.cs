@@ -48,10 +48,11 @@ internal sealed class MessageRecovery(NpgsqlConnection connection, DateTimeOffse
     /// <returns>The number of messages now in the outboxes.</returns>
     public async Task<long> RepublishAsync(CancellationToken cancellation)
     {
+        var services = await StoredServices.ListAsync(connection, cancellation);
         await FindRecentAsync(cancellation);
         foreach (var (message, queue) in _withInbox)
         {
-            foreach (var service in ServiceDefinition.All.Where(service =>
+            foreach (var service in services.Where(service =>
                 _servicesWithInbox.Contains(service.Name)
                 && Subscribers.GetQueues("ingestion").Contains($"{service.Name}-{queue}")))
             {
@@ -67,7 +68,7 @@ internal sealed class MessageRecovery(NpgsqlConnection connection, DateTimeOffse
         }
 
         await PublishAlertsAsync(cancellation);
-        var outboxes = ServiceDefinition.All.Select(service => $"select 1 from {service.Schema}.outbox");
+        var outboxes = services.Select(service => $"select 1 from {service.Schema}.outbox");
         await using var count = new NpgsqlCommand(
             $"select count(*) from ({string.Join(" union all ", outboxes)}) waiting", connection);
         return (long)(await count.ExecuteScalarAsync(cancellation))!;

@@ -3,32 +3,37 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Backup;
 
-/// <summary>Waits until recommendation's lists and profiling's profiles have been rebuilt in Redis.</summary>
+/// <summary>Waits until recommendation's lists, the profiles and the history of analytics are complete.</summary>
 internal sealed class RebuildWaiter(SystemClient client, TimeSpan poll)
 {
-    // Recommendation never finishes without its model. Both services serve requests in the meantime.
+    // Recommendation never finishes without its model. All services serve requests in the meantime.
     private const int MaxPollsWithoutProgress = 150;
 
     public async Task WaitAsync(Action<string> report, CancellationToken cancellation)
     {
-        foreach (var service in Rebuild.Services.Except(Rebuild.Comparable))
+        foreach (var service in Rebuild.Services.Except(Rebuild.Comparable).Append("analytics"))
         {
-            var (last, unchanged) = ("", 0);
-            while (await ReadAsync(service, cancellation) is { } progress)
-            {
-                if (progress != last)
-                {
-                    report($"{service}: {progress}");
-                    (last, unchanged) = (progress, 0);
-                }
-                else if (++unchanged == MaxPollsWithoutProgress)
-                {
-                    report($"{service} shows no progress; not waiting any longer. See ./ecom logs {service}");
-                    break;
-                }
+            await WaitAsync(service, report, cancellation);
+        }
+    }
 
-                await Task.Delay(poll, cancellation);
+    public async Task WaitAsync(string service, Action<string> report, CancellationToken cancellation)
+    {
+        var (last, unchanged) = ("", 0);
+        while (await ReadAsync(service, cancellation) is { } progress)
+        {
+            if (progress != last)
+            {
+                report($"{service}: {progress}");
+                (last, unchanged) = (progress, 0);
             }
+            else if (++unchanged == MaxPollsWithoutProgress)
+            {
+                report($"{service} shows no progress; not waiting any longer. See ./ecom logs {service}");
+                break;
+            }
+
+            await Task.Delay(poll, cancellation);
         }
     }
 

@@ -95,6 +95,8 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
                 + $"{connection.PostgreSqlVersion.Major}. Restore it into one that is not older.");
         }
 
+        await ServiceDatabase.EnsureRolesAsync(connection, backup.Grantees, cancellation);
+
         // The dump recreates the schemas.
         await RunAsync(
             connection, string.Concat(owners.Select(owner => $"drop schema {owner.Schema};")), cancellation);
@@ -113,7 +115,7 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
     // Queues must be bound again before anything is published, and the Redis state must be rebuilt.
     private static async Task ResetServerStateAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
-        foreach (var schema in ServiceDefinition.All.Select(service => service.Schema))
+        foreach (var schema in (await StoredServices.ListAsync(connection, cancellation)).Select(one => one.Schema))
         {
             await RunAsync(
                 connection, $"delete from {schema}.outbox_subscribers; delete from {schema}.leases", cancellation);

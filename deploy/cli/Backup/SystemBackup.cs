@@ -162,9 +162,14 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
             from pg_class join pg_namespace on pg_namespace.oid = relnamespace
             where relkind = 'r' and nspname = any($1)
             """;
+        const string Grantees = """
+            select array_agg(distinct pg_get_userbyid(refobjid)::text)
+            from pg_shdepend join pg_database on pg_database.oid = dbid
+            where datname = current_database() and deptype = 'a'
+            """;
 
         var migrations = new Dictionary<string, IReadOnlyList<string>>();
-        foreach (var schema in _schemas)
+        foreach (var schema in (await StoredServices.ListAsync(connection, cancellation)).Select(one => one.Schema))
         {
             migrations[schema] = await ReadAsync<string[]>(
                 connection,
@@ -180,6 +185,7 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
             PostgresVersion = connection.PostgreSqlVersion.Major,
             TableBytes = await ReadAsync<long>(connection, Tables, cancellation, _schemas),
             Migrations = migrations,
+            Grantees = await ReadAsync<string[]>(connection, Grantees, cancellation) ?? [],
             PrivacyKey = BackupSecrets.Fingerprint(instance.Secret(ServiceEnvironment.PrivacyKey)),
         };
     }

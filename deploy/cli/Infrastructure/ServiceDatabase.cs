@@ -52,6 +52,19 @@ internal static class ServiceDatabase
             .ToArray();
     }
 
+    /// <summary>Creates those of the roles that are missing. Nobody can sign in with them.</summary>
+    public static async Task EnsureRolesAsync(
+        NpgsqlConnection connection, IEnumerable<string> roles, CancellationToken cancellation)
+    {
+        foreach (var role in roles)
+        {
+            if (!await ExistsAsync(connection, "select 1 from pg_roles where rolname = $1", role, cancellation))
+            {
+                await RunAsync(connection, $"create role {Quoted(role)}", cancellation);
+            }
+        }
+    }
+
     /// <param name="administrator">Connection string of a role that may drop both.</param>
     /// <param name="database">The database.</param>
     /// <param name="role">A role that owns nothing else; null to drop no role.</param>

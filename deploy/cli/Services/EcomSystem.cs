@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>Starts, stops and inspects the three servers and eight services of an instance.</summary>
+/// <summary>Starts, stops and inspects the servers and services of an instance.</summary>
 internal sealed class EcomSystem(InstanceDirectory instance)
 {
     public const string Database = "ecom";

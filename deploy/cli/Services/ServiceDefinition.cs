@@ -19,9 +19,12 @@ internal sealed record ServiceDefinition(string Name, string Key)
         new("forecasting", "Forecasting"),
         new("profiling", "Profiling"),
         new("fraud", "Fraud"),
-        new("analytics", "Analytics"),
+        new("analytics", "Analytics") { Client = "analytics-service" },
         new("console", "Console"),
     ];
+
+    /// <summary>The name of its own API key.</summary>
+    public string Client { get; private init; } = Name;
 
     public string Assembly => "Ecom." + Key;
 

@@ -77,7 +77,7 @@ internal sealed class ServiceEnvironment(
             ["ConnectionStrings__RabbitMq"] = addresses.RabbitMq.AbsoluteUri,
             ["Keys__Path"] = ApiKeyFile.HashedPath(instance),
             ["Shop__Path"] = Path.Combine(instance.Root, "config", "shop.json"),
-            ["Keys__Own"] = clearKeys[service.Name],
+            ["Keys__Own"] = clearKeys[service.Client],
             ["Privacy__HashKey"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(instance.Secret(PrivacyKey))),
             ["Storage__Path"] = storage,
             ["Telemetry__SampleRatio"] = sampleRatio?.ToString(CultureInfo.InvariantCulture) ?? string.Empty,

@@ -1,3 +1,4 @@
+using Ecom.Cli.Backup;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 
@@ -28,6 +29,11 @@ internal sealed class Verification(InstanceDirectory instance, TimeProvider cloc
         int? sample, Action<string> report, CancellationToken cancellation)
     {
         using var client = new SystemClient(instance);
+        if (await client.IsReadyAsync("analytics", cancellation))
+        {
+            await new RebuildWaiter(client, _pause).WaitAsync("analytics", report, cancellation);
+        }
+
         var truth = new ShopTruth();
         var log = new RawLog(client, truth);
         await log.CatchUpAsync(report, cancellation);

@@ -32,6 +32,16 @@ internal sealed class CatalogueReader(NpgsqlDataSource database)
             ? CatalogueEntry.From(ProductRow.Parse(row))
             : null;
 
+    /// <summary>Reads the products that follow an id, in the order of their ids.</summary>
+    public async Task<IReadOnlyList<ProductRow>> ReadAfterAsync(string id, int limit, CancellationToken cancellation)
+    {
+        const string Sql =
+            $"{ProductRow.Select} from products p where product_id > @id order by product_id limit @limit";
+
+        var rows = await database.QueryAsync<(string, DateTime?, DateTime?)>(Sql, new { id, limit }, cancellation);
+        return rows.ConvertAll(ProductRow.Parse);
+    }
+
     public async Task<(IReadOnlyList<CatalogueEntry> Products, long Total)> ListAsync(
         CatalogueFilter filter, string sort, int offset, int limit, CancellationToken cancellation)
     {

@@ -39,7 +39,10 @@ internal sealed class SettingsFollower(
     private readonly string _unsampled = $"00-{ActivityTraceId.CreateRandom()}-{ActivitySpanId.CreateRandom()}-00";
     private long _reachedAt;
     private string? _saved;
-    private string? _version;
+    private volatile string? _version;
+
+    /// <summary>The settings that this process has not received from their owner yet, or null.</summary>
+    public SharedSettings? Pending => _version is null ? settings : null;
 
     // A service that cannot read its copy must not start, because it would accept revoked keys.
     public override async Task StartAsync(CancellationToken cancellationToken)

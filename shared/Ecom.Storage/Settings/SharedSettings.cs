@@ -31,6 +31,10 @@ public sealed record SharedSettings(
 
     internal string Path => $"/v1/shared-settings/{Name}";
 
+    /// <summary>Returns whether this process has yet to receive the document from its owner.</summary>
+    public bool IsPending(IServiceProvider services) =>
+        services.GetServices<IHostedService>().OfType<SettingsFollower>().Any(follower => follower.Pending == this);
+
     /// <summary>Makes a service follow each document whose owner's address it has.</summary>
     internal static void AddFollowers(WebApplicationBuilder builder)
     {

@@ -59,6 +59,7 @@ public class AnalyticsFixture : IAsyncLifetime
         _configuration["Shop:TimeZone"] = "Europe/London";
         _configuration["Analytics:Webhooks:AllowLoopback"] = "true";
         Service = await StartReplicaAsync();
+        await ExecuteAsync("update log_fill set stage = 'done'");
     }
 
     public async Task DisposeAsync()

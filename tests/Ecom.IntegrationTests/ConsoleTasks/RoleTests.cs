@@ -22,6 +22,7 @@ public sealed partial class RoleTests(DemoShop shop)
         ("ingestion (GET /v1/connectors|POST /v1/connectors/)", "ops"),
         ("ingestion GET /v1/data-health", "ops"),
         ("ingestion .* /v1/import", "ops"),
+        ("analytics GET /v1/log-fill", "everyone"),
         ("console GET /v1/(trace|metrics)", "ops"),
         ("ingestion GET /v1/(products|shop|summary)", "everyone"),
         ("feature-store GET /v1/(definitions|freshness|statistics)", "everyone"),

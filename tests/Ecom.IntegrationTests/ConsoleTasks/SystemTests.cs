@@ -23,7 +23,7 @@ public sealed class SystemTests(DemoShop shop)
 
         await tab.SeeAsync("rejected event", tab.Card("Needs attention"));
         await Expect(tab.Page.Locator("main h2").First).ToHaveTextAsync("Needs attention");
-        await Expect(tab.Card("Services").Locator("tbody tr")).ToHaveCountAsync(8);
+        await Expect(tab.Card("Services").Locator("tbody tr")).ToHaveCountAsync(ServiceDefinition.All.Count);
         await Expect(tab.Card("Newest events").Locator("tbody tr")).ToHaveCountAsync(15);
         await Expect(tab.Card("Rebuilds").GetByRole(AriaRole.Button)).ToHaveCountAsync(5);
         await Expect(tab.Row("fraud-model-trained")).ToHaveCountAsync(0);

@@ -9,7 +9,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
-/// <summary>All eight services on servers of their own, and a browser to use their console.</summary>
+/// <summary>All services on servers of their own, and a browser to use their console.</summary>
 /// <param name="folderName">The name of the instance's folder.</param>
 /// <param name="keptFolder">A folder in which the shop keeps running between test runs, or null.</param>
 public abstract class TestShop(string folderName, string? keptFolder) : IAsyncLifetime

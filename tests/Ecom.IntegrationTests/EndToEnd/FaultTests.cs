@@ -26,7 +26,7 @@ public sealed class FaultTests(ITestOutputHelper output)
                 History = 3_000,
                 Events = 4_000,
                 Rate = 400,
-                Faults = ["broker", "feature-store", "fraud", "postgres"],
+                Faults = ["broker", "feature-store", "fraud", "analytics", "postgres"],
                 MaxSeconds = 180,
                 Built = true,
                 Keep = true,
@@ -114,7 +114,7 @@ public sealed class FaultTests(ITestOutputHelper output)
     private static async Task ReleasedRoutesAreThereAsync(InstanceDirectory instance)
     {
         using var client = new SystemClient(instance);
-        foreach (var service in ServiceDefinition.All)
+        foreach (var service in ReleasedApiTests.Services)
         {
             var now = await client.GetAsync(service.Name, "/openapi/v1.json", default);
             Assert.All(ReleasedApiTests.Releases, release =>

@@ -13,13 +13,17 @@ public sealed class ReleasedApiTests
     /// <summary>The commits that were released.</summary>
     public static IReadOnlyList<string> Releases { get; } = ["931966d", "284be759"];
 
+    /// <summary>The services that have been released.</summary>
+    internal static IEnumerable<ServiceDefinition> Services =>
+        ServiceDefinition.All.Where(service => service.Name != "analytics");
+
     public static JsonNode Read(string release, string service) => JsonNode.Parse(File.ReadAllText(Path.Combine(
         Repository.Root, "tests", "Ecom.IntegrationTests", "EndToEnd", "Released", release, $"{service}.json")))!;
 
     [Fact]
     public void The_last_release_includes_every_release() => Assert.Empty(
         from release in Releases
-        from service in ServiceDefinition.All
+        from service in Services
         from found in new ReleasedApi(Read(release, service.Name), Read(Releases[^1], service.Name)).FindBreaks()
         select found);
 

@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Ecom.Analytics;
 using Ecom.Console;
 using Ecom.FeatureStore;
 using Ecom.Forecasting;
@@ -46,6 +47,7 @@ public sealed partial class QueryParameterTests
             ["forecasting"] = (builder => builder.AddForecasting(), app => app.MapForecasting()),
             ["profiling"] = (builder => builder.AddProfiling(), app => app.MapProfiling()),
             ["fraud"] = (builder => builder.AddFraud(), app => app.MapFraud()),
+            ["analytics"] = (builder => builder.AddAnalytics(), app => app.MapAnalytics()),
             ["console"] = (builder => builder.AddConsole(), app => app.MapConsole()),
         };
 

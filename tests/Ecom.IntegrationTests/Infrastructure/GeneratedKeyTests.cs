@@ -1,5 +1,7 @@
 using System.Net;
+using System.Security.Cryptography;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.IntegrationTests.Hosting;
@@ -88,7 +90,7 @@ public sealed class GeneratedKeyTests : IDisposable
         using var http = host.CreateClient();
         var allowed = new List<string>();
 
-        foreach (var client in keys.Keys.Except(ServiceDefinition.All.Select(one => one.Name)))
+        foreach (var client in keys.Keys.Except(ServiceDefinition.All.Select(one => one.Client)))
         {
             using var request = new HttpRequestMessage(HttpMethod.Parse(route.Split(' ')[0]), route.Split(' ')[1]);
             request.Headers.Add("X-Api-Key", keys[client]);
@@ -112,6 +114,28 @@ public sealed class GeneratedKeyTests : IDisposable
         ApiKeyFile.Ensure(_instance);
 
         Assert.Contains("""storefront ["ingest","read"]  """, Describe(path));
+    }
+
+    [Fact]
+    public async Task A_shops_own_key_named_analytics_is_left_alone_when_the_service_gets_its_key()
+    {
+        var hash = Convert.ToHexStringLower(SHA256.HashData("theirs"u8));
+        var keys = $$"""{"keys":[{"client":"analytics","sha256":"{{hash}}","scopes":["ingest"]}]}""";
+        _instance.WritePrivate("config/keys.json", keys);
+        _instance.WritePrivate("secrets/keys.json", """{"analytics":"theirs"}""");
+        _instance.WritePrivate(".local/compose/keys.json", keys);
+        var environment = _instance.WritePrivate(".env", "PRIVACY_HASH_KEY=old\nANALYTICS_KEY=theirs");
+
+        var generated = ApiKeyFile.Ensure(_instance);
+        await RunScriptAsync();
+
+        Assert.All(ServiceDefinition.All, service => Assert.NotEqual("theirs", generated[service.Client]));
+        Assert.All([ApiKeyFile.HashedPath(_instance), ComposeKeys], path => Assert.Equal(
+            ["""analytics ["ingest"]  """, """analytics-service ["service","read","view"] 100000 """],
+            Describe(path).Where(key => key.StartsWith("analytics", StringComparison.Ordinal))));
+        var compose = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docker-compose.yml"));
+        var defined = (await File.ReadAllLinesAsync(environment)).Select(line => line.Split('=')[0]);
+        Assert.Empty(Regex.Matches(compose, @"\$\{(\w+):\?").Select(used => used.Groups[1].Value).Except(defined));
     }
 
     private static JsonArray Read(string path) => JsonNode.Parse(File.ReadAllText(path))!["keys"]!.AsArray();

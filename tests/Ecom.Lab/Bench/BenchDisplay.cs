@@ -60,7 +60,7 @@ internal static class BenchDisplay
             return;
         }
 
-        var figures = results[0].Processes.Values.First().Keys.ToArray();
+        var figures = results[0].Processes.Values.SelectMany(values => values.Keys).Distinct().ToArray();
         var table = new Table().Border(TableBorder.Rounded).AddColumn("process");
         var columns = results.SelectMany(_ => figures).ToArray();
         foreach (var figure in columns)
@@ -73,7 +73,9 @@ internal static class BenchDisplay
             table.AddRow([
                 name,
                 .. results.SelectMany(result => figures.Select(figure =>
-                    result.Processes.TryGetValue(name, out var values) ? Text(values[figure]) : "")),
+                    result.Processes.TryGetValue(name, out var values) && values.TryGetValue(figure, out var value)
+                        ? Text(value)
+                        : "")),
             ]);
         }
 

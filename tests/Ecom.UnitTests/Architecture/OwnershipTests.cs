@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Ecom.Cli.Services;
 using Ecom.UnitTests.Tidy;
 
 namespace Ecom.UnitTests.Architecture;
@@ -8,8 +9,7 @@ namespace Ecom.UnitTests.Architecture;
 /// </summary>
 public sealed partial class OwnershipTests
 {
-    private static readonly string[] _schemas =
-        ["ingestion", "feature_store", "training", "recommendation", "forecasting", "profiling", "fraud", "console"];
+    private static readonly string[] _schemas = [.. ServiceDefinition.All.Select(service => service.Schema)];
 
     [Fact]
     public void Every_table_and_key_family_has_one_documented_owner() => Guard.Holds(Violations(Repository.Root));

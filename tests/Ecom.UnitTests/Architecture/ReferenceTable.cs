@@ -10,7 +10,7 @@ internal static class ReferenceTable
     private static readonly string[] _services =
     [
         "Ecom.Ingestion", "Ecom.FeatureStore", "Ecom.Training", "Ecom.Recommendation", "Ecom.Forecasting",
-        "Ecom.Profiling", "Ecom.Fraud", "Ecom.Console",
+        "Ecom.Profiling", "Ecom.Fraud", "Ecom.Analytics", "Ecom.Console",
     ];
 
     // The projects that a service may use. Those with native files are only for training.

@@ -38,6 +38,8 @@ public sealed class RebuildWaiterTests
                 "recommendation shows no progress; not waiting any longer. See ./ecom logs recommendation",
                 "profiling: does not answer",
                 "profiling shows no progress; not waiting any longer. See ./ecom logs profiling",
+                "analytics: 5 done",
+                "analytics shows no progress; not waiting any longer. See ./ecom logs analytics",
             ],
             _lines);
     }

@@ -34,6 +34,7 @@ internal sealed record Fault(string Name, string Process, RecoveryCheck Recovery
         new("profiling", "profiling", RecoveryCheck.Answers) { Path = "/v1/customers/c-1/profile" },
         new("recommendation", "recommendation", RecoveryCheck.Answers) { Path = "/v1/recommendations?customerId=c-1" },
         new("forecasting", "forecasting", RecoveryCheck.Answers) { Path = "/v1/forecast-runs" },
+        new("analytics", "analytics", RecoveryCheck.Answers) { Path = "/v1/stats" },
         new("training", "training", RecoveryCheck.Answers) { Path = "/v1/models" },
         new("console", "console", RecoveryCheck.Answers) { Path = "/health/live" },
         new("postgres", "postgres", RecoveryCheck.Accepts),
