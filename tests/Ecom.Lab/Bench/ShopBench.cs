@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
 using Ecom.Import.Events;
 using Ecom.Import.Sending;
 using Ecom.Simulator;
@@ -80,7 +81,9 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
             },
             Yardstick = new Dictionary<string, double> { ["requestsPerSecond"] = Math.Round(bareRate) },
             Ratio = Math.Round(events.Length / processed / bareRate, 3),
-            Processes = ByProcess(spent, events.Length),
+            Processes = spent.ToDictionary(
+                one => one.Key,
+                IReadOnlyDictionary<string, double> (one) => Describe(one.Key, one.Value / events.Length)),
             Targets = new Dictionary<string, BenchTarget>
             {
                 ["eventsPerSecond"] = new(4_000, 8_000, AtLeast: true),
@@ -107,12 +110,16 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
             new ShopOptions { Seed = seed, Customers = customers }, TimeProvider.System.GetUtcNow(), $"c{seed:x}");
     }
 
-    private static Dictionary<string, IReadOnlyDictionary<string, double>> ByProcess(
-        IReadOnlyDictionary<string, double> spent, int events) =>
-        spent.ToDictionary(
-            process => process.Key,
-            process => (IReadOnlyDictionary<string, double>)new Dictionary<string, double>
-            {
-                ["cpuMicrosecondsPerEvent"] = Math.Round(process.Value * 1e6 / events, 1),
-            });
+    private Dictionary<string, double> Describe(string process, double seconds)
+    {
+        var metrics = new Dictionary<string, double> { ["cpuMicrosecondsPerEvent"] = Math.Round(seconds * 1e6, 1) };
+
+        // A server's memory is spread over several processes.
+        if (ServiceDefinition.All.Any(one => one.Name == process) && instance.Processes.Find(process) is { } running)
+        {
+            metrics["residentMiB"] = Math.Round(InstanceProcesses.MemoryBytes(running.Id) / 1048576.0);
+        }
+
+        return metrics;
+    }
 }
