@@ -16,6 +16,9 @@ internal sealed class AnalyticsOptions
     [Range(typeof(TimeSpan), "00:00:00.1", "00:10:00")]
     public TimeSpan StatsTimeout { get; init; } = TimeSpan.FromSeconds(25);
 
+    /// <summary>Domains that are not referrals, with their subdomains, separated by commas.</summary>
+    public string ExcludedReferrers { get; init; } = "";
+
     /// <summary>How webhooks are delivered.</summary>
     public WebhookOptions Webhooks { get; init; } = new();
 }

@@ -3,6 +3,7 @@ using Ecom.Analytics.Replay;
 using Ecom.Analytics.Stats;
 using Ecom.Analytics.Stats.Blocks;
 using Ecom.Analytics.Value;
+using Ecom.Analytics.Visits;
 using Ecom.Hosting;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Settings;
@@ -24,6 +25,7 @@ internal static class Composition
         PeerClient.Register(builder);
         AddLogFill(builder);
         builder.Services.AddSingleton<StatsReader>().AddSingleton<BlockWriter>().AddHostedService<BlockJob>();
+        builder.Services.AddSingleton<VisitMapping>().AddSingleton<VisitWriter>();
     }
 
     public static void MapAnalytics(this WebApplication app)
