@@ -8,12 +8,21 @@ internal sealed class Shopping(
     bool recommendations)
 {
     private static readonly string[] _travelCountries = ["ES", "FR", "IT", "GR", "PT", "US", "TH"];
-    private static readonly (string Path, string? Referrer)[] _landings =
+    private static readonly string[] _notSold =
+        ["gift card", "gift card", "gift card", "air fryer", "air fryer", "doormat", "umbrella", "headfones"];
+
+    private static readonly string[] _vagueTerms = ["gifts", "gifts", "sale", "set"];
+    private static readonly (string Name, string Path, string? Referrer)[] _landings =
     [
-        ("/", null),
-        ("/", "https://search.example/"),
-        ("/?utm_source=newsletter&utm_medium=email&utm_campaign=weekly", "https://mail.example/"),
-        ("/?utm_source=search&utm_medium=cpc&utm_campaign=gifts", "https://search.example/"),
+        ("Home", "/", null),
+        ("Home", "/", "https://search.example/"),
+        ("Kitchen", "/collections/kitchen", "https://search.example/"),
+        ("Home", "/?utm_source=newsletter&utm_medium=email&utm_campaign=weekly", "https://mail.example/"),
+        ("New", "/collections/new?utm_source=newsletter&utm_medium=email&utm_campaign=weekly", null),
+        ("Gifts", "/gifts?utm_source=search&utm_medium=cpc&utm_campaign=gifts", "https://search.example/"),
+        ("Home", "/?utm_source=search&utm_medium=cpc&utm_campaign=brand", "https://search.example/"),
+        ("Garden", "/collections/garden", "https://homeblog.example/"),
+        ("New", "/collections/new?utm_source=social&utm_medium=paid_social&utm_campaign=new-in", null),
     ];
 
     private int _sessions;
@@ -36,7 +45,8 @@ internal sealed class Shopping(
             LogIn(session);
         }
 
-        Arrive(session);
+        var traffic = new RandomStream(_sessions, log.Tag + "traffic");
+        var searchesLast = Arrive(session, traffic);
         var views = random.Geometric(2.6);
         for (var i = 0; i < views; i++)
         {
@@ -51,6 +61,11 @@ internal sealed class Shopping(
         if (session.Cart.Count > 0)
         {
             Decide(session, isLarge: habits.Chance(0.03));
+        }
+
+        if (searchesLast)
+        {
+            Search(session, traffic.Pick(_vagueTerms), catalogue.Products.Count);
         }
     }
 
@@ -74,13 +89,15 @@ internal sealed class Shopping(
             : device;
     }
 
-    private void Arrive(Session session)
+    // Returns whether the visitor will search at the end instead, and leave without opening a result.
+    private bool Arrive(Session session, RandomStream traffic)
     {
-        var (random, visit) = (session.Random, session.Visit);
+        var (random, visit, isPasserBy) = (session.Random, session.Visit, session.Customer.Id is null);
         if (random.Chance(0.5))
         {
-            var (path, referrer) = _landings[_sessions % _landings.Length];
-            log.Page(visit, session.Clock, "Home", path, referrer);
+            // Social ads bring many visitors who never buy.
+            var (name, path, referrer) = isPasserBy && traffic.Chance(0.25) ? _landings[^1] : traffic.Pick(_landings);
+            log.Page(visit, session.Clock, name, path, referrer);
             session.Wait(3, 30);
         }
 
@@ -88,24 +105,37 @@ internal sealed class Shopping(
         var category = catalogue.CategoryName(chosen);
         if (category is null || !random.Chance(0.35))
         {
-            return;
+            return false;
         }
 
-        if (random.Chance(0.4))
-        {
-            log.Track(visit, session.Clock, "Products Searched", json =>
-            {
-                json.WriteString("query", category.ToLowerInvariant());
-                json.WriteNumber("results", catalogue.CategorySize(chosen));
-            });
-        }
-        else
+        var searchesLast = false;
+        if (!random.Chance(0.4))
         {
             log.Track(visit, session.Clock, "Product List Viewed", json => json.WriteString("category", category));
         }
+        else if (isPasserBy && traffic.Chance(0.4))
+        {
+            searchesLast = true;
+        }
+        else if (traffic.Chance(0.15))
+        {
+            Search(session, traffic.Pick(_notSold), 0);
+        }
+        else
+        {
+            Search(session, category.ToLowerInvariant(), catalogue.CategorySize(chosen));
+        }
 
         session.Wait(3, 40);
+        return searchesLast;
     }
+
+    private void Search(Session session, string query, int results) =>
+        log.Track(session.Visit, session.Clock, "Products Searched", json =>
+        {
+            json.WriteString("query", query);
+            json.WriteNumber("results", results);
+        });
 
     private int ChooseCategory(Session session)
     {
@@ -238,7 +268,9 @@ internal sealed class Shopping(
         var (random, visit, customer) = (session.Random, session.Visit, session.Customer);
         if (random.Chance(0.3))
         {
-            log.Track(visit, session.Clock, "Cart Viewed", json => checkout.WriteLines(json, session.Cart));
+            // Passers-by get as far as the checkout, and abandon it.
+            var name = customer.Id is null ? "Checkout Started" : "Cart Viewed";
+            log.Track(visit, session.Clock, name, json => checkout.WriteLines(json, session.Cart));
             session.Wait(5, 60);
         }
 

@@ -30,6 +30,17 @@ public sealed class ShopSimulatorTests
         e.Parse().GetProperty("context").TryGetProperty("backfill", out var backfill) && backfill.GetBoolean();
 
     [Fact]
+    public void Some_searches_find_nothing_and_some_checkouts_are_abandoned()
+    {
+        var results = Named(_shop.Value, "Products Searched")
+            .Select(e => e.GetProperty("properties").GetProperty("results").GetInt32());
+        var (checkouts, orders) = (Named(_shop.Value, "Checkout Started"), Named(_shop.Value, "Order Completed"));
+
+        Assert.InRange(results.Average(count => count == 0 ? 1.0 : 0), 0.05, 0.2);
+        Assert.InRange(orders.Count() / (double)checkouts.Count(), 0.5, 0.9);
+    }
+
+    [Fact]
     public void The_same_seed_gives_the_same_bytes_and_another_seed_does_not()
     {
         var options = new ShopOptions { Customers = 60, Products = 60, Days = 30, Seed = 5 };
