@@ -1,5 +1,8 @@
+using Ecom.Analytics.Funnel;
 using Ecom.Analytics.Peers;
+using Ecom.Analytics.ProductReports;
 using Ecom.Analytics.Replay;
+using Ecom.Analytics.Searches;
 using Ecom.Analytics.Stats;
 using Ecom.Analytics.Stats.Blocks;
 using Ecom.Analytics.Value;
@@ -25,7 +28,8 @@ internal static class Composition
         PeerClient.Register(builder);
         AddLogFill(builder);
         builder.Services.AddSingleton<StatsReader>().AddSingleton<BlockWriter>().AddHostedService<BlockJob>();
-        builder.Services.AddSingleton<VisitMapping>().AddSingleton<VisitWriter>();
+        builder.Services.AddSingleton<VisitMapping>().AddSingleton<VisitWriter>().AddSingleton<SearchReader>();
+        builder.Services.AddSingleton<ProductViewReader>().AddSingleton<ProductRanking>();
     }
 
     public static void MapAnalytics(this WebApplication app)
@@ -33,6 +37,9 @@ internal static class Composition
         app.MapServiceDefaults();
         app.MapLogFill();
         app.MapStats();
+        app.MapFunnel();
+        app.MapSearches();
+        app.MapProductReports();
         app.MapValue();
     }
 

@@ -1,10 +1,10 @@
 namespace Ecom.Analytics.ProductReports;
 
-/// <summary>The variant groups that do worse than the average.</summary>
+/// <summary>The variant groups that are rarely bought or often returned.</summary>
 /// <param name="Currency">The ISO 4217 code of all amounts.</param>
 /// <param name="From">The first day.</param>
 /// <param name="To">The last day.</param>
-/// <param name="AverageRate">The rate of the whole shop, where 1 is 100 %; null without data.</param>
+/// <param name="AverageRate">The rate of all products that match the filters, where 1 is 100 %; null without data.</param>
 /// <param name="Rows">One page of groups.</param>
 /// <param name="Total">The number of groups on all pages.</param>
 internal sealed record ProductReport<T>(
@@ -15,7 +15,7 @@ internal sealed record ProductReport<T>(
 /// <param name="Name">The name, or the id if the catalogue does not have it.</param>
 /// <param name="Views">The number of product views.</param>
 /// <param name="Carts">The number of additions to a cart.</param>
-/// <param name="Purchases">The number of order lines.</param>
+/// <param name="Purchases">The number of orders that contain it.</param>
 /// <param name="Rate">Purchases per view.</param>
 /// <param name="MaxRate">The upper end of the rate's 95 % confidence interval, which ranks the list.</param>
 internal sealed record RarelyBoughtProduct(
@@ -25,8 +25,8 @@ internal sealed record RarelyBoughtProduct(
 /// <param name="GroupId">The variant group, or the product's id if it has none.</param>
 /// <param name="Name">The name, or the id if the catalogue does not have it.</param>
 /// <param name="Sold">The units ordered in the period.</param>
-/// <param name="Returned">The units of those orders that have been refunded so far.</param>
-/// <param name="Refunds">The amount refunded for them, in minor units.</param>
+/// <param name="Returned">The units refunded in the period, without cancellations.</param>
+/// <param name="Refunds">The value of its refunds and cancellations, in minor units.</param>
 /// <param name="Rate">Returned units per unit sold.</param>
 /// <param name="MinRate">The lower end of the rate's 95 % confidence interval, which ranks the list.</param>
 internal sealed record OftenReturnedProduct(

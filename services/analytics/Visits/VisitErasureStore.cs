@@ -4,7 +4,7 @@ using Npgsql;
 
 namespace Ecom.Analytics.Visits;
 
-/// <summary>Removes a customer's ids and search terms, and keeps the counts.</summary>
+/// <summary>Removes a customer's ids, landing pages and search terms, and keeps the counts.</summary>
 internal static class VisitErasureStore
 {
     /// <summary>Erases in the open transaction. A visit that two people shared is erased with either.</summary>
@@ -15,7 +15,7 @@ internal static class VisitErasureStore
             with erased as (
                 update visits
                 set erased = true, customer_id = null, anonymous_id = null, recommendation_ids = '{}',
-                    click_times = '{}', searched = false
+                    click_times = '{}', searched = false, landing_page = regexp_replace(landing_page, '.+', '(erased)')
                 where visit_id = any(array(
                     select visit_id from visits where customer_id = @CustomerId or anonymous_id = any(@Own)
                     union all
@@ -27,7 +27,8 @@ internal static class VisitErasureStore
                     where started_at < ends_at and ended_at >= starts_at))
                 returning visit_id
             )
-            update searches set term = '(erased)', visit_id = null, customer_id = null, anonymous_id = null
+            update searches set term = '(erased)', visit_id = null, customer_id = null, anonymous_id = null,
+                landing_page = regexp_replace(landing_page, '.+', '(erased)')
             where visit_id = any(array(select visit_id from erased))
             """;
 

@@ -28,7 +28,7 @@ public sealed partial class RoleTests(DemoShop shop)
         ("feature-store GET /v1/(definitions|freshness|statistics)", "everyone"),
         ("feature-store .* /v1/features", "fraud"),
         ("feature-store POST /v1/training-sets", "scientist"),
-        ("analytics GET /v1/stats", "everyone"),
+        ("analytics GET /v1/(stats|funnel|searches|products)", "everyone"),
         ("training GET", "everyone"),
         ("training", "scientist"),
         ("recommendation .* /v1/(feedback|ratings)", ""),
