@@ -1,3 +1,5 @@
+using Ecom.Analytics.Alerts;
+using Ecom.Analytics.Changes;
 using Ecom.Analytics.Funnel;
 using Ecom.Analytics.Peers;
 using Ecom.Analytics.ProductReports;
@@ -9,9 +11,12 @@ using Ecom.Analytics.Value;
 using Ecom.Analytics.Visits;
 using Ecom.Hosting;
 using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
 using Ecom.Hosting.Settings;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
+using Ecom.Webhooks;
+using Microsoft.Extensions.Options;
 
 namespace Ecom.Analytics;
 
@@ -26,6 +31,7 @@ internal static class Composition
             .BindSettings(AnalyticsOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.AddMessaging(typeof(Composition).Assembly);
         PeerClient.Register(builder);
+        AddChanges(builder);
         AddLogFill(builder);
         builder.Services.AddSingleton<StatsReader>().AddSingleton<BlockWriter>().AddHostedService<BlockJob>();
         builder.Services.AddSingleton<VisitMapping>().AddSingleton<VisitWriter>().AddSingleton<SearchReader>();
@@ -37,6 +43,9 @@ internal static class Composition
         app.MapServiceDefaults();
         app.MapLogFill();
         app.MapStats();
+        app.MapChanges();
+        app.MapAlerts();
+        app.MapWebhooks();
         app.MapFunnel();
         app.MapSearches();
         app.MapProductReports();
@@ -48,5 +57,22 @@ internal static class Composition
         builder.AddServiceClient<MessageLog>("Ingestion");
         builder.AddServiceClient<SegmentClient>("Profiling");
         builder.Services.AddSingleton<LogFillStore>();
+    }
+
+    private static void AddChanges(WebApplicationBuilder builder)
+    {
+        builder.Services.AddSingleton<HistoryReader>().AddSingleton<EventCollector>();
+        builder.Services.AddSingleton<AlertStore>().AddHostedService<DropJob>();
+        builder.AddWebhooks(
+            new WebhookFeed
+            {
+                Events = AlertStore.Table,
+                Kinds = [AlertStore.Kind],
+                Scope = Scopes.Ops,
+                KeepsEvents = true,
+                Count = result => Telemetry.WebhookAttempts.Add(
+                    1, new KeyValuePair<string, object?>("ecom.analytics.result", result)),
+            },
+            services => services.GetRequiredService<IOptions<AnalyticsOptions>>().Value.Webhooks);
     }
 }

@@ -13,15 +13,6 @@ public sealed partial class Format(Shop shop, TimeProvider clock)
 
     private static readonly CultureInfo _culture = CultureInfo.InvariantCulture;
 
-    private static readonly Dictionary<string, string> _symbols = new()
-    {
-        ["GBP"] = "£",
-        ["EUR"] = "€",
-        ["USD"] = "$",
-        ["JPY"] = "¥",
-        ["INR"] = "₹",
-    };
-
     public string Currency => shop.BaseCurrency;
 
     public DateOnly Today => shop.GetDay(clock.GetUtcNow());
@@ -57,15 +48,8 @@ public sealed partial class Format(Shop shop, TimeProvider clock)
             : None;
 
     /// <summary>Formats minor units, such as "£1,200.50" or "CHF 4.50". The default currency is the shop's.</summary>
-    public string Money(double? minor, string? currency = null)
-    {
-        currency ??= Currency;
-        var symbol = _symbols.GetValueOrDefault(currency, $"{currency}\u00a0");
-        return minor is not { } amount
-            ? None
-            : (amount < 0 ? "−" : "") + symbol
-                + ToMajor(Math.Abs(amount), currency).ToString($"N{GetDigits(currency)}", _culture);
-    }
+    public string Money(double? minor, string? currency = null) =>
+        minor is { } amount ? Currencies.Format(amount, currency ?? Currency) : None;
 
     public decimal ToMajor(double minor, string? currency = null) =>
         (decimal)Math.Round(minor) / (decimal)Math.Pow(10, GetDigits(currency));

@@ -5,7 +5,6 @@ namespace Ecom.Analytics.Stats;
 /// <summary>A range of the shop's days, including both ends.</summary>
 internal sealed record Period(DateOnly From, DateOnly To)
 {
-    private const int DefaultDays = 30;
     private static readonly DateOnly _minDay = new(1970, 1, 1);
     private static readonly DateOnly _maxDay = new(2099, 12, 31);
 
@@ -15,7 +14,7 @@ internal sealed record Period(DateOnly From, DateOnly To)
     public int Days => To.DayNumber - From.DayNumber + 1;
 
     /// <exception cref="BadHttpRequestException">The period is reversed or out of range.</exception>
-    public static Period Parse(DateOnly? from, DateOnly? to, DateOnly today)
+    public static Period Parse(DateOnly? from, DateOnly? to, DateOnly today, int defaultDays = 30)
     {
         if (from < _minDay || from > _maxDay || to < _minDay || to > _maxDay)
         {
@@ -25,8 +24,8 @@ internal sealed record Period(DateOnly From, DateOnly To)
         var last = to ?? today;
         return from > last
             ? throw new BadHttpRequestException(
-                $"from ({from:O}) is after to ({last:O}). Swap them, or omit both for the last {DefaultDays} days.")
-            : new Period(from ?? last.AddDays(1 - DefaultDays), last);
+                $"from ({from:O}) is after to ({last:O}). Swap them, or omit both for the last {defaultDays} days.")
+            : new Period(from ?? last.AddDays(1 - defaultDays), last);
     }
 
     /// <summary>Returns the first instant, in UTC, at which the clock shows a time of a day or has passed it.</summary>

@@ -11,6 +11,24 @@ public static class Currencies
             .Select(line => line.Split(' '))
             .ToFrozenDictionary(row => row[0], row => (Parse(row[1]), row.Length > 2 ? Parse(row[2]) : 100L));
 
+    private static readonly Dictionary<string, string> _symbols = new()
+    {
+        ["GBP"] = "£",
+        ["EUR"] = "€",
+        ["USD"] = "$",
+        ["JPY"] = "¥",
+        ["INR"] = "₹",
+    };
+
+    /// <summary>Formats minor units, such as "£1,200.50" or "CHF 4.50".</summary>
+    public static string Format(double minor, string code)
+    {
+        var digits = MinorDigits(code) ?? 2;
+        var major = (decimal)Math.Round(Math.Abs(minor)) / (decimal)Math.Pow(10, digits);
+        return (minor < 0 ? "−" : "") + _symbols.GetValueOrDefault(code, $"{code}\u00a0")
+            + major.ToString($"N{digits}", CultureInfo.InvariantCulture);
+    }
+
     /// <summary>Returns the number of decimal places (2 for GBP, 0 for JPY), or null if the code is unknown.</summary>
     /// <param name="code">Three upper-case letters.</param>
     public static int? MinorDigits(string code) => _known.TryGetValue(code, out var known) ? known.Digits : null;

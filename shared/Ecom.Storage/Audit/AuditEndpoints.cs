@@ -19,6 +19,31 @@ internal static class AuditEndpoints
                 Scopes.System, Scopes.Privacy)
             .WithSummary("Lists the changes made in this service, newest first.")
             .WithDescription("The scope admin sees every record. Other scopes see the changes that they could make.");
+        app.MapGet("/v1/audit/configuration", ListConfigurationChanges).WithName(nameof(ListConfigurationChanges))
+            .WithTags("Audit")
+            .RequireScope(Scopes.Service)
+            .WithSummary("Lists who changed settings that can affect sales, newest first.")
+            .WithDescription("Analytics reads this to explain changes in sales. It covers the shop's settings, "
+                + "connectors, placements, experiments, rules, lists, models and promotions.");
+    }
+
+    private static async Task<Results<Ok<IReadOnlyList<ConfigurationChange>>, ValidationProblem>>
+        ListConfigurationChanges(
+            AuditStore store,
+            [Description("The earliest time, inclusive.")] DateTimeOffset? from,
+            [Description("The latest time, exclusive.")] DateTimeOffset? to,
+            [AsParameters] OffsetPaging paging,
+            CancellationToken cancellation,
+            int limit = 50)
+    {
+        if (paging.Validate(limit) is { Count: > 0 } errors)
+        {
+            return TypedResults.ValidationProblem(errors);
+        }
+
+        var changes = await store.ListConfigurationAsync(
+            from ?? DateTimeOffset.MinValue, to ?? DateTimeOffset.MaxValue, paging.Offset, limit, cancellation);
+        return TypedResults.Ok(paging.Page(changes, limit));
     }
 
     private static async Task<Results<Ok<IReadOnlyList<AuditRecord>>, ValidationProblem>> ListAuditRecords(

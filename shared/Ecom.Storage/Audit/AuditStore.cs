@@ -47,6 +47,23 @@ internal sealed class AuditStore(NpgsqlDataSource database, PersonalData persona
         return ([.. rows.Select(row => row.ToRecord())], total);
     }
 
+    public async Task<IReadOnlyList<ConfigurationChange>> ListConfigurationAsync(
+        DateTimeOffset from, DateTimeOffset to, int offset, int limit, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select max(at), actor, subject, scopes from audit_records
+            where is_person and at >= @From and at < @To and split_part(subject, ':', 1)
+                in ('shop', 'connector', 'placement', 'experiment', 'rule', 'list', 'model', 'promotion')
+            group by actor, subject, scopes
+            order by max(id) desc offset @offset limit @limit
+            """;
+
+        var rows = await database.QueryAsync<(DateTime At, string Actor, string Subject, string[] Scopes)>(
+            Sql, new { From = from.ToUniversalTime(), To = to.ToUniversalTime(), offset, limit }, cancellation);
+        return rows.ConvertAll(row =>
+            new ConfigurationChange { At = row.At, Actor = row.Actor, Subject = row.Subject, Scopes = row.Scopes });
+    }
+
     private sealed record AuditRow(
         long Id,
         DateTime At,

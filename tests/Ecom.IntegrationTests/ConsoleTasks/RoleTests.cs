@@ -14,6 +14,7 @@ public sealed partial class RoleTests(DemoShop shop)
     // everything, and an operation without a rule is for administrators only.
     private static readonly (string Pattern, string Roles)[] _jobs =
     [
+        (".* /v1/audit/configuration", ""),
         (".* /v1/audit", "fraud planner marketer merchandiser scientist ops"),
         (".* /v1/(errors|generations|log-fills|consistency|profile-refresh|rejected|events/recent)", "ops"),
         (".* /v1/customers/{customerId}/(erase|erasure|export|merge)", "ops"),
@@ -46,6 +47,7 @@ public sealed partial class RoleTests(DemoShop shop)
         ("fraud GET /v1/results/stopped", "everyone"),
         ("fraud GET /v1/decisions/verification", "fraud ops"),
         ("fraud", "fraud"),
+        ("analytics GET /v1/(changes|sales-alerts)", "everyone"),
     ];
 
     // Requests that are not GET, but only compute something or take in the shop's data.

@@ -1,0 +1,192 @@
+namespace Ecom.Analytics.Changes;
+
+/// <summary>A change that is too large to be noise.</summary>
+/// <param name="Kind">What changed.</param>
+/// <param name="Slice">Where it changed.</param>
+/// <param name="Amount">The change in sales, in minor units.</param>
+/// <param name="Score">The evidence, in standard errors.</param>
+/// <param name="Offer">The change of price or stock behind it, if any.</param>
+internal sealed record Cause(string Kind, Slice Slice, long Amount, double Score, OfferChange? Offer = null);
+
+/// <summary>Tests the possible causes of a change against the shop's own noise.</summary>
+internal sealed class CauseFinder(ShopHistory history)
+{
+    // Each of the five families of tests may name a false cause with this probability, which makes 5 % together.
+    // A family divides it among its slices by their size (a weighted Bonferroni correction).
+    private const double FamilyLevel = 0.01;
+    private const double UsualLevel = 0.05;
+
+    // A cause must be worth this share of a period's sales.
+    private const double MinShare = 0.03;
+
+    // A later dimension is preferred only if its evidence is stronger by this factor.
+    private const double MinAdvantage = 1.25;
+
+    private delegate double? Scorer(SumPair slice, SumPair shop);
+
+    /// <summary>Returns the change in net sales that 19 of 20 ordinary comparisons stay within.</summary>
+    public long GetUsualChange() => GetUsualChange(one => one.NetSales);
+
+    /// <summary>Returns whether orders lost or gained their visits while the number of orders stayed similar.</summary>
+    public bool HasTrackingChanged()
+    {
+        var (total, change) = (history.Total, history.Total.Change);
+        if (!total.HasVisits)
+        {
+            return total.Sum.Visits > 0 && total.Before.Orders > 0 && total.After.Orders > 0;
+        }
+
+        return 2 * Math.Abs(change.Orders) < Math.Abs(change.Conversions)
+            && 10 * Math.Abs(change.Conversions) > total.Before.Conversions
+            && IsUnusual(one => Scores.Count(one, sum => sum.OrdersWithoutVisit, sum => sum.Orders), FamilyLevel);
+    }
+
+    /// <summary>Returns the causes, largest first.</summary>
+    public Cause[] Find(IReadOnlyList<OfferChange> offers, bool useVisits)
+    {
+        List<Cause> causes = [.. FindOffers(offers).Where(IsLarge).DistinctBy(cause => cause.Slice)];
+        causes.AddRange(
+        [
+            .. FindSlices(ChangeKinds.Demand, Slice.ProductDimensions, one => one.Orders)
+                .Where(cause => !causes.Exists(other => history.ShareProducts(cause.Slice, other.Slice))),
+        ]);
+        if (useVisits)
+        {
+            var visits = FindSlices(ChangeKinds.Visits, Slice.VisitDimensions, one => one.Visits);
+            var rates =
+                FindSlices(ChangeKinds.Conversion, Slice.VisitDimensions, one => one.Conversions, one => one.Visits);
+            causes.AddRange(visits.Concat(rates).DistinctBy(cause => cause.Slice));
+        }
+
+        return [.. causes.Concat(FindShopWide(causes, useVisits).Where(IsLarge)).OrderByDescending(GetSize)];
+    }
+
+    // A new price moves orders and their value in opposite directions, so its net effect can hide a large change.
+    private double GetSize(Cause cause)
+    {
+        var pair = history.Get(cause.Slice);
+        var volume = cause.Offer is { IsPrice: true } ? pair.Change.Orders * pair.Sum.OrderValue ?? 0 : 0;
+        return Math.Max(Math.Abs(cause.Amount), Math.Abs(volume));
+    }
+
+    private bool IsLarge(Cause cause) => GetSize(cause) > MinShare * history.Total.Sum.Sales / 2;
+
+    private IEnumerable<Cause> FindOffers(IReadOnlyList<OfferChange> offers)
+    {
+        var weights = offers.Sum(offer => offer.Weight);
+        var noises = Slice.ProductDimensions.SelectMany(one => EstimateNoise(one, Share, history.Earlier))
+            .ToDictionary();
+        foreach (var offer in offers.Where(offer => offer.Slice == Slice.Shop || noises.ContainsKey(offer.Slice)))
+        {
+            // The rest of the shop is no benchmark for a slice that has most of the orders.
+            var pair = history.Get(offer.Slice);
+            var (score, noise) = 2 * pair.Sum.Orders > history.Total.Sum.Orders
+                ? (Count(pair, default) ?? 0, Noise.Estimate(GetScores(offer.Slice, Count, history.Earlier)))
+                : (Share(pair, history.Total) ?? 0, noises[offer.Slice]);
+            if (Math.Sign(score) == offer.Direction && Math.Sign(pair.Change.Orders) == offer.Direction
+                && noise.GetChance(score) / 2 < FamilyLevel * offer.Weight / weights)
+            {
+                yield return new(offer.Kind, offer.Slice, pair.Change.Sales, score, offer);
+            }
+        }
+
+        static double? Share(SumPair slice, SumPair shop) => Scores.Share(slice, shop, one => one.Orders);
+
+        static double? Count(SumPair slice, SumPair _) => Scores.Count(slice, one => one.Orders);
+    }
+
+    private IEnumerable<Cause> FindSlices(
+        string kind, IReadOnlyList<string> dimensions, Func<Sums, long> count, Func<Sums, long>? exposure = null)
+    {
+        var earlier = kind == ChangeKinds.Demand ? history.Earlier : history.EarlierWithVisits;
+        var found =
+            from dimension in dimensions
+            from slice in EstimateNoise(dimension, Score, earlier)
+            let pair = history.Get(slice.Key)
+            let cause = new Cause(kind, slice.Key, pair.Change.Sales, Score(pair, history.Total) ?? 0)
+            let level = FamilyLevel / dimensions.Count * pair.Sum.Sales / history.Total.Sum.Sales
+            where IsLarge(cause) && cause.Amount * cause.Score > 0 && slice.Value.GetChance(cause.Score) < level
+
+            // When one slice falls, the shares of the others rise. Only the one that moved is a cause.
+            where GetMove(pair) > GetMove(history.Total - pair)
+            select cause;
+
+        // A lost campaign also shows in its channel, so each direction is reported in only one dimension.
+        return found.GroupBy(cause => cause.Amount > 0).SelectMany(direction => direction
+            .GroupBy(cause => cause.Slice.Dimension)
+            .Aggregate((best, next) => GetEvidence(next) > MinAdvantage * GetEvidence(best) ? next : best));
+
+        double? Score(SumPair slice, SumPair shop) => Scores.Share(slice, shop, count, exposure);
+
+        double GetMove(SumPair pair) => Math.Abs(Math.Log(Scores.GetGrowth(pair, count, exposure)));
+
+        static double GetEvidence(IEnumerable<Cause> causes) => causes.Max(cause => Math.Abs(cause.Score));
+    }
+
+    // A factor of the whole shop is a cause only of the change in sales that the slices leave unexplained.
+    private IEnumerable<Cause> FindShopWide(List<Cause> found, bool useVisits)
+    {
+        var rest = history.Total.Change.Sales - found.Sum(cause => cause.Amount);
+        rest = Math.Abs(rest) > GetUsualChange(one => one.Sales) ? rest : 0;
+        var parts = SalesSplit.Compute(history.Total, useVisits);
+        foreach (var (name, _, _, whole) in parts)
+        {
+            var open = whole - found.Where(cause => cause.Kind == name).Sum(cause => cause.Amount);
+            var amount = name == ChangeKinds.Refunds ? whole : Limit(Limit(whole, open), rest);
+            if (amount != 0 && IsUnusual(pair => Score(name, pair), FamilyLevel / parts.Length, (double)amount / whole))
+            {
+                yield return new(name, Slice.Shop, amount, Score(name, history.Total) ?? 0);
+            }
+        }
+
+        static long Limit(long amount, long max) => Math.Clamp(amount, Math.Min(0, max), Math.Max(0, max));
+
+        static double? Score(string name, SumPair pair) => name switch
+        {
+            ChangeKinds.Orders => Scores.Count(pair, one => one.Orders),
+            ChangeKinds.OrderValue => Scores.OrderValue(pair),
+            ChangeKinds.Refunds => Scores.Amount(pair, one => one.Refunds),
+            _ when !pair.HasVisits => null,
+            ChangeKinds.Visits => Scores.Count(pair, one => one.Visits),
+            ChangeKinds.Conversion => Scores.Count(pair, one => one.Conversions, one => one.Visits),
+            _ => Scores.Count(pair, one => one.OrdersWithoutVisit),
+        };
+    }
+
+    private long GetUsualChange(Func<Sums, long> amount)
+    {
+        var scores = GetScores(Slice.Shop, (pair, _) => amount(pair.Change) / GetError(pair), history.Earlier);
+        return (long)(Noise.Estimate(scores).GetLimit(UsualLevel) * GetError(history.Total) ?? 0);
+
+        static double? GetError(SumPair pair) => Scores.GetError(pair, one => one.Sales);
+    }
+
+    // A figure that was always zero, as refunds can be, has not varied.
+    private bool IsUnusual(Func<SumPair, double?> score, double level, double share = 1)
+    {
+        var scores = GetScores(Slice.Shop, (pair, _) => score(pair), history.Earlier);
+        var noise = scores.Length > 0 ? Noise.Estimate(scores) : Noise.Estimate([], prior: 1);
+        return noise.GetChance(share * score(history.Total) ?? 0) < level;
+    }
+
+    // A few weeks say little about one slice, so each borrows from the slices of its dimension. One without a history,
+    // such as this week's newsletter, is taken to be as erratic as any.
+    private Dictionary<Slice, Noise> EstimateNoise(string dimension, Scorer score, int earlier)
+    {
+        var scores = history.GetSlices(dimension).ToDictionary(one => one, one => GetScores(one, score, earlier));
+        double[] variances =
+        [
+            .. scores.Values.Where(own => own.Length > 0).Select(own => Noise.Estimate(own).Variance)
+                .DefaultIfEmpty(1).Order(),
+        ];
+        var median = variances[(variances.Length - 1) / 2];
+        return scores.ToDictionary(
+            one => one.Key, one => Noise.Estimate(one.Value, one.Value.Length > 0 ? median : variances[^1]));
+    }
+
+    private double[] GetScores(Slice slice, Scorer score, int earlier) =>
+    [
+        .. Enumerable.Range(1, earlier).Select(back => score(history.Get(slice, back), history.Get(Slice.Shop, back)))
+            .OfType<double>(),
+    ];
+}

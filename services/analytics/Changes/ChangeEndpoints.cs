@@ -1,0 +1,58 @@
+using System.ComponentModel;
+using System.Security.Claims;
+using Ecom.Analytics.Stats;
+using Ecom.Hosting.Keys;
+using Ecom.Shops;
+
+namespace Ecom.Analytics.Changes;
+
+/// <summary>The endpoint that explains a change in sales.</summary>
+internal static class ChangeEndpoints
+{
+    private const int DefaultDays = 7;
+    private const int MaxDays = 366;
+
+    public static void MapChanges(this IEndpointRouteBuilder app) =>
+        app.MapGet("/v1/changes", GetChanges).WithName(nameof(GetChanges)).WithTags("Changes")
+            .WithSummary("Explains the change in net sales between two periods.")
+            .WithDescription($"The period has up to {MaxDays} complete days. "
+                + "People's changes are listed for the scopes that may read their audit records.")
+            .RequireScope(Scopes.View, Scopes.Read);
+
+    private static async Task<ChangeReport> GetChanges(
+        HistoryReader histories,
+        EventCollector events,
+        Shop shop,
+        TimeProvider clock,
+        ClaimsPrincipal caller,
+        [Description("The first day, in the shop's time zone. By default, the period has 7 days.")] DateOnly? from,
+        [Description("The last day, inclusive. The default and the latest choice is yesterday.")] DateOnly? to,
+        CancellationToken cancellation,
+        [Description(PeriodParameters.CompareDescription)] string compare = "week")
+    {
+        var now = clock.GetUtcNow();
+        var yesterday = shop.GetDay(now).AddDays(-1);
+        if (from > yesterday || to > yesterday)
+        {
+            throw new BadHttpRequestException(
+                $"Only complete days can be compared. Choose a period that ends on {yesterday:O} or earlier.");
+        }
+
+        var period = Period.Parse(from, to, yesterday, DefaultDays);
+        if (period.Days > MaxDays)
+        {
+            throw new BadHttpRequestException($"The period has {period.Days} days. Choose at most {MaxDays}.");
+        }
+
+        var comparison = period.Compare(compare, shop, now);
+        var collecting = events.CollectAsync(new PeriodPair(comparison.Period, period), caller, cancellation);
+        var history = await histories.ReadAsync(period, comparison, cancellation);
+        var report = ChangeAnalysis.Explain(history, shop.BaseCurrency);
+        var (others, unavailable) = await collecting;
+        return report with
+        {
+            Events = [.. report.Events.Concat(others).OrderByDescending(one => one.Day ?? DateOnly.MaxValue)],
+            Unavailable = unavailable,
+        };
+    }
+}

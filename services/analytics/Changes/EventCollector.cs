@@ -1,0 +1,143 @@
+using System.Security.Claims;
+using System.Text.Json;
+using Ecom.Analytics.Peers;
+using Ecom.Analytics.Stats;
+using Ecom.Hosting.Keys;
+using Ecom.Shops;
+using Ecom.Shops.Tables;
+using Ecom.Storage.Audit;
+
+namespace Ecom.Analytics.Changes;
+
+/// <summary>Collects what coincided with a change, as far as the caller could read it at its source.</summary>
+internal sealed class EventCollector(PeerClient peers, HistoryReader histories, Shop shop)
+{
+    // A count is mentioned if it rose by this many standard errors.
+    private const double MinScore = 3;
+    private const double MinRiseOfUnknownViews = 0.2;
+
+    private static readonly Peer[] _audited =
+        [Peer.Ingestion, Peer.Training, Peer.Recommendation, Peer.Forecasting, Peer.Fraud];
+
+    public async Task<(CoincidingEvent[] Events, string[] Unavailable)> CollectAsync(
+        PeriodPair periods, ClaimsPrincipal caller, CancellationToken cancellation)
+    {
+        var results = await Task.WhenAll(
+        [
+            FindPromotionsAsync(periods, cancellation),
+            FindSilentSendersAsync(periods, caller, cancellation),
+            FindUnknownViewsAsync(periods, cancellation),
+            FindBlockedPaymentsAsync(periods, cancellation),
+            .. _audited.Select(peer => FindAuditedChangesAsync(peer, periods.After, caller, cancellation)),
+        ]);
+        return (
+            [.. results.SelectMany(result => result.Events.Take(ChangeAnalysis.MaxEventsPerKind))],
+            [.. results.Select(result => result.Unavailable).OfType<string>().Distinct().Order()]);
+    }
+
+    private static bool HasRisen(long before, long after) => after - before > MinScore * Math.Sqrt(before + after);
+
+    private async Task<Found> FindPromotionsAsync(PeriodPair periods, CancellationToken cancellation)
+    {
+        var (promotions, unavailable) = await peers.GetAsync<Promotion[]>(
+            Peer.Forecasting, $"v1/promotions?from={periods.Before.From}&limit=500", cancellation);
+        var events =
+            from promotion in promotions ?? []
+            let before = promotion.CountDays(periods.Before)
+            let after = promotion.CountDays(periods.After)
+            where before != after
+            orderby Math.Abs(after - before) descending
+            select new CoincidingEvent(
+                ChangeKinds.Promotion,
+                after > before ? promotion.FirstDay : promotion.LastDay,
+                $"The promotion {promotion.Name} ran on {after} of these days, and on {before} of the earlier ones.",
+                promotion.Category is { } category ? new Slice(Slice.Category, category).Filter : null,
+                promotion.Name);
+        return new(events, unavailable);
+    }
+
+    private async Task<Found> FindSilentSendersAsync(
+        PeriodPair periods, ClaimsPrincipal caller, CancellationToken cancellation)
+    {
+        var seesNames = caller.HasScope(Scopes.System) || caller.HasScope(Scopes.Read) || caller.HasScope(Scopes.Ops);
+        var (senders, unavailable) =
+            await peers.GetAsync<Sender[]>(Peer.Ingestion, $"v1/data-health/senders", cancellation);
+        var events =
+            from sender in senders ?? []
+            where sender is { IsSilent: true, LastEventAt: not null }
+            let day = shop.GetDay(sender.LastEventAt!.Value)
+            where day >= periods.Before.From && day <= periods.After.To
+            let name = seesNames ? $"The sender {sender.Client}" : "One of the shop's systems"
+            select new CoincidingEvent(
+                ChangeKinds.SilentSender,
+                day,
+                $"{name} has sent no events since {ChangeText.Format(day)}.",
+                Label: seesNames ? sender.Client : "");
+        return new(events, unavailable);
+    }
+
+    private async Task<Found> FindUnknownViewsAsync(PeriodPair periods, CancellationToken cancellation)
+    {
+        var before = await histories.CountViewsAsync(periods.Before, cancellation);
+        var after = await histories.CountViewsAsync(periods.After, cancellation);
+        var share = (double)after.Unknown / after.Views;
+        var text = $"{ChangeText.Percent(share)} of the product views named a product that is not in the catalogue.";
+        var isBroken = HasRisen(before.Unknown, after.Unknown)
+            && share - ((double)before.Unknown / before.Views) > MinRiseOfUnknownViews;
+        return new(isBroken ? [new(ChangeKinds.Tracking, null, text)] : []);
+    }
+
+    private async Task<Found> FindBlockedPaymentsAsync(PeriodPair periods, CancellationToken cancellation)
+    {
+        var both = await Task.WhenAll(ReadAsync(periods.Before), ReadAsync(periods.After));
+        if (both is not [{ Value: { } before }, { Value: { } after }] || !HasRisen(before.Count, after.Count))
+        {
+            return new([], both[0].Unavailable ?? both[1].Unavailable);
+        }
+
+        var text = $"Fraud screening stopped {ChangeText.Count(after.Count)} purchases worth "
+            + $"{Currencies.Format(after.Amount, shop.BaseCurrency)}, up from {ChangeText.Count(before.Count)}.";
+        return new([new(ChangeKinds.BlockedPayments, null, text)]);
+
+        Task<PeerResult<Stopped>> ReadAsync(Period period) => peers.GetAsync<Stopped>(
+            Peer.Fraud,
+            $"v1/results/stopped?from={period.GetStart(shop.TimeZone)}&to={period.GetEnd(shop.TimeZone)}",
+            cancellation);
+    }
+
+    // A change on the evening before the period affects all of it.
+    private async Task<Found> FindAuditedChangesAsync(
+        Peer peer, Period period, ClaimsPrincipal caller, CancellationToken cancellation)
+    {
+        var (start, end) = (period.GetStart(shop.TimeZone).AddDays(-1), period.GetEnd(shop.TimeZone));
+        var (changes, unavailable) = await peers.GetAsync<ConfigurationChange[]>(
+            peer, $"v1/audit/configuration?from={start}&to={end}", cancellation);
+        var events =
+            from change in changes ?? []
+            where change.Scopes.Append(Scopes.Admin).Any(caller.HasScope)
+            select new CoincidingEvent(
+                ChangeKinds.Audit,
+                shop.GetDay(change.At),
+                $"{change.Actor} changed the {string.Join(' ', change.Subject.Split(':', 2))} in the "
+                + $"{JsonNamingPolicy.KebabCaseLower.ConvertName($"{peer}")} service.",
+                Label: change.Subject);
+        return new(events, unavailable);
+    }
+
+    private sealed record Found(IEnumerable<CoincidingEvent> Events, string? Unavailable = null);
+
+    private sealed record Sender(string Client, DateTimeOffset? LastEventAt, bool IsSilent);
+
+    private sealed record Stopped(
+        long Fraud, long FraudAmount, long Genuine, long GenuineAmount, long Undecided, long UndecidedAmount)
+    {
+        public long Count => Fraud + Genuine + Undecided;
+
+        public long Amount => FraudAmount + GenuineAmount + UndecidedAmount;
+    }
+
+    private sealed record Promotion(string Name, string? Category, DateOnly FirstDay, DateOnly LastDay)
+    {
+        public int CountDays(Period period) => period.ListDays().Count(day => day >= FirstDay && day <= LastDay);
+    }
+}

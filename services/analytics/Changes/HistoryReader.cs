@@ -1,0 +1,120 @@
+using Ecom.Analytics.Stats;
+using Ecom.Shops;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Analytics.Changes;
+
+/// <summary>Reads the input of the analysis. Its sums are those of /v1/stats.</summary>
+internal sealed class HistoryReader(StatsReader stats, NpgsqlDataSource database, Shop shop)
+{
+    // Smaller slices have too few sales to be a cause.
+    private const int MaxSlices = 50;
+
+    private static readonly Metric[] _ofSales = [Metric.Orders, Metric.NetSales, Metric.Refunds];
+    private static readonly Metric[] _all = [.. _ofSales, Metric.Visits, Metric.OrderVisits];
+
+    public async Task<ShopHistory> ReadAsync(Period period, Comparison comparison, CancellationToken cancellation)
+    {
+        var periods = new PeriodPair(comparison.Period, period);
+        var compared = new StatsSelection(period, _ofSales) { Comparison = comparison };
+        var daily = new StatsSelection(new(periods.GetWithEarlier().Last().Before.From, period.To), _all)
+        {
+            Interval = Interval.Day,
+        };
+        var days = await ReadDaysAsync(daily, cancellation);
+        foreach (var name in Slice.ProductDimensions.Concat(Slice.VisitDimensions))
+        {
+            var by = Dimension.Parse(name);
+            var groups = (await stats.ReadAsync(compared with { By = by }, cancellation)).Groups
+                .Where(group => group.Key != "")
+                .Select(group => (group.Key, Pair: new SumPair(ToSums(group.Previous), ToSums(group.Values))))
+                .OrderByDescending(group => group.Pair.Sum.Sales).ToArray();
+            string[] filters =
+            [
+                .. groups.OrderByDescending(group => Math.Abs(group.Pair.Change.NetSales))
+                    .Take(ChangeAnalysis.MaxContributors).Union(groups).Take(MaxSlices)
+                    .Select(group => $"{name}:{group.Key}"),
+            ];
+            if (filters.Length > 0)
+            {
+                var metrics = Dimension.OfVisits.Contains(by) ? _all : _ofSales;
+                days.AddRange(await ReadDaysAsync(
+                    daily with { Metrics = metrics, By = by, Filters = Filters.Parse(filters) }, cancellation));
+            }
+        }
+
+        var products = await stats.ReadAsync(compared with { By = Dimension.Product }, cancellation);
+        return new ShopHistory(periods, days, await ReadOffersAsync(periods, products, cancellation));
+    }
+
+    /// <summary>Counts the product views of a period, and those of ids that the catalogue does not have.</summary>
+    public Task<(long Views, long Unknown)> CountViewsAsync(Period period, CancellationToken cancellation) =>
+        database.QuerySingleAsync<(long, long)>(
+            """
+            select coalesce(sum(views), 0)::bigint, coalesce(sum(views) filter (where known.id is null), 0)::bigint
+            from (
+                select day, product_id, views from daily_product_views
+                union all
+                select c.* from new_product_views, unnest(days, product_ids, views) as c
+            ) as viewed
+            left join (select product_id from products union select group_id from products) as known (id)
+                on known.id = viewed.product_id
+            where day between @From and @To
+            """,
+            new { period.From, period.To },
+            cancellation);
+
+    private static Sums ToSums(Figures figures, bool hasVisits = false) => new(
+        figures.Get(Metric.Orders),
+        figures.Get(Metric.NetSales) + figures.Get(Metric.Refunds),
+        figures.Get(Metric.Refunds),
+        hasVisits ? figures.Get(Metric.Visits) : 0,
+        hasVisits ? figures.Get(Metric.OrderVisits) : 0);
+
+    private async Task<List<DailySums>> ReadDaysAsync(StatsSelection selection, CancellationToken cancellation) =>
+    [
+        .. (await stats.ReadAsync(selection, cancellation)).Groups.Select(group => new DailySums(
+            group.Day, new(selection.By?.Name ?? "", group.Key), ToSums(group.Values, selection.Metrics == _all))),
+    ];
+
+    private async Task<ProductOffers[]> ReadOffersAsync(
+        PeriodPair periods, StatsResult sold, CancellationToken cancellation)
+    {
+        const string Products = """
+            select product_id, group_id, group_name, category from products where product_id = any(@Ids)
+            order by product_id
+            """;
+
+        // These are the versions that applied in the two periods, of the products that changed in that time.
+        const string Versions = """
+            select product_id, changed_at, price, is_available
+            from (
+                select product_id, version, changed_at, price, active and in_stock is not false as is_available,
+                    lead(changed_at, 1, 'infinity') over (partition by product_id order by changed_at, version) as until
+                from product_history
+                where product_id in (
+                    select product_id from product_history where changed_at > @Start and changed_at < @End)
+            ) as versions
+            where until > @Start and changed_at < @End and product_id = any(@Ids)
+            order by changed_at, version
+            """;
+
+        var zone = shop.TimeZone;
+        var sales = sold.Groups.ToDictionary(
+            group => group.Key, group => Math.Max(ToSums(group.Previous).Sales, ToSums(group.Values).Sales));
+        var arguments =
+            new { Ids = sales.Keys.ToArray(), Start = periods.Before.GetStart(zone), End = periods.After.GetEnd(zone) };
+        var versions = await database.QueryAsync<(string Id, DateTime At, long? Price, bool IsAvailable)>(
+            Versions, arguments, cancellation);
+        var offers = versions.ToLookup(
+            row => row.Id, row => new Offer(TimeZoneInfo.ConvertTimeFromUtc(row.At, zone), row.Price, row.IsAvailable));
+        var products = await database.QueryAsync<(string Id, string Group, string Name, string Category)>(
+            Products, arguments, cancellation);
+        return
+        [
+            .. products.Select(
+                row => new ProductOffers(row.Group, row.Name, row.Category, sales[row.Id], [.. offers[row.Id]])),
+        ];
+    }
+}

@@ -1,0 +1,59 @@
+namespace Ecom.Analytics.Changes;
+
+/// <summary>
+/// Measures changes in standard errors, as if every visit and order were independent. A score is null if there is
+/// nothing to compare.
+/// </summary>
+internal static class Scores
+{
+    /// <summary>Scores a count, optionally per unit of exposure, such as conversions per visit.</summary>
+    public static double? Count(SumPair pair, Func<Sums, long> count, Func<Sums, long>? exposure = null) =>
+        Deviance(count(pair.Before), count(pair.After), GetRatio(pair, exposure));
+
+    /// <summary>Scores a slice's count against the change in the rest of the shop.</summary>
+    public static double? Share(
+        SumPair slice, SumPair shop, Func<Sums, long> count, Func<Sums, long>? exposure = null)
+    {
+        var rest = shop - slice;
+        var expected = GetGrowth(rest, count, exposure) * GetRatio(slice, exposure);
+        return count(rest.Sum) <= 0
+            ? null
+            : Deviance(count(slice.Before), count(slice.After), expected)
+                * Math.Sqrt((double)count(rest.Sum) / count(shop.Sum));
+    }
+
+    /// <summary>Returns the factor by which a count or rate grew. Adding a half keeps it finite.</summary>
+    public static double GetGrowth(SumPair pair, Func<Sums, long> count, Func<Sums, long>? exposure) =>
+        (count(pair.After) + 0.5) / (count(pair.Before) + 0.5) / GetRatio(pair, exposure);
+
+    /// <summary>Scores an amount that is a sum of orders or of their refunds.</summary>
+    public static double? Amount(SumPair pair, Func<Sums, long> amount) =>
+        amount(pair.Change) / GetError(pair, amount);
+
+    /// <summary>Returns the standard error of a change in an amount, if orders vary by as much as their mean.</summary>
+    public static double? GetError(SumPair pair, Func<Sums, long> amount) =>
+        pair.Sum.OrderValue * amount(pair.Sum) is double variance and > 0 ? Math.Sqrt(2 * variance) : null;
+
+    public static double? OrderValue(SumPair pair) =>
+        (pair.Before.OrderValue, pair.After.OrderValue) is (double before and > 0, double after and > 0)
+            ? Math.Log(after / before) / Math.Sqrt((1.0 / pair.Before.Orders) + (1.0 / pair.After.Orders))
+            : null;
+
+    private static double GetRatio(SumPair pair, Func<Sums, long>? exposure) =>
+        exposure is null ? 1 : (double)exposure(pair.After) / exposure(pair.Before);
+
+    // The signed root of the likelihood ratio statistic for two Poisson counts with the given ratio of means.
+    private static double? Deviance(long before, long after, double ratio)
+    {
+        if (before < 0 || after < 0 || before + after == 0 || ratio <= 0 || !double.IsFinite(ratio))
+        {
+            return null;
+        }
+
+        var expected = (before + after) / (1 + ratio);
+        var deviance = 2 * (Term(before, expected) + Term(after, expected * ratio));
+        return Math.Sign(expected - before) * Math.Sqrt(Math.Max(0, deviance));
+
+        static double Term(long count, double mean) => count == 0 ? 0 : count * Math.Log(count / mean);
+    }
+}
