@@ -17,6 +17,7 @@ var root = new RootCommand("Ecom: analytics and decisions for online shops.")
     PeopleCommand.Create(),
     ShopCommand.Create(),
     KeysCommand.Create(),
+    BiCommand.Create(),
     ImportCommand.Create(),
     PlanCommand.Create(),
     SimulateCommand.Create(),

@@ -36,6 +36,7 @@ internal static class Composition
         builder.Services.AddSingleton<StatsReader>().AddSingleton<BlockWriter>().AddHostedService<BlockJob>();
         builder.Services.AddSingleton<VisitMapping>().AddSingleton<VisitWriter>().AddSingleton<SearchReader>();
         builder.Services.AddSingleton<ProductViewReader>().AddSingleton<ProductRanking>();
+        builder.Services.AddHostedService<ShopCurrencyWriter>();
     }
 
     public static void MapAnalytics(this WebApplication app)

@@ -97,6 +97,10 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
 
         await ServiceDatabase.EnsureRolesAsync(connection, backup.Grantees, cancellation);
 
+        // The dump may grant to this role, or be older than its grants.
+        var biLogin = new BiLogin(connection);
+        await biLogin.EnsureRoleAsync(cancellation);
+
         // The dump recreates the schemas.
         await RunAsync(
             connection, string.Concat(owners.Select(owner => $"drop schema {owner.Schema};")), cancellation);
@@ -110,6 +114,7 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
         }
 
         await reading;
+        await biLogin.EnsureRoleAsync(cancellation);
     }
 
     // Queues must be bound again before anything is published, and the Redis state must be rebuilt.

@@ -38,6 +38,7 @@ internal static class BenchCommand
         GrowthBenchCommand.Create(),
         Fraud(),
         ForecastBenchCommand.Create(),
+        AnalyticsBenchCommand.Create(),
         ConsoleCommands.Bench(),
         FaultsCommand.Create(),
     };
