@@ -1,3 +1,10 @@
+-- The days whose blocks are out of date. The table has no unique key, so writers never wait for each other.
+create table stale_days (
+    marked_at timestamptz not null default now(),
+    day date not null,
+    source text not null
+) with (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 1000, vacuum_truncate = false);
+
 -- The rows of each day, packed by column, so that a report over a year reads only a few megabytes. A block has the
 -- columns of its source: sales, lines or visits.
 create table blocks (
@@ -50,13 +57,6 @@ begin
         execute format('alter table blocks alter %I set storage external', name);
     end loop;
 end $$;
-
--- The days whose blocks are out of date. The table has no unique key, so writers never wait for each other.
-create table stale_days (
-    marked_at timestamptz not null default now(),
-    day date not null,
-    source text not null
-) with (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 1000, vacuum_truncate = false);
 
 -- The arguments of the trigger are the sources that read its table.
 create function mark_stale_days() returns trigger language plpgsql set search_path from current as $$
