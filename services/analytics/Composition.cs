@@ -1,9 +1,11 @@
 using Ecom.Analytics.Alerts;
 using Ecom.Analytics.Changes;
+using Ecom.Analytics.Customers;
 using Ecom.Analytics.Funnel;
 using Ecom.Analytics.Peers;
 using Ecom.Analytics.ProductReports;
 using Ecom.Analytics.Replay;
+using Ecom.Analytics.Sales;
 using Ecom.Analytics.Searches;
 using Ecom.Analytics.Stats;
 using Ecom.Analytics.Stats.Blocks;
@@ -14,6 +16,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.Settings;
 using Ecom.Messaging;
+using Ecom.Storage.Customers;
 using Ecom.Storage.Postgres;
 using Ecom.Webhooks;
 using Microsoft.Extensions.Options;
@@ -29,6 +32,9 @@ internal static class Composition
         builder.AddPostgres(typeof(Composition).Assembly);
         builder.Services.AddOptions<AnalyticsOptions>()
             .BindSettings(AnalyticsOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddSingleton<SalesWriter>().AddSingleton<OrderWriter>().AddSingleton<SalesErasureStore>();
+        builder.Services.AddSingleton<MergeStore>().AddHosted<CustomerIdCache>();
+        builder.Services.AddSingleton<ShopDayStore>().AddHostedService<ShopDayJob>();
         builder.AddMessaging(typeof(Composition).Assembly);
         PeerClient.Register(builder);
         AddChanges(builder);

@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Ecom.Analytics;
+using Ecom.Analytics.Sales;
 using Ecom.Contracts.Behaviour;
 using Ecom.Hosting.Keys;
+using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -59,6 +61,7 @@ public class AnalyticsFixture : IAsyncLifetime
         _configuration["Shop:TimeZone"] = "Europe/London";
         _configuration["Analytics:Webhooks:AllowLoopback"] = "true";
         Service = await StartReplicaAsync();
+        await SetShopAsync(Get<Shop>().Description);
         await ExecuteAsync("update log_fill set stage = 'done'");
     }
 
@@ -95,6 +98,14 @@ public class AnalyticsFixture : IAsyncLifetime
         await using var connection = new NpgsqlConnection(Database.AdministratorConnectionString);
         await connection.OpenAsync();
         await connection.ExecuteAsync(_reset, null, default);
+    }
+
+    /// <summary>Changes the shop's settings, and runs both passes that correct the stored days.</summary>
+    public async Task SetShopAsync(ShopOptions shop)
+    {
+        Get<Shop>().Update(shop);
+        await Get<ShopDayStore>().UpdateAsync(default);
+        await Get<ShopDayStore>().UpdateAsync(default);
     }
 
     /// <summary>Publishes messages and waits until they are consumed. Interactions share one message.</summary>
@@ -151,7 +162,7 @@ public class AnalyticsFixture : IAsyncLifetime
                 || string_agg(format('delete from analytics.%I', relname), ';' order by oid)
             from pg_class
             where relnamespace = 'analytics'::regnamespace and relkind = 'r' and pg_relation_size(oid) = 0
-                and relname not like '%leases'
+                and relname not in ('leases', 'shared_settings')
             """;
 
         await using var database = NpgsqlDataSource.Create(Database.ConnectionString);

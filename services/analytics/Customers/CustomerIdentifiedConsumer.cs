@@ -1,0 +1,14 @@
+using Ecom.Analytics.Sales;
+using Ecom.Contracts.Customers;
+using Ecom.Messaging;
+using MassTransit;
+
+namespace Ecom.Analytics.Customers;
+
+/// <summary>Stores a sign-in, or merges two customers.</summary>
+[Batched(InBundles = true)]
+internal sealed class CustomerIdentifiedConsumer(SalesWriter sales) : IConsumer<CustomerIdentified>
+{
+    public Task Consume(ConsumeContext<CustomerIdentified> context) =>
+        sales.RecordAsync(context.Message, context.CancellationToken);
+}

@@ -1,0 +1,180 @@
+using Ecom.Analytics.Customers;
+using Ecom.Analytics.Visits;
+using Ecom.Shops;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Analytics.Sales;
+
+/// <summary>Applies messages to the ledgers in <c>orders</c>, and replaces the sales of those that changed.</summary>
+internal sealed class OrderWriter(Shop shop)
+{
+    // The customer type is nearly always right, which saves an update. The join is a full one because that is never
+    // planned as a nested loop.
+    private const string Insert = """
+        with ids as materialized (select array(select nextval('sales_sale_id_seq') from unnest($1)) as id),
+        lines as (
+            insert into sale_lines (sale_id, day, kind, product_id, units, gross, discounts, refunds, cost, costed_at)
+            select (select id from ids)[n], ($3)[n], kind, product, units, gross, discounts, refunds,
+                units * coalesce(unit_cost, (select cost from catalogue_cost(product, ($4)[n]))),
+                case when unit_cost is null then ($4)[n] end
+            from unnest($19, $20, $21, $22, $23, $24, $25, $26)
+                as l (n, kind, product, units, gross, discounts, refunds, unit_cost)
+            returning *
+        ),
+        sent as materialized (
+            select s.*, coalesce(
+                (select customer_id from merged_customers where merged_id = customer),
+                customer,
+                browser_owner(browser, ordered_at)) as owner
+            from unnest(
+                (select id from ids), $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18)
+                as s (sale_id, kind, occurred_at, day, ordered_at, received_at, order_id, refund_id, customer, browser,
+                    tax, shipping, total, has_order, country, coupon, channel, campaign, device)
+        )
+        insert into sales (
+            sale_id, kind, occurred_at, day, ordered_at, received_at, order_id, refund_id, customer_id, anonymous_id,
+            guest, tax, shipping, total, country, coupon, own_channel, own_campaign, own_device, channel, campaign,
+            device, gross, discounts, refunds, units, cost, costed_sales, costed_lines, customer_type)
+        overriding system value
+        select sale_id, kind, occurred_at, day, ordered_at, received_at, order_id, refund_id, owner, browser,
+            customer is null, tax, shipping, total, country, coupon, channel, campaign, device, channel, campaign,
+            device, coalesce(gross, 0), coalesce(discounts, 0), coalesce(refunds, 0), coalesce(units, 0),
+            coalesce(cost, 0), coalesce(costed_sales, 0), coalesce(costed_lines, 0),
+            case
+                when not has_order or buyer_key(owner, browser) is null then ''
+                when ordered_at > (
+                    select min(e.occurred_at) from sales e
+                    where buyer_key(e.customer_id, e.anonymous_id) = buyer_key(owner, browser)
+                        and e.kind = 'order' and e.customer_type = 'new') then 'returning'
+                else 'new'
+            end
+        from sent full join (
+            select sale_id, sum(gross) as gross, sum(discounts) as discounts, sum(refunds) as refunds,
+                sum(units) as units, sum(cost) as cost, count(cost) as costed_lines,
+                sum(gross - discounts - refunds) filter (where cost is not null) as costed_sales
+            from lines group by sale_id) sums using (sale_id)
+        returning buyer_key(customer_id, anonymous_id), visit_id
+        """;
+
+    /// <summary>Writes the messages in the open transaction, given the stored ledgers by key.</summary>
+    public async Task WriteAsync(
+        NpgsqlConnection connection,
+        IEnumerable<object> messages,
+        Dictionary<string, string> stored,
+        CancellationToken cancellation)
+    {
+        (string Key, string Json, OrderLedger Ledger)[] changed = [.. Apply(messages, stored)];
+        if (changed.Length == 0)
+        {
+            return;
+        }
+
+        var keys = Array.ConvertAll(changed, order => order.Key);
+        await using var batch = new NpgsqlBatch(connection);
+        batch.Add(
+            """
+            insert into orders select * from unnest($1, $2)
+            on conflict (order_key) do update set ledger = excluded.ledger
+            """,
+            keys.Column(key => key),
+            changed.Column(order => order.Json));
+        AddDeletion(batch, Array.FindAll(keys, stored.ContainsKey));
+        AddSales(batch, [.. changed.SelectMany(order => order.Ledger.GetSales(order.Key))]);
+        var (buyers, formerVisits) = await ExecuteAsync(batch, cancellation);
+        await CustomerWriter.UpdateTypesAsync(connection, buyers, cancellation);
+        await AttributionWriter.UpdateOrdersAsync(connection, keys, [.. formerVisits], cancellation);
+    }
+
+    private static IEnumerable<(string, string, OrderLedger)> Apply(
+        IEnumerable<object> messages, Dictionary<string, string> stored)
+    {
+        foreach (var order in messages.GroupBy(OrderLedger.GetKey).Where(order => order.Key is not null))
+        {
+            var ledger = stored.TryGetValue(order.Key!, out var before) ? OrderLedger.Parse(before) : new();
+            foreach (var message in order)
+            {
+                ledger.Apply(message);
+            }
+
+            var after = ledger.ToJson();
+            if (after != before)
+            {
+                yield return (order.Key!, after, ledger);
+            }
+        }
+    }
+
+    private static async Task<(HashSet<string> Buyers, HashSet<long> Visits)> ExecuteAsync(
+        NpgsqlBatch batch, CancellationToken cancellation)
+    {
+        var (buyers, visits) = (new HashSet<string>(), new HashSet<long>());
+        await using var reader = await batch.ExecuteReaderAsync(cancellation);
+        do
+        {
+            while (await reader.ReadAsync(cancellation))
+            {
+                if (reader[0] is string buyer)
+                {
+                    buyers.Add(buyer);
+                }
+
+                if (reader[1] is long visit)
+                {
+                    visits.Add(visit);
+                }
+            }
+        }
+        while (await reader.NextResultAsync(cancellation));
+
+        return (buyers, visits);
+    }
+
+    private static void AddDeletion(NpgsqlBatch batch, string[] orderIds)
+    {
+        const string Sql = """
+            with removed as (delete from sales where order_id = any($1) returning *),
+            lines as (delete from sale_lines where sale_id = any(array(select sale_id from removed)))
+            select buyer_key(customer_id, anonymous_id), visit_id from removed
+            """;
+
+        if (orderIds.Length > 0)
+        {
+            batch.Add(Sql, orderIds.Column(id => id));
+        }
+    }
+
+    private void AddSales(NpgsqlBatch batch, Sale[] sales)
+    {
+        (int Number, Sale Sale, LineAmounts Line)[] lines =
+            [.. sales.SelectMany((sale, index) => sale.Amounts.Lines.Select(line => (index + 1, sale, line)))];
+        batch.Add(
+            Insert,
+            sales.Column(sale => sale.Kind),
+            sales.Column(sale => sale.At.ToUniversalTime()),
+            sales.Column(sale => shop.GetDay(sale.At)),
+            sales.Column(sale => sale.OrderedAt),
+            sales.Column(sale => sale.ReceivedAt?.ToUniversalTime()),
+            sales.Column(sale => sale.OrderId),
+            sales.Column(sale => sale.RefundId),
+            sales.Column(sale => sale.Customer),
+            sales.Column(sale => sale.Browser),
+            sales.Column(sale => sale.Sign * sale.Amounts.Tax),
+            sales.Column(sale => sale.Sign * sale.Amounts.Shipping),
+            sales.Column(sale => sale.Sign * sale.Amounts.Total),
+            sales.Column(sale => sale.Order is not null),
+            sales.Column(sale => sale.Order?.Country ?? ""),
+            sales.Column(sale => sale.Order?.Coupon ?? ""),
+            sales.Column(sale => sale.Order?.Channel ?? ""),
+            sales.Column(sale => sale.Order?.Campaign ?? ""),
+            sales.Column(sale => sale.Order?.Device ?? ""),
+            lines.Column(one => one.Number),
+            lines.Column(one => one.Sale.Kind),
+            lines.Column(one => one.Line.Product),
+            lines.Column(one => one.Sale.Sign * one.Line.Units),
+            lines.Column(one => one.Sale.IsOrder ? one.Line.Net + one.Line.Discounts : 0),
+            lines.Column(one => one.Sale.IsOrder ? one.Line.Discounts : 0),
+            lines.Column(one => one.Sale.IsOrder ? 0 : one.Line.Net),
+            lines.Column(one => one.Line.UnitCost));
+    }
+}

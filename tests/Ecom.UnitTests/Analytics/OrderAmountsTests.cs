@@ -1,0 +1,119 @@
+using Ecom.Analytics.Sales;
+using Ecom.Contracts;
+using Ecom.Contracts.Orders;
+using Xunit;
+
+namespace Ecom.UnitTests.Analytics;
+
+public sealed class OrderAmountsTests
+{
+    [Theory]
+    [InlineData("tax added", "GBP", 15_000, 2_500, 500, 12_000, 0, 500)]
+    [InlineData("tax included", "GBP", 12_600, 2_100, 600, 10_000, 0, 500)]
+    [InlineData("tax included in dollars", "USD", 12_000, 2_000, null, 10_000, 0, 0)]
+    [InlineData("tax included, discount", "GBP", 10_800, 1_800, 0, 9_000, 1_000, 0)]
+    [InlineData("tax included, unknown shipping", "GBP", 12_600, 2_100, null, 10_000, 0, 0)]
+    [InlineData("tax added, discount", "GBP", 12_960, 2_160, 0, 10_800, 1_200, 0)]
+    [InlineData("sales tax, discount", "USD", 11_664, 864, null, 10_800, 1_200, 0)]
+    [InlineData("fee", "GBP", 13_800, 0, null, 12_000, 0, 0)]
+    [InlineData("free shipping code", "GBP", 12_000, 0, 500, 12_000, 0, 0)]
+    [InlineData("free order", "GBP", 0, 100, 500, 0, 12_000, 0)]
+    public void A_total_is_split_into_its_parts(
+        string name, string currency, int total, int tax, int? sent, long net, long discounts, long shipping)
+    {
+        var amounts = OrderAmounts.Calculate(
+            [Line("coat", 12_000)], Amount(total)! with { Currency = currency }, Amount(tax), Amount(sent));
+
+        var line = Assert.Single(amounts.Lines);
+        Assert.Equal((name, net, discounts, shipping), (name, line.Net, line.Discounts, amounts.Shipping));
+    }
+
+    [Fact]
+    public void A_discount_is_spread_by_the_largest_remainder()
+    {
+        var order = Order(600, null, null, Line("a", 100), Line("b", 200), Line("c", 400));
+
+        Assert.Equal([(86, 14), (171, 29), (343, 57)], order.Amounts.Lines.Select(line => (line.Net, line.Discounts)));
+    }
+
+    [Fact]
+    public void Tied_remainders_leave_the_gross_sales_of_each_line_at_its_price()
+    {
+        var order = Order(199, null, null, Line("a", 100), Line("b", 100));
+
+        Assert.Equal([(100, 0), (99, 1)], order.Amounts.Lines.Select(line => (line.Net, line.Discounts)));
+    }
+
+    [Theory]
+    [InlineData(333, 1_000, 1, 1_000)]
+    [InlineData(667, 2_000, 1, 2_000)]
+    [InlineData(101, 303, 0.857, 260)]
+    public void Rounded_unit_prices_are_neither_a_discount_nor_a_fee(int price, int total, double rate, long net)
+    {
+        var amounts = OrderAmounts.Calculate([Line("tea", price, 3, rate)], Amount(total, rate)!, null, null);
+
+        Assert.Equal(new LineAmounts("tea", 3, net), Assert.Single(amounts.Lines));
+    }
+
+    [Theory]
+    [InlineData(5_400, 1, 5_000, 400, 0)]
+    [InlineData(5_000, 1, 5_000, 0, 0)]
+    [InlineData(1_180, 0, 1_100, 80, 0)]
+    [InlineData(11_800, 0, 10_000, 800, 1_000)]
+    [InlineData(20_000, 5, 10_000, 800, 1_000)]
+    public void A_refund_without_parts_is_split_like_its_order(int total, int units, long net, long tax, long shipping)
+    {
+        var balance = new OrderBalance(Order(11_800, 800, 1_000, Line("coat", 5_000, 2)));
+
+        var taken = balance.Take(Refund(Amount(total)!, units == 0 ? [] : [Line("coat", 5_000, units)]));
+
+        Assert.Equal((total, tax, shipping), (taken.Total, taken.Tax, taken.Shipping));
+        Assert.Equal(new LineAmounts("coat", Math.Min(units, 2), net), Assert.Single(taken.Lines));
+    }
+
+    [Fact]
+    public void Refunds_that_add_up_to_an_order_leave_nothing_at_any_exchange_rate()
+    {
+        var random = new Random(1);
+        for (var round = 0; round < 5_000; round++)
+        {
+            OrderLine[] lines =
+                [.. "abc".Select(id => Line($"{id}", random.Next(3) * random.Next(500), random.Next(1, 4), 0.857))];
+            var left = random.Next(1, 3_000);
+            var amounts = OrderAmounts.Calculate(lines, Amount(left, 0.857)!, Maybe(0.857), Maybe(0.857));
+            var balance = new OrderBalance(new(default, left, "EUR", amounts));
+            Assert.All(amounts.Lines, line => Assert.True(line is { Net: >= 0, Discounts: >= 0 }));
+            var (net, tax, shipping) = (amounts.Lines.Sum(line => line.Net), amounts.Tax, amounts.Shipping);
+            while (left > 0)
+            {
+                var total = random.Next(left + 1);
+                var refund = Refund(Amount(total, 0.8)!, lines[random.Next(4)..]);
+                var taken = balance.Take(refund with { Tax = Maybe(0.8), Shipping = Maybe(0.8) });
+                (left, tax, shipping) = (left - total, tax - taken.Tax, shipping - taken.Shipping);
+                net -= taken.Lines.Sum(line => line.Net);
+                Assert.True(net >= 0 && tax >= 0 && shipping >= 0);
+            }
+
+            Assert.Equal((0, 0, 0), (net, tax, shipping));
+        }
+
+        Money? Maybe(double rate) => Amount(random.Next(2) == 0 ? null : random.Next(300), rate);
+    }
+
+    private static Money? Amount(int? amount, double rate = 1) => amount is null ? null : new()
+    {
+        Amount = amount.Value,
+        Currency = rate < 1 ? "EUR" : "GBP",
+        BaseAmount = (long)Math.Round(amount.Value * rate),
+        BaseCurrency = "GBP",
+    };
+
+    private static OrderLine Line(string product, int price, int quantity = 1, double rate = 1) =>
+        new() { ProductId = product, Quantity = quantity, UnitPrice = Amount(price, rate)! };
+
+    private static StoredOrder Order(int total, int? tax, int? shipping, params OrderLine[] lines) =>
+        new(default, total, "GBP", OrderAmounts.Calculate(lines, Amount(total)!, Amount(tax), Amount(shipping)));
+
+    private static StoredRefund Refund(Money total, OrderLine[] lines) =>
+        new("r", default, total, OrderAmounts.Calculate(lines, total, null, null));
+}
