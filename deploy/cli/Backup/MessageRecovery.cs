@@ -28,10 +28,11 @@ internal sealed class MessageRecovery(NpgsqlConnection connection, DateTimeOffse
     private const int InboxRetentionDays = 14;
     private const int DaysWithoutInbox = 3;
 
+    // At least one consumer has no inbox for each of these.
     private static readonly Type[] _withoutInbox =
     [
         typeof(OrderPlaced), typeof(OrderCancelled), typeof(ProductChanged), typeof(PaymentAttempted),
-        typeof(PaymentDisputed), typeof(OrderChanged),
+        typeof(PaymentDisputed), typeof(OrderChanged), typeof(OrderRefunded), typeof(CustomerIdentified),
     ];
 
     private static readonly (Type Message, string Queue)[] _withInbox =
@@ -43,7 +44,7 @@ internal sealed class MessageRecovery(NpgsqlConnection connection, DateTimeOffse
     ];
 
     // Fraud has no inbox for these: it reads the log itself when Redis is new.
-    private static readonly string[] _servicesWithInbox = ["feature-store", "recommendation", "profiling"];
+    private static readonly string[] _servicesWithInbox = ["feature-store", "recommendation", "profiling", "analytics"];
 
     /// <returns>The number of messages now in the outboxes.</returns>
     public async Task<long> RepublishAsync(CancellationToken cancellation)
@@ -92,13 +93,7 @@ internal sealed class MessageRecovery(NpgsqlConnection connection, DateTimeOffse
         """,
         cancellation,
         new NpgsqlParameter<DateTimeOffset> { TypedValue = copiedAt.AddDays(-InboxRetentionDays) },
-        new NpgsqlParameter<string[]>
-        {
-            TypedValue =
-            [
-                .. _withoutInbox.Select(type => type.Name), nameof(CustomerIdentified), nameof(OrderRefunded),
-            ],
-        });
+        new NpgsqlParameter<string[]> { TypedValue = Array.ConvertAll(_withoutInbox, type => type.Name) });
 
     // An inbox deletes its oldest rows first and keeps every row for at least a day.
     private async Task FindMissingAsync(Type message, string schema, string queue, CancellationToken cancellation)
@@ -147,7 +142,7 @@ internal sealed class MessageRecovery(NpgsqlConnection connection, DateTimeOffse
             on conflict do nothing
             """;
 
-        Type[] messages = [.. _withoutInbox, .. _withInbox.Select(known => known.Message)];
+        Type[] messages = [.. _withoutInbox.Union(_withInbox.Select(known => known.Message))];
         await RunAsync(
             Sql,
             cancellation,

@@ -44,6 +44,9 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.True(verified.Compared > 1_000, "The recount compared next to nothing.");
         using var client = new SystemClient(_fresh);
         Assert.Equal("Kept", (await client.GetAsync("ingestion", "/v1/shop", default))!["name"]!.GetValue<string>());
+        var stats = await client.GetAsync("analytics", "/v1/stats?metrics=orders,conversion", default);
+        Assert.Equal(manifest.Events / 3, (double)stats!["totals"]!["orders"]!);
+        Assert.Equal(1, (double)stats["totals"]!["conversion"]!);
         var people = await client.GetAsync("console", "/v1/people", default);
         Assert.Equal("invitation_expired", $"{people![0]!["status"]}");
         Assert.NotEqual(_signingKey, $"{await client.GetAsync("console", "/.well-known/jwks.json", default)}");
@@ -90,6 +93,12 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         await system.UpAsync(_built, Log, default);
         var postgres = new PostgresServer(_lost, durable: true).ConnectionString;
         await CountTransactionsAsync(postgres);
+        await using (var database = new NpgsqlConnection($"{postgres};Pooling=false;Database={EcomSystem.Database}"))
+        {
+            // The new server does not have this role.
+            await database.ExecuteAsync("create role bi_tool; grant usage on schema analytics to bi_tool");
+        }
+
         using (var client = new SystemClient(_lost))
         {
             await client.PutAsync("ingestion", "/v1/shop", new { name = "Kept" }, default);
@@ -103,7 +112,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         var shop = SellAsync(selling.Token);
 
         // Their queues fill up, so the backup is taken with messages that no consumer has stored.
-        foreach (var service in new[] { "profiling", "forecasting" })
+        foreach (var service in new[] { "profiling", "forecasting", "analytics" })
         {
             await _lost.Processes.StopAsync(service, Kill, TimeSpan.Zero, default);
         }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Ecom.Analytics;
 using Ecom.FeatureStore;
 using Ecom.Fraud;
 using Ecom.Ingestion;
@@ -14,7 +15,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>Follows one storefront batch through five services, each with its own database, on one broker.</summary>
+/// <summary>Follows one storefront batch through six services, each with its own database, on one broker.</summary>
 public sealed class EventFlowTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private static readonly string[] _subscribers =
@@ -22,6 +23,7 @@ public sealed class EventFlowTests(Backends backends) : IClassFixture<Backends>,
         "feature-store-interactions-recorded", "feature-store-order-placed", "feature-store-payment-attempted",
         "recommendation-interactions-recorded", "recommendation-order-placed", "profiling-interactions-recorded",
         "profiling-order-placed", "fraud-interactions-recorded", "fraud-order-placed", "fraud-payment-attempted",
+        "analytics-interactions-recorded", "analytics-order-placed",
     ];
 
     private readonly List<ServiceHost> _hosts = [];
@@ -68,12 +70,15 @@ public sealed class EventFlowTests(Backends backends) : IClassFixture<Backends>,
         await StartAsync("recommendation", b => b.AddRecommendation(), app => app.MapRecommendation());
         var profiling = await StartAsync("profiling", b => b.AddProfiling(), app => app.MapProfiling());
         var fraud = await StartAsync("fraud", b => b.AddFraud(), app => app.MapFraud());
+        var analytics = await StartAsync("analytics", b => b.AddAnalytics(), app => app.MapAnalytics());
 
         await Eventually.BeTrueAsync(async () => await OutboxRowsAsync(ingestion) == 0);
         await ReadAsync(fraud, "fraud", "/v1/decisions/p-1", decision => decision["paymentId"] is not null);
         await ReadAsync(profiling, "read", "/v1/customers/ann/profile", profile =>
             profile["orders"]!.GetValue<int>() == 1 && profile["spent"]!.GetValue<long>() == 2_000
             && profile["views"]!.GetValue<long>() == 1);
+        await ReadAsync(analytics, "read", "/v1/stats?metrics=net_sales,visits", stats =>
+            (double?)stats["totals"]!["net_sales"] == 2_000 && (double?)stats["totals"]!["visits"] == 1);
         const string Features = "/v1/features/customer/ann?names=customer_orders_30d,customer_views_30d";
         await ReadAsync(features, "read", Features, read =>
             read["features"]!.AsArray().All(feature => feature!["value"]!.ToString() == "1"));

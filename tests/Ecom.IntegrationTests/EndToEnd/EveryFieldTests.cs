@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Ecom.Analytics;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
@@ -33,6 +34,7 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
             "customer-identified", "customer-erased"),
         .. Queues("profiling", "interactions-recorded", "custom-events-recorded", "order-placed", "customer-identified",
             "customer-erased"),
+        .. Queues("analytics", "interactions-recorded", "order-placed", "customer-identified", "customer-erased"),
     ];
 
     // The events are not imported history, and the test does not follow their trace.
@@ -52,6 +54,7 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         await StartAsync("feature_store", b => b.AddFeatureStore(), app => app.MapFeatureStore());
         await StartAsync("fraud", b => b.AddFraud(), app => app.MapFraud());
         await StartAsync("profiling", b => b.AddProfiling(), app => app.MapProfiling());
+        await StartAsync("analytics", b => b.AddAnalytics(), app => app.MapAnalytics());
     }
 
     public async Task DisposeAsync()
@@ -84,6 +87,9 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         Assert.DoesNotContain(
             (await Stores.ReadTrainingAsync())["payment"], vector => vector.AsObject().ContainsKey(SignedUp));
         await CheckAudienceAsync();
+        await ReadAsync(
+            "analytics", "read", "/v1/stats?metrics=orders",
+            stats => Is(stats["totals"]!["orders"], FieldSenders.Count));
         await CheckErasureAsync(before);
     }
 

@@ -29,6 +29,7 @@ public sealed class OrderFlowTests(Backends backends, IngestionFixture ingestion
             + "where kind not in ('CustomerIdentified', 'ProductChanged')"),
         ("profiling", "select o::text from customer_orders o"),
         ("profiling", "select r::text from customer_refunds r"),
+        ("analytics", "select (order_id, kind, day, customer_id, gross, refunds, total, units)::text from sales"),
         ("forecasting", "select l::text from order_lines l"),
         ("forecasting", "select order_id from cancelled_orders"),
         ("forecasting", "select (product_id, stock)::text from products"),
@@ -142,7 +143,7 @@ public sealed class OrderFlowTests(Backends backends, IngestionFixture ingestion
         var all = messages.ToArray();
         await shop.PublishAsync(all);
         await shop.ConsumedAsync(_deliveries += all.Sum(one =>
-            one.Message switch { OrderPlaced or OrderChanged => 5, OrderRefunded => 3, _ => 4 }));
+            one.Message switch { OrderPlaced or OrderChanged => 6, OrderRefunded => 4, _ => 5 }));
     }
 
     private static async Task AssertEffectsAsync(RunningShop shop, string[] expected)

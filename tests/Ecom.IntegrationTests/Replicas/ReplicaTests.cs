@@ -48,6 +48,8 @@ public sealed class ReplicaTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(40, effects.Count(effect => effect.StartsWith("fraud: pay", StringComparison.Ordinal)));
         Assert.Equal(60, effects.Count(effect => effect.StartsWith("profiling: (o", StringComparison.Ordinal)));
         Assert.Equal(60, effects.Count(effect => effect.StartsWith("forecasting: (o", StringComparison.Ordinal)));
+        Assert.Equal(60, effects.Count(effect => effect.StartsWith("analytics: order", StringComparison.Ordinal)));
+        Assert.Contains(effects, effect => effect.StartsWith("analytics: visit", StringComparison.Ordinal));
         Assert.Contains(effects, effect => effect.StartsWith(
             "feature-store: Customer c1 customer_views:n:d", StringComparison.Ordinal));
         Assert.Contains(effects, effect => effect.StartsWith("fraud: Card ", StringComparison.Ordinal));

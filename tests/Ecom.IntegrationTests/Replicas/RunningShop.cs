@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using Dapper;
+using Ecom.Analytics;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Features.Payments;
@@ -21,7 +22,7 @@ using StackExchange.Redis;
 
 namespace Ecom.IntegrationTests.Replicas;
 
-/// <summary>Runs the five consumers of shop events, each with several replicas and its own database.</summary>
+/// <summary>Runs the consumers of shop events, each with several replicas and its own database.</summary>
 internal sealed class RunningShop : IAsyncDisposable
 {
     private static readonly (string Schema, Action<WebApplicationBuilder> Add, Action<WebApplication> Map)[] _services =
@@ -31,6 +32,7 @@ internal sealed class RunningShop : IAsyncDisposable
         ("profiling", builder => builder.AddProfiling(), app => app.MapProfiling()),
         ("recommendation", builder => builder.AddRecommendation(), app => app.MapRecommendation()),
         ("forecasting", builder => builder.AddForecasting(), app => app.MapForecasting()),
+        ("analytics", builder => builder.AddAnalytics(), app => app.MapAnalytics()),
     ];
 
     // Selects the effects of events, without columns that only record when or where they were processed.
@@ -49,6 +51,10 @@ internal sealed class RunningShop : IAsyncDisposable
         ("recommendation", "select product_id || ' ' || version || ' ' || stock from products"),
         ("forecasting", "select l::text from order_lines l"),
         ("forecasting", "select product_id || ' ' || version || ' ' || stock from products"),
+        ("analytics", "select kind || (to_jsonb(s) - 'sale_id' - 'visit_id')::text from sales s"),
+        ("analytics", "select (to_jsonb(l) - 'sale_id')::text from sale_lines l"),
+        ("analytics", "select 'visit' || (to_jsonb(v) - 'visit_id')::text from visits v"),
+        ("analytics", "select p::text from products p"),
     ];
 
     private readonly List<(string Schema, ServiceHost Host, ConsumeCount Count)> _hosts = [];
@@ -71,9 +77,15 @@ internal sealed class RunningShop : IAsyncDisposable
         foreach (var (schema, add, map) in _services)
         {
             shop._databases[schema] = await backends.CreateDatabaseAsync(schema);
+            if (schema == "analytics")
+            {
+                // The tests choose the order of the messages, so it must not read them from the log.
+                await shop.QueryAsync(schema, "update log_fill set stage = 'done' returning stage");
+            }
+
             var configuration = new Dictionary<string, string?>
             {
-                // Ten services run concurrently, alongside other tests.
+                // Up to twelve services run concurrently, alongside other tests.
                 ["ConnectionStrings:Postgres"] =
                     shop._databases[schema].ConnectionString + ";Maximum Pool Size=8",
                 ["ConnectionStrings:Redis"] = shop._redis,

@@ -21,20 +21,20 @@ internal static class ShopDay
         var messages = new List<(Guid Id, object Message, int Consumers)>();
         for (var n = 0; n < 60; n++)
         {
-            Add(Views(n, random, now), consumers: 4);
-            Add(Order(Id(2, n), n, random, now), consumers: 5);
+            Add(Views(n, random, now), consumers: 5);
+            Add(Order(Id(2, n), n, random, now), consumers: 6);
         }
 
         for (var n = 0; n < 40; n++)
         {
             Add(Payment(Id(3, n), n, random, now), consumers: 2);
-            Add(Product(Id(4, n), n, random, now), consumers: 4);
+            Add(Product(Id(4, n), n, random, now), consumers: 5);
         }
 
         for (var n = 0; n < Customers; n++)
         {
-            Add(Identified(Id(5, n), n, now), consumers: 4);
-            Add(Refund(Id(6, n), n, now), consumers: 3);
+            Add(Identified(Id(5, n), n, now), consumers: 5);
+            Add(Refund(Id(6, n), n, now), consumers: 4);
         }
 
         // Every third message is delivered twice, and all are shuffled.
