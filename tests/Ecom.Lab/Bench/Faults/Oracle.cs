@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Verify;
+using Npgsql;
 
 namespace Ecom.Lab.Bench.Faults;
 
@@ -20,12 +21,30 @@ internal sealed class Oracle(TrialSystem trial, TrialHistory history, Ledger led
         await CheckLogAsync(findings, cancellation);
 
         findings.Add(await new Verification(trial.Instance, clock).RunAsync(sample: null, report, cancellation));
+        await CheckViewsAsync(findings, cancellation);
 
         var payments = ledger.Facts.Where(fact => fact.Kind == FactKind.Payment)
             .Select(fact => fact.Reference!).ToHashSet();
         report($"oracle: {payments.Count:N0} payments");
         findings.AddAll(await new FraudOracle(trial, history, payments).CheckAsync(cancellation));
         return findings;
+    }
+
+    // The verification covers the sales of analytics, but only its views depend on the inbox.
+    private async Task CheckViewsAsync(Findings findings, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select (select coalesce(sum(views), 0) from analytics.daily_product_views)
+                + (select coalesce(sum(added), 0) from analytics.new_product_views, unnest(views) as added)
+                - count(*)
+            from ingestion.events
+            where kind = 'ProductViewed' and (body::json #>> '{source,isBot}')::boolean is not true
+            """;
+
+        await using var connection = await trial.OpenDatabaseAsync(cancellation);
+        await using var command = new NpgsqlCommand(Sql, connection) { CommandTimeout = 0 };
+        var surplus = (long)(await command.ExecuteScalarAsync(cancellation))!;
+        findings.Add(Findings.Off, Math.Abs(surplus), () => $"analytics: views differ from the log by {surplus}");
     }
 
     private async Task CheckLogAsync(Findings findings, CancellationToken cancellation)
