@@ -63,7 +63,8 @@ internal static class Composition
     {
         builder.AddServiceClient<MessageLog>("Ingestion");
         builder.AddServiceClient<SegmentClient>("Profiling");
-        builder.Services.AddSingleton<LogFillStore>();
+        builder.Services.AddSingleton<LogFillStore>().AddHostedService<LogFillJob>();
+        builder.Services.AddHealthChecks().AddCheck<LogFillCheck>("rebuild", tags: ["ready"]);
     }
 
     private static void AddChanges(WebApplicationBuilder builder)

@@ -1,0 +1,132 @@
+using Ecom.Analytics.Sales;
+using Ecom.Analytics.Visits;
+using Ecom.Contracts.Behaviour;
+using Ecom.Contracts.Catalogue;
+using Ecom.Contracts.Customers;
+using Ecom.Contracts.Orders;
+using Ecom.Messaging;
+using Ecom.Storage.Jobs;
+using Ecom.Storage.Settings;
+using MassTransit;
+using Npgsql;
+
+namespace Ecom.Analytics.Replay;
+
+/// <summary>Reads the products, events and segments from before the service's first start, a page at a time.</summary>
+/// <remarks>
+/// The consumers run meanwhile and use the same writers, so a message that arrives both ways, or a page that is read
+/// again after a crash, counts once.
+/// </remarks>
+internal sealed partial class LogFillJob(
+    LogFillStore fills,
+    SalesWriter sales,
+    VisitWriter visits,
+    IBusControl bus,
+    IServiceProvider services,
+    Leases leases,
+    ILogger<LogFillJob> logger) : LeasedJob("log-fill", TimeSpan.FromSeconds(2), leases, logger)
+{
+    private const string Query = "limit=2000&orderChanges=true";
+
+    protected override async Task RunAsync(CancellationToken cancellation)
+    {
+        while (await fills.ReadAsync(cancellation) is { Stage: not LogFill.Finished } fill)
+        {
+            if (!fill.Done)
+            {
+                await fills.RenewInboxAsync(cancellation);
+            }
+
+            // The queues must exist to receive what follows the last page, and days need the shop's time zone.
+            if (bus.CheckHealth().Status != BusHealthStatus.Healthy || SharedSettings.Shop.IsPending(services))
+            {
+                return;
+            }
+
+            var next = await (fill.Done ? ReadSegmentsAsync(fill, cancellation) : ReadPageAsync(fill, cancellation));
+            if (next == fill)
+            {
+                // An open transaction holds back the rest of the log.
+                return;
+            }
+
+            await fills.SaveAsync(next, cancellation);
+        }
+    }
+
+    private async Task<LogFill> ReadPageAsync(LogFill fill, CancellationToken cancellation)
+    {
+        var log = services.GetRequiredService<MessageLog>();
+        var (page, nextStage) = fill.Stage == LogFill.Products
+            ? (await log.ReadProductsAsync(fill.Cursor, cancellation), LogFill.Events)
+            : (await log.ReadAsync(fill.Cursor, cancellation, Query), LogFill.Segments);
+        Message[] messages = [.. page.Messages.Select(Parse).OfType<Message>()];
+        await WriteAsync(messages, cancellation);
+        return fill with
+        {
+            Stage = page.CaughtUp ? nextStage : fill.Stage,
+            Cursor = page.CaughtUp ? null : page.Next,
+            Messages = fill.Messages + page.Messages.Count,
+            ReachedAt = messages.Max(message => (message.Body as OrderPlaced)?.ReceivedAt) ?? fill.ReachedAt,
+        };
+    }
+
+    private async Task<LogFill> ReadSegmentsAsync(LogFill fill, CancellationToken cancellation)
+    {
+        await foreach (var segments in services.GetRequiredService<SegmentClient>().ReadAsync(cancellation))
+        {
+            await sales.WriteAsync([segments], cancellation);
+        }
+
+        LogDone(fill.Messages);
+        return fill with { Stage = LogFill.Finished };
+    }
+
+    private async Task WriteAsync(Message[] messages, CancellationToken cancellation)
+    {
+        var byKind = messages.ToLookup(message => message.Body is InteractionsRecorded);
+        try
+        {
+            await visits.WriteAsync(
+                [.. byKind[true].Select(one => (one.Entry, (InteractionsRecorded)one.Body))], cancellation);
+            await sales.WriteAsync([.. byKind[false].Select(one => one.Body)], cancellation);
+        }
+        catch (Exception error)
+            when (error is not (OperationCanceledException or NpgsqlException { IsTransient: true }))
+        {
+            // One bad message must not stop the fill. The consumers write the others, and park that one.
+            LogQueued(error, messages.Length);
+            foreach (var (entry, body) in messages)
+            {
+                var queue = await bus.GetSendEndpoint(new Uri($"exchange:{entry.Endpoint}"));
+                await queue.Send(body, (SendContext context) => context.MessageId = entry.MessageId, cancellation);
+            }
+        }
+    }
+
+    private static Message? Parse(LogMessage message)
+    {
+        object? body = message.Name switch
+        {
+            nameof(InteractionsRecorded) => message.As<InteractionsRecorded>(),
+            nameof(OrderPlaced) => message.As<OrderPlaced>(),
+            nameof(OrderChanged) => message.As<OrderChanged>(),
+            nameof(OrderCancelled) => message.As<OrderCancelled>(),
+            nameof(OrderRefunded) => message.As<OrderRefunded>(),
+            nameof(ProductChanged) => message.As<ProductChanged>(),
+            nameof(CustomerIdentified) => message.As<CustomerIdentified>(),
+            _ => null,
+        };
+        var queue = $"analytics-{KebabCaseEndpointNameFormatter.Instance.SanitizeName(message.Name)}";
+        return body is null ? null : new Message(new InboxEntry(queue, message.MessageId), body);
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Finished reading {Messages} messages from the event log")]
+    private partial void LogDone(long messages);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning, Message = "Cannot write a page of the event log: queueing its {Messages} messages")]
+    private partial void LogQueued(Exception error, int messages);
+
+    private sealed record Message(InboxEntry Entry, object Body);
+}
