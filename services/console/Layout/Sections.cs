@@ -106,9 +106,8 @@ internal static class Sections
 
     /// <summary>Returns the page on which the user's work starts.</summary>
     public static string GetStartPage(CurrentUser user) => user.Principal.HasScope(Scopes.Admin)
-        ? "/customer-reports"
-        : _startPages.Where(page => user.Can(page.Access)).Select(page => page.Path)
-            .FirstOrDefault("/customer-reports");
+        ? "/today"
+        : _startPages.Where(page => user.Can(page.Access)).Select(page => page.Path).FirstOrDefault("/today");
 
     /// <summary>Returns the tab that a path belongs to, or null.</summary>
     public static Tab? FindTab(PathString path) => All

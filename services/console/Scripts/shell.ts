@@ -15,6 +15,11 @@ interface EChart {
   dispose(): void;
 }
 
+interface ChartOption {
+  legend?: object;
+  tooltip?: { valueFormat?: Intl.NumberFormatOptions; valueFormatter?: (value: unknown) => string };
+}
+
 declare const echarts: {
   init(element: HTMLElement, theme: object, settings: { renderer: "svg" }): EChart;
   getInstanceByDom(element: HTMLElement): EChart | undefined;
@@ -155,7 +160,11 @@ async function drawChart(element: HTMLElement | null, option: string, owner: Dot
   await loadChartLibrary();
   if (element?.isConnected) {
     const chart = echarts.getInstanceByDom(element) ?? createChart(element, owner);
-    const given = JSON.parse(option) as { legend?: object };
+    const given = JSON.parse(option) as ChartOption;
+    if (given.tooltip?.valueFormat) {
+      const format = new Intl.NumberFormat("en", given.tooltip.valueFormat);
+      given.tooltip.valueFormatter = (value) => (typeof value === "number" ? format.format(value) : "–");
+    }
 
     // A theme cannot set the type of legend, and a plain one that wraps runs into the plot.
     const legend = given.legend && { type: "scroll", pageTextStyle: chartText, ...given.legend };

@@ -116,6 +116,10 @@ async function drawChart(element, option, owner) {
     if (element?.isConnected) {
         const chart = echarts.getInstanceByDom(element) ?? createChart(element, owner);
         const given = JSON.parse(option);
+        if (given.tooltip?.valueFormat) {
+            const format = new Intl.NumberFormat("en", given.tooltip.valueFormat);
+            given.tooltip.valueFormatter = (value) => (typeof value === "number" ? format.format(value) : "–");
+        }
         const legend = given.legend && { type: "scroll", pageTextStyle: chartText, ...given.legend };
         chart.setOption({ animation: false, useUTC: true, ...given, legend }, { notMerge: true });
     }

@@ -1,0 +1,94 @@
+using System.Globalization;
+using Ecom.Console.Components;
+
+namespace Ecom.Console.Sales;
+
+/// <summary>Builds charts of one metric over time.</summary>
+internal sealed class MetricChart(SalesMetric metric, Format format)
+{
+    public const string Color = "#6c63ff";
+    public const string ComparisonColor = "#8792a2";
+
+    /// <summary>Draws a report of one metric by interval, with its comparison.</summary>
+    public static object Draw(StatsReport report, string interval, Format format)
+    {
+        var metric = report.Metrics[0];
+        var chart = new MetricChart(metric, format);
+        var day = report.From.Year == report.To.Year ? "d MMM" : "d MMM yyyy";
+        var pattern = interval switch
+        {
+            "hour" => report.From == report.To ? "HH:mm" : "ddd HH:mm",
+            "day" => $"ddd {day}",
+            "week" => day,
+            _ => "MMM yyyy",
+        };
+        var labels = report.Rows.Select(row => DateTimeOffset.Parse(row.Period, CultureInfo.InvariantCulture)
+            .ToString(pattern, CultureInfo.InvariantCulture));
+        var current = chart.DrawLine(
+            $"{new SalesPeriod(report.From, report.To)}", report.Rows.Select(row => row.Values[metric.Name]));
+        var previous = chart.DrawLine(
+            $"{report.Comparison}", report.Rows.Select(row => row.Previous?[metric.Name]), ComparisonColor, true);
+        return chart.ToOption(labels, report.Comparison is null ? [current] : [current, previous]);
+    }
+
+    public object DrawBars(string name, IEnumerable<double?> values, string color) => new
+    {
+        type = "bar",
+        name,
+        color,
+        data = values.Select(Scale),
+        barGap = "-100%",
+        itemStyle = new { borderRadius = 2 },
+    };
+
+    public object DrawLine(string name, IEnumerable<double?> values, string color = Color, bool isDashed = false)
+    {
+        var data = values.Select(Scale).ToArray();
+        return new
+        {
+            type = "line",
+            name,
+            color,
+            data,
+
+            // A value without neighbours has no line.
+            showSymbol = data.Where((value, index) => value is not null
+                && (data.ElementAtOrDefault(index - 1) ?? data.ElementAtOrDefault(index + 1)) is null).Any(),
+            showAllSymbol = true,
+            lineStyle = new { type = isDashed ? "dashed" : "solid", width = isDashed ? 1.5 : 2 },
+            areaStyle = isDashed ? null : new { opacity = 0.1 },
+        };
+    }
+
+    public object ToOption(IEnumerable<string> labels, object[] series)
+    {
+        (string Axis, object Tooltip) formats = metric.Kind switch
+        {
+            ColumnKind.Money =>
+                (Format.GetSymbol(format.Currency) + "{value}", new { style = "currency", format.Currency }),
+            ColumnKind.Percent => ("{value}%", new { style = "unit", unit = "percent", maximumFractionDigits = 2 }),
+            _ => ("{value}", new { }),
+        };
+        return new
+        {
+            legend = new { selectedMode = false },
+            tooltip = new { trigger = "axis", valueFormat = formats.Tooltip },
+            xAxis = new { type = "category", data = labels, axisLabel = new { margin = 12 } },
+            yAxis = new
+            {
+                splitNumber = 4,
+                minInterval = metric.Kind == ColumnKind.Percent ? 0 : 1,
+                axisLabel = new { formatter = formats.Axis },
+            },
+            series,
+        };
+    }
+
+    /// <summary>Converts a value of the API to the unit of the axis.</summary>
+    public double? Scale(double? value) => (metric.Kind, value) switch
+    {
+        (ColumnKind.Money, { } minor) => (double)format.ToMajor(minor),
+        (ColumnKind.Percent, _) => 100 * value,
+        _ => value,
+    };
+}

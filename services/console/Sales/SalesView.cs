@@ -1,0 +1,43 @@
+using Ecom.Console.Api;
+
+namespace Ecom.Console.Sales;
+
+/// <summary>What the user has selected on the Sales page. Each filter has the form "dimension:value".</summary>
+public sealed record SalesView(SalesDefinitions Definitions, SalesPeriod Period, string[] Filters, string? MetricName)
+{
+    /// <summary>The selected metric, or net sales if the filters do not apply to it.</summary>
+    public SalesMetric Metric =>
+        Array.Find(Definitions.Metrics, metric => metric.Name == MetricName && Allows(metric))
+        ?? GetMetric(SalesMetric.NetSales);
+
+    public SalesMetric GetMetric(string name) => Definitions.Metrics.First(metric => metric.Name == name);
+
+    /// <summary>Returns the dimension with a name, or that of a filter.</summary>
+    public SalesDimension? FindDimension(string text) =>
+        Array.Find(Definitions.Dimensions, dimension => dimension.Name == text.Split(':')[0]);
+
+    public bool Allows(SalesMetric metric) => FindConflict(metric.Dimensions) is null;
+
+    /// <summary>Says which filters a report with these dimensions cannot apply, or returns null.</summary>
+    public string? FindConflict(IEnumerable<string> dimensions)
+    {
+        var others = Filters.Select(FindDimension).OfType<SalesDimension>()
+            .ExceptBy(dimensions, dimension => dimension.Name)
+            .Select(dimension => dimension.Label.ToLowerInvariant())
+            .ToArray();
+        return others is [] ? null : $"Cannot be filtered by {string.Join(" or ", others)}";
+    }
+
+    /// <summary>Returns the filters with one added, or without it if it is already there.</summary>
+    public string[] Toggle(string filter) =>
+        Filters.Contains(filter) ? [.. Filters.Except([filter])] : [.. Filters, filter];
+
+    /// <summary>Adds the days and the filters to a request.</summary>
+    public Resource AddTo(Resource resource) => Filters.Aggregate(
+        resource.With("from", Period.From).With("to", Period.To), (request, filter) => request.With("filter", filter));
+
+    public Resource GetStats(ServiceApi api, params IEnumerable<SalesMetric> metrics) =>
+        AddTo(api.Analytics($"v1/stats"))
+            .With("metrics", string.Join(',', metrics.Select(metric => metric.Name)))
+            .With("compare", Period.Compare);
+}

@@ -1,0 +1,81 @@
+using System.Globalization;
+using Ecom.Console.Api;
+using Ecom.Console.Sales;
+
+namespace Ecom.Console.Today;
+
+/// <summary>The net sales of the last complete days, what happened on them, and the forecast from today.</summary>
+internal sealed record SalesOutlook(StatsReport Sales)
+{
+    private const int ForecastDays = 14;
+    private const string ForecastColor = "#6c63ff59";
+    private const string EventColor = "#e8912d";
+
+    /// <summary>The expected net sales of each day from today, in minor units.</summary>
+    public double[] Forecast { get; init; } = [];
+
+    public MarkedEvent[] Events { get; init; } = [];
+
+    /// <summary>
+    /// Reads the forecast, which is at catalogue prices, and converts it to net sales at the ratio of the last weeks.
+    /// </summary>
+    public async Task<double[]> ReadForecastAsync(ServiceApi api, CancellationToken cancellation)
+    {
+        var demand = await api.Forecasting($"v1/demand?by=day&limit=500").GetAsync<DemandDay[]>(cancellation);
+        var baseline = await api.Forecasting($"v1/demand/baseline").GetAsync<Baseline>(cancellation);
+        if (baseline.Revenue <= 0 || Sales.Totals[SalesMetric.NetSales] is not (> 0 and var netSales))
+        {
+            return [];
+        }
+
+        return
+        [
+            .. Enumerable.Range(1, ForecastDays)
+                .Select(ahead => Array.Find(demand, day => day.Group == Sales.To.AddDays(ahead))?.Revenue)
+                .TakeWhile(revenue => revenue is not null)
+                .Select(revenue => revenue!.Value * netSales / baseline.Revenue),
+        ];
+    }
+
+    public async Task<MarkedEvent[]> ReadEventsAsync(ServiceApi api, CancellationToken cancellation)
+    {
+        var report = await api.Analytics($"v1/changes?from={Sales.From}&to={Sales.To}")
+            .GetAsync<EventList>(cancellation);
+        return [.. report.Events.Where(one => one.Day >= Sales.From && one.Day <= Sales.To).OrderBy(one => one.Day)];
+    }
+
+    public object ToOption(Format format)
+    {
+        var chart = new MetricChart(Sales.Metrics[0], format);
+        var sold = Sales.Rows.Select(row => row.Values[SalesMetric.NetSales]).ToArray();
+        List<object> series = [chart.DrawBars("Net sales", sold, MetricChart.Color)];
+        if (Forecast is not [])
+        {
+            series.Add(chart.DrawBars("Forecast", [.. new double?[sold.Length], .. Forecast], ForecastColor));
+        }
+
+        if (Events is not [])
+        {
+            var marks = Events.GroupBy(one => one.Day!.Value.DayNumber - Sales.From.DayNumber).Select(day => new
+            {
+                name = string.Join('\n', day.Select(one => one.Text)),
+                coord = new[] { day.Key, chart.Scale(sold[day.Key]) },
+            });
+            var tooltip = new { trigger = "item", extraCssText = "max-width: 320px; white-space: pre-line" };
+            int[] symbolOffset = [0, -10];
+            var markPoint = new { symbol = "circle", symbolSize = 9, symbolOffset, tooltip, data = marks };
+            series.Add(new { type = "scatter", name = "Changes", color = EventColor, markPoint });
+        }
+
+        var days = Enumerable.Range(0, sold.Length + Forecast.Length).Select(Sales.From.AddDays);
+        return chart.ToOption(days.Select(day => day.ToString("ddd d MMM", CultureInfo.InvariantCulture)), [.. series]);
+    }
+
+    private sealed record DemandDay(DateOnly Group, long? Revenue);
+
+    private sealed record Baseline(long Revenue);
+
+    private sealed record EventList(MarkedEvent[] Events);
+}
+
+internal sealed record MarkedEvent(DateOnly? Day, string Text);
