@@ -1,3 +1,5 @@
+using Ecom.Shops.Tables;
+
 namespace Ecom.Console.Sales;
 
 /// <summary>The response of <c>/v1/stats</c>.</summary>
@@ -33,6 +35,10 @@ public sealed record SalesDefinitions(SalesMetric[] Metrics, SalesDimension[] Di
 public sealed record SalesDimension(string Name, string Label, string Definition)
 {
     /// <summary>Turns Ecom's own names, such as "paid_search", into words. The shop's texts stay as they are.</summary>
-    public string ToText(string label) =>
-        Name is "channel" or "device" or "customer_type" ? Format.Words(label) : label;
+    public string ToText(string label) => Name switch
+    {
+        "channel" or "device" or "customer_type" => Format.Words(label),
+        "country" => Countries.Names.GetValueOrDefault(label, label),
+        _ => label,
+    };
 }

@@ -82,6 +82,11 @@ public sealed class ConsoleTab : IAsyncDisposable
     public ILocator Button(string name, ILocator? within = null) =>
         (within ?? Page.Locator("main")).GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
 
+    public ILocator Link(string name, ILocator? within = null) =>
+        (within ?? Page.Locator("main")).GetByRole(AriaRole.Link, new() { Name = name, Exact = true });
+
+    public ILocator Figure(string title) => Page.GetByRole(AriaRole.Group, new() { Name = title, Exact = true });
+
     public ILocator Card(string title) => Page.GetByRole(AriaRole.Region, new() { Name = title, Exact = true });
 
     public ILocator Row(string text) => Page.Locator("tbody tr").Filter(new() { HasText = text });

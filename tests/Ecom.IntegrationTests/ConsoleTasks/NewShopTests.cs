@@ -22,7 +22,9 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
     public async Task An_empty_system_gets_results_from_an_unknown_file_and_counts_each_vendors_month_correctly()
     {
         await DescribeShopAsync();
+        await ReadOldSalesAsync();
         await ImportUnknownFileAsync();
+        await ReadImportedSalesAsync();
         await Assert.AllAsync(MonthDelivery.RunAll(shop).ToArray(), month => month);
 
         var verification = new Verification(shop.Instance, TimeProvider.System)
@@ -66,6 +68,50 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
         await tab.GoToAsync("/");
         await Expect(tab.Page.Locator("main .badge")).ToHaveTextAsync(["Done", "To do", "To do", "To do"]);
     }
+
+    private async Task ReadOldSalesAsync()
+    {
+        await Eventually.ReadAsync(
+            () => shop.As(Roles.Viewer).GetAsync("analytics", "/v1/log-fill"), fill => (bool)fill["done"]!);
+        await using var tab = await shop.OpenAsync(Roles.Viewer, "/");
+        await tab.SeeAsync("No orders have arrived yet");
+        var products = new[] { new { product_id = "sample", price = 12.5, quantity = 1 } };
+        await shop.WithKey("importer").PostAsync("ingestion", "/v1/track", new
+        {
+            @event = "Order Completed",
+            anonymousId = "first-guest",
+            timestamp = "2020-03-09T12:00:00Z",
+            properties = new { order_id = "first", products },
+        });
+        await WaitForOrdersAsync(1);
+
+        await tab.GoToAsync("/");
+        await tab.SeeAsync("The last order was placed on 9 Mar 2020");
+        await tab.Link("View the 28 days up to then").ClickAsync();
+        await Expect(tab.Figure("Net sales")).ToContainTextAsync("£12.50");
+    }
+
+    private async Task ReadImportedSalesAsync()
+    {
+        await WaitForOrdersAsync(1 + Receipts);
+        await using var tab = await shop.OpenAsync(Roles.Admin, "/");
+
+        // The shop sells 1,785 in 14 days.
+        var outlook = await tab.Card("Sales and forecast").GetByText("expected in the 14 days").InnerTextAsync();
+        Assert.InRange(decimal.Parse(outlook.Split('£')[2].Split(' ')[0], CultureInfo.InvariantCulture), 1_400, 2_200);
+
+        await tab.GoToAsync($"/sales?from={DateOnly.FromDateTime(DateTime.UtcNow).AddDays(-130):O}");
+        await Expect(tab.Card("Totals").Locator(".figures").First.Locator("strong"))
+            .ToHaveTextAsync(["£15,300.00", "600", "£25.50", "0", "–", "–"]);
+        await tab.SeeAsync("No visits recorded", tab.Figure("Conversion rate"));
+        await tab.SeeAsync("No visits recorded", tab.Card("Funnel"));
+        await tab.SeeAsync("No costs recorded", tab.Figure("Margin"));
+        await tab.CheckLayoutAsync("sales-without-visits");
+    }
+
+    private async Task WaitForOrdersAsync(int count) => await Eventually.ReadAsync(
+        () => shop.As(Roles.Viewer).GetAsync("analytics", "/v1/stats?metrics=orders&from=2020-01-01"),
+        stats => (decimal)stats["totals"]!["orders"]! == count);
 
     private async Task ImportUnknownFileAsync()
     {

@@ -11,16 +11,16 @@ namespace Ecom.IntegrationTests.ConsoleTasks;
 public sealed class ShellTests(DemoShop shop)
 {
     [Theory]
-    [InlineData(Roles.Viewer, "/customer-reports", "Stock Customers Recommendations Models")]
+    [InlineData(Roles.Viewer, "/today", "Stock Customers Recommendations Models")]
     [InlineData(Roles.Fraud, "/fraud", "Fraud Stock Customers Recommendations Models")]
     [InlineData(Roles.Ops, "/system", "Stock Customers Recommendations Models Data System")]
-    [InlineData(Roles.Admin, "/customer-reports", "Fraud Stock Customers Recommendations Models Data System Settings")]
+    [InlineData(Roles.Admin, "/today", "Fraud Stock Customers Recommendations Models Data System Settings")]
     public async Task A_role_starts_on_its_page_and_sees_only_its_sections(string role, string start, string sections)
     {
         await using var tab = await shop.OpenAsync(role, "/");
 
         Assert.Equal(start, new Uri(tab.Page.Url).AbsolutePath);
-        await Expect(tab.Page.Locator(".side nav a")).ToHaveTextAsync(sections.Split(' '));
+        await Expect(tab.Page.Locator(".side nav a")).ToHaveTextAsync(["Today", "Sales", .. sections.Split(' ')]);
     }
 
     [Theory]
@@ -36,7 +36,7 @@ public sealed class ShellTests(DemoShop shop)
         {
             await tab.GoToAsync(page.Path);
 
-            await Expect(tab.Page.Locator("main > .tabs [aria-current]")).ToHaveTextAsync(page.Title);
+            await Expect(tab.Page.Locator(":is(.side, main > .tabs) [aria-current]").Last).ToHaveTextAsync(page.Title);
             var text = await tab.Page.Locator("main").InnerTextAsync();
             Assert.DoesNotMatch("Page not found|No access|does not allow|service is unavailable", text);
         }

@@ -140,6 +140,30 @@ public sealed class EventTests(Backends backends) : IClassFixture<Backends>, IAs
     }
 
     [Fact]
+    public async Task The_baseline_values_recent_sales_at_the_prices_and_promotions_of_their_days()
+    {
+        const string Sql = """
+            truncate order_lines, price_changes;
+            insert into price_changes values ('tea', '2026-11-01', 200), ('tea', '2026-11-10', 250);
+            insert into cancelled_orders values ('cancelled');
+            insert into promotions values ('half', 'Half', 'drinks', null, '2026-11-15', '2026-11-15', 0.5, now(), '');
+            insert into order_lines (order_id, product_id, placed_at, day, units, revenue)
+            select id, product, day::date + time '12:00', day::date, 2, 1
+            from (values ('too old', 'tea', '2026-10-23'), ('first price', 'tea', '2026-10-24'),
+                         ('promoted', 'tea', '2026-11-15'), ('not promoted', 'pen', '2026-11-15'),
+                         ('new price', 'tea', '2026-11-20'), ('cancelled', 'tea', '2026-11-20'),
+                         ('no price', 'gift', '2026-11-20'), ('today', 'tea', '2026-11-21')) as sold (id, product, day)
+            """;
+        await using var connection = await Shop.Service.Services.GetRequiredService<NpgsqlDataSource>()
+            .OpenConnectionAsync();
+        await connection.ExecuteAsync(Sql);
+
+        var baseline = await Shop.ReadAsync<JsonElement>("/v1/demand/baseline");
+
+        Assert.Equal(2 * (200 + 125 + 250 + 250), baseline.GetProperty("revenue").GetInt64());
+    }
+
+    [Fact]
     public async Task A_category_is_found_in_any_case_and_with_any_separator()
     {
         Assert.Equal(["tea", "cola"], await FindAsync("category=drinks"));

@@ -64,6 +64,7 @@ public sealed partial class ForecastingPlanTests
             await AssertCheapAsync<DemandTotalReader>(totals => totals.ReadAsync(by, null, 0, Page, default));
         }
 
+        await AssertCheapAsync<DemandTotalReader>(totals => totals.ReadBaselineAsync(default));
         await AssertCheapAsync<ForecastRecordStore>(
             records => records.ReadAsync("category", _today.AddDays(-35), 0, Page, default));
         await AssertCheapAsync<StockHealthStore>(stock => stock.ReadAsync(new(), 0, Page, default));

@@ -62,7 +62,7 @@ internal sealed class ConsoleBench(SystemClient client, InstanceDirectory instan
         foreach (var section in await ConsoleBrowser.GetLinksAsync(tab, ".side nav a"))
         {
             await ConsoleBrowser.LoadAsync(tab, section);
-            foreach (var path in await ConsoleBrowser.GetLinksAsync(tab, "main > .tabs a"))
+            foreach (var path in (await ConsoleBrowser.GetLinksAsync(tab, "main > .tabs a")).DefaultIfEmpty(section))
             {
                 await ConsoleBrowser.LoadAsync(tab, path);
                 paths.AddRange([path, .. (await ConsoleBrowser.GetLinksAsync(tab, "tbody a")).Take(1)]);

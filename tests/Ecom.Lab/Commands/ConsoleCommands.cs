@@ -13,6 +13,8 @@ internal static class ConsoleCommands
     // A picture shows a page, or the page behind its first link that starts in a certain way.
     private static readonly (string Name, string Path, string? Link)[] _pictures =
     [
+        ("today", "/today?period=7d", null),
+        ("sales", "/sales", null),
         ("fraud-case", "/fraud", "/fraud/cases/"),
         ("product", "/stock", "/products/"),
         ("recommendations", "/recommendations", null),
