@@ -1,5 +1,6 @@
 using System.Globalization;
 using Ecom.Console.Components;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Console.Sales;
 
@@ -65,7 +66,7 @@ internal sealed class MetricChart(SalesMetric metric, Format format)
         (string Axis, object Tooltip) formats = metric.Kind switch
         {
             ColumnKind.Money =>
-                (Format.GetSymbol(format.Currency) + "{value}", new { style = "currency", format.Currency }),
+                (Currencies.GetSymbol(format.Currency) + "{value}", new { style = "currency", format.Currency }),
             ColumnKind.Percent => ("{value}%", new { style = "unit", unit = "percent", maximumFractionDigits = 2 }),
             _ => ("{value}", new { }),
         };

@@ -37,6 +37,7 @@ public sealed record SalesDimension(string Name, string Label, string Definition
     /// <summary>Turns Ecom's own names, such as "paid_search", into words. The shop's texts stay as they are.</summary>
     public string ToText(string label) => Name switch
     {
+        _ when label is "" => "(none)",
         "channel" or "device" or "customer_type" => Format.Words(label),
         "country" => Countries.Names.GetValueOrDefault(label, label),
         _ => label,

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Ecom.Console.Api;
 using Ecom.Console.Sales;
+using Ecom.Console.Sales.Changes;
 
 namespace Ecom.Console.Today;
 
@@ -14,7 +15,7 @@ internal sealed record SalesOutlook(StatsReport Sales)
     /// <summary>The expected net sales of each day from today, in minor units.</summary>
     public double[] Forecast { get; init; } = [];
 
-    public MarkedEvent[] Events { get; init; } = [];
+    public CoincidingEvent[] Events { get; init; } = [];
 
     /// <summary>
     /// Reads the forecast, which is at catalogue prices, and converts it to net sales at the ratio of the last weeks.
@@ -37,10 +38,10 @@ internal sealed record SalesOutlook(StatsReport Sales)
         ];
     }
 
-    public async Task<MarkedEvent[]> ReadEventsAsync(ServiceApi api, CancellationToken cancellation)
+    public async Task<CoincidingEvent[]> ReadEventsAsync(ServiceApi api, CancellationToken cancellation)
     {
         var report = await api.Analytics($"v1/changes?from={Sales.From}&to={Sales.To}")
-            .GetAsync<EventList>(cancellation);
+            .GetAsync<ChangeReport>(cancellation);
         return [.. report.Events.Where(one => one.Day >= Sales.From && one.Day <= Sales.To).OrderBy(one => one.Day)];
     }
 
@@ -74,8 +75,4 @@ internal sealed record SalesOutlook(StatsReport Sales)
     private sealed record DemandDay(DateOnly Group, long? Revenue);
 
     private sealed record Baseline(long Revenue);
-
-    private sealed record EventList(MarkedEvent[] Events);
 }
-
-internal sealed record MarkedEvent(DateOnly? Day, string Text);
