@@ -10,6 +10,7 @@ internal enum Subject
     Product,
     Card,
     Device,
+    Day,
 }
 
 /// <summary>A value on which a service and the raw log disagree.</summary>

@@ -4,8 +4,8 @@ using Npgsql;
 namespace Ecom.Cli.Verify;
 
 /// <summary>
-/// Compares the sales and stock in forecasting and recommendation with the log. It reads their tables, because their
-/// APIs expose only derived values.
+/// Compares the sales and stock in forecasting, recommendation and analytics with the log. It reads their tables,
+/// because their APIs expose only derived values.
 /// </summary>
 /// <param name="instance">The instance. Each table is read with the credentials of its service.</param>
 /// <param name="truth">The expected values from the log.</param>
@@ -16,6 +16,7 @@ internal sealed class SalesCheck(
 {
     private const string Forecasting = "forecasting";
     private const string Recommendation = "recommendation";
+    private const string Analytics = "analytics";
 
     // Recommendation keeps a year.
     private const int DaysCompared = 360;
@@ -35,6 +36,10 @@ internal sealed class SalesCheck(
             select product_id, sum(orders)::float8, 0::float8 from product_days
             where product_id = any($1) and day >= $2 group by product_id
             """;
+        const string Ordered = """
+            select product_id, sum(units)::float8, 0::float8 from sale_lines
+            where product_id = any($1) and kind = 'order' group by product_id
+            """;
 
         var since = DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime).AddDays(-DaysCompared);
         var sinceMs = new DateTimeOffset(since, default, default).ToUnixTimeMilliseconds();
@@ -43,6 +48,7 @@ internal sealed class SalesCheck(
         var days = await ReadAsync(Recommendation, Days, [products, since], cancellation);
         var forecasted = await ReadAsync(Forecasting, Known, [products], cancellation);
         var recommended = await ReadAsync(Recommendation, Stock, [products], cancellation);
+        var ordered = await ReadAsync(Analytics, Ordered, [products], cancellation);
         foreach (var id in products)
         {
             var product = truth.Products[id];
@@ -55,6 +61,12 @@ internal sealed class SalesCheck(
                 $"order lines of {DaysCompared} days",
                 product.Sales.Count(sale => sale.AtMs >= sinceMs),
                 days.GetValueOrDefault(id, (0, 0)).First);
+            comparison.AddSales(
+                Analytics,
+                id,
+                "units ordered",
+                product.Sales.Sum(sale => sale.Units),
+                ordered.GetValueOrDefault(id, (0, 0)).First);
             CompareStock(Forecasting, forecasted);
             CompareStock(Recommendation, recommended);
 

@@ -13,6 +13,9 @@ internal sealed record Selection
 
     public required IReadOnlyList<string> Devices { get; init; }
 
+    /// <summary>The days of sales; null for all.</summary>
+    public IReadOnlyList<string>? Days { get; init; }
+
     /// <summary>Draws a random sample of each entity type, or selects all if the sample size is null.</summary>
     public static Selection Create(ShopTruth truth, int? sample)
     {
@@ -46,6 +49,7 @@ internal sealed record Selection
             Products = Create(Subject.Product),
             Cards = Create(Subject.Card),
             Devices = Create(Subject.Device),
+            Days = Create(Subject.Day),
         };
 
         string[] Create(Subject subject) =>

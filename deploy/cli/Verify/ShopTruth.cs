@@ -37,6 +37,8 @@ internal sealed class ShopTruth
 
     public IReadOnlyList<CountedPayment> RobotPayments => _robotPayments;
 
+    public OrderTotals Orders { get; } = new();
+
     public bool HasPayment(string paymentId) => _payments.Contains(paymentId);
 
     /// <summary>Returns the current id of a customer.</summary>
@@ -75,7 +77,13 @@ internal sealed class ShopTruth
 
     public void Add(OrderPlaced order)
     {
-        if (order.Source.IsBot || _changed.ContainsKey(order.OrderId))
+        if (_changed.ContainsKey(order.OrderId))
+        {
+            return;
+        }
+
+        Orders.Add(order);
+        if (order.Source.IsBot)
         {
             return;
         }
@@ -95,6 +103,7 @@ internal sealed class ShopTruth
         if (!_changed.ContainsKey(cancelled.OrderId))
         {
             _cancelled.Add(cancelled.OrderId);
+            Orders.Add(cancelled);
         }
     }
 
@@ -102,6 +111,7 @@ internal sealed class ShopTruth
     {
         if (!_changed.ContainsKey(refund.OrderId ?? ""))
         {
+            Orders.Add(refund);
             Add(refund.CustomerId, refund.AnonymousId,
                 new LogEvent(LogEventKind.Refund, Ms(refund.RefundedAt), refund.Total.BaseAmount, refund.OrderId));
         }
@@ -194,6 +204,7 @@ internal sealed class ShopTruth
     private void Remove(string orderId, OrderState state)
     {
         _cancelled.Remove(orderId);
+        Orders.Remove(orderId);
         foreach (var line in state.Order?.Lines ?? [])
         {
             Get(_products, line.ProductId).Sales.RemoveAll(sale => sale.Order == orderId);

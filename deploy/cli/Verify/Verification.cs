@@ -61,6 +61,7 @@ internal sealed class Verification(InstanceDirectory instance, TimeProvider cloc
         await new FeatureCheck(client, truth, comparison, clock).CompareAsync(selection, fraud, cancellation);
         await new ProfileCheck(client, truth, comparison).CompareAsync(selection, cancellation);
         await new SalesCheck(instance, truth, comparison, clock).CompareAsync(selection, cancellation);
+        await new DailySalesCheck(client, truth, comparison).CompareAsync(selection, cancellation);
         return comparison;
     }
 }

@@ -1,0 +1,47 @@
+using System.Globalization;
+using Ecom.Cli.Demo;
+
+namespace Ecom.Cli.Verify;
+
+/// <summary>Compares the sales that analytics reports for each day with the log.</summary>
+internal sealed class DailySalesCheck(SystemClient client, ShopTruth truth, Comparison comparison)
+{
+    private const string Service = "analytics";
+
+    private static readonly Dictionary<string, Func<DayEntry, long>> _metrics = new()
+    {
+        ["orders"] = entry => entry.Orders,
+        ["cancelled_orders"] = entry => entry.Cancellations,
+        ["total_sales"] = entry => entry.Total,
+    };
+
+    public async Task CompareAsync(Selection selection, CancellationToken cancellation)
+    {
+        var recent = await client.GetAsync<Stats>(Service, "/v1/stats?metrics=orders", cancellation);
+        var zone = TimeZoneInfo.FindSystemTimeZoneById(recent.TimeZone);
+        var days = truth.Orders.Entries.ToLookup(
+            entry => DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(entry.At, zone).DateTime));
+        foreach (var year in days.Select(day => day.Key.Year).Append(recent.To.Year).Distinct())
+        {
+            var path = $"/v1/stats?metrics={string.Join(',', _metrics.Keys)}&interval=day&limit=366"
+                + $"&from={year:0000}-01-01&to={year:0000}-12-31";
+            var all = await client.GetAsync<Stats>(Service, path, cancellation);
+
+            // The orders of erased customers leave the log, but stay in the sales without their ids.
+            var erased = await client.GetAsync<Stats>(Service, $"{path}&filter=segment:(erased)", cancellation);
+            foreach (var (row, anonymous) in all.Rows.Zip(erased.Rows).Where(pair => pair.First.Period <= recent.To))
+            {
+                var id = row.Period.ToString("O", CultureInfo.InvariantCulture);
+                foreach (var (metric, count) in _metrics.Where(_ => selection.Days?.Contains(id) != false))
+                {
+                    var actual = row.Values[metric] - anonymous.Values[metric];
+                    comparison.Add(Service, Subject.Day, id, metric, days[row.Period].Sum(count), actual);
+                }
+            }
+        }
+    }
+
+    private sealed record Stats(string TimeZone, DateOnly To, IReadOnlyList<Row> Rows);
+
+    private sealed record Row(DateOnly Period, Dictionary<string, double?> Values);
+}
