@@ -8,6 +8,10 @@ internal sealed class AnalyticsOptions
 {
     public const string Section = "Analytics";
 
+    /// <summary>How long messages are collected between two writes, unless there is a backlog.</summary>
+    [Range(typeof(TimeSpan), "00:00:00", "00:00:10")]
+    public TimeSpan WriteInterval { get; init; } = TimeSpan.FromSeconds(1);
+
     /// <summary>How long a report waits for a response of another service.</summary>
     [Range(typeof(TimeSpan), "00:00:00.1", "00:10:00")]
     public TimeSpan PeerTimeout { get; init; } = TimeSpan.FromSeconds(3);

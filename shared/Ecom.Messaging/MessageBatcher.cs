@@ -63,6 +63,9 @@ public sealed class MessageBatcher<T>
     /// <summary>The number of waiting messages that ends lingering immediately. The default is a full batch.</summary>
     public int FlushThreshold { get; init; }
 
+    /// <summary>Whether to linger after every batch, so that even a slow stream is written in batches.</summary>
+    public bool AlwaysLingers { get; init; }
+
     /// <summary>
     /// Selects messages that may be deferred for four times as long as the last batch took, up to a second, which frees
     /// a busy machine for more urgent work. Any other message, or a backlog, ends the pause. By default no message is
@@ -116,7 +119,7 @@ public sealed class MessageBatcher<T>
                 _held.ExceptWith(batch.SelectMany(waiting => waiting.Keys));
             }
 
-            if (batch.Count > 1 && _linger > TimeSpan.Zero)
+            if ((batch.Count > 1 || AlwaysLingers) && _linger > TimeSpan.Zero)
             {
                 await Task.WhenAll(LingerAsync(), PauseAsync(PauseFactor * Clock.GetElapsedTime(startedAt)));
             }
@@ -128,7 +131,7 @@ public sealed class MessageBatcher<T>
         Task filled;
         lock (_lock)
         {
-            if (_waiting.Count == 0 || _waiting.Count >= FlushThreshold)
+            if ((_waiting.Count == 0 && !AlwaysLingers) || _waiting.Count >= FlushThreshold)
             {
                 return;
             }

@@ -101,9 +101,10 @@ create function buyer_key(customer text, browser text) returns text
 language sql immutable parallel safe
 return coalesce(customer, E'\n' || browser);
 
+-- The second condition also keeps other queries about orders from scanning the whole index.
 create index sales_buyer
     on sales (buyer_key(customer_id, anonymous_id), customer_type, occurred_at, order_id collate "C")
-    where kind = 'order';
+    where kind = 'order' and customer_type <> '';
 
 -- The lines add up to their sale exactly. A refund without any known product has one line with an empty product id.
 create table sale_lines (

@@ -6,6 +6,7 @@ using Ecom.Contracts.Customers;
 using Ecom.Messaging;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
+using Microsoft.Extensions.Options;
 using Npgsql;
 
 namespace Ecom.Analytics.Sales;
@@ -29,10 +30,19 @@ internal sealed class SalesWriter
     private readonly MergeStore _merges;
     private readonly MessageBatcher<object> _batches;
 
-    public SalesWriter(NpgsqlDataSource database, ErasedIds erased, OrderWriter orders, MergeStore merges)
+    public SalesWriter(
+        NpgsqlDataSource database,
+        ErasedIds erased,
+        OrderWriter orders,
+        MergeStore merges,
+        IOptions<AnalyticsOptions> options)
     {
         (_database, _erased, _orders, _merges) = (database, erased, orders, merges);
-        _batches = new(MaxBatchSize, WriteAsync, linger: TimeSpan.FromMilliseconds(250)) { FlushThreshold = Backlog };
+        _batches = new(MaxBatchSize, WriteAsync, linger: options.Value.WriteInterval)
+        {
+            FlushThreshold = Backlog,
+            AlwaysLingers = true,
+        };
     }
 
     /// <summary>Writes a message together with others that arrive at the same time.</summary>

@@ -6,6 +6,7 @@ using Ecom.Shops;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
+using Microsoft.Extensions.Options;
 using Npgsql;
 
 namespace Ecom.Analytics.Visits;
@@ -16,18 +17,25 @@ internal sealed class VisitWriter
     private const int MaxBatchSize = 64;
     private const int Backlog = 48;
 
-    private static readonly TimeSpan _batchDelay = TimeSpan.FromMilliseconds(500);
-
     private readonly NpgsqlDataSource _database;
     private readonly ErasedIds _erased;
     private readonly VisitMapping _mapping;
     private readonly Shop _shop;
     private readonly MessageBatcher<(InboxEntry, InteractionsRecorded)> _batcher;
 
-    public VisitWriter(NpgsqlDataSource database, ErasedIds erased, VisitMapping mapping, Shop shop)
+    public VisitWriter(
+        NpgsqlDataSource database,
+        ErasedIds erased,
+        VisitMapping mapping,
+        Shop shop,
+        IOptions<AnalyticsOptions> options)
     {
         (_database, _erased, _mapping, _shop) = (database, erased, mapping, shop);
-        _batcher = new(MaxBatchSize, WriteAsync, linger: _batchDelay) { FlushThreshold = Backlog };
+        _batcher = new(MaxBatchSize, WriteAsync, linger: options.Value.WriteInterval)
+        {
+            FlushThreshold = Backlog,
+            AlwaysLingers = true,
+        };
     }
 
     /// <summary>Writes a message together with others that arrive at about the same time.</summary>

@@ -58,6 +58,7 @@ public class AnalyticsFixture : IAsyncLifetime
         await StartOthersAsync();
         _configuration["ConnectionStrings:Postgres"] = Database.ConnectionString;
         _configuration["ConnectionStrings:RabbitMq"] = Broker.ToString();
+        _configuration["Analytics:WriteInterval"] = "00:00:00.01";
         _configuration["Shop:TimeZone"] = "Europe/London";
         _configuration["Analytics:Webhooks:AllowLoopback"] = "true";
         Service = await StartReplicaAsync();

@@ -49,6 +49,29 @@ public sealed class BatchPauseTests
         Assert.Equal(count + 1, await _afterSlow.Task.WaitAsync(_timeout));
     }
 
+    [Fact]
+    public async Task A_batcher_that_always_lingers_writes_a_slow_stream_in_batches()
+    {
+        var sizes = new List<int>();
+        _groups = new MessageBatcher<string>(20, WriteAsync, linger: TimeSpan.FromHours(1)) { AlwaysLingers = true };
+        await _groups.WriteAsync("first", default);
+        for (var sent = 1; sent < 20; sent++)
+        {
+            Send("next");
+            await Task.Yield();
+        }
+
+        await _groups.WriteAsync("last", default).WaitAsync(_timeout);
+
+        Assert.Equal([1, 20], sizes);
+
+        Task WriteAsync(IReadOnlyList<string> group, CancellationToken cancellation)
+        {
+            sizes.Add(group.Count);
+            return Task.CompletedTask;
+        }
+    }
+
     private void WriteSlowGroup(int workMs, params string[] meanwhile)
     {
         _groups = new MessageBatcher<string>(256, WriteAsync, linger: TimeSpan.FromMilliseconds(1))
