@@ -151,8 +151,8 @@ internal static class Composition
         services.AddSingleton<FraudEngine>();
         services.AddSingleton<VerificationReader>();
         services.AddSingleton<DecisionListReader>();
-        services.AddSingleton<ExplanationReader>();
         services.AddSingleton<ResultReader>().AddSingleton<StoppedPurchaseReader>();
+        services.AddSingleton<ExplanationReader>().AddSingleton<PaymentEventReader>();
         services.AddSingleton<FeatureWriter>();
         services.AddSingleton<RecentChangeStore>();
         services.AddSingleton<ErasureStore>();

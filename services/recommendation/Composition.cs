@@ -69,6 +69,7 @@ internal static class Composition
         app.MapEstimates();
         app.MapExperiments();
         app.MapMetrics();
+        app.MapResponses();
         app.MapGenerations();
     }
 
@@ -126,7 +127,7 @@ internal static class Composition
         builder.Services.AddSingleton<SampleStore>();
         builder.Services.AddSingleton<ResponseSampling>();
         builder.Services.AddHostedService<GuardRailJob>();
-        builder.Services.AddSingleton<MetricStore>();
+        builder.Services.AddSingleton<MetricStore>().AddSingleton<ResponseReader>();
         builder.Services.AddSingleton<OutcomeRetentionStore>();
         builder.Services.AddHostedService<OutcomeJob>();
         builder.Services.AddHostedService<PopularJob>();

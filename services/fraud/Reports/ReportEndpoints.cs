@@ -24,6 +24,11 @@ internal static class ReportEndpoints
             .WithName(nameof(ExplainDecision))
             .ProducesErrors(404)
             .WithSummary("Explains the decision on a payment in words.");
+        app.MapGet("/v1/payment-events", ListPaymentEvents)
+            .WithName(nameof(ListPaymentEvents))
+            .RequireScope(Scopes.Fraud, Scopes.Service)
+            .WithParameter("explain", "Adds the reasons and features of each decision.")
+            .WithSummary("Lists the decisions, cases, verdicts and disputes of an order or customer, newest first.");
         reports.MapGet("/results", GetResults)
             .WithName(nameof(GetResults))
             .WithParameter("days", $"The number of days up to and including today, from 1 to {MaxDays}.")
@@ -70,6 +75,30 @@ internal static class ReportEndpoints
     private static Task<StoppedPurchases> GetStoppedPurchases(
         StoppedPurchaseReader purchases, [AsParameters] TimeRange range, CancellationToken cancellation) =>
         purchases.ReadAsync(range, cancellation);
+
+    private static async Task<Results<Ok<IReadOnlyList<PaymentEvent>>, ValidationProblem>> ListPaymentEvents(
+        PaymentEventReader events,
+        [AsParameters] PaymentEventFilter filter,
+        [AsParameters] OffsetPaging paging,
+        CancellationToken cancellation,
+        bool explain = false,
+        int limit = 50)
+    {
+        filter = filter with
+        {
+            Order = CleanText.Clean(filter.Order),
+            Customer = CleanText.Clean(filter.Customer),
+            Payments = Array.ConvertAll(filter.Payments ?? [], CleanText.ForLookup),
+        };
+        var problems = paging.Validate(limit);
+        if (filter is { Order: null, Customer: null, Payments: [] })
+        {
+            problems["order"] = ["Give an order, a payment or a customer."];
+        }
+
+        return problems.Count > 0 ? TypedResults.ValidationProblem(problems) : TypedResults.Ok(
+            paging.Page(await events.ListAsync(filter, explain, paging.Offset, limit, cancellation), limit));
+    }
 
     private static async Task<Results<Ok<ScreeningResults>, ValidationProblem>> GetResults(
         ResultReader results, CancellationToken cancellation, int days = 30, bool? imported = null) =>

@@ -115,32 +115,6 @@ internal sealed class CustomerDataStore(
         return new CustomerExport(person, rows, master, consents, bodies, browsers, events, orders);
     }
 
-    /// <summary>Returns the customer's latest events, except those about payments.</summary>
-    public async Task<IReadOnlyList<CustomerEvent>> ReadLatestAsync(
-        string id, int limit, CancellationToken cancellation)
-    {
-        const string Sql = $"""
-            with {OwnEvents},
-            latest as materialized (
-                select kind, occurred_at, position, body::json from own
-                where kind not in ('PaymentAttempted', 'PaymentDisputed')
-                order by occurred_at desc, position desc limit @limit)
-            select case when body ->> 'mergedId' is null then kind else 'CustomerMerged' end as kind,
-                   occurred_at, body ->> 'productId' as product_id,
-                   coalesce(body ->> 'orderId', body ->> 'name', body ->> 'query', body ->> 'category',
-                            body ->> 'pagePath', body ->> 'mergedId') as detail,
-                   (coalesce(body -> 'total', body -> 'current' -> 'order' -> 'total') ->> 'baseAmount')::bigint
-                       as amount
-            from latest order by occurred_at desc, position desc
-            """;
-
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        var customerId = await MergedCustomers.ResolveAsync(connection, id, cancellation);
-        var (browsers, shared) = await ReadBrowsersAsync(connection, customerId, cancellation);
-        return await connection.QueryLogAsync<CustomerEvent>(
-            Sql, new { customerId, browsers, shared, limit }, cancellation);
-    }
-
     /// <summary>Returns whether an account has the key that an id was derived from.</summary>
     public async Task<bool> HasAccountAsync(string derivedId, CancellationToken cancellation)
     {

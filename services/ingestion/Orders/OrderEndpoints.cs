@@ -13,17 +13,29 @@ internal static class OrderEndpoints
         app.MapGet("/v1/orders/{orderId}", GetOrder).WithName(nameof(GetOrder))
             .RequireScope(Scopes.Read, Scopes.Customers).WithTags("Orders")
             .ProducesErrors(404)
-            .WithSummary("Returns the newest version of an order, with its cancellation and refunds.");
+            .WithSummary("Returns the newest version of an order, with its edits, cancellation and refunds.")
+            .WithDescription("To find the order that lists a payment, write payment: and the payment's id.");
 
     private static async Task<Results<Ok<OrderResponse>, ProblemHttpResult>> GetOrder(
-        string orderId, OrderStore orders, CancellationToken cancellation) =>
-        await orders.ReadAsync(orderId, cancellation) is var history
-        && history is not { Order: null, Cancellation: null, Refunds: [], PartialCancellations: [], IsAwaited: false }
-            ? TypedResults.Ok(OrderResponse.From(history))
-            : TypedResults.Problem(
+        string orderId, OrderStore orders, CancellationToken cancellation)
+    {
+        var history = await orders.ReadAsync(orderId, cancellation);
+        while (history.MovedTo is { } other)
+        {
+            history = await orders.ReadAsync(other, cancellation);
+        }
+
+        if (history is { Order: null, Cancellation: null, Refunds: [], PartialCancellations: [], IsAwaited: false })
+        {
+            return TypedResults.Problem(
                 title: "Unknown order",
                 detail: "No order has this id. In a path, write # as %23 and / as %2F.",
                 statusCode: StatusCodes.Status404NotFound);
+        }
+
+        var edits = history.Version == 1 ? [] : await orders.ReadEditsAsync(history.OrderId, cancellation);
+        return TypedResults.Ok(OrderResponse.From(history) with { Edits = edits });
+    }
 }
 
 /// <summary>The current state of an order.</summary>
@@ -47,6 +59,12 @@ internal sealed record OrderResponse
     public DateTimeOffset? UpdatedAt { get; init; }
 
     public DateTimeOffset? CancelledAt { get; init; }
+
+    /// <summary>The shop's reason for the cancellation.</summary>
+    public string? CancellationReason { get; init; }
+
+    /// <summary>The edits, oldest first. It is null in a customer's export, which has them as events.</summary>
+    public IReadOnlyList<OrderRevision>? Edits { get; init; }
 
     /// <summary>The lines after edits and partial cancellations. They include returned goods.</summary>
     public required IReadOnlyList<OrderLine> Lines { get; init; }
@@ -82,6 +100,7 @@ internal sealed record OrderResponse
             PlacedAt = order?.PlacedAt,
             UpdatedAt = history.UpdatedAt,
             CancelledAt = state.Cancellation?.CancelledAt,
+            CancellationReason = state.Cancellation?.Reason,
             Lines = order?.Lines ?? [],
             Total = order?.Total,
             Tax = order?.Tax,

@@ -126,6 +126,21 @@ internal sealed class OrderStore(NpgsqlDataSource database)
         return history;
     }
 
+    /// <summary>Returns the edits of an order that are still in the log, oldest first.</summary>
+    public async Task<IReadOnlyList<OrderRevision>> ReadEditsAsync(string orderId, CancellationToken cancellation)
+    {
+        const string Sql = "select body, occurred_at from events where kind = 'OrderChanged' and subject = @orderId";
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        var rows = await connection.QueryLogAsync<(string Body, DateTime At)>(Sql, new { orderId }, cancellation);
+        return
+        [
+            .. rows.Select(row => (Change: Outbox.Deserialize<OrderChanged>(row.Body), row.At))
+                .OrderBy(row => row.Change.Version)
+                .Select(row => OrderRevision.From(row.Change, row.At)).OfType<OrderRevision>(),
+        ];
+    }
+
     // A customer may have been merged since the history was stored.
     private static async Task ResolveCustomersAsync(
         NpgsqlConnection connection, IReadOnlyCollection<OrderHistory> histories, CancellationToken cancellation)

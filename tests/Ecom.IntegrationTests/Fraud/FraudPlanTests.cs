@@ -192,6 +192,8 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
                 list => list.ListAsync(filter, "-time", 0, Page, default), $"{filter}");
         }
 
+        await AssertCheapAsync<PaymentEventReader>(events => events.ListAsync(
+            new() { Order = "o7", Payments = ["p8"], Customer = "c9" }, explain: false, 0, Page, default));
         await AssertCheapAsync<QueueReader>(
             queue => queue.ListAsync(new() { IsActive = true }, "due", 0, Page, default));
         await AssertCheapAsync<QueueReader>(queue => queue.CountAsync("anna", default));

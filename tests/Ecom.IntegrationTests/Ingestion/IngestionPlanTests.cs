@@ -127,8 +127,6 @@ public sealed class IngestionPlanTests(Backends backends)
         await AssertCheapAsync<CustomerSearchReader>(search => search.FindAsync("ann@example.com", default));
         await AssertCheapAsync<CustomerSearchReader>(
             async search => Assert.Single(await search.FindAsync("c7", default)));
-        await AssertCheapAsync<CustomerDataStore>(
-            async data => Assert.Equal(2, (await data.ReadLatestAsync("c7", Page, default)).Count));
     }
 
     [Fact]
