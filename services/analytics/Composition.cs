@@ -3,14 +3,17 @@ using Ecom.Analytics.Changes;
 using Ecom.Analytics.Customers;
 using Ecom.Analytics.Funnel;
 using Ecom.Analytics.Peers;
+using Ecom.Analytics.Privacy;
 using Ecom.Analytics.ProductReports;
 using Ecom.Analytics.Replay;
 using Ecom.Analytics.Sales;
 using Ecom.Analytics.Searches;
 using Ecom.Analytics.Stats;
 using Ecom.Analytics.Stats.Blocks;
+using Ecom.Analytics.Timeline;
 using Ecom.Analytics.Value;
 using Ecom.Analytics.Visits;
+using Ecom.Contracts.Customers;
 using Ecom.Hosting;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -43,6 +46,9 @@ internal static class Composition
         builder.Services.AddSingleton<VisitMapping>().AddSingleton<VisitWriter>().AddSingleton<SearchReader>();
         builder.Services.AddSingleton<ProductViewReader>().AddSingleton<ProductRanking>();
         builder.Services.AddHostedService<ShopCurrencyWriter>();
+        builder.Services.AddSingleton<ActivityReader>().AddScoped<Timelines>();
+        builder.Services.AddSingleton<ErasureStore>().AddSingleton<CustomerExportStore>();
+        builder.TrackErasures<CustomerErased>(message => message.CustomerId);
     }
 
     public static void MapAnalytics(this WebApplication app)
@@ -57,6 +63,8 @@ internal static class Composition
         app.MapSearches();
         app.MapProductReports();
         app.MapValue();
+        app.MapTimelines();
+        app.MapExport();
     }
 
     private static void AddLogFill(WebApplicationBuilder builder)

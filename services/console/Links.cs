@@ -32,6 +32,13 @@ internal static class Links
 
     public static string Trace(string id) => Escape($"/traces/{id}");
 
+    /// <summary>Reads the id that follows a prefix. The router does not tell the ids a/b and a%2Fb apart.</summary>
+    public static string? ReadId(string address, string prefix) =>
+        new Uri(address).AbsolutePath is var path && path.LastIndexOf('/') == prefix.Length - 1
+        && path.StartsWith(prefix, StringComparison.Ordinal)
+            ? Uri.UnescapeDataString(path[prefix.Length..])
+            : null;
+
     /// <summary>Formats an address, escaping each of its values.</summary>
     public static string Escape(FormattableString address) => string.Format(
         CultureInfo.InvariantCulture, address.Format, [.. address.GetArguments().Select(Resource.Escape)]);

@@ -21,6 +21,7 @@ internal static class DemoContent
         if (isSimulated)
         {
             await DemoOrders.AddAsync(client, cancellation);
+            await new DemoStory(client, clock).AddAsync(cancellation);
         }
 
         await AddConnectorAsync(client, clock, cancellation);

@@ -46,6 +46,9 @@ internal sealed record FeatureSentence
     /// <summary>What the feature describes, such as payment, customer, card or device.</summary>
     public required string Subject { get; init; }
 
+    /// <summary>The value, in the unit of the feature.</summary>
+    public required double Value { get; init; }
+
     /// <summary>The value as a sentence.</summary>
     public required string Text { get; init; }
 }

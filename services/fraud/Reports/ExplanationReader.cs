@@ -47,6 +47,7 @@ internal sealed class ExplanationReader(
         select new FeatureSentence
         {
             Name = feature.Key,
+            Value = feature.Value!.Value,
             Subject = FeatureDescriptions.FindEntity(feature.Key)
                 ?? (feature.Key.Split('_')[0] is ("ring" or "shop") and var subject ? subject : "payment"),
             Text = feature.Key.EndsWith(FeatureDescriptions.WithThis, StringComparison.Ordinal)

@@ -88,7 +88,7 @@ internal static class ReportEndpoints
         {
             Order = CleanText.Clean(filter.Order),
             Customer = CleanText.Clean(filter.Customer),
-            Payments = Array.ConvertAll(filter.Payments ?? [], CleanText.ForLookup),
+            Payments = Array.ConvertAll(filter.Payments ?? [], id => CleanText.ForLookup(id)),
         };
         var problems = paging.Validate(limit);
         if (filter is { Order: null, Customer: null, Payments: [] })

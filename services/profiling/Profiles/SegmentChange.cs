@@ -38,7 +38,9 @@ internal static class SegmentChange
     /// </summary>
     public static IEnumerable<object> ToMessages(IReadOnlyList<ProfileChange> changes, DateTimeOffset now)
     {
-        var live = changes.Where(change => change.IsLive)
+        // Services that copy segments must also learn of an objection that was imported.
+        var live = changes
+            .Where(change => change.IsLive || change is { Before.Segment: not null, After.HasOptedOut: true })
             .SelectMany(change => ToMessages(change.Before, change.After, now));
         var assigned = changes
             .Where(change => !change.IsLive && change.After.Segment is not null

@@ -71,10 +71,11 @@ public sealed class CustomerTests(DemoShop shop)
             Assert.DoesNotContain("example", tab.Page.Url, StringComparison.OrdinalIgnoreCase);
         }
 
+        await WaitForTimelineAsync(id);
         await tab.Row(id).Locator("a").ClickAsync();
         await Expect(tab.Page.Locator("h1")).ToHaveTextAsync(id);
         await tab.SeeAsync("Given", tab.Card("Consents"));
-        await tab.SeeAsync("12.50", tab.Card("Recent activity"));
+        await tab.SeeAsync("12.50", tab.Card("Timeline"));
         await tab.GoToAsync($"/customers?id={city}");
         await tab.SeeAsync("No profile has this id");
     }
@@ -83,7 +84,8 @@ public sealed class CustomerTests(DemoShop shop)
     public async Task An_unavailable_service_is_not_reported_as_an_unknown_customer()
     {
         await using var console = new OwnConsole(shop);
-        await console.StartAsync(("Services:Ingestion", null), ("Services:Profiling", null));
+        await console.StartAsync(
+            ("Services:Ingestion", null), ("Services:Profiling", null), ("Services:Analytics", null));
         using var forms = new SignInForms(console.Address);
         await forms.SetPasswordAsync(await console.InviteAsync(DemoShop.GetName(Roles.Marketer), Roles.Marketer));
         await using var tab = await ConsoleTab.OpenAsync(shop);
@@ -145,10 +147,13 @@ public sealed class CustomerTests(DemoShop shop)
     {
         var id = _customers.GetId(0);
         await _customers.AddAsync(1, consenting: 1);
+        await _customers.OrderAsync(id);
+        await WaitForTimelineAsync(id);
         await using var tab = await shop.OpenAsync(Roles.Ops, Links.Customer(id));
 
         var export = JsonNode.Parse(await tab.DownloadAsync(tab.Button("Export data")))!;
-        Assert.Single(export["received"]!["events"]!.AsArray());
+        Assert.Equal(2, export["received"]!["events"]!.AsArray().Count);
+        Assert.Single(export["analytics"]!["sales"]!.AsArray());
         Assert.Equal(id, (string?)export["derived"]!["profile"]!["customerId"]);
 
         await tab.Button("Erase").ClickAsync();
@@ -158,7 +163,7 @@ public sealed class CustomerTests(DemoShop shop)
         await tab.FillAsync("Reason", "Ticket 4711", tab.Dialog);
         await tab.SubmitAsync();
 
-        await Expect(tab.Card("Erasure").GetByText("Erased", new() { Exact = true })).ToHaveCountAsync(5);
+        await Expect(tab.Card("Erasure").GetByText("Erased", new() { Exact = true })).ToHaveCountAsync(6);
         await tab.SeeAsync("Ticket 4711", tab.Card("Merges, exports and erasures"));
         await tab.CheckLayoutAsync("customer-erased");
         await tab.GoToAsync(Links.Escape($"/customers?search={id}"));
@@ -195,4 +200,8 @@ public sealed class CustomerTests(DemoShop shop)
             Assert.DoesNotContain($"gid://{_customers.City}", records.ToJsonString(), StringComparison.Ordinal);
         }
     }
+
+    private async Task WaitForTimelineAsync(string id) => await Eventually.ReadAsync(
+        () => shop.As(Roles.Ops).GetAsync("analytics", $"/v1{Links.Customer(id)}/timeline"),
+        timeline => timeline["steps"]!.AsArray().Count > 0);
 }

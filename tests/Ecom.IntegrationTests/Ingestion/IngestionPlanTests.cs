@@ -114,7 +114,7 @@ public sealed class IngestionPlanTests(Backends backends)
     }
 
     [Fact]
-    public async Task A_customer_is_found_without_reading_the_others()
+    public async Task A_customer_or_an_orders_edits_are_found_without_reading_the_others()
     {
         await RunAsync($"""
             insert into customers (customer_id, email_hash, changed_at)
@@ -127,6 +127,7 @@ public sealed class IngestionPlanTests(Backends backends)
         await AssertCheapAsync<CustomerSearchReader>(search => search.FindAsync("ann@example.com", default));
         await AssertCheapAsync<CustomerSearchReader>(
             async search => Assert.Single(await search.FindAsync("c7", default)));
+        await AssertCheapAsync<OrderStore>(orders => orders.ReadEditsAsync("7", default));
     }
 
     [Fact]

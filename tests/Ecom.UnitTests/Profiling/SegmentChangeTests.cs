@@ -83,6 +83,18 @@ public sealed class SegmentChangeTests
         Assert.Equal(5, messages.Length);
     }
 
+    [Fact]
+    public void An_imported_objection_removes_the_segment_from_services_that_copy_it()
+    {
+        var change = Change("ann", "Recent", 2);
+        var objecting = change.Before with { Consents = [new() { Purpose = "profiling", Granted = false, At = _now }] };
+
+        var messages = SegmentChange.ToMessages(
+            [change with { After = SegmentChange.Assign(objecting, _segments, _now) }], _now);
+
+        Assert.Null(Assert.IsType<CustomerProfileChanged>(Assert.Single(messages)).Segment);
+    }
+
     private static ProfileChange Change(string customer, string? segment, int? version, int? days = 0)
     {
         var before = Profile(days) with { CustomerId = customer, Segment = segment, SegmentVersion = version };

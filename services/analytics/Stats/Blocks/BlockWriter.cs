@@ -7,6 +7,17 @@ namespace Ecom.Analytics.Stats.Blocks;
 /// <summary>Rebuilds the blocks of the days that the triggers have marked as stale.</summary>
 internal sealed class BlockWriter(NpgsqlDataSource database)
 {
+    /// <summary>Deletes the blocks that the open transaction has made stale, including any being written.</summary>
+    public static Task DeleteChangedAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        const string Sql = """
+            lock table blocks in share mode;
+            delete from blocks where (source, day) in (select source, day from stale_days where marked_at = now())
+            """;
+
+        return connection.ExecuteAsync(Sql, null, cancellation);
+    }
+
     /// <param name="today">This day keeps changing, so it always waits for the maximum delay.</param>
     /// <param name="minIdle">An earlier day is rebuilt once it has not changed for this long.</param>
     /// <param name="maxDelay">Any day is rebuilt once it has been stale for this long.</param>
@@ -38,6 +49,7 @@ internal sealed class BlockWriter(NpgsqlDataSource database)
         BlockSource source, BlockColumn[] columns, DateOnly day, CancellationToken cancellation)
     {
         const string Delete = $"""
+            lock table blocks in row exclusive mode;
             delete from stale_days where source = @source and day = @day;
             select {Planner.OnePlan}, set_config('synchronous_commit', 'off', true);
             delete from blocks where source = @source and day = @day

@@ -1,0 +1,41 @@
+using Ecom.Analytics.Timeline;
+using Ecom.Storage.Audit;
+using Ecom.Storage.Customers;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Analytics.Privacy;
+
+/// <summary>Exports the data stored about a customer, and records who did so.</summary>
+internal sealed class CustomerExportStore(NpgsqlDataSource database, ActivityReader activity, CustomerIdCache ids)
+{
+    /// <summary>Returns null if there is no data.</summary>
+    public async Task<CustomerExport?> ExportAsync(string id, CancellationToken cancellation)
+    {
+        const string Segment = "select nullif(segment, '') from customers where customer_id = @customer";
+
+        var customer = await ids.ResolveAsync(id, cancellation);
+        var export = new CustomerExport(
+            customer,
+            await database.ExecuteScalarAsync<string?>(Segment, new { customer }, cancellation),
+            await activity.ReadVisitsAsync(customer, to: null, limit: null, cancellation),
+            await activity.ReadSearchesAsync(customer, cancellation),
+            await activity.ReadSalesAsync(customer, to: null, limit: null, cancellation));
+        if (export is { Segment: null, Visits: [], Searches: [], Sales: [] })
+        {
+            return null;
+        }
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await connection.AuditAsync($"customer:{customer}", null, null, cancellation);
+        return export;
+    }
+}
+
+/// <summary>The data that analytics stores about a customer, newest first.</summary>
+internal sealed record CustomerExport(
+    string CustomerId,
+    string? Segment,
+    IReadOnlyList<VisitFacts> Visits,
+    IReadOnlyList<SearchFacts> Searches,
+    IReadOnlyList<SaleFacts> Sales);
