@@ -77,6 +77,8 @@ public sealed class FaultTests(ITestOutputHelper output)
 
         await PlantAsync("update forecasting.order_lines set units = units + 1 where product_id = 'product-1'");
         await PlantAsync("update recommendation.product_days set orders = orders + 1 where product_id = 'product-2'");
+        await PlantAsync("update analytics.sale_lines set units = units + 1 where product_id = 'product-1'");
+        await PlantAsync("update analytics.sales set total = total + 1 where kind = 'order'");
         await ForgetAsync(
             "profiling:profile:{c-1}",
             """{"customerId":"c-1","orders":99,"spent":1,"refunded":0,"views":0,"carts":0,"predictions":null}""");
@@ -87,10 +89,11 @@ public sealed class FaultTests(ITestOutputHelper output)
 
         Assert.Equal(
             [
-                ("feature-store", "c-2"), ("forecasting", "product-1"), ("fraud", "d-3"), ("profiling", "c-1"),
-                ("recommendation", "product-2"),
+                ("analytics", "product-1"), ("analytics", "total_sales"), ("feature-store", "c-2"),
+                ("forecasting", "product-1"), ("fraud", "d-3"), ("profiling", "c-1"), ("recommendation", "product-2"),
             ],
-            result.Differences.Select(difference => (difference.Service, difference.Id)).Distinct().Order());
+            result.Differences.Select(one => (one.Service, one.Subject == Subject.Day ? one.Fact : one.Id))
+                .Distinct().Order());
 
         async Task PlantAsync(string sql)
         {
