@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>Decides two of the fraud cases that the simulated attacks opened, and adds a note to the first.</summary>
+/// <summary>Decides some of the fraud cases that the simulated attacks opened, and adds a note to the first.</summary>
 internal static class DemoCases
 {
-    public static async Task AddAsync(SystemClient client, CancellationToken cancellation)
+    public static async Task AddAsync(SystemClient client, bool isSimulated, CancellationToken cancellation)
     {
         var waiting = await ListAsync("queue");
         if (waiting is not [var first, ..])
@@ -23,14 +23,21 @@ internal static class DemoCases
             return;
         }
 
-        // Only a guest is marked as a fraudster, so that no imported customer is.
+        // Only guests and simulated customers are marked as fraudsters.
         if (waiting.Skip(1).FirstOrDefault(one => one["customerId"] is null) is { } guest)
         {
             await PostAsync(guest, "close", new { outcome = "confirmed_fraud", note = "The card was stolen." });
         }
 
-        var ofCustomers = waiting.Skip(1).Where(one => one["customerId"] is not null);
-        if (ofCustomers.MinBy(one => (long?)one["amountAtRisk"]?["amount"]) is { } mildest)
+        var ofCustomers = waiting.Skip(1).Where(one => one["customerId"] is not null && one["amountAtRisk"] is not null)
+            .OrderBy(one => (long?)one["amountAtRisk"]!["amount"])
+            .ToArray();
+        if (isSimulated && ofCustomers is [_, .., var largest])
+        {
+            await PostAsync(largest, "close", new { outcome = "confirmed_fraud", note = "The cardholder denied it." });
+        }
+
+        if (ofCustomers is [var mildest, ..])
         {
             await PostAsync(mildest, "close", new { outcome = "false_positive", note = "The customer confirmed it." });
         }

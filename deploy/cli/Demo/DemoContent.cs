@@ -9,7 +9,7 @@ internal static class DemoContent
         await DemoStock.AddAsync(client, clock, cancellation);
         await DemoImport.AddAsync(client, clock, cancellation);
         await DemoSettings.AddAsync(client, cancellation);
-        await DemoCases.AddAsync(client, cancellation);
+        await DemoCases.AddAsync(client, isSimulated, cancellation);
         if (isSimulated)
         {
             await DemoCustomers.AddAsync(client, cancellation);

@@ -127,7 +127,7 @@ internal sealed class ValueColumns(Shop shop, DateOnly from, DateOnly to)
             Id = product.ProductId,
             Name = product.Name,
             Amount = product.Amount,
-            Method = $"About {product.Units:N1} units would have sold in {product.Days:N1} days without stock.",
+            Method = $"About {product.Units:N2} units would have sold in {product.Days:N1} days without stock.",
         }).ToList();
         if (lost.Products > items.Count)
         {

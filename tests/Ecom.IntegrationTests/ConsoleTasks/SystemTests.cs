@@ -1,8 +1,4 @@
 using System.Net;
-using System.Text;
-using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Services;
-using Ecom.Console;
 using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.Playwright;
@@ -60,7 +56,7 @@ public sealed class SystemTests(DemoShop shop)
     [Fact]
     public async Task A_service_that_is_down_is_named_while_the_rest_works()
     {
-        await using var replica = await StartConsoleAsync(without: "fraud");
+        await using var replica = await shop.StartConsoleAsync(without: "fraud");
         await using var tab = await shop.OpenAsync(Roles.Ops, $"{replica.Address}system");
 
         await tab.SeeAsync("Fraud does not respond", tab.Card("Needs attention"));
@@ -107,26 +103,4 @@ public sealed class SystemTests(DemoShop shop)
         await tab.SeeAsync("Your role does not include this page");
     }
 
-    // A second replica of the shop's console, which accepts the same sign-ins.
-    private Task<ServiceHost> StartConsoleAsync(string without)
-    {
-        var instance = shop.Instance;
-        var program = ServicePrograms.BuiltProgram(ServiceDefinition.All.Single(service => service.Name == "console"));
-        var addresses = ServiceDefinition.All.ToDictionary(
-            service => $"Services:{service.Key}",
-            string? (service) => service.Name == without ? AbsentService.Address : $"{shop.GetAddress(service.Name)}");
-        var settings = new Dictionary<string, string?>(addresses)
-        {
-            ["ConnectionStrings:Postgres"] =
-                $"{new PostgresServer(instance, durable: true).ConnectionString};Database={EcomSystem.Database}",
-            ["Keys:Path"] = ApiKeyFile.HashedPath(instance),
-            ["Keys:Own"] = ApiKeyFile.Read(instance)["console"],
-            ["Privacy:HashKey"] =
-                Convert.ToBase64String(Encoding.UTF8.GetBytes(instance.Secret(ServiceEnvironment.PrivacyKey))),
-            ["Storage:Path"] = Path.Combine(instance.Root, "storage", "console"),
-            ["Telemetry:SampleRatio"] = "0",
-            ["StaticWebAssets"] = Path.ChangeExtension(program, "staticwebassets.runtime.json"),
-        };
-        return ServiceHost.StartAsync(builder => builder.AddConsole(), app => app.MapConsole(), settings);
-    }
-}
+    // A second replica of the shop's console, which accepts the same sign-ins.}

@@ -197,6 +197,10 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         await AssertCheapAsync<QueueReader>(
             queue => queue.ListAsync(new() { IsActive = true }, "due", 0, Page, default));
         await AssertCheapAsync<QueueReader>(queue => queue.CountAsync("anna", default));
+
+        // The reader looks seven days back for retries, so this covers the last few hours.
+        await AssertCheapAsync<StoppedPurchaseReader>(
+            stopped => stopped.ReadAsync(new() { From = TimeProvider.System.GetUtcNow().AddDays(6.9) }, default));
         await AssertCheapAsync<CaseStore>(cases => cases.TakeNextAsync("anna", default));
     }
 

@@ -78,9 +78,9 @@ public sealed class RecommendationPlanTests(Backends backends)
                false, now() - interval '1 hour'
         from generate_series(1, {{Many}}) i;
         insert into outcome_events (event_id, product_id, kind, answer_id, customer_id, anonymous_id, occurred_at,
-            recorded_at, counted)
+            recorded_at, counted, amount)
         select gen_random_uuid(), 'p' || i % 20, 'buy', null, 'c' || i, 'b' || i, now(),
-               now() - make_interval(secs => 10 + i), i > {{Waiting}}
+               now() - make_interval(secs => 10 + i), i > {{Waiting}}, 500
         from generate_series(1, {{Many}}) i;
         insert into answer_samples (answer_id, served_at, placement, customer_id, anonymous_id, shown, candidates)
         select 'x' || i, now() - make_interval(secs => i * 20000.0 / {{Many}}), 'home', 'c' || i, 'b' || i,
@@ -118,6 +118,7 @@ public sealed class RecommendationPlanTests(Backends backends)
         await AssertCheapAsync<PopularityStore>(store => store.ReadTrendingAsync(Page, default));
         var running = Assert.Single(await Get<ExperimentStore>().ReadRunningAsync(default));
         await AssertCheapAsync<ExposureStore>(store => store.CountAsync(running, now, default));
+        await AssertCheapAsync<MetricStore>(store => store.SumSalesAsync(new() { From = now.AddHours(-2) }, default));
     }
 
     [Fact]

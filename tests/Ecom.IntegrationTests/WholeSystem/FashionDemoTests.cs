@@ -4,6 +4,7 @@ using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Cli.Verify;
 using Ecom.Simulator.Fashion;
+using Ecom.Testing;
 using Xunit;
 
 namespace Ecom.IntegrationTests.WholeSystem;
@@ -45,6 +46,11 @@ public sealed class FashionDemoTests : IAsyncLifetime
         using var client = new SystemClient(_instance);
         var suppliers = await client.GetAsync<JsonNode>("forecasting", "/v1/suppliers", default);
         Assert.Equal([7, 90], suppliers.Rows().Select(supplier => (int)supplier["leadTimeDays"]!).Order());
+
+        string[] columns = ["measured", "credited", "estimated", "lostSales"];
+        await Eventually.ReadAsync(
+            () => client.GetAsync<JsonNode>("analytics", "/v1/value", default),
+            value => columns.All(column => (long?)value[column]!["amount"] is not (null or 0)));
 
         await new Backlog(client).DrainAsync(_ => { }, default);
         var verified = await new Verification(_instance, TimeProvider.System).RunAsync(null, _ => { }, default);

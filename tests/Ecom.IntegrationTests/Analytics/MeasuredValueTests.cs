@@ -1,0 +1,140 @@
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using Dapper;
+using Ecom.Analytics.Value;
+using Ecom.Contracts.Behaviour;
+using Ecom.IntegrationTests.Profiling;
+using Ecom.IntegrationTests.Recommendation;
+using Ecom.Testing;
+using Npgsql;
+using Xunit;
+using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
+using Messages = Ecom.IntegrationTests.Profiling.ShopMessages;
+
+namespace Ecom.IntegrationTests.Analytics;
+
+/// <summary>Tests the measured and credited value against the recommendation and profiling services.</summary>
+[Collection(nameof(AnalyticsFixture))]
+public sealed class MeasuredValueTests(AnalyticsFixture analytics) : ProfilingFixture(analytics.Backends)
+{
+    private const string November = "from=2026-11-10&to=2026-11-25";
+
+    [Fact]
+    public async Task Gains_and_losses_are_measured_from_all_orders_and_only_clicks_are_credited()
+    {
+        await using var shop = await StartAsync(
+            analytics.Backends, new SetClock(Now), ("Recommendation:AttributionDelay", "00:00:00"));
+        await using var replica = await analytics.ConnectAsync(
+            ("Recommendation", shop.Service), ("Profiling", Service));
+        await StartHoldoutAsync(shop);
+        await VisitAndOrderAsync(shop);
+
+        var early = (await replica.ReadValueAsync(November)).Measured;
+        Assert.Null(early.Amount);
+        Assert.StartsWith("Too few to compare", Assert.Single(early.Items).Note, StringComparison.Ordinal);
+
+        shop.Clock!.Now = Now.AddDays(2);
+        await shop.Ops.PostAsync("/v1/experiments/holdout/stop", null);
+        await RunCampaignAsync();
+        var report = await replica.ReadValueAsync(November);
+
+        // 30 x £20 against 10 x £10, with 120 visitors each: £500 ± 120 x £6.455 x 0.39184.
+        Assert.Equal((50_000, 19_648, 80_352, false), GetInterval(report.Measured.Items[0]));
+
+        // 60 members spent £1.50 each and 30 others £2: -£30 ± 60 x 1.96 x £0.87626.
+        Assert.Equal((-3_000, -13_305, 7_305, true), GetInterval(report.Measured.Items[1]));
+        Assert.Equal((47_000, 14_946, 79_054, false), GetInterval(report.Measured));
+        Assert.Equal([(20, 22), (10, 25)], report.Measured.Items.Select(one => (one.From?.Day, one.To?.Day)));
+        Assert.Equal([("home", 6_000), ("trending", 0)], report.Credited.Items.Select(one => (one.Id, one.Amount)));
+        Assert.Equal(["forecasting", "fraud"], report.Unavailable);
+
+        var before = await replica.ReadValueAsync("to=2026-10-31");
+        Assert.Empty(before.Measured.Items);
+        Assert.Equal((true, null, null), (before.Measured.IsAvailable, before.Measured.Amount, before.Credited.Amount));
+        var after = await replica.ReadValueAsync("from=2026-11-21&to=2026-11-25");
+        Assert.Equal((null, null), (after.Measured.Amount, after.Credited.Amount));
+    }
+
+    private static (long?, long?, long?, bool?) GetInterval(ValueFigure figure) =>
+        (figure.Amount, figure.Low, figure.High, figure.IncludesZero);
+
+    // The control has a rule that hides every product.
+    private static async Task StartHoldoutAsync(RecommendationHost shop)
+    {
+        await shop.SendCatalogueAsync(Product("mug", price: 20));
+        await shop.Ops.PostAsJsonAsync("/v1/rules", JsonNode.Parse("""
+            {"title": "None", "owner": "mia", "expiresAt": "2026-12-01T00:00:00Z", "when": {"priceFrom": 0},
+             "exclude": true}
+            """));
+        using var draft = await shop.Ops.PutAsJsonAsync("/v1/experiments/holdout", JsonNode.Parse("""
+            {"placement": "home", "owner": "mia", "windowHours": 1, "plannedVisitors": 240,
+             "arms": [{"name": "none", "rules": [1]}, {"name": "shown"}]}
+            """));
+        draft.EnsureSuccessStatusCode();
+        await shop.Ops.PostAsync("/v1/experiments/holdout/start", null);
+        await shop.QueryAsync("placement=home&anonymousId=v0", response => response.Arm is not null);
+    }
+
+    private static async Task VisitAndOrderAsync(RecommendationHost shop)
+    {
+        var visits = new List<(string Id, Recommended List)>();
+        foreach (var id in Enumerable.Range(0, 240).Select(number => $"v{number}"))
+        {
+            visits.Add((id, await shop.QueryAsync($"placement=home&anonymousId={id}")));
+        }
+
+        var none = visits.FindAll(one => one.List is { Arm: "none", Items: [] });
+        var shown = visits.FindAll(one => one.List.Arm == "shown");
+        Assert.Equal((120, 120), (none.Count, shown.Count));
+        await using var database = await shop.ConnectAsync();
+        await Eventually.BeTrueAsync(() => database.ExecuteScalarAsync<bool>("select count(*) = 240 from exposures"));
+        var clicks = shown[..3].ConvertAll(
+            one => Act(InteractionKind.RecommendationClicked, one.Id, "mug", one.List.RecommendationId, Now));
+        await SendAsync(
+            new InteractionsRecorded { Interactions = clicks },
+            Messages.Identified("ann", "GB", Now, shown[40].Id),
+            Messages.Identified("ann", "GB", Now, shown[41].Id));
+
+        // Ann's order has no browser and counts once. The last three orders are early, late and cancelled.
+        var at = Now.AddMinutes(10);
+        var cancelled = Order(null, shown[50].Id, at, ("mug", 900));
+        await SendAsync(
+        [
+            .. none[..10].Select(one => Order(null, one.Id, at, ("mug", 4), ("jug", 6))),
+            .. shown[..29].Select(one => Order(null, one.Id, at, ("mug", 20))),
+            Order("ann", null, at, ("jug", 20)),
+            Order(null, shown[51].Id, Now.AddMinutes(-1), ("mug", 700)),
+            Order(null, shown[52].Id, Now.AddMinutes(61), ("mug", 800)),
+            cancelled,
+        ]);
+        await SendAsync(Cancellation(cancelled));
+
+        async Task SendAsync(params object[] messages)
+        {
+            await Task.WhenAll(messages.Select(shop.PublishAsync));
+            await shop.ConsumedAsync();
+            await Eventually.BeTrueAsync(() =>
+                database.ExecuteScalarAsync<bool>("select bool_and(counted) from outcome_events"));
+        }
+    }
+
+    // The groups are written directly, because the service draws them from the audience's random id.
+    private async Task RunCampaignAsync()
+    {
+        using var client = Service.CreateClient("admin");
+        await client.PostAsJsonAsync(
+            "/v1/audiences", new { name = "Back", purpose = "marketing", condition = "orders > 9", controlShare = .3 });
+        await using var database = new NpgsqlConnection(Database);
+        await database.ExecuteAsync("""
+            update profiling.audiences set created_at = '2026-11-02';
+            insert into profiling.audience_entries (audience_id, customer_id, entered_at, is_control)
+            select audience_id, 'c' || i, case when i <= 90 then created_at else '2026-11-27' end, i > 60
+            from profiling.audiences, generate_series(1, 95) i
+            """);
+        await Task.WhenAll(Enumerable.Range(52, 15).Select(number =>
+            PublishAsync(Messages.Order($"o{number}", $"c{number}", Now, pounds: 10))));
+        await PublishAsync(Messages.Order("before", "c1", Now.AddDays(-11), pounds: 500));
+        await PublishAsync(Messages.Order("after", "c2", Now.AddDays(6), pounds: 500));
+        await ConsumedAsync();
+    }
+}
