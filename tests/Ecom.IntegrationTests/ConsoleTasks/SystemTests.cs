@@ -102,5 +102,4 @@ public sealed class SystemTests(DemoShop shop)
 
         await tab.SeeAsync("Your role does not include this page");
     }
-
-    // A second replica of the shop's console, which accepts the same sign-ins.}
+}

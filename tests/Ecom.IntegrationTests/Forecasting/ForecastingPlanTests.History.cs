@@ -68,6 +68,8 @@ public sealed partial class ForecastingPlanTests
         await AssertCheapAsync<ForecastRecordStore>(
             records => records.ReadAsync("category", _today.AddDays(-35), 0, Page, default));
         await AssertCheapAsync<StockHealthStore>(stock => stock.ReadAsync(new(), 0, Page, default));
+        await RunAsync("insert into stock_outs (product_id, out_at) values ('p3', now() - interval '3 days')");
+        await AssertCheapAsync<LostSalesReader>(lost => lost.ReadAsync(new(), default));
         await AssertCheapAsync<StockStore>(stock => stock.SubtractSalesAsync(default));
         await RunAsync("update products set stock = 1 where product_id = 'p2'");
         await AssertCheapAsync<ReorderStore>(store => store.ReviseAsync(DateTimeOffset.UtcNow, default));
