@@ -110,7 +110,7 @@ internal sealed class OpenWork(ServiceApi api, CurrentUser user, Format format)
             uplifts ??= await api.Recommendation($"v1/metrics/uplift?from={from}").GetAsync<Uplift[]>(cancellation);
             var uplift = Array.Find(uplifts, one => one.Name == name);
             items.Add(new(
-                results.Best is null ? $"Stop the invalid experiment {name}" : $"Apply the winner of {name}",
+                $"{(results.Best is null ? "Stop the invalid test" : "Apply the winner of")} “{Format.Words(name)}”",
                 Links.Experiment(name),
                 uplift?.Amount is { } amount ? Math.Abs(amount) : null,
                 $"Sales that the experiment has {(uplift?.Amount < 0 ? "lost" : "gained")} so far"

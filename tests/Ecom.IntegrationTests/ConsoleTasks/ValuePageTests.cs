@@ -13,7 +13,7 @@ namespace Ecom.IntegrationTests.ConsoleTasks;
 [Collection(nameof(DemoShop))]
 public sealed partial class ValuePageTests(DemoShop shop)
 {
-    private const string Experiment = "similar-products-in-the-cart";
+    private const string Experiment = "Similar products in the cart";
 
     [Fact]
     public async Task An_owner_sees_what_Ecom_earned()
@@ -69,7 +69,7 @@ public sealed partial class ValuePageTests(DemoShop shop)
             await using var replica = await shop.StartConsoleAsync(without: "forecasting");
             await using var viewer = await shop.OpenAsync(Roles.Viewer, $"{replica.Address}today");
             await viewer.SeeAsync("could not be checked: reorders, deliveries.", viewer.Card("Tasks"));
-            await viewer.SeeAsync($"Apply the winner of {Experiment}", viewer.Card("Tasks"));
+            await viewer.SeeAsync($"Apply the winner of “{Experiment}”", viewer.Card("Tasks"));
             Assert.DoesNotMatch("fraud|sender|connector", await viewer.Card("Tasks").InnerTextAsync());
         }
         finally
@@ -106,7 +106,7 @@ public sealed partial class ValuePageTests(DemoShop shop)
         await admin.PostAsync("fraud", "/v1/cases", new { customerId = id, note = "Reported." });
         await shop.ConsoleDatabase.ExecuteAsync(Sql, new { id }, default);
         await Eventually.ReadAsync(
-            () => admin.GetAsync("recommendation", $"/v1/experiments/{Experiment}/results"),
+            () => admin.GetAsync("recommendation", "/v1/experiments/similar-products-in-the-cart/results"),
             results => (string?)results["verdict"] != "running");
     }
 }
