@@ -26,7 +26,7 @@ internal sealed partial class LogFillJob(
     Leases leases,
     ILogger<LogFillJob> logger) : LeasedJob("log-fill", TimeSpan.FromSeconds(2), leases, logger)
 {
-    private const string Query = "limit=2000&orderChanges=true";
+    private const string Query = "limit=1000&orderChanges=true";
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {

@@ -76,7 +76,7 @@ public sealed class LogFillTests(Backends backends, IngestionFixture ingestion)
     private static Task<JsonElement> ReadFillAsync(ServiceHost analytics) =>
         IngestionFixture.GetAsync(analytics, "/v1/log-fill", "view");
 
-    // Products and events each take two pages. The products are older than the log.
+    // Products and events each take several pages. The products are older than the log.
     private async Task SendHistoryAsync()
     {
         await ingestion.SendAsync("/v1/shop", """{"timeZone":"Pacific/Auckland"}""", "admin", HttpMethod.Put);
