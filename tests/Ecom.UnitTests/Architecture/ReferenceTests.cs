@@ -12,7 +12,7 @@ public sealed class ReferenceTests
     public void Compiled_code_follows_the_reference_table() => Guard.Holds(InCode(TypeUses.All));
 
     [Fact]
-    public void All_eight_services_are_checked() =>
+    public void All_services_are_checked() =>
         Assert.All(ReferenceTable.Services, service => Assert.True(
             File.Exists(Path.Combine(AppContext.BaseDirectory, $"{service}.dll")), $"{service} is not referenced."));
 

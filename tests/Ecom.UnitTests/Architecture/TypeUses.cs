@@ -31,6 +31,10 @@ internal sealed record TypeUses(string Project, string Type, IReadOnlyList<strin
             .Select(type => new TypeUses(
                 ReferenceTable.FindProject(type.FullName) ?? type.Assembly.Name.Split(',')[0],
                 type.FullName,
-                [.. type.Dependencies.Select(use => use.Target.FullName).Distinct().Order(StringComparer.Ordinal)]))];
+                [
+                    // The loader confuses the type parameters of different assemblies.
+                    .. type.Dependencies.Where(use => !use.Target.IsGenericParameter)
+                        .Select(use => use.Target.FullName).Distinct().Order(StringComparer.Ordinal),
+                ]))];
     }
 }

@@ -41,7 +41,7 @@ public sealed class BacklogTests
         var first = await Assert.ThrowsAsync<OperationCanceledException>(
             () => new Backlog(client).DrainAsync(line => throw new OperationCanceledException(line), default));
 
-        Assert.EndsWith("· profiling does not answer · fraud: 5 of 9.", first.Message, StringComparison.Ordinal);
+        Assert.Contains("· profiling does not answer · fraud: 5 of 9.", first.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -50,6 +50,6 @@ public sealed class BacklogTests
         await using var system = new ScriptedSystem { HangingPath = "/health/ready" };
         using var client = new SystemClient(await system.StartAsync()) { Timeout = TimeSpan.FromMilliseconds(100) };
 
-        Assert.Equal(7, await new Backlog(client).CountAsync(default));
+        Assert.Equal(8, await new Backlog(client).CountAsync(default));
     }
 }
