@@ -11,10 +11,14 @@ internal sealed record Cause(string Kind, Slice Slice, long Amount, double Score
 /// <summary>Tests the possible causes of a change against the shop's own noise.</summary>
 internal sealed class CauseFinder(ShopHistory history)
 {
-    // Each of the five families of tests may name a false cause with this probability, which makes 5 % together.
-    // A family divides it among its slices by their size (a weighted Bonferroni correction).
-    private const double FamilyLevel = 0.01;
+    // The significance level of 5 % is divided among five families of tests, and within each by size (a weighted
+    // Bonferroni correction). Recorded changes of price or stock are the likeliest causes, so they get the most.
+    private const double OfferLevel = 0.03;
+    private const double FamilyLevel = 0.005;
     private const double UsualLevel = 0.05;
+
+    private const int BaselinePeriods = 1 + ShopHistory.MinEarlier;
+    private const double MinScoreForBaseline = 2;
 
     // A cause must be worth this share of a period's sales.
     private const double MinShare = 0.03;
@@ -69,10 +73,13 @@ internal sealed class CauseFinder(ShopHistory history)
         return Math.Max(Math.Abs(cause.Amount), Math.Abs(volume));
     }
 
-    private bool IsLarge(Cause cause) => GetSize(cause) > MinShare * history.Total.Sum.Sales / 2;
+    private bool IsLarge(Cause cause) => IsLarge(GetSize(cause));
+
+    private bool IsLarge(double amount) => amount > MinShare * history.Total.Sum.Sales / 2;
 
     private IEnumerable<Cause> FindOffers(IReadOnlyList<OfferChange> offers)
     {
+        offers = [.. offers.Where(offer => IsLarge(offer.Weight))];
         var weights = offers.Sum(offer => offer.Weight);
         var noises = Slice.ProductDimensions.SelectMany(one => EstimateNoise(one, Share, history.Earlier))
             .ToDictionary();
@@ -82,13 +89,26 @@ internal sealed class CauseFinder(ShopHistory history)
             var pair = history.Get(offer.Slice);
             var (score, noise) = 2 * pair.Sum.Orders > history.Total.Sum.Orders
                 ? (Count(pair, default) ?? 0, Noise.Estimate(GetScores(offer.Slice, Count, history.Earlier)))
-                : (Share(pair, history.Total) ?? 0, noises[offer.Slice]);
+                : (ScoreShare(offer.Slice), noises[offer.Slice]);
             if (Math.Sign(score) == offer.Direction && Math.Sign(pair.Change.Orders) == offer.Direction
-                && noise.GetChance(score) / 2 < FamilyLevel * offer.Weight / weights)
+                && noise.GetChance(score) / 2 < OfferLevel * offer.Weight / weights)
             {
                 yield return new(offer.Kind, offer.Slice, pair.Change.Sales, score, offer);
             }
         }
+
+        // A longer baseline is less noisy, so it can confirm a change that the two periods only suggest.
+        double ScoreShare(Slice slice)
+        {
+            var score = Share(history.Get(slice), history.Total) ?? 0;
+            var longer = Share(Lengthen(slice), Lengthen(Slice.Shop)) ?? 0;
+            return Math.Abs(score) >= MinScoreForBaseline && longer / score > 1 ? longer : score;
+        }
+
+        SumPair Lengthen(Slice slice) => new(
+            Enumerable.Range(0, BaselinePeriods).Select(back => history.Get(slice, back).Before)
+                .Aggregate((sum, next) => sum + next),
+            history.Get(slice).After);
 
         static double? Share(SumPair slice, SumPair shop) => Scores.Share(slice, shop, one => one.Orders);
 

@@ -10,6 +10,7 @@ internal sealed record OfferChange(string Kind, Slice Slice, double Size, long S
 {
     private const double MinPriceChange = 0.05;
     private const double MinStockChange = 0.25;
+    private const double TypicalElasticity = 2;
 
     // A change belongs to a category or the shop if several of its parts with this share of its sales have it.
     private const double MinShare = 0.8;
@@ -19,7 +20,8 @@ internal sealed record OfferChange(string Kind, Slice Slice, double Size, long S
     /// <summary>The direction in which orders should move.</summary>
     public int Direction => Kind is ChangeKinds.StockOut or ChangeKinds.PriceRise ? -1 : 1;
 
-    public double Weight => Math.Min(1, Math.Abs(Size)) * Sales;
+    /// <summary>The sales that the change could plausibly move.</summary>
+    public double Weight => Math.Min(1, Math.Abs(Size) * (IsPrice ? TypicalElasticity : 1)) * Sales;
 
     /// <summary>Finds the changes between the compared periods, with those that affect most sales first.</summary>
     public static OfferChange[] Find(ShopHistory history)
