@@ -44,8 +44,53 @@ internal sealed class HistoryReader(StatsReader stats, NpgsqlDataSource database
             }
         }
 
-        var products = await stats.ReadAsync(compared with { By = Dimension.Product }, cancellation);
-        return new ShopHistory(periods, days, await ReadOffersAsync(periods, products, cancellation));
+        var sold = await stats.ReadAsync(compared with { By = Dimension.Product }, cancellation);
+        var sales = sold.Groups.ToDictionary(
+            group => group.Key, group => Math.Max(ToSums(group.Previous).Sales, ToSums(group.Values).Sales));
+        return new ShopHistory(periods, days, await ReadOffersAsync(periods, sales, cancellation));
+    }
+
+    /// <summary>Reads the prices and availability of the products whose sales are given by id.</summary>
+    public async Task<ProductOffers[]> ReadOffersAsync(
+        PeriodPair periods, Dictionary<string, long> sales, CancellationToken cancellation)
+    {
+        const string Products = """
+            select product_id, group_id, group_name, category from products where product_id = any(@Ids)
+            order by product_id
+            """;
+
+        // These are the versions that applied in the two periods, of the products that changed in that time.
+        const string Versions = """
+            with changes as (select * from product_history where changed_at > @Start and changed_at < @End)
+            select product_id, changed_at, price, active and in_stock is not false
+            from (
+                select * from changes
+                union all
+                select earlier.*
+                from (select product_id, min(version) as version from changes group by 1) as changed,
+                lateral (
+                    select * from product_history where product_id = changed.product_id and version < changed.version
+                    order by version desc limit 1
+                ) as earlier
+            ) as versions
+            where product_id = any(@Ids)
+            order by changed_at, version
+            """;
+
+        var zone = shop.TimeZone;
+        var arguments =
+            new { Ids = sales.Keys.ToArray(), Start = periods.Before.GetStart(zone), End = periods.After.GetEnd(zone) };
+        var versions = await database.QueryAsync<(string Id, DateTime At, long? Price, bool IsAvailable)>(
+            Versions, arguments, cancellation);
+        var offers = versions.ToLookup(
+            row => row.Id, row => new Offer(TimeZoneInfo.ConvertTimeFromUtc(row.At, zone), row.Price, row.IsAvailable));
+        var products = await database.QueryAsync<(string Id, string Group, string Name, string Category)>(
+            Products, arguments, cancellation);
+        return
+        [
+            .. products.Select(
+                row => new ProductOffers(row.Group, row.Name, row.Category, sales[row.Id], [.. offers[row.Id]])),
+        ];
     }
 
     /// <summary>Counts the product views of a period, and those of ids that the catalogue does not have.</summary>
@@ -77,44 +122,4 @@ internal sealed class HistoryReader(StatsReader stats, NpgsqlDataSource database
         .. (await stats.ReadAsync(selection, cancellation)).Groups.Select(group => new DailySums(
             group.Day, new(selection.By?.Name ?? "", group.Key), ToSums(group.Values, selection.Metrics == _all))),
     ];
-
-    private async Task<ProductOffers[]> ReadOffersAsync(
-        PeriodPair periods, StatsResult sold, CancellationToken cancellation)
-    {
-        const string Products = """
-            select product_id, group_id, group_name, category from products where product_id = any(@Ids)
-            order by product_id
-            """;
-
-        // These are the versions that applied in the two periods, of the products that changed in that time.
-        const string Versions = """
-            select product_id, changed_at, price, is_available
-            from (
-                select product_id, version, changed_at, price, active and in_stock is not false as is_available,
-                    lead(changed_at, 1, 'infinity') over (partition by product_id order by changed_at, version) as until
-                from product_history
-                where product_id in (
-                    select product_id from product_history where changed_at > @Start and changed_at < @End)
-            ) as versions
-            where until > @Start and changed_at < @End and product_id = any(@Ids)
-            order by changed_at, version
-            """;
-
-        var zone = shop.TimeZone;
-        var sales = sold.Groups.ToDictionary(
-            group => group.Key, group => Math.Max(ToSums(group.Previous).Sales, ToSums(group.Values).Sales));
-        var arguments =
-            new { Ids = sales.Keys.ToArray(), Start = periods.Before.GetStart(zone), End = periods.After.GetEnd(zone) };
-        var versions = await database.QueryAsync<(string Id, DateTime At, long? Price, bool IsAvailable)>(
-            Versions, arguments, cancellation);
-        var offers = versions.ToLookup(
-            row => row.Id, row => new Offer(TimeZoneInfo.ConvertTimeFromUtc(row.At, zone), row.Price, row.IsAvailable));
-        var products = await database.QueryAsync<(string Id, string Group, string Name, string Category)>(
-            Products, arguments, cancellation);
-        return
-        [
-            .. products.Select(
-                row => new ProductOffers(row.Group, row.Name, row.Category, sales[row.Id], [.. offers[row.Id]])),
-        ];
-    }
 }

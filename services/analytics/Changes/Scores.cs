@@ -45,7 +45,9 @@ internal static class Scores
     // The signed root of the likelihood ratio statistic for two Poisson counts with the given ratio of means.
     private static double? Deviance(long before, long after, double ratio)
     {
-        if (before < 0 || after < 0 || before + after == 0 || ratio <= 0 || !double.IsFinite(ratio))
+        // A visit across midnight can make the orders without a visit slightly negative.
+        (before, after) = (Math.Max(0, before), Math.Max(0, after));
+        if (before + after == 0 || ratio <= 0 || !double.IsFinite(ratio))
         {
             return null;
         }

@@ -61,6 +61,7 @@ public class AnalyticsFixture : IAsyncLifetime
         _configuration["Analytics:WriteInterval"] = "00:00:00.01";
         _configuration["Shop:TimeZone"] = "Europe/London";
         _configuration["Analytics:Webhooks:AllowLoopback"] = "true";
+        _configuration["Analytics:PeerTimeout"] = "00:01:00";
         Service = await StartReplicaAsync();
         await SetShopAsync(Get<Shop>().Description);
         await ExecuteAsync("update log_fill set stage = 'done'");

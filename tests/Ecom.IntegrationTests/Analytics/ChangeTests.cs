@@ -1,0 +1,110 @@
+using System.Net;
+using System.Text.Json;
+using Ecom.Analytics.Changes;
+using Ecom.Contracts.Behaviour;
+using Ecom.Hosting.Keys;
+using Microsoft.AspNetCore.Http;
+using Xunit;
+using static Ecom.IntegrationTests.Analytics.ShopMessages;
+
+namespace Ecom.IntegrationTests.Analytics;
+
+public sealed class ChangeTests(AnalyticsFixture analytics) : AnalyticsTest(analytics)
+{
+    [Fact]
+    public async Task A_shop_without_visits_learns_of_a_stock_out_with_the_figures_of_stats()
+    {
+        var orders =
+            from back in Enumerable.Range(0, 36)
+            from number in Enumerable.Range(0, back > 7 ? 6 : 3)
+            let line = number < 3 ? Line("mug", 999, list: 1_200) : Line("tea", 2_000)
+            select Order($"{back}-{number}", null, Now.AddDays(-back), line);
+        await Analytics.PublishAsync(
+        [
+            Product("mug", Now.AddDays(-40)), Product("tea", Now.AddDays(-40)) with { Stock = 9 },
+            Product("tea", Now.AddDays(-7.5), 2) with { Stock = 0 }, Refund("r", "20-0", Now.AddDays(-2), 333),
+            .. orders,
+        ]);
+
+        var report = await GetAsync();
+
+        var stats = await Analytics.GetAsync("/v1/stats?metrics=net_sales&from=2026-11-13&to=2026-11-19&compare=week");
+        Assert.Equal(stats.GetProperty("totals").GetProperty("net_sales").GetInt64(), report.NetSales);
+        Assert.Equal(stats.GetProperty("previous").GetProperty("net_sales").GetInt64(), report.PreviousNetSales);
+        Assert.Equal("Net sales fell by £423.33 (67.2%) to £206.46.", report.Summary);
+        Assert.Equal(
+            [("orders", -26_234), ("order_value", -15_766), ("refunds", -333L)],
+            report.Split.Select(part => (part.Name, part.Amount)));
+        var cause = Assert.Single(report.Causes);
+        Assert.Equal(("stock_out", "group:tea", -42_000), (cause.Kind, cause.Filter, cause.Amount));
+        Assert.Equal(new DateOnly(2026, 11, 13), Assert.Single(report.Events).Day);
+        Assert.Equal([-42_000, -333], report.Contributors.Select(item => item.Amount));
+        Assert.Equal("short_history", (await GetAsync(query: "compare=year")).Verdict);
+    }
+
+    [Fact]
+    public async Task Events_are_shown_as_far_as_the_caller_may_see_them()
+    {
+        var at = Now.AddDays(-3);
+        Respond("/v1/promotions", new { name = "Autumn", firstDay = "2026-11-01", lastDay = "2026-11-14" });
+        Respond("/v1/data-health/senders", new { client = "till", lastEventAt = at, isSilent = true });
+        string[] scopes = [Scopes.Fraud];
+        Respond("/v1/audit/configuration", new { at, actor = "fraud@shop.example", subject = "rule:big", scopes });
+        Analytics.Responses["/v1/results/stopped"] = request => Results.Json(new
+        {
+            undecided = $"{request.Query["from"]}".StartsWith("2026-11-13", StringComparison.Ordinal) ? 30 : 2,
+            undecidedAmount = 90_000,
+        });
+        await Analytics.PublishAsync(
+        [
+            Product("tea", at), Event(InteractionKind.ProductViewed, "b", Now.AddDays(-10), "tea"),
+            .. Enumerable.Range(0, 20).Select(_ => Event(InteractionKind.ProductViewed, "b", at, "item_tea")),
+        ]);
+
+        var (viewer, admin) = (await GetAsync(), await GetAsync(Scopes.Admin));
+
+        Assert.Equal(
+            [
+                "100% of the product views named a product that is not in the catalogue.",
+                "Fraud screening stopped 30 purchases worth £900.00, up from 2.",
+                "One of the shop's systems has sent no events since 17 Nov 2026.",
+                "The promotion Autumn ran on 2 of these days, and on 7 of the earlier ones.",
+            ],
+            viewer.Events.Select(one => one.Text));
+        Assert.DoesNotContain(viewer.Events, one => one.Label == "till");
+        Assert.Contains(admin.Events, one => one.Label == "till");
+        Assert.Contains(
+            admin.Events, one => one.Text == "fraud@shop.example changed the rule big in the fraud service.");
+
+        void Respond(string path, object item) => Analytics.Responses[path] = _ => Results.Json(new[] { item });
+    }
+
+    [Fact]
+    public async Task An_unavailable_service_is_named()
+    {
+        Analytics.Responses["/v1/promotions"] = _ => Results.StatusCode(503);
+
+        var report = await GetAsync();
+
+        Assert.Equal("no_sales", report.Verdict);
+        Assert.Equal(["forecasting"], report.Unavailable);
+    }
+
+    [Theory]
+    [InlineData("to=2026-11-20", "2026-11-19 or earlier")]
+    [InlineData("from=2026-11-10&to=2026-11-01", "Swap them")]
+    [InlineData("from=2020-01-01", "at most 366")]
+    [InlineData("to=0001-01-01", "must be between")]
+    [InlineData("compare=month", "previous, week or year")]
+    public async Task A_bad_period_is_rejected_with_the_choices(string query, string advice)
+    {
+        using var client = Analytics.Service.CreateClient(Scopes.View);
+        using var response = await client.GetAsync($"/v1/changes?{query}");
+
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Contains(advice, await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+    }
+
+    private async Task<ChangeReport> GetAsync(string scope = Scopes.View, string query = "") =>
+        (await Analytics.GetAsync($"/v1/changes?{query}", scope)).Deserialize<ChangeReport>(JsonSerializerOptions.Web)!;
+}

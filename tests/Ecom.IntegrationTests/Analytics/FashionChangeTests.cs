@@ -1,0 +1,93 @@
+using System.Text.Json;
+using Ecom.Analytics.Changes;
+using Ecom.Contracts;
+using Ecom.Hosting.Keys;
+using Ecom.Import.Sending;
+using Ecom.Ingestion;
+using Ecom.Messaging;
+using Ecom.Simulator.Fashion;
+using Ecom.Testing;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Analytics;
+
+/// <summary>The service reaches the same conclusions from a shop's messages as the analysis of its truth.</summary>
+[Trait("Category", "System")]
+public sealed class FashionChangeTests(AnalyticsFixture analytics) : AnalyticsTest(analytics)
+{
+    // In winter, London's days are the simulator's.
+    private static readonly DateOnly _last = new(2025, 3, 23);
+
+    [Theory]
+    [InlineData(IncidentKind.StockOut, IncidentKind.LostCampaign)]
+    [InlineData(IncidentKind.BrokenMobileCheckout, IncidentKind.PriceRise)]
+    public async Task Messages_give_the_same_report_as_the_truth(IncidentKind first, IncidentKind second)
+    {
+        Incident[] incidents = [PlantedShop.Plant(first, _last), PlantedShop.Plant(second, _last)];
+        var shop = FashionShop.Generate(new() { Customers = 5_000, Days = 35, Incidents = incidents }, _last);
+        var expected = PlantedShop.From(shop).Explain(_last);
+        foreach (var messages in (await IngestAsync(shop)).Chunk(1_000))
+        {
+            await Analytics.PublishAsync(messages);
+        }
+
+        var actual = (await Analytics.GetAsync($"/v1/changes?to={_last:O}"))
+            .Deserialize<ChangeReport>(JsonSerializerOptions.Web)!;
+
+        Assert.Contains(PlantedShop.Incidents[first].Cause, Name(actual));
+        Assert.Equal(Name(expected), Name(actual));
+        Assert.Equal(
+            (expected.Summary, expected.Change, expected.UsualChange),
+            (actual.Summary, actual.Change, actual.UsualChange));
+        Assert.Equal(expected.Events.OrderBy(one => one.Text), actual.Events.OrderBy(one => one.Text));
+
+        // The truth has no visits of fraudsters, and credits an order to the channel of its own visit.
+        Assert.All(GetAmounts(expected).Zip(GetAmounts(actual)), pair =>
+            Assert.Equal(pair.First, pair.Second, tolerance: 0.05 * expected.PreviousNetSales));
+    }
+
+    private static IEnumerable<string> Name(ChangeReport report) =>
+        report.Causes.Select(cause => $"{cause.Kind} {cause.Filter}");
+
+    private static IEnumerable<long> GetAmounts(ChangeReport report) =>
+        report.Causes.Select(cause => cause.Amount).Concat(report.Split.Select(part => part.Amount));
+
+    // Returns what ingestion publishes. Its broker is another one, so that the test knows when all is consumed.
+    private async Task<List<object>> IngestAsync(FashionHistory shop)
+    {
+        using var broker = await Analytics.Backends.BorrowVirtualHostAsync("ingestion");
+        var database = await Analytics.Backends.CreateDatabaseAsync("ingestion");
+        await using var ingestion = await ServiceHost.StartAsync(
+            builder => builder.AddIngestion(),
+            app => app.MapIngestion(),
+            new Dictionary<string, string?>
+            {
+                ["ConnectionStrings:Postgres"] = database.ConnectionString,
+                ["ConnectionStrings:RabbitMq"] = broker.Address.ToString(),
+            });
+        using var client = ingestion.CreateClient(Scopes.Admin);
+        var gateway = new IngestionGateway(client, TimeProvider.System);
+        foreach (var updates in shop.ProductUpdates.GroupBy(update => update.At, update => update.Json))
+        {
+            await gateway.PutProductsAsync(updates, default);
+        }
+
+        foreach (var events in shop.Events.Select(one => one.Json).Chunk(400))
+        {
+            await gateway.SendEventsAsync(events, default);
+        }
+
+        List<object> messages = [];
+        for (LogPage? page = null; page is not { CaughtUp: true };)
+        {
+            page = await new MessageLog(client).ReadAsync(page?.Next, default, "limit=2000&orderChanges=true");
+            messages.AddRange(
+                from message in page.Messages
+                where !message.Name.StartsWith("Payment", StringComparison.Ordinal)
+                let type = typeof(Money).Assembly.GetType(message.Type)
+                select Outbox.Deserialize(JsonSerializer.SerializeToUtf8Bytes(message.Body), type));
+        }
+
+        return messages;
+    }
+}
