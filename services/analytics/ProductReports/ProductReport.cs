@@ -4,7 +4,7 @@ namespace Ecom.Analytics.ProductReports;
 /// <param name="Currency">The ISO 4217 code of all amounts.</param>
 /// <param name="From">The first day.</param>
 /// <param name="To">The last day.</param>
-/// <param name="AverageRate">The rate of all products that match the filters, where 1 is 100 %; null without data.</param>
+/// <param name="AverageRate">The rate of all matching products, where 1 is 100 %; null without data.</param>
 /// <param name="Rows">One page of groups.</param>
 /// <param name="Total">The number of groups on all pages.</param>
 internal sealed record ProductReport<T>(

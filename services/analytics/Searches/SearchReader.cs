@@ -67,7 +67,7 @@ internal sealed class SearchReader(NpgsqlDataSource database, Shop shop)
         var rows = await database.QueryAsync<TermRow>(sql, arguments, cancellation);
         var figures = rows.ConvertAll(row => new SearchFigures(
             row.Term, row.Searches, row.WithoutResults, row.UnknownResults, row.WithoutClicks, row.Orders, row.Sales));
-        return new SearchReport(shop.BaseCurrency, period.From, period.To, figures[0], figures[1..], rows[0].Total ?? 0);
+        return new(shop.BaseCurrency, period.From, period.To, figures[0], figures[1..], rows[0].Total ?? 0);
     }
 
     private sealed record TermRow(

@@ -20,13 +20,18 @@ internal static class AttributionWriter
 
     // The changes, and the customers whom they can concern.
     private const string Changes = """
-        changes as (select * from unnest(@Browsers, @Customers, @Times) as c (anonymous_id, customer_id, since)),
+        changes as (
+            select anonymous_id, customer_id, min(since) as since
+            from unnest(@Browsers, @Customers, @Times) as c (anonymous_id, customer_id, since) group by 1, 2
+        ),
         concerned as (
             select known.customer_id, min(since) as since
             from changes c, lateral (
                 select c.customer_id
                 union all
-                select customer_id collate "default" from sign_ins where anonymous_id = c.anonymous_id
+                select customer_id collate "default" from sign_ins
+                where anonymous_id = c.anonymous_id and at >= coalesce(
+                    (select max(at) from sign_ins where anonymous_id = c.anonymous_id and at <= since), since)
             ) known
             where known.customer_id is not null
             group by 1

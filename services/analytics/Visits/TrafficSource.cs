@@ -89,7 +89,8 @@ internal readonly partial record struct TrafficSource(string Channel, string Cam
     private static partial Regex SearchSite();
 
     [GeneratedRegex(@"^(t\.co|x\.com|lnkd\.in|x|ig|meta)$|(^|\.)"
-        + "(facebook|fb|instagram|pinterest|tiktok|twitter|linkedin|reddit|snapchat|threads|whatsapp|bsky|vk)" + Domain)]
+        + "(facebook|fb|instagram|pinterest|tiktok|twitter|linkedin|reddit|snapchat|threads|whatsapp|bsky|vk)"
+        + Domain)]
     private static partial Regex SocialSite();
 
     [GeneratedRegex(@"(^|\.)(youtube|youtu|vimeo|twitch|dailymotion)" + Domain)]

@@ -51,7 +51,7 @@ internal sealed class Visit
     /// <summary>The other stored visits that turned out to be part of this one.</summary>
     public long[] JoinedIds { get; private set; } = [];
 
-    /// <summary>Joins the parts of each browser, or of each customer without one, unless a timeout is between.</summary>
+    /// <summary>Joins the parts of each browser, or of each customer without one, up to each timeout.</summary>
     public static List<Visit> Join(IEnumerable<Visit> parts)
     {
         var visits = new List<Visit>();

@@ -51,6 +51,7 @@ internal static partial class VisitText
     private static partial Regex PersonalPage();
 
     // A UUID, a long run of letters with digits, or Base64. The words of a product's address are shorter.
-    [GeneratedRegex("(?i:[0-9a-f]{8}(-[0-9a-f]{4}){3})|(?=[A-Za-z]*[0-9])[A-Za-z0-9]{20}|^(?=.{20})(?>.*?[a-z][A-Z]){4}")]
+    [GeneratedRegex(
+        "(?i:[0-9a-f]{8}(-[0-9a-f]{4}){3})|(?=[A-Za-z]*[0-9])[A-Za-z0-9]{20}|^(?=.{20})(?>.*?[a-z][A-Z]){4}")]
     private static partial Regex Token();
 }

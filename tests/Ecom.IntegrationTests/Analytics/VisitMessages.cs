@@ -26,7 +26,7 @@ internal static class VisitMessages
     public static OrderPlaced Buy(string id, string? customer, double minute) =>
         ShopMessages.Order(id, customer, At(minute), ShopMessages.Line("mug", 1_250));
 
-    /// <summary>Publishes messages one at a time: in order for seed 0, reversed for 1, and otherwise shuffled.</summary>
+    /// <summary>Publishes messages one at a time: in order for seed 0, reversed for 1, or else shuffled.</summary>
     public static async Task PublishEachAsync(this AnalyticsFixture analytics, int seed, params object[] messages)
     {
         if (seed == 1)

@@ -74,7 +74,7 @@ public sealed class VisitReportTests(AnalyticsFixture analytics) : AnalyticsTest
         (string Id, int Count)[] views = [("coat", 300), ("coat-s", 100), ("hat", 20), ("pin", 19), ("mug", 20)];
         await Analytics.PublishAsync(
         [
-            Product("coat-s", At(0)) with { GroupId = "coat", Brand = "Alder" },
+            Product("coat-s", At(0)) with { Group = "coat", Brand = "Alder" },
             .. views.SelectMany(one => Enumerable.Range(0, one.Count), (one, _) => View("b", 0, one.Id)),
             Order("imported", null, At(-9 * Day), Line("hat", 100, 10)),
             Order("o", null, At(0), Line("coat-s", 100, 100), Line("mug", 100, 10), Line("pin", 100)),

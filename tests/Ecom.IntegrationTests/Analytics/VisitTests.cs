@@ -79,7 +79,8 @@ public sealed class VisitTests(AnalyticsFixture analytics) : AnalyticsTest(analy
     [Fact]
     public async Task Replicas_count_a_message_once_and_ignore_excluded_referrers()
     {
-        await using var replica = await Analytics.StartReplicaAsync(("Analytics:ExcludedReferrers", "a.b, shop.example"));
+        await using var replica =
+            await Analytics.StartReplicaAsync(("Analytics:ExcludedReferrers", "a.b, shop.example"));
         VisitWriter[] writers = [replica.Services.GetRequiredService<VisitWriter>(), Analytics.Get<VisitWriter>()];
         var searches = Enumerable.Range(1, 6).Select(i => Wrap(Search("b", 20 * i, "mug", 1))).ToList();
 
@@ -87,7 +88,8 @@ public sealed class VisitTests(AnalyticsFixture analytics) : AnalyticsTest(analy
         await Task.WhenAll(searches.SelectMany(_ => writers, (one, writer) => writer.WriteAsync([one, one], default)));
 
         Assert.Equal(["02:00:00 0 direct  /"], await ReadVisitsAsync());
-        Assert.Equal([6], await Analytics.QueryAsync<int>("select count(*) from searches join visits using (visit_id)"));
+        Assert.Equal(
+            [6], await Analytics.QueryAsync<int>("select count(*) from searches join visits using (visit_id)"));
 
         static (InboxEntry, InteractionsRecorded) Wrap(Interaction item) =>
             (new InboxEntry("queue", item.EventId), new InteractionsRecorded { Interactions = [item] });

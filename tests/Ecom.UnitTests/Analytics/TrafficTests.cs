@@ -32,7 +32,7 @@ public sealed class TrafficTests
     [InlineData("flyer", "print", null, "unassigned")]
     [InlineData("(direct)", "(none)", "(direct)", "direct")]
     [InlineData("paypal.com", "referral", "(referral)", "direct")]
-    public void A_campaign_takes_precedence_over_the_referrer(string source, string medium, string? name, string channel)
+    public void A_campaign_overrides_the_referrer(string source, string medium, string? name, string channel)
     {
         var campaign = new MarketingCampaign { Source = source, Medium = medium, Name = name };
 
