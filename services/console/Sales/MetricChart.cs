@@ -8,7 +8,7 @@ namespace Ecom.Console.Sales;
 internal sealed class MetricChart(SalesMetric metric, Format format)
 {
     public const string Color = "#6c63ff";
-    public const string ComparisonColor = "#8792a2";
+    private const string ComparisonColor = "#8792a2";
 
     /// <summary>Draws a report of one metric by interval, with its comparison.</summary>
     public static object Draw(StatsReport report, string interval, Format format)
@@ -74,7 +74,8 @@ internal sealed class MetricChart(SalesMetric metric, Format format)
         {
             legend = new { selectedMode = false },
             tooltip = new { trigger = "axis", valueFormat = formats.Tooltip },
-            xAxis = new { type = "category", data = labels, axisLabel = new { margin = 12 } },
+            xAxis = new { type = "category", data = labels },
+            grid = new { bottom = 26 },
             yAxis = new
             {
                 splitNumber = 4,

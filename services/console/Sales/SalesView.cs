@@ -28,9 +28,10 @@ public sealed record SalesView(SalesDefinitions Definitions, SalesPeriod Period,
         return others is [] ? null : $"Cannot be filtered by {string.Join(" or ", others)}";
     }
 
-    /// <summary>Returns the filters with one added, or without it if it is already there.</summary>
-    public string[] Toggle(string filter) =>
-        Filters.Contains(filter) ? [.. Filters.Except([filter])] : [.. Filters, filter];
+    /// <summary>Returns the filters without this one if it is set, or else with it alone in its dimension.</summary>
+    public string[] Toggle(string filter) => Filters.Contains(filter)
+        ? [.. Filters.Except([filter])]
+        : [.. Filters.Where(other => FindDimension(other) != FindDimension(filter)), filter];
 
     /// <summary>Adds the days and the filters to a request.</summary>
     public Resource AddTo(Resource resource) => Filters.Aggregate(

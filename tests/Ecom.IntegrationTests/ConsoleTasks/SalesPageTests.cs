@@ -15,7 +15,12 @@ public sealed class SalesPageTests(DemoShop shop)
     [Fact]
     public async Task An_owner_goes_from_a_headline_figure_to_its_chart()
     {
+        var campaign = await GetCampaignAsync(shop);
+        var (firstDay, lastDay) = (StockedProducts.Today.AddDays(-12), StockedProducts.Today.AddDays(-2));
+        var promotion = new { campaign.Name, discount = 0.1, firstDay, lastDay, products = new[] { campaign.Lamp } };
+        await shop.As(Roles.Planner).PutAsync("forecasting", $"/v1/promotions/{campaign.Id}", promotion);
         await using var tab = await shop.OpenAsync(Roles.Viewer, "/today");
+        await Expect(tab.Card("Sales and forecast").Locator("details")).ToContainTextAsync(campaign.Name);
         await tab.SeeAsync("expected in the 14 days from today", tab.Card("Sales and forecast"));
         await tab.Button("Definition of Net sales").PressAsync("Enter");
         await tab.SeeAsync("Gross sales minus discounts and refunds");
@@ -73,6 +78,7 @@ public sealed class SalesPageTests(DemoShop shop)
         await tab.Link("By device").ClickAsync();
 
         await SeeRowsAsync(funnel, "Mobile|4|75.0%|50.0%|50.0%|25.0%", "Desktop|1|100.0%|100.0%|100.0%|100.0%");
+        await Expect(funnel).ToBeInViewportAsync();
     }
 
     [Fact]
