@@ -86,9 +86,12 @@ services:
       FRAUD_DB_PASSWORD: "${FRAUD_DB_PASSWORD:?run deploy/compose/secrets.sh first}"
       ANALYTICS_DB_PASSWORD: "${ANALYTICS_DB_PASSWORD:?run deploy/compose/secrets.sh first}"
       CONSOLE_DB_PASSWORD: "${CONSOLE_DB_PASSWORD:?run deploy/compose/secrets.sh first}"
+      BI_PASSWORD: "${BI_PASSWORD:-}"
     # Without this, the image creates an anonymous volume.
     tmpfs: [/var/lib/postgresql/data]
-    volumes: ["./deploy/compose/create-roles.sh:/ecom/create-roles.sh:ro"]
+    volumes:
+      - ./deploy/compose/create-roles.sh:/ecom/create-roles.sh:ro
+      - ./deploy/compose/bi-role.sql:/ecom/bi-role.sql:ro
 
   redis:
     image: redis:7

@@ -20,3 +20,12 @@ alter role :"role" in database :"DBNAME" set search_path = :"schema";
 alter role :"role" in database :"DBNAME" set parallel_setup_cost = 20000;
 SQL
 done
+
+# Compose always defines this variable. An empty value disables the login of BI tools.
+if [[ -v BI_PASSWORD ]]; then
+    run -v password="$BI_PASSWORD" -f "$(dirname "$0")/bi-role.sql" -f - >/dev/null <<'SQL'
+select format('alter role ecom_bi login password %L', :'password') where :'password' <> '' \gexec
+select 'alter role ecom_bi nologin password null' where :'password' = '' \gexec
+select pg_terminate_backend(pid, 5000) from pg_stat_activity where usename = 'ecom_bi' and :'password' = '';
+SQL
+fi

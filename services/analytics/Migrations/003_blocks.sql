@@ -5,8 +5,8 @@ create table stale_days (
     source text not null
 ) with (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 1000, vacuum_truncate = false);
 
--- The rows of each day, packed by column, so that a report over a year reads only a few megabytes. A block has the
--- columns of its source: sales, lines or visits.
+-- The rows of each day, packed by column, so that a report reads only the columns that it needs. A block has the
+-- columns of its source: sales, lines or visits. BlockColumn describes their format.
 create table blocks (
     source text not null,
     day date not null,
@@ -75,15 +75,47 @@ begin
     return null;
 end $$;
 
+-- Each replica caches the customers' segments in buckets. The rows of a bucket change with each write to its customers.
+create table segment_versions (
+    version uuid not null default gen_random_uuid(),
+    bucket integer not null
+);
+
+create function customer_bucket(customer_id text) returns integer language sql immutable parallel safe
+return (hashtextextended(customer_id, 0) & 63)::integer;
+
+create index customers_bucket on customers (customer_bucket(customer_id));
+
+create function renew_segment_versions() returns trigger language plpgsql set search_path from current as $$
+declare
+    buckets integer[] := '{}';
+begin
+    if tg_op in ('INSERT', 'UPDATE') then buckets := array(select customer_bucket(customer_id) from new_rows); end if;
+    if tg_op in ('UPDATE', 'DELETE') then
+        buckets := buckets || array(select customer_bucket(customer_id) from old_rows);
+    end if;
+    if tg_op = 'TRUNCATE' then buckets := array(select bucket from segment_versions); end if;
+    if buckets <> '{}' then
+        delete from segment_versions
+        where ctid = any(array(select ctid from segment_versions where bucket = any(buckets) for update skip locked));
+        insert into segment_versions (bucket) select distinct unnest(buckets);
+    end if;
+    return null;
+end $$;
+
 do $$
 declare
     statement text;
 begin
     for statement in
         select format(
-            'create trigger mark_%1$s after %1$s on %2$I %3$s execute function mark_stale_days(%4$s)',
-            operation, name, transition, sources)
-        from (values ('sales', 'sales, lines'), ('sale_lines', 'lines'), ('visits', 'visits')) tables (name, sources),
+            'create trigger mark_%1$s after %1$s on %2$I %3$s execute function %4$s',
+            operation, name, transition, handler)
+        from (values
+                ('sales', 'mark_stale_days(sales, lines)'),
+                ('sale_lines', 'mark_stale_days(lines)'),
+                ('visits', 'mark_stale_days(visits)'),
+                ('customers', 'renew_segment_versions()')) tables (name, handler),
             (values
                 ('insert', 'referencing new table as new_rows'),
                 ('update', 'referencing old table as old_rows new table as new_rows'),

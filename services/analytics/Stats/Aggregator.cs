@@ -43,13 +43,17 @@ internal sealed class Aggregator
         var count = 0;
         for (var row = 0; row < keys.Length; row++)
         {
-            if ((keys[row] | intervals[row]) >= 0)
-            {
-                _selected[count++] = (row, _groups.GetGroup(intervals[row], keys[row]));
-            }
+            // This avoids a branch, which the processor could not predict.
+            _selected[count].Row = row;
+            count += (keys[row] | intervals[row]) >= 0 ? 1 : 0;
         }
 
         var rows = _selected.AsSpan(0, count);
+        foreach (ref var selected in rows)
+        {
+            selected.Group = _groups.GetGroup(intervals[selected.Row], keys[selected.Row]);
+        }
+
         for (var at = 0; at < _measures.Length; at++)
         {
             if (_sale is not null && CountsSales(_measures[at]))
@@ -102,7 +106,7 @@ internal sealed class Aggregator
             var (values, isText) = (column.Values, column.IsText);
             for (var row = 0; row < keys.Length; row++)
             {
-                keys[row] |= isText ? (int)values[row] : keys[row] < 0 ? 0 : _lookups.GetCustomerCode(values[row]);
+                keys[row] |= isText ? (int)values[row] : _lookups.GetCustomerCode(values[row]);
             }
         }
 

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Ecom.Analytics.Stats.Blocks;
 using Npgsql;
 
@@ -13,10 +14,11 @@ internal sealed class LookupReader(StatsSelection selection, GroupIndex groups)
         [.. selection.Dimensions.Intersect(Dimension.OfProducts).Except([Dimension.Product])];
 
     private readonly Dictionary<string, int> _products = [];
-    private readonly Dictionary<long, int> _customers = [];
+    private (CodeMap Customers, int[] Codes)[] _buckets = [];
+    private int _erased;
     private int _noSegment;
 
-    public async Task LoadAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    public async Task LoadAsync(NpgsqlConnection connection, SegmentCache segments, CancellationToken cancellation)
     {
         if (_attributes.Length > 0)
         {
@@ -25,11 +27,23 @@ internal sealed class LookupReader(StatsSelection selection, GroupIndex groups)
 
         if (selection.Dimensions.Contains(Dimension.Segment))
         {
-            await LoadSegmentsAsync(connection, cancellation);
+            (_noSegment, _erased) = (GetSegmentCode(""), GetSegmentCode(Dimension.ErasedSegment));
+            _buckets = Array.ConvertAll(
+                await segments.ReadAsync(connection, cancellation),
+                bucket => (bucket.Customers, Array.ConvertAll(bucket.Segments, GetSegmentCode)));
         }
+
+        int GetSegmentCode(string segment) => groups.GetCode(Dimension.Segment, segment);
     }
 
-    public int GetCustomerCode(long customer) => _customers.TryGetValue(customer, out var code) ? code : _noSegment;
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public int GetCustomerCode(long customer)
+    {
+        var (customers, codes) = _buckets[customer & SegmentCache.BucketMask];
+        return customers.TryGet(customer, out var segment) ? codes[segment]
+            : customer == BlockSource.Erased ? _erased
+            : _noSegment;
+    }
 
     public int GetCode(Dimension dimension, string value)
     {
@@ -56,31 +70,6 @@ internal sealed class LookupReader(StatsSelection selection, GroupIndex groups)
             }
 
             _products[reader.GetString(0)] = code;
-        }
-    }
-
-    private async Task LoadSegmentsAsync(NpgsqlConnection connection, CancellationToken cancellation)
-    {
-        const string Sql = $"""
-            select segment, array_agg({BlockSource.CustomerHash}), (sum(count(*)) over ())::int
-            from customers
-            where $1 or segment = any($2)
-            group by segment
-            """;
-        _noSegment = groups.GetCode(Dimension.Segment, "");
-        _customers[BlockSource.Erased] = groups.GetCode(Dimension.Segment, Dimension.ErasedSegment);
-        await using var command = new NpgsqlCommand(Sql, connection);
-        command.Parameters.Add(new() { Value = _noSegment != GroupIndex.Excluded });
-        command.Parameters.Add(new() { Value = selection.Filters[Dimension.Segment] ?? [] });
-        await using var reader = await command.ExecuteReaderAsync(cancellation);
-        while (await reader.ReadAsync(cancellation))
-        {
-            var code = groups.GetCode(Dimension.Segment, reader.GetString(0));
-            _customers.EnsureCapacity(reader.GetInt32(2) + 1);
-            foreach (var customer in await reader.GetFieldValueAsync<long[]>(1, cancellation))
-            {
-                _customers[customer] = code;
-            }
         }
     }
 }

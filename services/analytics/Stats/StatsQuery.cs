@@ -14,10 +14,10 @@ internal sealed class StatsQuery(NpgsqlConnection connection, StatsSelection sel
     private readonly BlockColumn _time = new(BlockSource.Time);
     private readonly int[] _intervals = new int[BlockColumn.MaxRows];
 
-    public async Task<StatsResult> RunAsync(CancellationToken cancellation)
+    public async Task<StatsResult> RunAsync(SegmentCache segments, CancellationToken cancellation)
     {
         var lookups = new LookupReader(selection, _groups);
-        await lookups.LoadAsync(connection, cancellation);
+        await lookups.LoadAsync(connection, segments, cancellation);
         await connection.ExecuteAsync($"select {Planner.OnePlan}", null, cancellation);
         var values = await SumAsync(null, lookups, cancellation);
         var previous = selection.Comparison is { } earlier ? await SumAsync(earlier, lookups, cancellation) : null;

@@ -12,6 +12,7 @@ internal sealed class StatsReader(NpgsqlDataSource database, Shop shop, IOptions
 {
     // A page asks for many reports at once. The limit bounds their memory, and leaves connections for the consumers.
     private readonly SemaphoreSlim _running = new(2);
+    private readonly SegmentCache _segments = new();
 
     /// <exception cref="BadHttpRequestException">The selection is invalid, too large or too slow.</exception>
     public async Task<StatsResult> ReadAsync(StatsSelection selection, CancellationToken cancellation)
@@ -66,7 +67,7 @@ internal sealed class StatsReader(NpgsqlDataSource database, Shop shop, IOptions
             await using var connection = await database.OpenConnectionAsync(cancellation);
             await using var snapshot =
                 await connection.BeginTransactionAsync(IsolationLevel.RepeatableRead, cancellation);
-            return await new StatsQuery(connection, selection, axis).RunAsync(cancellation);
+            return await new StatsQuery(connection, selection, axis).RunAsync(_segments, cancellation);
         }
         finally
         {

@@ -1,4 +1,5 @@
 using Ecom.Cli.Infrastructure;
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Npgsql;
@@ -42,7 +43,21 @@ public sealed class BiViewTests(AnalyticsFixture analytics) : AnalyticsTest(anal
         await Assert.ThrowsAnyAsync<NpgsqlException>(() => ReadAsync("select 'open'"));
         await Assert.ThrowsAsync<PostgresException>(() => tool.ExecuteAsync("select", null, default));
 
-        async Task<string[]> ReadAsync(string sql) => [.. (await session.QueryAsync<string>(sql, null, default)).Order()];
+        async Task<string[]> ReadAsync(string sql) =>
+            [.. (await session.QueryAsync<string>(sql, null, default)).Order()];
+    }
+
+    [Fact]
+    public async Task Compose_enables_the_login_while_it_has_a_password()
+    {
+        var (database, password) = (Analytics.Database.AdministratorConnectionString, $"{Guid.NewGuid()}");
+        await using var tool = Connect(password);
+
+        await ComposeRoleTests.RunScriptAsync(database, $"BI_PASSWORD={password}");
+        Assert.Equal(0, await tool.QuerySingleAsync<long>("select count(*) from bi_visits", null, default));
+
+        await ComposeRoleTests.RunScriptAsync(database, "BI_PASSWORD=");
+        await Assert.ThrowsAsync<PostgresException>(() => tool.ExecuteAsync("select", null, default));
     }
 
     private NpgsqlDataSource Connect(string password) => NpgsqlDataSource.Create(

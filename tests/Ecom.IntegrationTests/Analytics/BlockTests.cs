@@ -51,9 +51,10 @@ public sealed class BlockTests(AnalyticsFixture analytics) : AnalyticsTest(analy
         """,
         "update sales set erased = true, customer_id = null where customer_id = '3'",
         $"update products set category = {Text}, group_id = {Text}; update customers set segment = {Text}",
+        "delete from customers where customer_id < '3'; update customers set customer_id = 10 where customer_id = '4'",
         "delete from sale_lines where random() < 0.03; delete from visits where random() < 0.05",
         "delete from sale_lines where day = '2026-11-03'; delete from sales where day = '2026-11-03'",
-        "truncate visits cascade",
+        "truncate visits, customers",
     ];
 
     [Fact]
@@ -148,7 +149,8 @@ public sealed class BlockTests(AnalyticsFixture analytics) : AnalyticsTest(analy
 
         foreach (var by in Dimension.OfVisits)
         {
-            await AssertAsync(Select([Metric.Visits, Metric.CartVisits], by), "visits", "count(*), sum((step > 1)::int)");
+            var selection = Select([Metric.Visits, Metric.CartVisits], by);
+            await AssertAsync(selection, "visits", "count(*), sum((step > 1)::int)");
         }
 
         StatsSelection Select(Metric[] selected, Dimension by) => new(_period, selected)

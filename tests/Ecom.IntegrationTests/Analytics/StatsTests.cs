@@ -25,7 +25,8 @@ public sealed class StatsTests(AnalyticsFixture analytics) : AnalyticsTest(analy
         await SellAsync("2026-11-19 11:00Z", 3_000);
         await Analytics.ExecuteAsync("""
             update sales set cost = 1800, costed_sales = gross, costed_lines = 1 where gross = 3000;
-            insert into visits (started_at, ended_at, day, step) select now(), now(), '2026-11-19', generate_series(0, 4)
+            insert into visits (started_at, ended_at, day, step)
+            select now(), now(), '2026-11-19', generate_series(0, 4)
             """);
         stats = await GetAsync(Query);
 

@@ -85,6 +85,15 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         Directory.Delete(_folder, recursive: true);
     }
 
+    // Returns the login's connection string.
+    private static async Task<string> EnableBiLoginAsync(string postgres)
+    {
+        var database = $"{postgres};Pooling=false;Database={EcomSystem.Database}";
+        await using var administrator = new NpgsqlConnection(database);
+        await administrator.OpenAsync();
+        return $"{database};Username={BiLogin.Role};Password={await new BiLogin(administrator).EnableAsync(default)}";
+    }
+
     private void Log(string line) => output.WriteLine($"{DateTime.UtcNow:HH:mm:ss}  {line}");
 
     private async Task<BackupManifest> BackUpUnderLoadAsync()
@@ -93,6 +102,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         await system.UpAsync(_built, Log, default);
         var postgres = new PostgresServer(_lost, durable: true).ConnectionString;
         await CountTransactionsAsync(postgres);
+        await EnableBiLoginAsync(postgres);
         await using (var database = new NpgsqlConnection($"{postgres};Pooling=false;Database={EcomSystem.Database}"))
         {
             // The new server does not have this role.
@@ -204,6 +214,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         var servers = await system.StartServersAsync(_built, Log, default);
         await Eventually.BeTrueAsync(HasLaterProfileAsync);
         await new KeyClient(_fresh).RevokeAsync("checkout", default);
+        await using var biTool = new NpgsqlConnection(await EnableBiLoginAsync(servers.Postgres));
         using var done = new CancellationTokenSource();
         var isSwitching = false;
 
@@ -214,6 +225,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         var database = new RestoredDatabase(servers.Postgres, system.Owners);
         Assert.Equal(manifest.Events, await database.CountEventsAsync(default));
         Assert.False(await HasLaterProfileAsync());
+        Assert.NotNull(await biTool.ExecuteScalarAsync("select count(*) from bi_sales"));
 
         // One key was revoked before the backup, and its successor afterwards.
         await using var restored =

@@ -15,14 +15,16 @@ public sealed class ComposeRoleTests(Backends backends) : IClassFixture<Backends
     {
         var database = (await backends.CreateEmptyDatabaseAsync("ingestion")).AdministratorConnectionString;
         var (old, added) = ($"old_{Guid.NewGuid():N}", $"new_{Guid.NewGuid():N}");
-        await RunScriptAsync(database, old);
+        await RunScriptAsync(database, SetPassword(old));
         await QueryAsync(old, "create table orders as select 'kept' as id");
 
-        await RunScriptAsync(database, old, added);
+        await RunScriptAsync(database, SetPassword(old), SetPassword(added));
 
         Assert.Equal("kept", await QueryAsync(old, "select id from orders"));
         Assert.Equal(added, await QueryAsync(added, "create table orders (); select current_schema()"));
         await Assert.ThrowsAsync<PostgresException>(() => QueryAsync(added, $"select id from {old}.orders"));
+
+        static string SetPassword(string service) => $"{service.ToUpperInvariant()}_DB_PASSWORD={service}";
 
         async Task<string?> QueryAsync(string service, string sql)
         {
@@ -32,7 +34,7 @@ public sealed class ComposeRoleTests(Backends backends) : IClassFixture<Backends
         }
     }
 
-    private static async Task RunScriptAsync(string database, params string[] services)
+    internal static async Task RunScriptAsync(string database, params string[] variables)
     {
         var server = new NpgsqlConnectionStringBuilder(database);
         var start = new ProcessStartInfo(
@@ -41,7 +43,7 @@ public sealed class ComposeRoleTests(Backends backends) : IClassFixture<Backends
                 "-i", $"PATH={Environment.GetEnvironmentVariable("PATH")}", $"PGHOST={server.Host}",
                 $"PGPORT={server.Port}", $"PGDATABASE={server.Database}", $"PGUSER={server.Username}",
                 $"PGPASSWORD={server.Password}",
-                .. services.Select(service => $"{service.ToUpperInvariant()}_DB_PASSWORD={service}"),
+                .. variables,
                 "bash", Path.Combine(Repository.Root, "deploy/compose/create-roles.sh"),
             ]);
         var result = await ExternalCommand.TryRunAsync(start, _ => { }, default);

@@ -1,5 +1,8 @@
 using System.Buffers.Binary;
+using System.IO.Hashing;
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
 using System.Text;
 
 namespace Ecom.Analytics.Stats.Blocks;
@@ -7,7 +10,7 @@ namespace Ecom.Analytics.Stats.Blocks;
 /// <summary>A reusable buffer for one column of a block. It holds text as numeric codes.</summary>
 /// <remarks>
 /// A packed column has the minimum (8 bytes, little-endian), a width (1 byte), each value's distance from the minimum
-/// in that many bytes, and then the texts of the codes in UTF-8, each followed by NUL.
+/// in that many bits, padding, and then the texts of the codes in UTF-8, each followed by NUL.
 /// </remarks>
 /// <param name="name">The name of the column.</param>
 /// <param name="translate">Returns the code of a text. Omit it for a column that will be packed.</param>
@@ -18,9 +21,11 @@ internal sealed class BlockColumn(string name, Func<string, int>? translate = nu
     private const int HeaderLength = sizeof(long) + 1;
     private const int MaxCachedCodes = 50_000;
 
-    private readonly Dictionary<string, int> _codes = [];
+    // Visitors choose some of the texts, and must not be able to predict their hashes.
+    private readonly long _seed = RandomNumberGenerator.GetInt32(int.MaxValue);
     private readonly List<int> _translated = [];
-    private char[] _characters = [];
+    private readonly List<byte> _texts = [];
+    private CodeMap _codes = new();
 
     public string Name => name;
 
@@ -28,20 +33,11 @@ internal sealed class BlockColumn(string name, Func<string, int>? translate = nu
 
     public long[] Values { get; } = new long[MaxRows];
 
-    public int GetCode(ReadOnlySpan<char> text)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public int GetCode(ReadOnlySpan<byte> utf8)
     {
-        if (!_codes.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(text, out var code))
-        {
-            if (_codes.Count == MaxCachedCodes)
-            {
-                _codes.Clear();
-            }
-
-            var key = text.ToString();
-            _codes[key] = code = translate?.Invoke(key) ?? _codes.Count;
-        }
-
-        return code;
+        var hash = (long)XxHash3.HashToUInt64(utf8, _seed);
+        return _codes.TryGet(hash, out var code) ? code : AddCode(hash, utf8);
     }
 
     /// <summary>Packs the first values, and resets the codes for the next block.</summary>
@@ -49,63 +45,75 @@ internal sealed class BlockColumn(string name, Func<string, int>? translate = nu
     {
         var values = Values[..count];
         var min = values.Min();
-        var width = sizeof(long) - ((int)long.LeadingZeroCount(values.Max() - min) / 8);
-        var packed = new byte[HeaderLength + (count * width) + sizeof(long)];
+
+        // A value must fit into the eight bytes from the one in which it starts.
+        var width = 64 - (int)long.LeadingZeroCount(values.Max() - min) is <= 56 and var bits ? bits : 64;
+        var packed = new byte[GetTextsStart(count, width) + _texts.Count];
         BinaryPrimitives.WriteInt64LittleEndian(packed, min);
         packed[sizeof(long)] = (byte)width;
-        for (var row = 0; row < count; row++)
+        for (int row = 0, bit = 8 * HeaderLength; row < count; row++, bit += width)
         {
-            BinaryPrimitives.WriteInt64LittleEndian(packed.AsSpan(HeaderLength + (row * width)), values[row] - min);
+            var word = packed.AsSpan(bit >> 3);
+            BinaryPrimitives.WriteInt64LittleEndian(word, word[0] | ((values[row] - min) << (bit & 7)));
         }
 
-        var texts = string.Concat(_codes.OrderBy(code => code.Value).Select(code => $"{code.Key}\0"));
-        _codes.Clear();
-        return [.. packed.AsSpan(..^sizeof(long)), .. Encoding.UTF8.GetBytes(texts)];
+        _texts.CopyTo(packed, GetTextsStart(count, width));
+        _texts.Clear();
+        _codes = new();
+        return packed;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Unpack(ReadOnlySpan<byte> packed, int count)
     {
         var (min, width) = (BinaryPrimitives.ReadInt64LittleEndian(packed), (int)packed[sizeof(long)]);
+        var mask = width == 64 ? -1 : (1L << width) - 1;
         var values = Values.AsSpan(0, count);
-        if (width == 0)
+        for (int row = 0, bit = 8 * HeaderLength; row < values.Length; row++, bit += width)
         {
-            values.Fill(min);
-        }
-        else
-        {
-            // Reads the eight bytes that end with the value, and shifts out those before it.
-            var shift = 64 - (8 * width);
-            for (int row = 0, at = HeaderLength + width - sizeof(long); row < values.Length; row++, at += width)
-            {
-                values[row] = min + (BinaryPrimitives.ReadInt64LittleEndian(packed.Slice(at, sizeof(long))) >>> shift);
-            }
+            var word = BinaryPrimitives.ReadInt64LittleEndian(packed.Slice(bit >> 3, sizeof(long)));
+            values[row] = min + ((word >> (bit & 7)) & mask);
         }
 
         if (IsText)
         {
-            Translate(packed[(HeaderLength + (count * width))..^1], values);
+            Translate(packed[GetTextsStart(count, width)..], values);
         }
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void Translate(ReadOnlySpan<byte> utf8, Span<long> values)
+    private static int GetTextsStart(int count, int width) => HeaderLength + (count * width / 8) + sizeof(long);
+
+    private int AddCode(long hash, ReadOnlySpan<byte> utf8)
     {
-        if (_characters.Length < utf8.Length)
+        if (translate is null)
         {
-            _characters = new char[2 * utf8.Length];
+            _texts.AddRange(utf8);
+            _texts.Add(0);
+        }
+        else if (_codes.Count == MaxCachedCodes)
+        {
+            _codes = new();
         }
 
-        ReadOnlySpan<char> texts = _characters.AsSpan(0, Encoding.UTF8.GetChars(utf8, _characters));
+        var code = translate?.Invoke(Encoding.UTF8.GetString(utf8)) ?? _codes.Count;
+        _codes.Add(hash, code);
+        return code;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void Translate(ReadOnlySpan<byte> texts, Span<long> values)
+    {
         _translated.Clear();
-        foreach (var text in texts.Split('\0'))
+        while (texts.IndexOf((byte)0) is >= 0 and var length)
         {
-            _translated.Add(GetCode(texts[text]));
+            _translated.Add(GetCode(texts[..length]));
+            texts = texts[(length + 1)..];
         }
 
+        var codes = CollectionsMarshal.AsSpan(_translated);
         foreach (ref var value in values)
         {
-            value = _translated[(int)value];
+            value = codes[(int)value];
         }
     }
 }

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Data;
+using System.Text;
 using Npgsql;
 
 namespace Ecom.Analytics.Stats.Blocks;
@@ -36,7 +37,9 @@ internal sealed class BlockReader(
             for (var at = 0; at < columns.Length; at++)
             {
                 var column = columns[at];
-                column.Values[count] = column.IsText ? column.GetCode(reader.GetString(at)) : reader.GetInt64(at);
+                column.Values[count] = column.IsText
+                    ? column.GetCode(Encoding.UTF8.GetBytes(reader.GetString(at)))
+                    : reader.GetInt64(at);
             }
 
             if (++count == BlockColumn.MaxRows)

@@ -16,14 +16,16 @@ internal static class AnalyticsRequests
     {
         var year = $"from={today.AddDays(-364):O}&to={today:O}";
         yield return ("hours", $"/v1/stats?from={today:O}&compare=week&interval=hour&metrics=net_sales,conversion");
-        yield return ("changes", $"/v1/changes?{year}");
+        yield return ("changesOfWeek", "/v1/changes");
+        yield return ("changesOfYear", $"/v1/changes?from={today.AddDays(-364):O}&to={today.AddDays(-1):O}");
         foreach (var filter in _filters.Prepend(""))
         {
             var query = filter.Length == 0 ? year : $"{year}&filter={Uri.EscapeDataString(filter)}";
             var stats = $"/v1/stats?{query}&compare=previous&metrics=net_sales,orders";
             var visits = filter.Length == 0 || _visitFilters.Contains(filter) ? ",visits,conversion" : "";
-            yield return ("totals", $"{stats},order_value,margin,refunds{visits}");
-            yield return ("chart", $"{stats},order_value,margin,refunds{visits}&interval=day");
+            var charges = _productFilters.Contains(filter) ? "" : ",tax,shipping,total_sales";
+            yield return ("totals", $"{stats},order_value,margin,gross_sales,discounts,refunds{charges}{visits}");
+            yield return ("chart", $"{stats}{visits}&interval=day");
             foreach (var by in _filters)
             {
                 yield return (
