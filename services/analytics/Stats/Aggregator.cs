@@ -103,10 +103,15 @@ internal sealed class Aggregator
         keys.Clear();
         foreach (var column in _dimensions)
         {
-            var (values, isText) = (column.Values, column.IsText);
+            var codes = column.Values.AsSpan(0, count);
+            if (column.Name == BlockSource.Customer)
+            {
+                _lookups.TranslateCustomers(codes);
+            }
+
             for (var row = 0; row < keys.Length; row++)
             {
-                keys[row] |= isText ? (int)values[row] : _lookups.GetCustomerCode(values[row]);
+                keys[row] |= (int)codes[row];
             }
         }
 

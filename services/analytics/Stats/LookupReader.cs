@@ -36,13 +36,23 @@ internal sealed class LookupReader(StatsSelection selection, GroupIndex groups)
         int GetSegmentCode(string segment) => groups.GetCode(Dimension.Segment, segment);
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public int GetCustomerCode(long customer)
+    /// <summary>Replaces the hashes of customers with the codes of their segments.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public void TranslateCustomers(Span<long> values)
     {
-        var (customers, codes) = _buckets[customer & SegmentCache.BucketMask];
-        return customers.TryGet(customer, out var segment) ? codes[segment]
-            : customer == BlockSource.Erased ? _erased
-            : _noSegment;
+        // This loop has no unpredictable branch, so its cache misses overlap.
+        foreach (var hash in values)
+        {
+            _buckets[hash & SegmentCache.BucketMask].Customers.Prefetch(hash);
+        }
+
+        foreach (ref var value in values)
+        {
+            var (customers, codes) = _buckets[value & SegmentCache.BucketMask];
+            value = customers.TryGet(value, out var segment) ? codes[segment]
+                : value == BlockSource.Erased ? _erased
+                : _noSegment;
+        }
     }
 
     public int GetCode(Dimension dimension, string value)

@@ -173,10 +173,10 @@ public sealed class StatsTests(AnalyticsFixture analytics) : AnalyticsTest(analy
         await using var replica = await Analytics.StartReplicaAsync(("Analytics:StatsTimeout", "00:00:00.2"));
         await using var holder = await Analytics.Get<NpgsqlDataSource>().OpenConnectionAsync();
         await using var transaction = await holder.BeginTransactionAsync();
-        await holder.ExecuteAsync("lock table customers", null, default);
+        await holder.ExecuteAsync("lock table products", null, default);
         using var client = replica.CreateClient(Scopes.View);
 
-        using var response = await client.GetAsync("/v1/stats?by=segment");
+        using var response = await client.GetAsync("/v1/stats?by=brand");
 
         Assert.Equal(HttpStatusCode.ServiceUnavailable, response.StatusCode);
         Assert.Contains("Shorten the period", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);

@@ -19,6 +19,10 @@ internal sealed class CodeMap(int capacity = 16)
         return isUsed;
     }
 
+    /// <summary>Loads the slot of a hash into the processor's cache.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Prefetch(long hash) => Volatile.Read(ref _slots[GetFirstSlot(hash)].Hash);
+
     public void Add(long hash, int code)
     {
         if (2 * ++Count > _slots.Length)
@@ -38,7 +42,7 @@ internal sealed class CodeMap(int capacity = 16)
     private int Find(long hash)
     {
         var slots = _slots;
-        var at = (int)(((hash >>> 32) * slots.Length) >> 32);
+        var at = GetFirstSlot(hash);
         while (slots[at].Hash != hash && slots[at].IsUsed)
         {
             at = (at == 0 ? slots.Length : at) - 1;
@@ -46,4 +50,7 @@ internal sealed class CodeMap(int capacity = 16)
 
         return at;
     }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private int GetFirstSlot(long hash) => (int)(((hash >>> 32) * _slots.Length) >> 32);
 }
