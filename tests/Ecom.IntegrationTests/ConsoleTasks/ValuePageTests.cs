@@ -51,7 +51,7 @@ public sealed partial class ValuePageTests(DemoShop shop)
         {
             await CreateWorkAsync(admin, id);
             await using var tab = await shop.OpenAsync(Roles.Admin, "/today");
-            var tasks = tab.Card("Tasks");
+            var tasks = tab.Card("Tasks").GetByRole(AriaRole.List);
             foreach (var text in new[] { "fraud case", "Reorder", Experiment, "silent sender", $"connector {id}" })
             {
                 await tab.SeeAsync(text, tasks);
