@@ -13,7 +13,6 @@ internal static class ValueReplica
         analytics.StartReplicaAsync(
         [
             ("Keys:Own", ServiceHost.GetKey(Scopes.View)),
-            ("Analytics:PeerTimeout", "00:01:00"),
             .. peers.Select(peer => ($"Services:{peer.Name}", (string?)peer.Service.Address.AbsoluteUri)),
         ]);
 

@@ -132,6 +132,7 @@ public abstract class TestShop(string folderName, string? keptFolder) : IAsyncLi
     {
         var settings = new Dictionary<string, string>
         {
+            ["Analytics__PeerTimeout"] = "00:01:00",
             ["Console__LoginsPerMinute"] = "1000",
             ["Fraud__Model__CheckInterval"] = "00:00:05",
             ["Fraud__Webhooks__AllowLoopback"] = "true",
