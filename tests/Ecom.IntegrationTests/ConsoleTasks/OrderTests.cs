@@ -85,7 +85,7 @@ public sealed class OrderTests(DemoShop shop)
     [Fact]
     public async Task A_payment_joins_the_story_of_the_order_that_lists_it()
     {
-        var (order, paymentId) = ($"#{_customers.GetId(0)}", $"{_customers.City}/{{0}}&#");
+        var (order, paymentId) = ($"#{_customers.GetId(0)}", $"{_customers.City}/a&b#1");
         await shop.As(Roles.Fraud).PostAsync("fraud", "/v1/assess", new { paymentId, amount = 500, currency = "GBP" });
         await WaitForAsync($"payment:{paymentId}", story => GetKinds(story) is ["payment"]);
 
@@ -116,7 +116,8 @@ public sealed class OrderTests(DemoShop shop)
     public async Task An_old_recommendation_still_has_its_placement_model_and_experiment()
     {
         var api = shop.As(Roles.Merchandiser);
-        var experiment = await api.GetAsync("recommendation", "/v1/experiments/similar-products-in-the-cart");
+        var experiment = (await api.GetAsync("recommendation", "/v1/experiments")).AsArray()
+            .Single(one => (string?)one!["name"] == "similar-products-in-the-cart")!;
         var id = string.Create(
             CultureInfo.InvariantCulture,
             $"{Guid.CreateVersion7(DateTimeOffset.UnixEpoch):N}.cart.c.{(int)experiment["number"]!:x}.1.7");
