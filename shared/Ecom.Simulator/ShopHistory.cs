@@ -45,6 +45,9 @@ public sealed record OnTopOptions
     /// <summary>Visits a day of known customers, at least 1; a quarter as many anonymous on top. Default 300.</summary>
     public int VisitsPerDay { get; init; } = 300;
 
+    /// <summary>The newsletter that brings these visits; null for the usual mix of channels.</summary>
+    public string? Campaign { get; init; }
+
     /// <summary>Rings of accounts. Default 1.</summary>
     public int Rings { get; init; } = 1;
 

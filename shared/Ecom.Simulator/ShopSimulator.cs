@@ -74,7 +74,7 @@ public static class ShopSimulator
         var start = end.AddDays(-options.Days);
         var catalogue = new Catalogue(shop.Products, []);
         var world = new World(options.Seed, $"t{Fingerprint(options)}", catalogue, new ShopCalendar([]),
-            start, end, options.Currency, options.Backfill, recommendations: true);
+            start, end, options.Currency, options.Backfill, recommendations: true, options.Campaign);
         var rate = (double)options.VisitsPerDay / shop.CustomerIds.Count;
         var customers = shop.CustomerIds.Select((id, index) => world.Customers.Known(index, id, rate)).ToList();
         var anonymous = Math.Max(1, options.VisitsPerDay / 4);
@@ -131,14 +131,14 @@ public static class ShopSimulator
         private IReadOnlyList<SharedPlace> _places = [];
 
         public World(int seed, string run, Catalogue catalogue, ShopCalendar calendar, DateTimeOffset start,
-            DateTimeOffset end, string currency, bool backfill, bool recommendations)
+            DateTimeOffset end, string currency, bool backfill, bool recommendations, string? campaign = null)
         {
             (_seed, _catalogue, _calendar, _start, _currency) = (seed, catalogue, calendar, start, currency);
             _log = new EventLog($"{run}-{end.ToUnixTimeSeconds() / 60:x}", end, backfill);
             Truth = new TruthLedger(end);
             Customers = new CustomerGenerator(seed, catalogue, start, end);
             var checkout = new Checkout(catalogue, calendar, _log, Truth, currency);
-            _shopping = new Shopping(catalogue, calendar, _log, Truth, checkout, recommendations);
+            _shopping = new Shopping(catalogue, calendar, _log, Truth, checkout, recommendations, campaign);
             _fraud = new FraudScenarios(seed, catalogue, _log, Truth, checkout);
         }
 

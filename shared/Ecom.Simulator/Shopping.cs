@@ -5,7 +5,7 @@ namespace Ecom.Simulator;
 /// <summary>Simulates one visit: browsing, filling a cart and possibly buying.</summary>
 internal sealed class Shopping(
     Catalogue catalogue, ShopCalendar calendar, EventLog log, TruthLedger truth, Checkout checkout,
-    bool recommendations)
+    bool recommendations, string? campaign)
 {
     private static readonly string[] _travelCountries = ["ES", "FR", "IT", "GR", "PT", "US", "TH"];
     private static readonly string[] _notSold =
@@ -93,7 +93,13 @@ internal sealed class Shopping(
     private bool Arrive(Session session, RandomStream traffic)
     {
         var (random, visit, isPasserBy) = (session.Random, session.Visit, session.Customer.Id is null);
-        if (random.Chance(0.5))
+        if (campaign is not null)
+        {
+            var path = $"/collections/new?utm_source=newsletter&utm_medium=email&utm_campaign={campaign}";
+            log.Page(visit, session.Clock, "New", path, referrer: null);
+            session.Wait(3, 30);
+        }
+        else if (random.Chance(0.5))
         {
             // Social ads bring many visitors who never buy.
             var (name, path, referrer) = isPasserBy && traffic.Chance(0.25) ? _landings[^1] : traffic.Pick(_landings);

@@ -98,7 +98,7 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
 
     private Task<ImportReport> SendOnTopAsync(CancellationToken cancellation) =>
         TransferDisplay.RunAsync(silent: false, progress => CreateSimulation().RunOnTopAsync(
-            new OnTopOptions { Seed = options.Shop.Seed }, rate: 0, progress, cancellation));
+            new OnTopOptions { Seed = options.Shop.Seed, Campaign = "anniversary" }, rate: 0, progress, cancellation));
 
     private Task<ImportReport> SendFashionAsync(
         FashionHistory shop, Func<DateTimeOffset, bool> isSelected, CancellationToken cancellation) =>
