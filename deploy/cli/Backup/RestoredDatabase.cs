@@ -97,10 +97,6 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
 
         await ServiceDatabase.EnsureRolesAsync(connection, backup.Grantees, cancellation);
 
-        // The dump may grant to this role, or be older than its grants.
-        var biLogin = new BiLogin(connection);
-        await biLogin.EnsureRoleAsync(cancellation);
-
         // The dump recreates the schemas.
         await RunAsync(
             connection, string.Concat(owners.Select(owner => $"drop schema {owner.Schema};")), cancellation);
@@ -114,7 +110,9 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
         }
 
         await reading;
-        await biLogin.EnsureRoleAsync(cancellation);
+
+        // A dump does not include the right to connect to its database.
+        await new BiLogin(connection).EnsureRoleAsync(cancellation);
     }
 
     // Queues must be bound again before anything is published, and the Redis state must be rebuilt.
