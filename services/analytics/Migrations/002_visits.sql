@@ -94,15 +94,16 @@ create table monthly_searches (
     primary key (dimension, value, month, term)
 ) with (fillfactor = 85);
 
-create function sum_searches() returns trigger language plpgsql as $$
+create function sum_searches() returns trigger language plpgsql set search_path from current as $$
 declare
     added searches[];
     removed searches[];
+    emptied tid[];
 begin
     if tg_op <> 'DELETE' then added := array(select n::searches from new_rows n); end if;
     if tg_op <> 'INSERT' then removed := array(select o::searches from old_rows o); end if;
-    merge into monthly_searches m
-    using (
+    with changed as (
+        insert into monthly_searches as m
         select sum(sign * sales) as sales, sum(sign) as searches,
             sum(sign * (results is not distinct from 0)::int) as without_results,
             sum(sign * (results is null)::int) as unknown_results,
@@ -112,13 +113,15 @@ begin
             lateral (values ('', ''), ('channel', channel), ('country', country), ('device', device))
                 d (dimension, value)
         group by month, dimension, value, term
-    ) c on (m.dimension, m.value, m.month, m.term) = (c.dimension, c.value, c.month, c.term)
-    when matched and m.searches + c.searches = 0 then delete
-    when matched then update set
-        sales = m.sales + c.sales, searches = m.searches + c.searches, orders = m.orders + c.orders,
-        without_results = m.without_results + c.without_results, without_clicks = m.without_clicks + c.without_clicks,
-        unknown_results = m.unknown_results + c.unknown_results
-    when not matched then insert values (c.*);
+        on conflict (dimension, value, month, term) do update
+        set sales = m.sales + excluded.sales, searches = m.searches + excluded.searches,
+            without_results = m.without_results + excluded.without_results,
+            unknown_results = m.unknown_results + excluded.unknown_results,
+            without_clicks = m.without_clicks + excluded.without_clicks, orders = m.orders + excluded.orders
+        returning ctid, m.searches
+    )
+    select array_agg(ctid) into emptied from changed where searches = 0;
+    if emptied is not null then delete from monthly_searches where ctid = any(emptied); end if;
     return null;
 end
 $$;

@@ -48,14 +48,14 @@ internal static class SearchWriter
     {
         const string Sql = """
             with timed as (
-                select search_id, visit_id, searched_at, results, lead(searched_at, 1, 'infinity')
+                select ctid, visit_id, searched_at, results, lead(searched_at, 1, 'infinity')
                     over (partition by visit_id order by searched_at, term, results, search_id) as next_at
                 from searches where visit_id = any(@visits)
             ),
             clicks as materialized (
                 select t.*, channel, campaign, landing_page, country, device, results is distinct from 0
                     and exists (select from unnest(click_times) at where at >= searched_at and at < next_at) as clicked
-                from timed t join visits using (visit_id)
+                from timed t, lateral (select * from visits where visit_id = t.visit_id offset 0) v
             ),
             periods as (
                 select *, lead(searched_at, 1, 'infinity')
@@ -69,7 +69,7 @@ internal static class SearchWriter
                 where p.clicked and visit_id = p.visit_id and kind = 'order'
                     and occurred_at >= p.searched_at and occurred_at < credited_until
             ) o
-            where s.search_id = p.search_id
+            where s.ctid = p.ctid
                 and (s.clicked, s.orders, s.sales, s.channel, s.campaign, s.landing_page, s.country, s.device)
                     <> (p.clicked, o.orders, o.sales, p.channel, p.campaign, p.landing_page, p.country, p.device)
             """;

@@ -13,6 +13,10 @@ namespace Ecom.Analytics.Visits;
 internal static class AttributionWriter
 {
     /// <summary>Makes the rest of the transaction look rows up by key, however small the tables once were.</summary>
+    /// <remarks>
+    /// A join can still read a whole index. The statements prevent that with lateral subqueries that end in
+    /// <c>offset 0</c>, and update rows by <c>ctid</c>.
+    /// </remarks>
     public const string UseIndexes = $"""
         select {Planner.OnePlan}, set_config('enable_hashjoin', 'off', true),
             set_config('enable_mergejoin', 'off', true), set_config('jit', 'off', true)
@@ -110,11 +114,16 @@ internal static class AttributionWriter
             browsers as (
                 select anonymous_id, since from changes
                 union
-                select s.anonymous_id, since from concerned join sign_ins s using (customer_id)
+                select s.anonymous_id, since
+                from concerned c, lateral (select * from sign_ins where customer_id = c.customer_id offset 0) s
             )
-            select order_id from concerned join sales using (customer_id) where occurred_at >= since and kind = 'order'
+            select order_id from concerned c, lateral (
+                select * from sales where customer_id = c.customer_id and occurred_at >= since offset 0) s
+            where kind = 'order'
             union
-            select order_id from browsers join sales using (anonymous_id) where occurred_at >= since and kind = 'order'
+            select order_id from browsers b, lateral (
+                select * from sales where anonymous_id = b.anonymous_id and occurred_at >= since offset 0) s
+            where kind = 'order'
             """;
 
         while (await AssignBrowsersAsync(connection, changes, cancellation) is { Count: > 0 } assigned)
@@ -135,14 +144,17 @@ internal static class AttributionWriter
         const string Sql = $"""
             with {Changes}
             select b.anonymous_id, v.visit_id, {VisitStore.Values}
-            from concerned c join visits v using (customer_id), lateral (
+            from concerned as c (customer, since), lateral (
+                select * from visits
+                where customer_id = customer and anonymous_id is null and started_at > since - interval '1 day'
+                offset 0
+            ) v, lateral (
                 select anonymous_id from customer_visits(v.customer_id)
                 where anonymous_id is not null and ended_at > v.started_at - interval '30 minutes'
                     and started_at > v.started_at - interval '1 day' and started_at < v.ended_at + interval '30 minutes'
                 order by started_at limit 1
             ) b
-            where v.anonymous_id is null and v.started_at > c.since - interval '1 day'
-                and (select min(customer_id) from visits where anonymous_id is null) is not null
+            where (select min(customer_id) from visits where anonymous_id is null) is not null
             """;
 
         return connection.QueryAsync<Visit>(Sql, ToArguments(changes), cancellation);
@@ -187,8 +199,8 @@ internal static class AttributionWriter
             updated as (
                 update sales s set (visit_id, channel, campaign, landing_page, device)
                     = (f.visit_id, f.channel, f.campaign, f.landing_page, f.device)
-                from found f
-                where s.order_id = f.order_id and (s.visit_id, s.channel, s.campaign, s.landing_page, s.device)
+                from found f, lateral (select ctid from sales where order_id = f.order_id offset 0) target
+                where s.ctid = target.ctid and (s.visit_id, s.channel, s.campaign, s.landing_page, s.device)
                     is distinct from (f.visit_id, f.channel, f.campaign, f.landing_page, f.device)
             )
             select distinct id from found, unnest(array[former_visit_id, visit_id]) id where id is not null
