@@ -80,6 +80,27 @@ public sealed class ChangeTests(AnalyticsFixture analytics) : AnalyticsTest(anal
     }
 
     [Fact]
+    public async Task A_service_can_read_only_who_changed_the_configuration()
+    {
+        await Analytics.ExecuteAsync("""
+            insert into audit_records (at, actor, is_person, action, subject, reason, scopes)
+            select at::timestamptz, 'fraud@shop.example', is_person, 'Put', subject, 'private', '{fraud}'
+            from (values
+                ('2026-11-01Z', true, 'rule:old'), ('2026-11-14Z', true, 'rule:big'), ('2026-11-15Z', true, 'rule:big'),
+                ('2026-11-15Z', false, 'rule:by-key'), ('2026-11-15Z', true, 'customer:1')
+            ) as changes (at, is_person, subject)
+            """);
+
+        var changes = await Analytics.GetAsync("/v1/audit/configuration?from=2026-11-13T00:00:00Z", Scopes.Service);
+
+        Assert.Equal(
+            """
+            [{"at":"2026-11-15T00:00:00+00:00","actor":"fraud@shop.example","subject":"rule:big","scopes":["fraud"]}]
+            """,
+            changes.GetRawText());
+    }
+
+    [Fact]
     public async Task An_unavailable_service_is_named()
     {
         Analytics.Responses["/v1/promotions"] = _ => Results.StatusCode(503);

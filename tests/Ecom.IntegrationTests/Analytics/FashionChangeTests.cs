@@ -39,6 +39,7 @@ public sealed class FashionChangeTests(AnalyticsFixture analytics) : AnalyticsTe
         Assert.Equal(
             (expected.Summary, expected.Change, expected.UsualChange),
             (actual.Summary, actual.Change, actual.UsualChange));
+        Assert.Equal(expected.Split.TakeLast(2), actual.Split.TakeLast(2));
         Assert.Equal(expected.Events.OrderBy(one => one.Text), actual.Events.OrderBy(one => one.Text));
 
         // The truth has no visits of fraudsters, and credits an order to the channel of its own visit.
@@ -50,7 +51,7 @@ public sealed class FashionChangeTests(AnalyticsFixture analytics) : AnalyticsTe
         report.Causes.Select(cause => $"{cause.Kind} {cause.Filter}");
 
     private static IEnumerable<long> GetAmounts(ChangeReport report) =>
-        report.Causes.Select(cause => cause.Amount).Concat(report.Split.Select(part => part.Amount));
+        report.Causes.Select(cause => cause.Amount).Append(report.Split[0].Amount);
 
     // Returns what ingestion publishes. Its broker is another one, so that the test knows when all is consumed.
     private async Task<List<object>> IngestAsync(FashionHistory shop)

@@ -38,24 +38,6 @@ public sealed class ChangesPageTests(DemoShop shop)
         await tab.WaitUntilLoadedAsync();
     }
 
-    [Fact]
-    public async Task Analytics_can_read_who_changed_a_promotion_but_not_what_they_changed()
-    {
-        var (id, planner) = (DemoShop.NewId("sale"), shop.As(Roles.Planner));
-        await planner.PutAsync(
-            "forecasting",
-            $"/v1/promotions/{id}",
-            new { name = id, category = id, firstDay = "2019-01-01", lastDay = "2019-01-02", discount = 0.1 });
-        await planner.DeleteAsync("forecasting", $"/v1/promotions/{id}");
-
-        var changes = await shop.WithKey("analytics-service").GetAsync("forecasting", "/v1/audit/configuration");
-
-        var change = Assert.Single(changes.AsArray(), one => (string?)one!["subject"] == $"promotion:{id}")!;
-        Assert.Equal(["at", "actor", "subject", "scopes"], change.AsObject().Select(field => field.Key));
-        Assert.Equal(planner.Name, (string?)change["actor"]);
-        Assert.Contains(Scopes.Planning, change["scopes"]!.AsArray().GetValues<string>());
-    }
-
     private static ILocator Link(ILocator within, string name) =>
         within.GetByRole(AriaRole.Link, new() { Name = name });
 
