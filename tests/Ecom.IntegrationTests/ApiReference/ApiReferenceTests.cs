@@ -26,8 +26,8 @@ public sealed class ApiReferenceTests(OpenApiFixture api, Backends backends)
     [Fact]
     public void The_documents_are_compatible_with_every_release() => AssertNone(
         from release in ReleasedApiTests.Releases
-        from document in api.Documents
-        from found in new ReleasedApi(ReleasedApiTests.Read(release, document.Key), document.Value).FindBreaks()
+        from service in ReleasedApiTests.Services.Select(one => one.Name)
+        from found in new ReleasedApi(ReleasedApiTests.Read(release, service), api.Documents[service]).FindBreaks()
         select found);
 
     [Fact]
