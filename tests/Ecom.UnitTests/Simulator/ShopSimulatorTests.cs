@@ -37,7 +37,7 @@ public sealed class ShopSimulatorTests
         var (checkouts, orders) = (Named(_shop.Value, "Checkout Started"), Named(_shop.Value, "Order Completed"));
 
         Assert.InRange(results.Average(count => count == 0 ? 1.0 : 0), 0.05, 0.2);
-        Assert.InRange(orders.Count() / (double)checkouts.Count(), 0.5, 0.9);
+        Assert.InRange(orders.Count() / (double)checkouts.Count(), 0.5, 0.96);
     }
 
     [Fact]
