@@ -215,6 +215,7 @@ services:
     <<: *service
     image: ecom-analytics
     build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: analytics } }
+    env_file: [deploy/settings/services.env, deploy/settings/analytics.env]
     environment:
       <<: *environment
       ConnectionStrings__Postgres: "Host=postgres;Database=ecom;Username=ecom_analytics;Password=${ANALYTICS_DB_PASSWORD};Maximum Pool Size=10"
