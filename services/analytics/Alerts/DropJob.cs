@@ -12,6 +12,9 @@ internal sealed class DropJob(
 {
     private static readonly TimeSpan _interval = TimeSpan.FromMinutes(10);
 
+    // After a longer gap, another replica may have seen the orders recover.
+    private static readonly TimeSpan _maxGap = TimeSpan.FromMinutes(35);
+
     private DateTimeOffset? _suspectedAt;
 
     internal async Task CheckAsync(CancellationToken cancellation)
@@ -20,7 +23,7 @@ internal sealed class DropJob(
         var drop = await fill.IsFillingAsync(cancellation) ? null : await DetectAsync(now, cancellation);
 
         // A second check must confirm the drop, because orders may still be queued after a restart.
-        if (drop is null || _suspectedAt is not { } since || shop.GetDay(since) != drop.Day)
+        if (drop is null || _suspectedAt is not { } since || shop.GetDay(since) != drop.Day || now - since > _maxGap)
         {
             _suspectedAt = drop?.DetectedAt;
         }

@@ -98,7 +98,9 @@ internal static class CustomerWriter
         const string Sql = """
             with owned as materialized (
                 select sale_id, customer_id as former, browser_owner(anonymous_id, ordered_at) as owner
-                from sales where anonymous_id = any(@browsers) and guest
+                from sales where guest and order_id = any(array(
+                    select order_id from unnest(@Browsers, @Times) as c (browser, since), lateral (
+                        select order_id from sales where anonymous_id = browser and occurred_at >= since offset 0) s))
             ), moved as (
                 update sales s set customer_id = owner
                 from owned o where s.sale_id = o.sale_id and owner is distinct from former
@@ -111,10 +113,35 @@ internal static class CustomerWriter
         signIns = Array.ConvertAll(
             signIns, one => one with { CustomerId = merged.GetValueOrDefault(one.CustomerId, one.CustomerId) });
         await SignIns.AddAsync(connection, signIns, cancellation);
-        var browsers = Array.ConvertAll(signIns, one => one.AnonymousId);
-        var buyers = await connection.QueryAsync<string>(Sql, new { browsers }, cancellation);
+        var changes = await FindChangesAsync(connection, signIns, cancellation);
+        var buyers = await connection.QueryAsync<string>(Sql, AttributionWriter.ToArguments(changes), cancellation);
         await UpdateTypesAsync(connection, buyers, cancellation);
-        await AttributionWriter.ApplySignInsAsync(connection, signIns, cancellation);
+        await AttributionWriter.ApplyAsync(connection, changes, cancellation);
+    }
+
+    // A sign-in can change the owner of what happened since the previous one, or else since the browser's first use.
+    private static async Task<List<VisitorChange>> FindChangesAsync(
+        NpgsqlConnection connection, SignIn[] signIns, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select browser, min(since)
+            from unnest(@Browsers, @Times) as s (browser, signed_in_at), coalesce(
+                (select max(at) from sign_ins
+                    where anonymous_id = browser and at < date_trunc('milliseconds', signed_in_at)),
+                least(
+                    (select min(started_at) from visits where anonymous_id = browser),
+                    (select min(occurred_at) from sales where anonymous_id = browser))) as since
+            where since is not null
+            group by browser
+            """;
+
+        var arguments = new
+        {
+            Browsers = Array.ConvertAll(signIns, signIn => signIn.AnonymousId),
+            Times = Array.ConvertAll(signIns, signIn => signIn.At.UtcDateTime),
+        };
+        var rows = await connection.QueryAsync<(string Browser, DateTime Since)>(Sql, arguments, cancellation);
+        return rows.ConvertAll(row => new VisitorChange(row.Browser, null, row.Since));
     }
 
     private sealed record Assignment(string Customer, string Segment, DateTimeOffset At);

@@ -28,6 +28,10 @@ internal sealed partial class LogFillJob(
 {
     private const string Query = "limit=1000&orderChanges=true";
 
+    /// <summary>A page is written again after an outage, but one that timed out would only time out again.</summary>
+    internal static bool ShouldRetry(Exception error) => error
+        is OperationCanceledException or NpgsqlException { IsTransient: true, InnerException: not TimeoutException };
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         while (await fills.ReadAsync(cancellation) is { Stage: not LogFill.Finished } fill)
@@ -91,8 +95,7 @@ internal sealed partial class LogFillJob(
                 [.. byKind[true].Select(one => (one.Entry, (InteractionsRecorded)one.Body))], cancellation);
             await sales.WriteAsync([.. byKind[false].Select(one => one.Body)], cancellation);
         }
-        catch (Exception error)
-            when (error is not (OperationCanceledException or NpgsqlException { IsTransient: true }))
+        catch (Exception error) when (!ShouldRetry(error))
         {
             // One bad message must not stop the fill. The consumers write the others, and park that one.
             LogQueued(error, messages.Length);

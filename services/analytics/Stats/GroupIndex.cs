@@ -13,6 +13,9 @@ internal sealed class GroupIndex(StatsSelection selection)
     /// <summary>The number of the group that holds the totals.</summary>
     public const int Totals = 0;
 
+    // This only bounds the memory. Keys include the whole catalogue and the values of rows that a filter excludes.
+    private const int MaxKeys = 2_000_000;
+
     private readonly OrderedDictionary<string, int> _keys = new() { [""] = 0 };
     private readonly Dictionary<(int Interval, int Key), int> _groups = [];
 
@@ -42,7 +45,7 @@ internal sealed class GroupIndex(StatsSelection selection)
 
         if (_keys.TryAdd(value, _keys.Count))
         {
-            CheckLimit(_keys.Count);
+            CheckLimit(_keys.Count, MaxKeys, "values before filtering. Shorten the period.");
             _latest.Add((-1, 0));
         }
 
@@ -53,12 +56,11 @@ internal sealed class GroupIndex(StatsSelection selection)
     public int GetGroup(int interval, int key) =>
         _latest[key] is var latest && latest.Interval == interval ? latest.Group : FindGroup(interval, key);
 
-    private static void CheckLimit(int count)
+    private static void CheckLimit(int count, int max, string detail)
     {
-        if (count > MaxGroups)
+        if (count > max)
         {
-            throw new BadHttpRequestException($"The report has more than {MaxGroups} groups. "
-                + "Shorten the period, add a filter, or choose a longer interval: day, week or month.");
+            throw new BadHttpRequestException($"The report has more than {max} {detail}");
         }
     }
 
@@ -66,7 +68,10 @@ internal sealed class GroupIndex(StatsSelection selection)
     {
         if (!_groups.TryGetValue((interval, key), out var group))
         {
-            CheckLimit(Count);
+            CheckLimit(
+                Count,
+                MaxGroups,
+                "groups. Shorten the period, add a filter, or choose a longer interval: day, week or month.");
             _groups[(interval, key)] = group = Count;
         }
 

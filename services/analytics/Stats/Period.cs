@@ -64,9 +64,10 @@ internal sealed record Period(DateOnly From, DateOnly To)
         };
         var today = shop.GetDay(now);
         var time = TimeOnly.FromTimeSpan(TimeZoneInfo.ConvertTime(now, shop.TimeZone).TimeOfDay);
+        var endsWithFebruary = years > 0 && Days >= 28 && To.AddDays(1) is { Month: 3, Day: 1 };
         var earlier = From <= today && today <= To
             ? new Period(Shift(From), Shift(today)) { Until = GetInstant(Shift(today), time, shop.TimeZone) }
-            : new Period(Shift(From), Shift(To));
+            : new Period(Shift(From), endsWithFebruary ? Shift(To.AddDays(1)).AddDays(-1) : Shift(To));
         return new Comparison(earlier, years, days);
 
         DateOnly Shift(DateOnly day) => day.AddYears(-years).AddDays(-days);

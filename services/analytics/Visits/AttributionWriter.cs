@@ -63,32 +63,6 @@ internal static class AttributionWriter
         await SearchWriter.UpdateAsync(connection, visits, cancellation);
     }
 
-    /// <summary>Applies stored sign-ins, which can change the owner of visits since the previous sign-in.</summary>
-    public static async Task ApplySignInsAsync(
-        NpgsqlConnection connection, IEnumerable<SignIn> signIns, CancellationToken cancellation)
-    {
-        const string Sql = """
-            select browser, greatest('epoch', (
-                select max(at) from sign_ins
-                where anonymous_id = browser and at < date_trunc('milliseconds', signed_in_at)))
-            from unnest(@Browsers, @Times) as s (browser, signed_in_at)
-            """;
-
-        SignIn[] all = [.. signIns];
-        if (all.Length > 0)
-        {
-            var arguments = new
-            {
-                Browsers = Array.ConvertAll(all, signIn => signIn.AnonymousId),
-                Times = Array.ConvertAll(all, signIn => signIn.At.UtcDateTime),
-            };
-            await connection.ExecuteAsync(UseIndexes, null, cancellation);
-            var rows = await connection.QueryAsync<(string Browser, DateTime Since)>(Sql, arguments, cancellation);
-            await ApplyAsync(
-                connection, rows.ConvertAll(row => new VisitorChange(row.Browser, null, row.Since)), cancellation);
-        }
-    }
-
     /// <summary>Moves a merged customer's visits and searches, after the orders and sign-ins have moved.</summary>
     public static async Task MergeAsync(
         NpgsqlConnection connection, CustomerMerge merge, CancellationToken cancellation)
@@ -98,11 +72,14 @@ internal static class AttributionWriter
             update visits set customer_id = @Target where customer_id = @Source;
             select * from visits where customer_id = @Target and anonymous_id is null
             """;
+        const string FirstVisit = "select started_at from customer_visits(@Target) order by started_at limit 1";
 
         await connection.ExecuteAsync(UseIndexes, null, cancellation);
         var withoutBrowser = await connection.QueryAsync<Visit>(Sql, merge, cancellation);
         var changes = await VisitStore.AddAsync(connection, withoutBrowser, cancellation);
-        await ApplyAsync(connection, [.. changes, new(null, merge.Target, DateTime.UnixEpoch)], cancellation);
+        var first = await connection.QueryAsync<DateTime>(FirstVisit, merge, cancellation);
+        changes.AddRange(first.Select(since => new VisitorChange(null, merge.Target, since)));
+        await ApplyAsync(connection, changes, cancellation);
     }
 
     /// <summary>Updates the orders and searches that depend on changed visits.</summary>
@@ -152,7 +129,8 @@ internal static class AttributionWriter
                 select anonymous_id from customer_visits(v.customer_id)
                 where anonymous_id is not null and ended_at > v.started_at - interval '30 minutes'
                     and started_at > v.started_at - interval '1 day' and started_at < v.ended_at + interval '30 minutes'
-                order by started_at limit 1
+                order by started_at > v.started_at, abs(extract(epoch from started_at - v.started_at)), anonymous_id
+                limit 1
             ) b
             where (select min(customer_id) from visits where anonymous_id is null) is not null
             """;
@@ -217,7 +195,7 @@ internal static class AttributionWriter
         return visits.Length == 0 ? [] : [.. await connection.QueryAsync<long>(Steps, new { visits }, cancellation)];
     }
 
-    private static object ToArguments(List<VisitorChange> changes) => new
+    public static object ToArguments(List<VisitorChange> changes) => new
     {
         Browsers = changes.Select(change => change.AnonymousId).ToArray(),
         Customers = changes.Select(change => change.CustomerId).ToArray(),

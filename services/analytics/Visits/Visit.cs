@@ -99,7 +99,10 @@ internal sealed class Visit
             (LandingPageAt, LandingPage) = (later.LandingPageAt, later.LandingPage);
         }
 
-        if (Precedes(later.ChannelAt, later.Channel + later.Campaign, ChannelAt, Channel + Campaign))
+        var takesChannel = later.HasKnownSource() == HasKnownSource()
+            ? Precedes(later.ChannelAt, later.Channel + later.Campaign, ChannelAt, Channel + Campaign)
+            : later.HasKnownSource();
+        if (takesChannel)
         {
             // After the first page, an unknown referrer is the shop itself or a bank's confirmation page.
             var isInternal = new TrafficSource(later.Channel, later.Campaign) == TrafficSource.Referral
@@ -119,6 +122,9 @@ internal sealed class Visit
             ClickTimes = [.. ClickTimes.Concat(later.ClickTimes).Order().Take(MaxClicks)];
         }
     }
+
+    private bool HasKnownSource() =>
+        Channel != TrafficSource.Direct.Channel && new TrafficSource(Channel, Campaign) != TrafficSource.Referral;
 
     private static bool Precedes(DateTime? at, string? value, DateTime? otherAt, string? other) =>
         at is not null

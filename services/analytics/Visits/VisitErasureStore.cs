@@ -26,6 +26,10 @@ internal static class VisitErasureStore
                     join visits using (anonymous_id)
                     where started_at < ends_at and ended_at >= starts_at))
                 returning visit_id
+            ),
+            shared as (
+                update sales set landing_page = '(erased)'
+                where visit_id = any(array(select visit_id from erased)) and landing_page <> ''
             )
             update searches set term = '(erased)', visit_id = null, customer_id = null, anonymous_id = null,
                 landing_page = regexp_replace(landing_page, '.+', '(erased)')

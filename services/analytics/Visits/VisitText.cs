@@ -37,8 +37,10 @@ internal static partial class VisitText
     [GeneratedRegex("[0-9a-f]{32,}")]
     private static partial Regex EmailHash();
 
-    // Barcodes, which people do search for, have at most 13 digits.
-    [GeneratedRegex(@"[0-9]([ .-]?[0-9]){13,}|\+[0-9]([ ()/.-]{0,2}[0-9]){7,}")]
+    // Barcodes, which people do search for, have 8, 12 or 13 digits without separators.
+    [GeneratedRegex(
+        @"[0-9]([ .-]?[0-9]){13,}|\+[0-9]([ ()/.-]{0,2}[0-9]){7,}"
+        + @"|\(?(?<!\w-?)(?![0-9]{12})(0([ ()/.-]{0,2}[0-9]){8,}|[0-9]{3}[ ).-]{1,2}[0-9]{3}[ .-][0-9]{4})\b")]
     private static partial Regex CardOrPhone();
 
     [GeneratedRegex("^https?://[^/?#]*|[?#;].*", RegexOptions.Singleline)]

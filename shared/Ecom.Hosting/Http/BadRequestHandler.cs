@@ -24,7 +24,9 @@ public sealed partial class BadRequestHandler(IProblemDetailsService problems) :
             ProblemDetails = new ProblemDetails
             {
                 Status = unreadable.StatusCode,
-                Title = "The request cannot be read",
+                Title = unreadable.StatusCode == StatusCodes.Status503ServiceUnavailable
+                    ? "The request took too long"
+                    : "The request cannot be read",
                 Detail = Describe(unreadable),
             },
         });

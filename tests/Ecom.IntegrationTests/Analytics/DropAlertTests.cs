@@ -61,11 +61,12 @@ public sealed class DropAlertTests(AnalyticsFixture analytics) : AnalyticsTest(a
     }
 
     [Fact]
-    public async Task One_check_is_not_enough()
+    public async Task One_check_or_two_that_are_hours_apart_are_not_enough()
     {
         await SellAsync(order => order);
 
         Assert.Empty(await CheckAsync(1));
+        Assert.Empty(await CheckAsync(2, minutesApart: 360));
     }
 
     [Fact]
@@ -85,12 +86,12 @@ public sealed class DropAlertTests(AnalyticsFixture analytics) : AnalyticsTest(a
         from number in Enumerable.Range(0, back > 0 && back % 7 == 0 ? 15 : 1)
         select change(Order($"{back}-{number}", null, Now.AddDays(-back).AddHours(-2), Line("tea", 1_000))));
 
-    private async Task<SalesDropDetected[]> CheckAsync(int times)
+    private async Task<SalesDropDetected[]> CheckAsync(int times, int minutesApart = 10)
     {
         using var job = ActivatorUtilities.CreateInstance<DropJob>(Analytics.Service.Services);
         for (var check = 0; check < times; check++)
         {
-            Analytics.Clock.Now = Now.AddMinutes(10 * check);
+            Analytics.Clock.Now = Now.AddMinutes(minutesApart * check);
             await job.CheckAsync(default);
         }
 

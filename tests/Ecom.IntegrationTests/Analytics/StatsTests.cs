@@ -76,6 +76,9 @@ public sealed class StatsTests(AnalyticsFixture analytics) : AnalyticsTest(analy
             ["2025-01-15 0 0", "2025-02-01 0 7", "2025-03-01 120 0"],
             Rows(await GetAsync("from=2025-01-15&to=2025-03-31&interval=month&compare=year"), "period"));
         Assert.Equal(
+            ["2025-02-01 0 7"],
+            Rows(await GetAsync("from=2025-02-01&to=2025-02-28&interval=month&compare=year"), "period"));
+        Assert.Equal(
             ["2025-03-01 100", "2025-03-03 20", "2025-03-10 0"],
             Rows(await GetAsync("from=2025-03-01&to=2025-03-10&interval=week"), "period"));
     }
@@ -179,6 +182,7 @@ public sealed class StatsTests(AnalyticsFixture analytics) : AnalyticsTest(analy
         using var response = await client.GetAsync("/v1/stats?by=brand");
 
         Assert.Equal(HttpStatusCode.ServiceUnavailable, response.StatusCode);
+        Assert.Contains("request took too long", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         Assert.Contains("Shorten the period", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         await Eventually.ReadAsync(
             () => Analytics.QueryAsync<int>(

@@ -1,5 +1,6 @@
 using Ecom.Analytics;
 using Ecom.Analytics.ProductReports;
+using Ecom.Analytics.Sales;
 using Ecom.Analytics.Searches;
 using Ecom.Analytics.Stats;
 using Ecom.Analytics.Visits;
@@ -26,8 +27,19 @@ public sealed class VisitPlanTests(Backends backends)
         select visit_id, started_at, day, 'mug', customer_id from visits;
         insert into sales (occurred_at, day, kind, order_id, customer_id, anonymous_id, visit_id)
         select ended_at, day, 'order', visit_id, customer_id, anonymous_id, visit_id from visits;
+        insert into sales (occurred_at, ordered_at, day, kind, order_id, customer_id, anonymous_id, guest)
+        select ended_at, ended_at, day, 'order', -visit_id, 'till', 'desk', true
+        from visits where anonymous_id = 'kiosk';
+        insert into sign_ins values ('desk', '2026-11-01', 'till');
         insert into daily_product_views select day, 1, 0, visit_id from visits
         """;
+
+    [Theory]
+    [InlineData("till", "unused")]
+    [InlineData("ann", "desk")]
+    public Task A_sign_in_does_not_read_earlier_orders(string customer, string browser) =>
+        AssertCheapAsync<SalesWriter>(
+            sales => sales.WriteAsync([ShopMessages.Identified(customer, At(0), browser)], default));
 
     [Fact]
     public async Task Events_erasures_and_a_year_of_reports_read_few_rows()

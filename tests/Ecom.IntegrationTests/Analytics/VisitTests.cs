@@ -76,6 +76,45 @@ public sealed class VisitTests(AnalyticsFixture analytics) : AnalyticsTest(analy
         Assert.Equal(["00:00:00 0 email winter /sale"], await ReadVisitsAsync());
     }
 
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public async Task An_unknown_referrer_does_not_hide_a_later_campaign(int seed)
+    {
+        await Analytics.PublishEachAsync(
+            seed,
+            Page("b", 0),
+            Page("b", 1, "/mugs", new Source { ReferrerHost = "shop.example" }),
+            Page("b", 5, "/sale", Newsletter("winter")));
+
+        Assert.Equal(["00:05:00 0 email winter /"], await ReadVisitsAsync());
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task A_server_event_joins_the_visit_that_started_last(int seed)
+    {
+        await Analytics.PublishEachAsync(
+            seed,
+            Page("phone", 0) with { CustomerId = "ann" },
+            Page("desktop", 10) with { CustomerId = "ann" },
+            Event(InteractionKind.CheckoutStarted, "", At(15)) with { AnonymousId = null, CustomerId = "ann" });
+
+        Assert.Equal(["00:00:00 0 direct  /", "00:05:00 3 direct  /"], await ReadVisitsAsync());
+    }
+
+    [Fact]
+    public async Task Erasing_a_shared_visit_removes_its_landing_page_from_the_other_persons_order()
+    {
+        await Analytics.PublishEachAsync(
+            0,
+            Page("b", 0, "/private", Newsletter("winter")) with { CustomerId = "ann" },
+            Buy("bob", "bob", 5) with { AnonymousId = "b" },
+            Erased("ann", Now));
+
+        Assert.Equal(["bob email winter (erased)"], await ReadSalesAsync());
+    }
+
     [Fact]
     public async Task Replicas_count_a_message_once_and_ignore_excluded_referrers()
     {

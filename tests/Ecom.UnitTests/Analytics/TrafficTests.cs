@@ -58,6 +58,11 @@ public sealed class TrafficTests
     [InlineData("order Ann@Example.org", "order [email]")]
     [InlineData("card 4242 4242 4242 4242", "card [number]")]
     [InlineData("+44 20 7946 0000", "[number]")]
+    [InlineData("call 07700 900123", "call [number]")]
+    [InlineData("07700900123", "[number]")]
+    [InlineData("(202) 555-0100", "[number]")]
+    [InlineData("978-0-306-40615-7", "978-0-306-40615-7")]
+    [InlineData("012345678905", "012345678905")]
     [InlineData("5012345678900", "5012345678900")]
     public void A_search_term_is_normalised_and_masked(string query, string expected) =>
         Assert.Equal(expected, VisitText.CleanTerm(query));
