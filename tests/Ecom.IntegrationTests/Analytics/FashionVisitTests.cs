@@ -7,7 +7,6 @@ using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Events;
-using Ecom.Ingestion.Products;
 using Ecom.Ingestion.Vocabulary;
 using Ecom.Messaging;
 using Ecom.Shops.Privacy;

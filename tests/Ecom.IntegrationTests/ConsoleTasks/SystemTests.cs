@@ -1,4 +1,5 @@
 using System.Net;
+using Ecom.Cli.Services;
 using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.Playwright;

@@ -1,6 +1,5 @@
 using Ecom.Analytics.Stats;
 using Microsoft.AspNetCore.Http;
-using Xunit;
 
 namespace Ecom.UnitTests.Analytics;
 

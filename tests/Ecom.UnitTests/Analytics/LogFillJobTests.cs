@@ -1,6 +1,5 @@
 using Ecom.Analytics.Replay;
 using Npgsql;
-using Xunit;
 
 namespace Ecom.UnitTests.Analytics;
 

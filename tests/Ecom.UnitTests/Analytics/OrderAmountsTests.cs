@@ -1,7 +1,6 @@
 using Ecom.Analytics.Sales;
 using Ecom.Contracts;
 using Ecom.Contracts.Orders;
-using Xunit;
 
 namespace Ecom.UnitTests.Analytics;
 
