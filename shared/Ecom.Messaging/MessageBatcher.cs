@@ -25,8 +25,9 @@ namespace Ecom.Messaging;
 /// <typeparam name="T">A message with its inbox entry, as the writer needs it.</typeparam>
 public sealed class MessageBatcher<T>
 {
-    // Three quarters of the default number of messages that a queue delivers concurrently.
-    private const int Backlog = 48;
+    /// <summary>Three quarters of the default number of messages that a queue delivers concurrently.</summary>
+    public const int Backlog = 48;
+
     private const int PauseFactor = 4;
     private static readonly TimeSpan _maxPause = TimeSpan.FromSeconds(1);
 

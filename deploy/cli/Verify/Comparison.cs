@@ -54,9 +54,14 @@ internal sealed class Comparison
     /// </summary>
     public bool HasErased { get; init; }
 
+    /// <summary>The oldest day of the log; null unless earlier orders have expired.</summary>
+    public DateOnly? ExpiredBefore { get; init; }
+
+    private bool LacksOrders => HasErased || ExpiredBefore is not null;
+
     /// <summary>Compares a product's sales figure with the log.</summary>
     public void AddSales(string service, string product, string fact, double log, double? actual) =>
-        Add(service, Subject.Product, product, fact, HasErased && actual > log ? actual : log, actual);
+        Add(service, Subject.Product, product, fact, LacksOrders && actual > log ? actual : log, actual);
 
     /// <summary>Compares one value of a service with the log.</summary>
     public void Add(string service, Subject subject, string id, string fact, double? log, double? actual)

@@ -19,8 +19,8 @@ internal sealed class DailySalesCheck(SystemClient client, ShopTruth truth, Comp
     {
         var recent = await client.GetAsync<Stats>(Service, "/v1/stats?metrics=orders", cancellation);
         var zone = TimeZoneInfo.FindSystemTimeZoneById(recent.TimeZone);
-        var days = truth.Orders.Entries.ToLookup(
-            entry => DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(entry.At, zone).DateTime));
+        var days = truth.Orders.Entries.ToLookup(entry => GetDay(entry.At));
+        var isComplete = truth.Orders.GetDayFilter(comparison.ExpiredBefore, GetDay);
         foreach (var year in days.Select(day => day.Key.Year).Append(recent.To.Year).Distinct())
         {
             var path = $"/v1/stats?metrics={string.Join(',', _metrics.Keys)}&interval=day&limit=366"
@@ -29,7 +29,8 @@ internal sealed class DailySalesCheck(SystemClient client, ShopTruth truth, Comp
 
             // The orders of erased customers leave the log, but stay in the sales without their ids.
             var erased = await client.GetAsync<Stats>(Service, $"{path}&filter=segment:(erased)", cancellation);
-            foreach (var (row, anonymous) in all.Rows.Zip(erased.Rows).Where(pair => pair.First.Period <= recent.To))
+            foreach (var (row, anonymous) in all.Rows.Zip(erased.Rows)
+                .Where(pair => pair.First.Period <= recent.To && isComplete(pair.First.Period)))
             {
                 var id = row.Period.ToString("O", CultureInfo.InvariantCulture);
                 foreach (var (metric, count) in _metrics.Where(_ => selection.Days?.Contains(id) != false))
@@ -39,6 +40,8 @@ internal sealed class DailySalesCheck(SystemClient client, ShopTruth truth, Comp
                 }
             }
         }
+
+        DateOnly GetDay(DateTimeOffset at) => DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(at, zone).DateTime);
     }
 
     private sealed record Stats(string TimeZone, DateOnly To, IReadOnlyList<Row> Rows);

@@ -25,6 +25,17 @@ internal sealed class OrderTotals
 
     public void Remove(string orderId) => _orders.Remove(orderId);
 
+    /// <summary>Returns a filter for the days whose sales the log still determines.</summary>
+    public Func<DateOnly, bool> GetDayFilter(DateOnly? expiredBefore, Func<DateTimeOffset, DateOnly> getDay)
+    {
+        // What a refund or cancellation adds depends on its order, which may have expired.
+        var uncertain = _orders.Where(order => order is { Key: not "", Value.Placed: null })
+            .SelectMany(order => order.Value.Refunds.Select(refund => (DateTimeOffset?)refund.At)
+                .Append(order.Value.CancelledAt))
+            .OfType<DateTimeOffset>().Select(getDay).ToHashSet();
+        return day => expiredBefore is null || (day > expiredBefore && !uncertain.Contains(day));
+    }
+
     // A cancellation reverses what earlier refunds left, so later refunds add nothing.
     private static IEnumerable<DayEntry> GetEntries(Order order)
     {

@@ -1,6 +1,7 @@
 using Ecom.Cli.Backup;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
+using Npgsql;
 
 namespace Ecom.Cli.Verify;
 
@@ -56,7 +57,12 @@ internal sealed class Verification(InstanceDirectory instance, TimeProvider cloc
     private async Task<Comparison> CompareAsync(
         SystemClient client, ShopTruth truth, Selection selection, CancellationToken cancellation)
     {
-        var comparison = new Comparison { HasErased = await SalesCheck.HasErasedAsync(instance, cancellation) };
+        await using var ingestion = NpgsqlDataSource.Create(SalesCheck.GetConnectionString(instance, "ingestion"));
+        var comparison = new Comparison
+        {
+            HasErased = await SalesCheck.HasErasedAsync(instance, cancellation),
+            ExpiredBefore = await LogExpiryQuery.FindFirstDayAsync(ingestion, cancellation),
+        };
         var fraud = await FraudPayments.ReadAsync(instance, truth, cancellation);
         await new FeatureCheck(client, truth, comparison, clock).CompareAsync(selection, fraud, cancellation);
         await new ProfileCheck(client, truth, comparison).CompareAsync(selection, cancellation);

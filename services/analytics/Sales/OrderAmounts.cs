@@ -18,18 +18,30 @@ internal sealed record OrderAmounts(long Total, long Tax, long Shipping, LineAmo
     public long IncludedTax { get; init; }
 
     public static OrderAmounts Calculate(
-        IEnumerable<OrderLine> sent, Money total, Money? tax, Money? shipping, bool hasCoupon = false)
+        IEnumerable<OrderLine> sent,
+        Money total,
+        Money? tax,
+        Money? shipping,
+        Money? discount = null,
+        bool hasCoupon = false)
     {
         OrderLine[] lines = [.. sent.OrderBy(line => line.ProductId, StringComparer.Ordinal)];
         var values = Array.ConvertAll(lines, line => line.UnitPrice.Amount * line.Quantity);
         var goods = values.Sum();
         var rounding = Math.Min(MaxRounding, lines.Sum(line => (long)line.Quantity / 2));
         var ownTax = Math.Min(tax?.Amount ?? 0, total.Amount);
-        var charged = total.Amount == goods || total.Amount - ownTax == goods ? null : shipping;
+
+        // Some shops state a discount that their prices already include, so the total must confirm it.
+        var reduced = goods - (discount?.Amount ?? 0);
+        var due = FitsWithShipping(reduced) || (FitsWithoutShipping(reduced) && !FitsWithShipping(goods))
+            ? reduced
+            : goods;
+        var keepsShipping = discount is null ? hasCoupon : FitsWithShipping(due);
+        var charged = keepsShipping || !FitsWithoutShipping(due) ? shipping : null;
         var withTax = total.Amount - Math.Min(charged?.Amount ?? 0, total.Amount - ownTax);
         var includedTax = IncludesTax() ? ownTax : 0;
         var paid = withTax - ownTax + includedTax;
-        var excess = Matches(paid) ? 0 : paid - goods;
+        var excess = Matches(paid, goods) ? 0 : paid - goods;
 
         var (untaxed, whole) = includedTax > 0 ? (total.Amount - includedTax, total.Amount) : (1, 1);
         var baseTax = Math.Min(tax?.BaseAmount ?? 0, total.BaseAmount);
@@ -51,12 +63,18 @@ internal sealed record OrderAmounts(long Total, long Tax, long Shipping, LineAmo
             new LineAmounts(line.ProductId, line.Quantity, net[index], discounts[index], line.Cost?.BaseAmount));
         return new(total.BaseAmount, baseTax, baseShipping, [.. amounts]) { IncludedTax = includedTax };
 
-        bool Matches(long amount) => Math.Abs(amount - goods) <= rounding;
+        // Scaling the total, tax and discount after a partial cancellation rounds each of them.
+        bool Matches(long amount, long value) => Math.Abs(amount - value) <= rounding + (value == goods ? 0 : 1);
+
+        bool FitsWithShipping(long value) => Matches(total.Amount - (shipping?.Amount ?? 0), value)
+            || Matches(total.Amount - ownTax - (shipping?.Amount ?? 0), value);
+
+        bool FitsWithoutShipping(long value) => total.Amount == value || total.Amount - ownTax == value;
 
         // Orders do not say so. If the amounts allow both readings, this follows the custom of the currency.
-        bool IncludesTax() => withTax - ownTax < goods && (Matches(withTax)
-            || (!Matches(withTax - ownTax) && total.Currency is not ("USD" or "CAD")
-                && (withTax < goods || (shipping is null && !hasCoupon))));
+        bool IncludesTax() => withTax - ownTax < due && (Matches(withTax, due)
+            || (!Matches(withTax - ownTax, due) && total.Currency is not ("USD" or "CAD")
+                && (withTax < due || (shipping is null && !hasCoupon))));
 
         long ToBase(long amount) => Shares.Scale(
             amount,

@@ -12,10 +12,13 @@ internal sealed class OrderBalance(StoredOrder order)
     private long _shipping = order.Amounts.Shipping;
     private long _unrefunded = order.Paid;
 
+    // Refunds lower total sales at their own exchange rates, and the other amounts at the order's.
+    private long _totalSales = order.Amounts.Total;
+
     private long Net => _lines.Sum(line => line.Net);
 
     /// <summary>Returns everything that has not been refunded.</summary>
-    public OrderAmounts GetRest() => new(_total, _tax, _shipping, Array.FindAll(_lines, HasAmounts));
+    public OrderAmounts GetRest() => new(Math.Max(0, _totalSales), _tax, _shipping, Array.FindAll(_lines, HasAmounts));
 
     /// <summary>Subtracts a refund and returns its parts.</summary>
     public OrderAmounts Take(StoredRefund refund)
@@ -24,6 +27,7 @@ internal sealed class OrderBalance(StoredOrder order)
         var units = Array.ConvertAll(_lines, line => Math.Min(line.Units, returned.GetValueOrDefault(line.Product)));
         long[] worth = [.. _lines.Zip(units, (line, count) => Shares.Scale(line.Net, count, line.Units))];
         _unrefunded -= refund.Total.Currency == order.Currency ? refund.Total.Amount : 0;
+        _totalSales -= refund.Total.BaseAmount;
         var value = _unrefunded <= 0 ? _total : Math.Min(_total, ToBase(refund.Total));
         var (net, tax, shipping) = Split(refund, value, worth.Sum(), units.Count(count => count > 0));
         (_total, _tax, _shipping) = (_total - value, _tax - tax, _shipping - shipping);

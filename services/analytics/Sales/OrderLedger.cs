@@ -90,6 +90,7 @@ internal sealed class OrderLedger
                 RefundId = refund.Id,
                 Customer = refund.Customer,
                 Browser = refund.Browser,
+                Country = refund.Country,
             });
         }
 

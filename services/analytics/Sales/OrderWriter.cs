@@ -163,7 +163,7 @@ internal sealed class OrderWriter(Shop shop)
             sales.Column(sale => sale.Sign * sale.Amounts.Shipping),
             sales.Column(sale => sale.Sign * sale.Amounts.Total),
             sales.Column(sale => sale.Order is not null),
-            sales.Column(sale => sale.Order?.Country ?? ""),
+            sales.Column(sale => sale.Order?.Country ?? sale.Country ?? ""),
             sales.Column(sale => sale.Order?.Coupon ?? ""),
             sales.Column(sale => sale.Order?.Channel ?? ""),
             sales.Column(sale => sale.Order?.Campaign ?? ""),

@@ -15,6 +15,9 @@ internal sealed record Sale(string Kind, DateTimeOffset At, OrderAmounts Amounts
 
     public string? Browser { get; init; }
 
+    /// <summary>The country of a refund whose order is unknown.</summary>
+    public string? Country { get; init; }
+
     public DateTimeOffset? ReceivedAt { get; init; }
 
     /// <summary>The order that gives the dimensions; null if it is unknown.</summary>

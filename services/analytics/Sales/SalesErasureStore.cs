@@ -1,3 +1,4 @@
+using Ecom.Analytics.Customers;
 using Ecom.Contracts.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
@@ -14,7 +15,7 @@ internal sealed class SalesErasureStore(ErasedIds erased)
         const string Find = """
             select sale_id, order_id, refund_id from sales where customer_id = @CustomerId
             union
-            select sale_id, order_id, refund_id from sales where anonymous_id = any(@Browsers) and guest
+            select sale_id, order_id, refund_id from sales where anonymous_id = any(@Own) and guest
             union
             select sale_id, order_id, refund_id
             from unnest(@Shared, @Starts, @Ends) as period (anonymous_id, starts_at, ends_at)
@@ -31,14 +32,7 @@ internal sealed class SalesErasureStore(ErasedIds erased)
             delete from orders where order_key = any(@keys) returning order_key, ledger
             """;
 
-        var person = new
-        {
-            message.CustomerId,
-            Browsers = message.AnonymousIds.ToArray(),
-            Shared = message.SharedBrowsers.Select(period => period.AnonymousId).ToArray(),
-            Starts = message.SharedBrowsers.Select(period => period.From.ToUniversalTime()).ToArray(),
-            Ends = message.SharedBrowsers.Select(period => period.Until.ToUniversalTime()).ToArray(),
-        };
+        var person = ErasedPerson.From(message);
         var sales = await connection.QueryAsync<(long Id, string? Order, string? Refund)>(Find, person, cancellation);
         long[] ids = [.. sales.Select(sale => sale.Id)];
         string[] keys = [.. sales.Select(sale => OrderLedger.GetKey(sale.Order, sale.Refund))];

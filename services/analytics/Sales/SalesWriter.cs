@@ -21,9 +21,6 @@ internal sealed class SalesWriter
 
     private const int MaxBatchSize = 500;
 
-    // Three quarters of the messages that a queue delivers concurrently.
-    private const int Backlog = 48;
-
     private readonly NpgsqlDataSource _database;
     private readonly ErasedIds _erased;
     private readonly OrderWriter _orders;
@@ -40,7 +37,7 @@ internal sealed class SalesWriter
         (_database, _erased, _orders, _merges) = (database, erased, orders, merges);
         _batches = new(MaxBatchSize, WriteAsync, linger: options.Value.WriteInterval)
         {
-            FlushThreshold = Backlog,
+            FlushThreshold = MessageBatcher<object>.Backlog,
             AlwaysLingers = true,
         };
     }

@@ -29,7 +29,8 @@ internal sealed record StoredOrder(DateTimeOffset At, long Paid, string Currency
     {
         var coupon = string.Join(", ", order.Lines.Select(line => line.Coupon).OfType<string>()
             .Union(order.Coupons).Order(StringComparer.Ordinal));
-        var amounts = OrderAmounts.Calculate(order.Lines, order.Total, order.Tax, order.Shipping, coupon.Length > 0);
+        var amounts = OrderAmounts.Calculate(
+            order.Lines, order.Total, order.Tax, order.Shipping, order.Discount, coupon.Length > 0);
         var source = TrafficSource.FromOrder(order.Source);
         return new(order.PlacedAt, order.Total.Amount, order.Total.Currency, amounts)
         {
@@ -55,6 +56,8 @@ internal sealed record StoredRefund(string Id, DateTimeOffset At, Money Total, O
 
     public Money? Shipping { get; init; }
 
+    public string? Country { get; init; }
+
     public string? Customer { get; init; }
 
     public string? Browser { get; init; }
@@ -66,6 +69,7 @@ internal sealed record StoredRefund(string Id, DateTimeOffset At, Money Total, O
         {
             Tax = refund.Tax,
             Shipping = refund.Shipping,
+            Country = refund.Country,
             Customer = refund.CustomerId,
             Browser = refund.AnonymousId,
         };

@@ -1,3 +1,4 @@
+using Ecom.Analytics.Customers;
 using Ecom.Contracts.Customers;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -36,14 +37,7 @@ internal static class VisitErasureStore
             where visit_id = any(array(select visit_id from erased))
             """;
 
-        var arguments = new
-        {
-            message.CustomerId,
-            Own = message.AnonymousIds.ToArray(),
-            Shared = message.SharedBrowsers.Select(period => period.AnonymousId).ToArray(),
-            Starts = message.SharedBrowsers.Select(period => period.From.UtcDateTime).ToArray(),
-            Ends = message.SharedBrowsers.Select(period => period.Until.UtcDateTime).ToArray(),
-        };
+        var arguments = ErasedPerson.From(message);
         await connection.ExecuteAsync(Sql, arguments, cancellation);
     }
 }

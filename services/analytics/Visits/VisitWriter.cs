@@ -15,7 +15,6 @@ namespace Ecom.Analytics.Visits;
 internal sealed class VisitWriter
 {
     private const int MaxBatchSize = 64;
-    private const int Backlog = 48;
 
     private readonly NpgsqlDataSource _database;
     private readonly ErasedIds _erased;
@@ -33,7 +32,7 @@ internal sealed class VisitWriter
         (_database, _erased, _mapping, _shop) = (database, erased, mapping, shop);
         _batcher = new(MaxBatchSize, WriteAsync, linger: options.Value.WriteInterval)
         {
-            FlushThreshold = Backlog,
+            FlushThreshold = MessageBatcher<object>.Backlog,
             AlwaysLingers = true,
         };
     }

@@ -82,4 +82,6 @@ internal sealed record OrderEdit(string OrderId, DateTimeOffset At, IReadOnlyLis
     public Money? Tax { get; init; }
 
     public Money? Shipping { get; init; }
+
+    public Money? Discount { get; init; }
 }

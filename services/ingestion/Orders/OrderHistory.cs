@@ -200,7 +200,14 @@ internal sealed class OrderHistory
         }
 
         var edit = Amounts.Replace(sent, money => money.InCurrencyOf(order.Total));
-        return order with { Lines = edit.Lines, Total = edit.Total, Tax = edit.Tax, Shipping = edit.Shipping };
+        return order with
+        {
+            Lines = edit.Lines,
+            Total = edit.Total,
+            Tax = edit.Tax,
+            Shipping = edit.Shipping,
+            Discount = edit.Discount,
+        };
     }
 
     // Tax and discounts shrink with the goods, while shipping stays. An order without any goods left is cancelled.
@@ -225,7 +232,8 @@ internal sealed class OrderHistory
         var shipping = Math.Min(order.Total.Amount, order.Shipping?.Amount ?? 0);
         var total = order.Total.WithAmount(shipping + (long)decimal.Round((order.Total.Amount - shipping) * share));
         var tax = order.Tax?.WithAmount((long)decimal.Round(order.Tax.Amount * share));
-        return (order with { Lines = lines, Total = total, Tax = tax }, null);
+        var discount = order.Discount?.WithAmount((long)decimal.Round(order.Discount.Amount * share));
+        return (order with { Lines = lines, Total = total, Tax = tax, Discount = discount }, null);
 
         static decimal GetValue(IEnumerable<OrderLine> goods) =>
             goods.Sum(line => (decimal)line.UnitPrice.Amount * line.Quantity);

@@ -140,6 +140,9 @@ internal sealed class OrderMessages(ReadEvent cause)
             ReceivedAt = one.ReceivedAt,
             PartitionKey = one.PartitionKey,
             TraceParent = one.TraceParent,
+
+            // Earlier releases did not store the discount, and not every source of an order states it.
+            Discount = one.Discount is null ? null : other.Discount ?? one.Discount,
         };
 
     private static bool AreEqual(OrderRefunded one, OrderRefunded other) => one.Lines.SequenceEqual(other.Lines)

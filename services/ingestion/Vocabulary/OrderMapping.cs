@@ -40,6 +40,7 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
             Total = _total.Read(properties, lines, currency),
             Tax = money.Optional(properties, "tax", currency),
             Shipping = money.Optional(properties, "shipping", currency),
+            Discount = _total.ReadDiscount(properties.Lenient, lines, currency),
             Affiliation = properties.Lenient.Description("affiliation"),
             Country = properties.Lenient.Country("country"),
             Coupons = Coupons(properties),
@@ -79,6 +80,7 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
         {
             Tax = money.Optional(envelope.Properties, "tax", currency),
             Shipping = money.Optional(envelope.Properties, "shipping", currency),
+            Discount = _total.ReadDiscount(envelope.Properties.Lenient, lines, currency),
         };
         return properties.Errors is { Rejection: null } or { MissingRate: not null }
             && lines.Rejected.All(line => line.Reason == Reasons.NotAProduct) ? edit : null;

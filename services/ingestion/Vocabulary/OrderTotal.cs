@@ -39,6 +39,20 @@ internal sealed class OrderTotal(MoneyReader money)
         return money.FromMinor(Math.Min(total, MaxTotal), currency);
     }
 
+    /// <summary>Returns the stated discount on the goods, or null if there is no valid one.</summary>
+    public Money? ReadDiscount(Fields properties, ReadLines lines, EventCurrency currency)
+    {
+        if (Amount(properties, "discount", currency.Code) is not { } discount)
+        {
+            return null;
+        }
+
+        // Shopify states free shipping as a discount that does not lower the subtotal.
+        var isFreeShipping = discount == Amount(properties, "shipping", currency.Code)
+            && Amount(properties, "subtotal", currency.Code) == lines.Amount;
+        return money.FromMinor(isFreeShipping ? 0 : discount, currency);
+    }
+
     // Returns the cost of the goods after discounts and before shipping and tax, or null if it is unknown.
     private static long? Goods(Fields properties, ReadLines lines, string currency)
     {

@@ -56,6 +56,7 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
             Total = amounts.Total,
             Tax = amounts.Tax,
             Shipping = amounts.Shipping,
+            Country = properties.Lenient.Country("country"),
             RefundedAt = envelope.OccurredAt,
             ReceivedAt = envelope.Receipt.ReceivedAt,
             Backfill = envelope.Backfill,

@@ -30,6 +30,10 @@ public sealed record OrderPlaced
     /// <summary>The shipping charge; null if unknown.</summary>
     public Money? Shipping { get; init; }
 
+    /// <summary>The order discount that the shop stated, which unit prices may include; otherwise absent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? Discount { get; init; }
+
     /// <summary>The store or sales channel that took the order; null if unknown.</summary>
     public string? Affiliation { get; init; }
 

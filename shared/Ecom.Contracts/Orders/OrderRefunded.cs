@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Ecom.Contracts.Orders;
 
 /// <summary>Goods were returned, or money was refunded. Published by ingestion.</summary>
@@ -29,6 +31,10 @@ public sealed record OrderRefunded
 
     /// <summary>The refunded shipping charge; null if the sender did not provide it.</summary>
     public Money? Shipping { get; init; }
+
+    /// <summary>The ISO 3166 country, if the sender provided it; otherwise absent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Country { get; init; }
 
     /// <summary>Event time, UTC.</summary>
     public required DateTimeOffset RefundedAt { get; init; }

@@ -54,9 +54,8 @@ public static class OptionalFields
     }
 
     /// <summary>Writes affiliation, tax and shipping into the open properties of an order.</summary>
-    public static void WriteOrder(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<Record> rows)
+    public static void WriteOrder(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<Record> rows, decimal? tax)
     {
-        var tax = order.Tax is null ? ReadAmount(rows, Tax) ?? ReadLineTax(order) : null;
         var shipping = order.Shipping is null ? ReadAmount(rows, Shipping) : null;
         EventJson.Write(to, "affiliation", rows.First(Affiliation));
         EventJson.Write(to, "tax", tax);
@@ -68,6 +67,10 @@ public static class OptionalFields
             to.WriteNumber("total", Math.Max(0, order.Paid));
         }
     }
+
+    /// <summary>Reads the tax that an order's total includes; null if the rows have none.</summary>
+    public static decimal? ReadTax(ShopOrder order, IReadOnlyList<Record> rows) =>
+        ReadAmount(rows, Tax) ?? ReadLineTax(order);
 
     /// <summary>Reads a non-negative number; null if the row has none.</summary>
     public static decimal? ReadNumber(Record row, string target)

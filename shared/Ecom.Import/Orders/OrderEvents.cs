@@ -99,6 +99,7 @@ public sealed class OrderEvents(EventJson json)
     {
         var id = $"{order.Source}-{order.Id}";
         var updatedAt = OrderVersions.IsComplete(rows) ? OrderVersions.GetTime(rows) : null;
+        var includedTax = order.Tax is null ? OptionalFields.ReadTax(order, rows) : null;
         return updatedAt is null
             ? json.Write("Order Completed", id, order.PlacedAt, order.Actor, WriteContent, WriteDetails)
             : json.WriteVersion("Order Completed", id, order.PlacedAt, order.Actor, WriteContent, WriteDetails);
@@ -106,13 +107,13 @@ public sealed class OrderEvents(EventJson json)
         void WriteContent(Utf8JsonWriter to)
         {
             to.WriteString("order_id", order.Id);
-            WriteOrder(to, order);
+            WriteOrder(to, order, rows, includedTax);
             WriteLines(to, order, order.Sold);
         }
 
         void WriteDetails(Utf8JsonWriter to)
         {
-            OptionalFields.WriteOrder(to, order, rows);
+            OptionalFields.WriteOrder(to, order, rows, includedTax);
             PaymentJson.WriteIds(to, rows);
             WriteUpdateTime(to, updatedAt);
         }
@@ -162,14 +163,17 @@ public sealed class OrderEvents(EventJson json)
         };
     }
 
-    private static void WriteOrder(Utf8JsonWriter to, ShopOrder order)
+    private static void WriteOrder(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<Record> rows, decimal? includedTax)
     {
+        // A discount that was derived from a total with tax would imply that the prices include the tax.
+        var isDerived = order is { Total: not null, Coupon: not null } && (order.Tax ?? includedTax) > 0
+            && (rows.With(Targets.Discount) ?? rows.With(Targets.DiscountPercent)) is null;
         EventJson.Write(to, "currency", order.Currency);
         EventJson.Write(to, "country", order.Country);
         EventJson.Write(to, "coupon", order.Coupon);
         EventJson.Write(to, "total", order.Total);
         EventJson.Write(to, "subtotal", order.Subtotal);
-        EventJson.Write(to, "discount", order.Discount);
+        EventJson.Write(to, "discount", isDerived ? null : order.Discount);
         EventJson.Write(to, "shipping", order.Shipping);
         EventJson.Write(to, "tax", order.Tax);
     }

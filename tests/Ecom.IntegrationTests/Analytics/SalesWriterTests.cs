@@ -128,6 +128,33 @@ public sealed class SalesWriterTests(AnalyticsFixture fixture) : AnalyticsTest(f
     }
 
     [Fact]
+    public async Task An_erased_order_counts_once_and_only_a_refund_lowers_its_sales()
+    {
+        var order = Order("1", "ann", Now, _tea);
+        await WriteAsync(order);
+        await Analytics.PublishAsync(Erased("ann", Now));
+
+        await WriteAsync(
+            Change("1", 2, new() { Order = order }, new()),
+            Change("1", 3, new(), new() { Order = order with { CustomerId = "bob" } }),
+            Cancellation("1", Now),
+            Refund("a", "1", Now.AddDays(1), 2_000));
+
+        await AssertSalesAsync("kind, erased, order_id, customer_id, total", "order t 2000", "refund f 1 -2000");
+    }
+
+    [Fact]
+    public async Task A_refund_has_its_own_country_only_without_an_order()
+    {
+        await WriteAsync(
+            Refund("a", null, Now, 100) with { Country = "FR" },
+            Refund("b", "1", Now, 100) with { Country = "FR" },
+            Order("1", "ann", Now, _tea) with { Country = "DE" });
+
+        await AssertSalesAsync("refund_id, country", "DE", "a FR", "b DE");
+    }
+
+    [Fact]
     public async Task Days_follow_daylight_saving_time_and_a_change_of_the_time_zone()
     {
         const string Days = """

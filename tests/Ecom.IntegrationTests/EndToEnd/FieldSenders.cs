@@ -31,7 +31,7 @@ internal sealed class FieldSenders(HttpClient client)
 
     private const string Order = """
         {"order_id":"o-#","total":913.47,"country":"GB","coupon":"WELCOME",
-         "tax":15.29,"shipping":4.93,"affiliation":"Outlet","products":[
+         "tax":15.29,"shipping":4.93,"discount":4.93,"affiliation":"Outlet","products":[
          {"product_id":"GIFT","price":251.17,"quantity":2,"list_price":303.19,"cost":107.23,"coupon":"SPRING"},
          {"product_id":"tea","price":411.13,"discount":20.04}]}
         """;

@@ -22,6 +22,9 @@ internal static class SentFields
         ForLine("coupon", 0, new("coupon", "SPRING"), "coupon", "coupon", "SPRING"),
         ForEvent("coupon of an order", new("OrderPlaced.coupons.0", "WELCOME"),
             new("OrderPlaced.coupon", "WELCOME"), new("order.coupon", "WELCOME")),
+        ForEvent("discount of an order", new("OrderPlaced.discount.amount", "493"),
+            Place.Nowhere("Only analytics splits a total into its parts."),
+            Place.Nowhere("It is made of the history.")),
 
         ForCatalogue("price", new("price.amount", "45555"), "amount",
             new("product.features.product_price_365d", "45555")),

@@ -1,4 +1,5 @@
 using Dapper;
+using Ecom.Cli.Verify;
 using Ecom.Ingestion.RawLog;
 using Ecom.Storage.Jobs;
 using Ecom.Testing;
@@ -40,6 +41,22 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
         await Eventually.ReadAsync(
             () => IngestionFixture.GetAsync(alone.Service, "/v1/log", "read"),
             log => log.GetProperty("messages").GetArrayLength() == 2);
+    }
+
+    [Fact]
+    public async Task Verification_finds_the_oldest_day_once_an_order_has_expired()
+    {
+        var clock = new SetClock(_start);
+        await using var alone = await StartAsync(clock);
+        await alone.SendOrderAsync("old", "1");
+        clock.Now = _start.AddDays(1);
+        await alone.SendOrderAsync("kept", "2");
+        Assert.Null(await LogExpiryQuery.FindFirstDayAsync(alone.Database, default));
+
+        clock.Now = _start.AddDays(401);
+        await alone.PruneAsync();
+
+        Assert.Equal(new DateOnly(2026, 1, 2), await LogExpiryQuery.FindFirstDayAsync(alone.Database, default));
     }
 
     [Fact]
@@ -241,6 +258,8 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
     private sealed class IsolatedService(ServiceHost service, NpgsqlDataSource database) : IAsyncDisposable
     {
         public ServiceHost Service => service;
+
+        public NpgsqlDataSource Database => database;
 
         public Task PruneAsync() => service.Services.GetRequiredService<RetentionJob>()
             .PruneAsync(RetentionStore.MessageKeys, default);

@@ -27,6 +27,41 @@ public sealed class OrderAmountsTests
         Assert.Equal((name, net, discounts, shipping), (name, line.Net, line.Discounts, amounts.Shipping));
     }
 
+    [Theory]
+    [InlineData("equal to shipping", "GBP", 5_000, 0, 500, 4_500, 500, 500)]
+    [InlineData("not stated", "GBP", 5_000, 0, null, 4_500, 500, 500)]
+    [InlineData("free shipping", "GBP", 5_000, 0, 0, 5_000, 0, 0)]
+    [InlineData("with free shipping", "GBP", 4_000, 0, 1_000, 4_000, 1_000, 0)]
+    [InlineData("already in the prices", "GBP", 5_500, 0, 500, 5_000, 0, 500)]
+    [InlineData("tax added", "GBP", 4_200, 700, 2_000, 3_000, 2_000, 500)]
+    [InlineData("tax added, rounded", "GBP", 4_199, 700, 2_000, 2_999, 2_001, 500)]
+    [InlineData("tax included", "USD", 4_500, 900, 1_000, 3_200, 800, 400)]
+    public void The_discount_of_a_coupon_decides_shipping_and_tax(
+        string name, string currency, int total, int tax, int? stated, long net, long discounts, long shipping)
+    {
+        var paid = Amount(total)! with { Currency = currency };
+
+        var amounts = OrderAmounts.Calculate(
+            [Line("coat", 5_000)], paid, Amount(tax), Amount(500), Amount(stated), hasCoupon: true);
+
+        var line = Assert.Single(amounts.Lines);
+        Assert.Equal((name, net, discounts, shipping), (name, line.Net, line.Discounts, amounts.Shipping));
+    }
+
+    [Theory]
+    [InlineData(4_000, 0.9, 4_900, 5_100)]
+    [InlineData(4_000, 0.8, 5_300, 5_100)]
+    [InlineData(10_000, 0.9, 0, 0)]
+    public void A_cancellation_reverses_what_a_refund_at_another_rate_left(int paid, double rate, long total, long net)
+    {
+        var amounts = OrderAmounts.Calculate([Line("coat", 10_000, 1, 0.85)], Amount(10_000, 0.85)!, null, null);
+        var balance = new OrderBalance(new(default, 10_000, "EUR", amounts));
+
+        balance.Take(Refund(Amount(paid, rate)!, []));
+
+        Assert.Equal((total, net), (balance.GetRest().Total, balance.GetRest().Lines.Sum(line => line.Net)));
+    }
+
     [Fact]
     public void A_discount_is_spread_by_the_largest_remainder()
     {

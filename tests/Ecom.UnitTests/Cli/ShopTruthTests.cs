@@ -83,6 +83,20 @@ public sealed class ShopTruthTests
     }
 
     [Fact]
+    public void Days_that_depend_on_expired_orders_are_not_compared()
+    {
+        var orders = new OrderTotals();
+        orders.Add(Order("kept", 500) with { PlacedAt = _now.AddDays(2) });
+        orders.Add(Refund("r", "expired", 20) with { RefundedAt = _now.AddDays(3) });
+        DateOnly[] days = [.. Enumerable.Range(0, 5).Select(GetDay(_now).AddDays)];
+
+        Assert.Equal(days, days.Where(orders.GetDayFilter(null, GetDay)));
+        Assert.Equal([days[2], days[4]], days.Where(orders.GetDayFilter(days[1], GetDay)));
+
+        static DateOnly GetDay(DateTimeOffset at) => DateOnly.FromDateTime(at.UtcDateTime);
+    }
+
+    [Fact]
     public void Bot_events_are_not_counted()
     {
         var truth = new ShopTruth();

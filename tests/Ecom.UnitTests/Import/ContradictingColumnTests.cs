@@ -68,6 +68,19 @@ public sealed class ContradictingColumnTests : IDisposable
             (report.Sales, report.Revenue, report.Refunds, report.Refunded, report.Rejected));
     }
 
+    [Fact]
+    public void A_discount_that_is_derived_from_a_total_with_tax_is_not_sent()
+    {
+        var history = _files.Read("""
+            Order ID,Date,Email,SKU,Quantity,Price,Coupon Code,Tax,Order Total
+            101,2026-03-15,ann@example.com,MUG,1,120.00,TEN,8.64,116.64
+            """);
+
+        var order = Assert.Single(ShopFiles.Events(history, "Order Completed")).GetProperty("properties");
+        Assert.Equal(8.64m, order.GetProperty("tax").GetDecimal());
+        Assert.False(order.TryGetProperty("discount", out _));
+    }
+
     [Theory]
     [InlineData("Discount", "10.00")]
     [InlineData("Coupon Code", "TWOFORONE")]

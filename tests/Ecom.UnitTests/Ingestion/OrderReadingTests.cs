@@ -29,6 +29,10 @@ public sealed class OrderReadingTests
         Assert.Equal(2, read.LineCount);
     }
 
+    [Fact]
+    public void A_refund_keeps_its_country() => Assert.Equal(
+        "FR", Read.Message<OrderRefunded>(Read.Track("Order Refunded", new { total = 5, country = "France" })).Country);
+
     // Segment's example: 19 + 2 × 3 = 25, less 2.50 discount = 22.50, and 3 for shipping and 2 tax = 27.50.
     [Theory]
     [InlineData("", 2500)]
