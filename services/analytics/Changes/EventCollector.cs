@@ -64,16 +64,28 @@ internal sealed class EventCollector(PeerClient peers, HistoryReader histories, 
             await peers.GetAsync<Sender[]>(Peer.Ingestion, $"v1/data-health/senders", cancellation);
         var events =
             from sender in senders ?? []
-            where sender is { IsSilent: true, LastEventAt: not null }
-            let day = shop.GetDay(sender.LastEventAt!.Value)
-            where day >= periods.Before.From && day <= periods.After.To
+            from silence in sender.Silences ?? []
+            where Overlaps(silence, periods.Before) || Overlaps(silence, periods.After)
+            orderby silence.To ?? DateTimeOffset.MaxValue descending
             let name = seesNames ? $"The sender {sender.Client}" : "One of the shop's systems"
             select new CoincidingEvent(
                 ChangeKinds.SilentSender,
-                day,
-                $"{name} has sent no events since {ChangeText.Format(day)}.",
+                shop.GetDay(silence.From),
+                $"{name} {Describe(silence)}.",
                 Label: seesNames ? sender.Client : "");
         return new(events, unavailable);
+
+        bool Overlaps(Silence silence, Period period) => silence.From < period.GetEnd(shop.TimeZone)
+            && (silence.To is null || silence.To > period.GetStart(shop.TimeZone));
+
+        string Describe(Silence silence) => silence.To switch
+        {
+            null => $"has sent no events since {FormatDay(silence.From)}",
+            { } to when shop.GetDay(to) == shop.GetDay(silence.From) => $"sent no events for hours on {FormatDay(to)}",
+            { } to => $"sent no events between {FormatDay(silence.From)} and {FormatDay(to)}",
+        };
+
+        string FormatDay(DateTimeOffset time) => ChangeText.Format(shop.GetDay(time));
     }
 
     private async Task<Found> FindUnknownViewsAsync(PeriodPair periods, CancellationToken cancellation)
@@ -126,7 +138,9 @@ internal sealed class EventCollector(PeerClient peers, HistoryReader histories, 
 
     private sealed record Found(IEnumerable<CoincidingEvent> Events, string? Unavailable = null);
 
-    private sealed record Sender(string Client, DateTimeOffset? LastEventAt, bool IsSilent);
+    private sealed record Sender(string Client, Silence[]? Silences);
+
+    private sealed record Silence(DateTimeOffset From, DateTimeOffset? To);
 
     private sealed record Stopped(
         long Fraud, long FraudAmount, long Genuine, long GenuineAmount, long Undecided, long UndecidedAmount)

@@ -69,7 +69,8 @@ internal sealed class SenderStore(NpgsqlDataSource database, ApiKeys keys, TimeP
 
         Sender Summarize(IGrouping<string, Row> hours)
         {
-            var deadline = Sender.GetDeadline([.. hours.Select(hour => hour.LastLiveAt).OfType<DateTimeOffset>()]);
+            DateTimeOffset[] times = [.. hours.Select(hour => hour.LastLiveAt).OfType<DateTimeOffset>()];
+            var deadline = Sender.GetDeadline(times);
             return new Sender(
                 hours.Key,
                 keys.IsPublic(hours.Key),
@@ -78,7 +79,8 @@ internal sealed class SenderStore(NpgsqlDataSource database, ApiKeys keys, TimeP
                 hours.Sum(hour => hour.Accepted),
                 hours.Sum(hour => hour.Rejected),
                 deadline,
-                IsSilent: deadline < now);
+                IsSilent: deadline < now,
+                Silence.Find(times, now));
         }
     }
 

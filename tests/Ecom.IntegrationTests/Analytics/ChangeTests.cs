@@ -47,7 +47,7 @@ public sealed class ChangeTests(AnalyticsFixture analytics) : AnalyticsTest(anal
     {
         var at = Now.AddDays(-3);
         Respond("/v1/promotions", new { name = "Autumn", firstDay = "2026-11-01", lastDay = "2026-11-14" });
-        Respond("/v1/data-health/senders", new { client = "till", lastEventAt = at, isSilent = true });
+        Respond("/v1/data-health/senders", new { client = "till", silences = new[] { new { from = at } } });
         string[] scopes = [Scopes.Fraud];
         Respond("/v1/audit/configuration", new { at, actor = "fraud@shop.example", subject = "rule:big", scopes });
         Analytics.Responses["/v1/results/stopped"] = request => Results.Json(new
