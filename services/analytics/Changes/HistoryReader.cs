@@ -22,32 +22,22 @@ internal sealed class HistoryReader(StatsReader stats, NpgsqlDataSource database
         {
             Interval = Interval.Day,
         };
-        var days = await ReadDaysAsync(daily, cancellation);
-        foreach (var name in Slice.ProductDimensions.Concat(Slice.VisitDimensions))
-        {
-            var by = Dimension.Parse(name);
-            var groups = (await stats.ReadAsync(compared with { By = by }, cancellation)).Groups
-                .Where(group => group.Key != "")
-                .Select(group => (group.Key, Pair: new SumPair(ToSums(group.Previous), ToSums(group.Values))))
-                .OrderByDescending(group => group.Pair.Sum.Sales).ToArray();
-            string[] filters =
-            [
-                .. groups.OrderByDescending(group => Math.Abs(group.Pair.Change.NetSales))
-                    .Take(ChangeAnalysis.MaxContributors).Union(groups).Take(MaxSlices)
-                    .Select(group => $"{name}:{group.Key}"),
-            ];
-            if (filters.Length > 0)
-            {
-                var metrics = Dimension.OfVisits.Contains(by) ? _all : _ofSales;
-                days.AddRange(await ReadDaysAsync(
-                    daily with { Metrics = metrics, By = by, Filters = Filters.Parse(filters) }, cancellation));
-            }
-        }
 
-        var sold = await stats.ReadAsync(compared with { By = Dimension.Product }, cancellation);
-        var sales = sold.Groups.ToDictionary(
-            group => group.Key, group => Math.Max(ToSums(group.Previous).Sales, ToSums(group.Values).Sales));
-        return new ShopHistory(periods, days, await ReadOffersAsync(periods, sales, cancellation));
+        // Two reports can run at once.
+        var slices = await Task.WhenAll(
+            ReadSlicesAsync(Slice.ProductDimensions, compared, daily, cancellation),
+            ReadSlicesAsync(Slice.VisitDimensions, compared, daily, cancellation));
+        var (days, offers) = (ReadDaysAsync(daily, cancellation), ReadSoldAsync());
+        await Task.WhenAll(days, offers);
+        return new ShopHistory(periods, (await days).Concat(slices.SelectMany(some => some)), await offers);
+
+        async Task<ProductOffers[]> ReadSoldAsync()
+        {
+            var sold = await stats.ReadAsync(compared with { By = Dimension.Product }, cancellation);
+            var sales = sold.Groups.ToDictionary(
+                group => group.Key, group => Math.Max(ToSums(group.Previous).Sales, ToSums(group.Values).Sales));
+            return await ReadOffersAsync(periods, sales, cancellation);
+        }
     }
 
     /// <summary>Reads the prices and availability of the products whose sales are given by id.</summary>
@@ -116,6 +106,34 @@ internal sealed class HistoryReader(StatsReader stats, NpgsqlDataSource database
         figures.Get(Metric.Refunds),
         hasVisits ? figures.Get(Metric.Visits) : 0,
         hasVisits ? figures.Get(Metric.OrderVisits) : 0);
+
+    private async Task<List<DailySums>> ReadSlicesAsync(
+        IEnumerable<string> dimensions, StatsSelection compared, StatsSelection daily, CancellationToken cancellation)
+    {
+        List<DailySums> days = [];
+        foreach (var name in dimensions)
+        {
+            var by = Dimension.Parse(name);
+            var groups = (await stats.ReadAsync(compared with { By = by }, cancellation)).Groups
+                .Where(group => group.Key != "")
+                .Select(group => (group.Key, Pair: new SumPair(ToSums(group.Previous), ToSums(group.Values))))
+                .OrderByDescending(group => group.Pair.Sum.Sales).ToArray();
+            string[] filters =
+            [
+                .. groups.OrderByDescending(group => Math.Abs(group.Pair.Change.NetSales))
+                    .Take(ChangeAnalysis.MaxContributors).Union(groups).Take(MaxSlices)
+                    .Select(group => $"{name}:{group.Key}"),
+            ];
+            if (filters.Length > 0)
+            {
+                var metrics = Dimension.OfVisits.Contains(by) ? _all : _ofSales;
+                days.AddRange(await ReadDaysAsync(
+                    daily with { Metrics = metrics, By = by, Filters = Filters.Parse(filters) }, cancellation));
+            }
+        }
+
+        return days;
+    }
 
     private async Task<List<DailySums>> ReadDaysAsync(StatsSelection selection, CancellationToken cancellation) =>
     [

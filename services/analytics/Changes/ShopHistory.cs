@@ -36,9 +36,7 @@ internal sealed class ShopHistory
         PeriodPair[] all = [.. periods.GetWithEarlier()];
         Earlier = CountEarlier(day => day.Sums.Orders > 0);
         EarlierWithVisits = Math.Min(Earlier, CountEarlier(day => day.Sums.Visits > 0));
-        _pairs = slices.ToDictionary(
-            slice => slice.Key,
-            slice => Array.ConvertAll(all, one => new SumPair(Sum(slice, one.Before), Sum(slice, one.After))));
+        _pairs = slices.ToDictionary(slice => slice.Key, slice => Sum([.. slice], all));
 
         int CountEarlier(Func<DailySums, bool> isRecorded)
         {
@@ -76,7 +74,20 @@ internal sealed class ShopHistory
     public bool ShareProducts(Slice one, Slice other) =>
         one == other || Products.Any(product => product.IsIn(one) && product.IsIn(other));
 
-    private static Sums Sum(IEnumerable<DailySums> days, Period period) => days
-        .Where(day => day.Day >= period.From && day.Day <= period.To)
-        .Aggregate(default(Sums), (sum, day) => sum + day.Sums);
+    private static SumPair[] Sum(DailySums[] days, PeriodPair[] pairs) =>
+        Array.ConvertAll(pairs, pair => new SumPair(Sum(days, pair.Before), Sum(days, pair.After)));
+
+    private static Sums Sum(DailySums[] days, Period period)
+    {
+        var (from, to, sum) = (period.From, period.To, default(Sums));
+        foreach (var day in days)
+        {
+            if (day.Day >= from && day.Day <= to)
+            {
+                sum += day.Sums;
+            }
+        }
+
+        return sum;
+    }
 }

@@ -58,5 +58,8 @@ internal sealed record Dimension(string Name, string Label, string Definition)
         (choices ?? All).FirstOrDefault(dimension => dimension.Name == name) ?? throw new BadHttpRequestException(
             $"'{name}' is not a dimension of this report. Choose from {string.Join(", ", choices ?? All)}.");
 
+    // Filters look up a dimension for every value, and the default would hash the whole definition.
+    public override int GetHashCode() => Name.GetHashCode(StringComparison.Ordinal);
+
     public override string ToString() => Name;
 }

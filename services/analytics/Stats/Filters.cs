@@ -44,7 +44,10 @@ internal sealed class Filters
         List<string> conditions = ["true"];
         foreach (var (dimension, values) in _values)
         {
-            var (name, column) = ($"filter_{dimension}", $"coalesce({table}.{dimension.Column}, '')");
+            var (name, column) = ($"filter_{dimension}", $"{table}.{dimension.Column}");
+
+            // The columns of visits are never null, and coalesce would hide their statistics from the planner.
+            column = Dimension.OfVisits.Contains(dimension) ? column : $"coalesce({column}, '')";
             arguments[name] = values;
             conditions.Add(dimension == Dimension.Category
                 ? $"lower({column} || ' / ') ^@ any(array(select lower(unnest(@{name}) || ' / ')))"

@@ -71,12 +71,16 @@ internal sealed class LookupReader(StatsSelection selection, GroupIndex groups)
         await using var command = new NpgsqlCommand(
             $"select product_id, {string.Join(", ", _attributes.Select(by => by.Column))} from products", connection);
         await using var reader = await command.ExecuteReaderAsync(cancellation);
+        var known = Array.ConvertAll(_attributes, _ => new Dictionary<string, int>());
         while (await reader.ReadAsync(cancellation))
         {
             var code = 0;
             for (var at = 0; at < _attributes.Length && code != GroupIndex.Excluded; at++)
             {
-                code |= groups.GetCode(_attributes[at], reader.GetString(at + 1));
+                var value = reader.GetString(at + 1);
+                code |= known[at].TryGetValue(value, out var found)
+                    ? found
+                    : known[at][value] = groups.GetCode(_attributes[at], value);
             }
 
             _products[reader.GetString(0)] = code;

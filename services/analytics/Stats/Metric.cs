@@ -117,6 +117,9 @@ internal sealed record Metric(string Name, string Label, string Unit, string Def
     /// <summary>The columns whose sums it needs.</summary>
     public IEnumerable<string> Columns => new[] { Column, Divisor, Requires }.OfType<string>();
 
+    /// <summary>The column whose sum is the value, or null if the value needs more than that.</summary>
+    public string? SumColumn => Divisor is null && Requires is null ? Column : null;
+
     private string Column { get; init; } = Name;
 
     private string? Divisor { get; init; }

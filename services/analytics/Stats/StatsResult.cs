@@ -20,7 +20,7 @@ internal readonly struct Figures(Dictionary<string, long[]>? sums, int group)
     public decimal? this[Metric metric] => metric.Compute(GetSum);
 
     /// <summary>Returns a count or an amount, or zero if it is undefined.</summary>
-    public long Get(Metric metric) => (long)(this[metric] ?? 0);
+    public long Get(Metric metric) => metric.SumColumn is { } column ? GetSum(column) : (long)(this[metric] ?? 0);
 
-    private long GetSum(string column) => sums?[column].ElementAtOrDefault(group) ?? 0;
+    private long GetSum(string column) => sums?[column] is { } values && group < values.Length ? values[group] : 0;
 }

@@ -16,7 +16,8 @@ namespace Ecom.Analytics.Stats.Blocks;
 /// <param name="translate">Returns the code of a text. Omit it for a column that will be packed.</param>
 internal sealed class BlockColumn(string name, Func<string, int>? translate = null)
 {
-    public const int MaxRows = 16_384;
+    // This keeps the buffers off the large object heap, which only a full garbage collection frees.
+    public const int MaxRows = 8_192;
 
     private const int HeaderLength = sizeof(long) + 1;
     private const int MaxCachedCodes = 50_000;
