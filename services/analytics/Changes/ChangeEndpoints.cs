@@ -25,20 +25,23 @@ internal static class ChangeEndpoints
         Shop shop,
         TimeProvider clock,
         ClaimsPrincipal caller,
-        [Description("The first day, in the shop's time zone. By default, the period has 7 days.")] DateOnly? from,
-        [Description("The last day, inclusive. The default and the latest choice is yesterday.")] DateOnly? to,
+        [Description("The first day (YYYY-MM-DD), in the shop's time zone. By default, the period has 7 days.")]
+        string? from,
+        [Description("The last day (YYYY-MM-DD), inclusive. The default and the latest choice is yesterday.")]
+        string? to,
         CancellationToken cancellation,
         [Description(PeriodParameters.CompareDescription)] string compare = "week")
     {
         var now = clock.GetUtcNow();
         var yesterday = shop.GetDay(now).AddDays(-1);
-        if (from > yesterday || to > yesterday)
+        var (first, last) = (Period.ParseDay(from, "from"), Period.ParseDay(to, "to"));
+        if (first > yesterday || last > yesterday)
         {
             throw new BadHttpRequestException(
                 $"Only complete days can be compared. Choose a period that ends on {yesterday:O} or earlier.");
         }
 
-        var period = Period.Parse(from, to, yesterday, DefaultDays);
+        var period = Period.Parse(first, last, yesterday, DefaultDays);
         if (period.Days > MaxDays)
         {
             throw new BadHttpRequestException($"The period has {period.Days} days. Choose at most {MaxDays}.");

@@ -83,6 +83,7 @@ internal sealed class ChangeText(ShopHistory history, string currency)
         "" => "",
         Slice.Group => $" of {history.GetLabel(slice)}",
         Slice.Category => $" in {slice.Key}",
+        "country" => $" from {Countries.Names.GetValueOrDefault(slice.Key, slice.Key)}",
         "device" => $" on {slice.Key} devices",
         "channel" => $" from the channel {slice.Key.Replace('_', ' ')}",
         _ => $" from the {slice.Dimension} {slice.Key}",

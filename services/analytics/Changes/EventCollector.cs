@@ -107,7 +107,7 @@ internal sealed class EventCollector(PeerClient peers, HistoryReader histories, 
             return new([], both[0].Unavailable ?? both[1].Unavailable);
         }
 
-        var text = $"Fraud screening stopped {ChangeText.Count(after.Count)} purchases worth "
+        var text = $"Fraud screening held or blocked {ChangeText.Count(after.Count)} purchases worth "
             + $"{Currencies.Format(after.Amount, shop.BaseCurrency)}, up from {ChangeText.Count(before.Count)}.";
         return new([new(ChangeKinds.BlockedPayments, null, text)]);
 

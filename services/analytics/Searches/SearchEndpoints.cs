@@ -28,6 +28,7 @@ internal static class SearchEndpoints
     {
         var page = new SearchPage(only, sort, table.Offset, table.Size);
         var report = await searches.ReadAsync(days.Parse(), filters.Parse(Dimension.OfVisits), page, cancellation);
+        var minorUnit = new decimal(1, 0, 0, false, (byte)days.Shop.MinorDigits);
         table.SetHeaders(report.Total);
         return !table.IsCsv ? TypedResults.Ok(report) : CsvFile.Create(
             "searches",
@@ -38,6 +39,7 @@ internal static class SearchEndpoints
             ("unknown_results", row => row.UnknownResults),
             ("without_clicks", row => row.WithoutClicks),
             ("orders", row => row.Orders),
-            ("sales", row => row.Sales / Math.Pow(10, days.Shop.MinorDigits)));
+            ("sales", row => (FormattableString)$"{row.Sales * minorUnit}"),
+            ("currency", _ => report.Currency));
     }
 }

@@ -1,3 +1,5 @@
+using Ecom.Analytics.Visits;
+
 namespace Ecom.Analytics.Stats;
 
 /// <summary>A property by which figures can be split and filtered. A missing value is the empty string.</summary>
@@ -22,7 +24,10 @@ internal sealed record Dimension(string Name, string Label, string Definition)
 
     public static readonly Dimension Brand = new("brand", "Brand", "The product's current brand.");
 
-    public static readonly Dimension Channel = new("channel", "Channel", "How the visitor reached the shop.");
+    public static readonly Dimension Channel = new("channel", "Channel", "How the visitor reached the shop.")
+    {
+        Values = TrafficSource.Channels,
+    };
 
     public static readonly Dimension Campaign = new("campaign", "Campaign", "The campaign that brought the visitor.");
 
@@ -32,10 +37,16 @@ internal sealed record Dimension(string Name, string Label, string Definition)
 
     public static readonly Dimension Country = new("country", "Country", "The country of the order or visit.");
 
-    public static readonly Dimension Device = new("device", "Device", "The visitor's type of device.");
+    public static readonly Dimension Device = new("device", "Device", "The visitor's type of device.")
+    {
+        Values = ["desktop", "mobile", "tablet"],
+    };
 
     public static readonly Dimension CustomerType = new(
-        "customer_type", "Customer type", "A customer's first order is new, and later ones are returning.");
+        "customer_type", "Customer type", "A customer's first order is new, and later ones are returning.")
+    {
+        Values = ["new", "returning"],
+    };
 
     public static readonly Dimension Segment = new("segment", "Segment", "The customer's current segment.");
 
@@ -52,6 +63,9 @@ internal sealed record Dimension(string Name, string Label, string Definition)
 
     /// <summary>The name of its column in the tables.</summary>
     public string Column { get; private init; } = Name;
+
+    /// <summary>The possible values, or null if they come from the shop.</summary>
+    public IReadOnlyList<string>? Values { get; private init; }
 
     /// <exception cref="BadHttpRequestException">The name is not among the choices, which default to all.</exception>
     public static Dimension Parse(string name, IReadOnlyList<Dimension>? choices = null) =>

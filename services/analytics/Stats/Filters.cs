@@ -66,9 +66,10 @@ internal sealed class Filters
         }
 
         var dimension = Dimension.Parse(name, choices);
-        if (dimension == Dimension.CustomerType && value is not ("new" or "returning" or ""))
+        if (dimension.Values is { } known && value != "")
         {
-            throw new BadHttpRequestException("customer_type must be new, returning or empty.");
+            value = known.FirstOrDefault(one => one.Equals(value.Replace(' ', '_'), StringComparison.OrdinalIgnoreCase))
+                ?? throw new BadHttpRequestException($"{dimension} must be {string.Join(", ", known)} or empty.");
         }
 
         return (dimension, dimension == Dimension.Category ? CategoryPath.CleanFilter(value)

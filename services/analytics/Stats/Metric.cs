@@ -88,7 +88,8 @@ internal sealed record Metric(string Name, string Label, string Unit, string Def
         "order_visits", "Ordered", "The number of visits that ended in an order.");
 
     public static readonly Metric Conversion = new(
-        "conversion", "Conversion rate", Ratio, "The share of visits that ended in an order.")
+        "conversion", "Conversion rate", Ratio, "The share of visits that ended in an order. A visit counts when it "
+            + "starts, even if its order came after the end of the period.")
     {
         Column = "order_visits",
         Divisor = "visits",

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Ecom.Shops;
 
 namespace Ecom.Analytics.Stats;
@@ -27,6 +28,12 @@ internal sealed record Period(DateOnly From, DateOnly To)
                 $"from ({from:O}) is after to ({last:O}). Swap them, or omit both for the last {defaultDays} days.")
             : new Period(from ?? last.AddDays(1 - defaultDays), last);
     }
+
+    /// <exception cref="BadHttpRequestException">The parameter is not an ISO 8601 date.</exception>
+    public static DateOnly? ParseDay(string? text, string name) =>
+        text is null ? null
+        : DateOnly.TryParseExact(text, "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day
+        : throw new BadHttpRequestException($"{name} must be a date in the form YYYY-MM-DD, such as 2026-02-01.");
 
     /// <summary>Returns the first instant, in UTC, at which the clock shows a time of a day or has passed it.</summary>
     public static DateTimeOffset GetInstant(DateOnly day, TimeOnly time, TimeZoneInfo zone)

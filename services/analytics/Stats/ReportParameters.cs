@@ -18,15 +18,16 @@ internal sealed class PeriodParameters
     public required TimeProvider Clock { get; init; }
 
     [FromQuery(Name = "from")]
-    [Description("The first day, in the shop's time zone. By default, the period has 30 days.")]
-    public DateOnly? From { get; init; }
+    [Description("The first day (YYYY-MM-DD), in the shop's time zone. By default, the period has 30 days.")]
+    public string? From { get; init; }
 
     [FromQuery(Name = "to")]
-    [Description("The last day, inclusive. The default is today.")]
-    public DateOnly? To { get; init; }
+    [Description("The last day (YYYY-MM-DD), inclusive. The default is today.")]
+    public string? To { get; init; }
 
     /// <inheritdoc cref="Period.Parse"/>
-    public Period Parse() => Period.Parse(From, To, Shop.GetDay(Clock.GetUtcNow()));
+    public Period Parse() =>
+        Period.Parse(Period.ParseDay(From, "from"), Period.ParseDay(To, "to"), Shop.GetDay(Clock.GetUtcNow()));
 
     /// <inheritdoc cref="Period.Compare"/>
     public Comparison Compare(string compare) => Parse().Compare(compare, Shop, Clock.GetUtcNow());

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Analytics.Sales;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -70,7 +71,7 @@ internal sealed class ActivityReader(NpgsqlDataSource database)
         return ReadAsync<VisitFacts>(Sql, new { orderId, customer, browser, at = at.ToUniversalTime() }, cancellation);
     }
 
-    public Task<List<SaleFacts>> ReadSalesAsync(
+    public async Task<List<SaleFacts>> ReadSalesAsync(
         string customer, DateTimeOffset? to, int? limit, CancellationToken cancellation)
     {
         const string Sql = $"""
@@ -78,11 +79,20 @@ internal sealed class ActivityReader(NpgsqlDataSource database)
             order by {NewestSale} limit @limit
             """;
 
-        return ReadAsync<SaleFacts>(Sql, new { customer, to, limit }, cancellation);
+        var sales = await ReadAsync<SaleFacts>(Sql, new { customer, to, limit }, cancellation);
+        var cancelled = await ReadAsync<SaleFacts>(
+            $"{Sales} where customer_id = @customer and kind = 'cancellation'", new { customer }, cancellation);
+        var refunds = await ReadLateRefundsAsync(cancelled, cancellation);
+        return [.. sales.Concat(refunds.Where(one => !(one.OccurredAt > to))).OrderByDescending(one => one.OccurredAt)];
     }
 
-    public Task<List<SaleFacts>> ReadOrderAsync(string orderId, CancellationToken cancellation) =>
-        ReadAsync<SaleFacts>($"{Sales} where order_id = @orderId order by {NewestSale}", new { orderId }, cancellation);
+    public async Task<List<SaleFacts>> ReadOrderAsync(string orderId, CancellationToken cancellation)
+    {
+        var sales = await ReadAsync<SaleFacts>(
+            $"{Sales} where order_id = @orderId order by {NewestSale}", new { orderId }, cancellation);
+        var cancelled = sales.FindAll(sale => sale.Kind == Sale.CancellationKind);
+        return [.. await ReadLateRefundsAsync(cancelled, cancellation), .. sales];
+    }
 
     public Task<List<SearchFacts>> ReadSearchesAsync(string customer, CancellationToken cancellation)
     {
@@ -110,6 +120,35 @@ internal sealed class ActivityReader(NpgsqlDataSource database)
 
         string[] ids = [.. products.Distinct()];
         return (await database.QueryAsync<(string, string)>(Sql, new { ids }, cancellation)).ToDictionary();
+    }
+
+    // A refund after a cancellation changes no sales, so only the order's ledger has it.
+    private async Task<IEnumerable<SaleFacts>> ReadLateRefundsAsync(
+        List<SaleFacts> cancelled, CancellationToken cancellation)
+    {
+        const string Sql = "select order_key, ledger from orders where order_key = any(@ids) order by order_key desc";
+
+        string[] ids = [.. cancelled.Select(sale => sale.OrderId).OfType<string>()];
+        var ledgers = ids is []
+            ? []
+            : await database.QueryAsync<(string Key, string Json)>(Sql, new { ids }, cancellation);
+        return
+            from ledger in ledgers
+            join sale in cancelled on ledger.Key equals sale.OrderId
+            from refund in Enumerable.Reverse(OrderLedger.Parse(ledger.Json).Refunds)
+            where refund.At >= sale.OccurredAt
+            select sale with
+            {
+                Kind = Sale.RefundKind,
+                OccurredAt = refund.At.ToUniversalTime(),
+                RefundId = refund.Id,
+                Total = refund.Alone.Total,
+                Lines =
+                [
+                    .. refund.Alone.Lines.Where(line => line.Units != 0)
+                        .Select(line => new ProductQuantity(line.Product, line.Units)),
+                ],
+            };
     }
 
     private async Task<List<T>> ReadAsync<T>(string sql, object arguments, CancellationToken cancellation) =>

@@ -86,7 +86,7 @@ internal sealed class StepText(string currency, IReadOnlyDictionary<string, stri
         {
             "payment" => ($"A payment of {amount} {DescribeDecision(payment)}.", Explain(payment)),
             "case" => ($"The payment was added to fraud case {payment.CaseNumber}.",
-                Sentences(outcome is "open" or "investigating" ? "The case is still open." : null)),
+                Sentences(outcome is "open" or "investigating" ? "The case is still open." : "The case is closed.")),
             "verdict" => (outcome switch
             {
                 "confirmed_fraud" => "The payment was confirmed as fraud.",
@@ -117,8 +117,15 @@ internal sealed class StepText(string currency, IReadOnlyDictionary<string, stri
     [
         (payment.ModelVersion is null ? "The rules" : $"The rules and model version {payment.ModelVersion}")
             + string.Create(CultureInfo.InvariantCulture, $" put its risk at {payment.Score:0.#%}."),
-        .. payment.Reasons.Select(reason => reason.Text),
+
+        // The model's reasons overlap, so only the first, which is the strongest, joins those of the rules.
+        .. payment.Reasons
+            .DistinctBy(reason => reason.Code.StartsWith("model:", StringComparison.Ordinal) ? "" : reason.Text)
+            .Select(reason => reason.Text),
         payment.Succeeded switch { true => "The bank accepted it.", false => "The bank declined it.", _ => null },
+        payment is { Succeeded: true, Imported: false, Decision: "Block" or "Review" }
+            ? "Ecom's decision is advice to your shop, and does not itself stop a payment or an order."
+            : null,
     ]);
 
     private static string Origin(string channel, string campaign) =>

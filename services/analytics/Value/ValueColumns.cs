@@ -127,7 +127,12 @@ internal sealed class ValueColumns(Shop shop, DateOnly from, DateOnly to)
             Id = product.ProductId,
             Name = product.Name,
             Amount = product.Amount,
-            Method = $"About {product.Units:N2} units would have sold in {product.Days:N1} days without stock.",
+            Method = $"About {product.Units:N2} units would have sold in " + (product.Days * 24) switch
+            {
+                < 1 => "less than an hour",
+                < 24 and var hours => $"{hours:N1} hours",
+                _ => $"{product.Days:N1} days",
+            } + " without stock.",
         }).ToList();
         if (lost.Products > items.Count)
         {

@@ -9,6 +9,13 @@ internal readonly partial record struct TrafficSource(string Channel, string Cam
     // A site's name matches on its own, as in utm_source, and as a host under any country's domain.
     private const string Domain = @"(\.(com?\.)?[a-z]+)?$";
 
+    public static IReadOnlyList<string> Channels { get; } =
+    [
+        "affiliates", "audio", "cross_network", "direct", "display", "email", "organic_search", "organic_shopping",
+        "organic_social", "organic_video", "paid_other", "paid_search", "paid_shopping", "paid_social", "paid_video",
+        "push", "referral", "sms", "unassigned",
+    ];
+
     public static TrafficSource Direct { get; } = new("direct", "");
 
     /// <summary>A link without a campaign on a site of no known kind, which may be the shop itself.</summary>

@@ -14,7 +14,7 @@ internal static partial class VisitText
 
     public static string CleanTerm(string query)
     {
-        var term = Spaces().Replace(query, " ").Trim().ToLowerInvariant();
+        var term = Spaces().Replace(query, " ").Trim().Replace('İ', 'i').ToLowerInvariant();
         return CleanText.Truncate(CardOrPhone().Replace(Email().Replace(term, "[email]"), "[number]"), MaxLength);
     }
 
@@ -37,10 +37,10 @@ internal static partial class VisitText
     [GeneratedRegex("[0-9a-f]{32,}")]
     private static partial Regex EmailHash();
 
-    // Barcodes, which people do search for, have 8, 12 or 13 digits without separators.
+    // Barcodes, which people do search for, stay unless they start with 0 like a phone number.
     [GeneratedRegex(
         @"[0-9]([ .-]?[0-9]){13,}|\+[0-9]([ ()/.-]{0,2}[0-9]){7,}"
-        + @"|\(?(?<!\w-?)(?![0-9]{12})(0([ ()/.-]{0,2}[0-9]){8,}|[0-9]{3}[ ).-]{1,2}[0-9]{3}[ .-][0-9]{4})\b")]
+        + @"|\(?(?<!\w-?)(0([ ()/.-]{0,2}[0-9]){8,}|[0-9]{3}[ ).-]{1,2}[0-9]{3}[ .-][0-9]{4})\b")]
     private static partial Regex CardOrPhone();
 
     [GeneratedRegex("^https?://[^/?#]*|[?#;].*", RegexOptions.Singleline)]

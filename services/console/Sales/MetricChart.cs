@@ -80,7 +80,7 @@ internal sealed class MetricChart(SalesMetric metric, Format format)
             {
                 splitNumber = 4,
                 minInterval = metric.Kind == ColumnKind.Percent ? 0 : 1,
-                axisLabel = new { formatter = formats.Axis },
+                axisLabel = new { template = formats.Axis },
             },
             series,
         };

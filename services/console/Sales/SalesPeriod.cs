@@ -26,6 +26,7 @@ public sealed record SalesPeriod(DateOnly From, DateOnly To, string? Compare = n
             ("7d", "Last 7 days", today.AddDays(-7), yesterday),
             ("28d", "Last 28 days", today.AddDays(-28), yesterday),
             ("91d", "Last 91 days", today.AddDays(-91), yesterday),
+            ("30d", "30 days to date", today.AddDays(-29), today),
             ("month", "Month to date", month, today),
             ("last-month", "Last month", month.AddMonths(-1), month.AddDays(-1)),
             ("year", "Year to date", today.AddDays(1 - today.DayOfYear), today),

@@ -17,6 +17,7 @@ interface EChart {
 
 interface ChartOption {
   legend?: object;
+  yAxis?: { axisLabel?: { template?: string; formatter?: (value: number) => string } };
   tooltip?: { valueFormat?: Intl.NumberFormatOptions; valueFormatter?: (value: unknown) => string };
 }
 
@@ -164,6 +165,12 @@ async function drawChart(element: HTMLElement | null, option: string, owner: Dot
     if (given.tooltip?.valueFormat) {
       const format = new Intl.NumberFormat("en", given.tooltip.valueFormat);
       given.tooltip.valueFormatter = (value) => (typeof value === "number" ? format.format(value) : "–");
+    }
+
+    const label = given.yAxis?.axisLabel;
+    if (label?.template) {
+      const [prefix, suffix] = label.template.split("{value}");
+      label.formatter = (tick) => [tick < 0 ? "−" : "", prefix, Math.abs(tick).toLocaleString("en"), suffix].join("");
     }
 
     // A theme cannot set the type of legend, and a plain one that wraps runs into the plot.

@@ -15,6 +15,9 @@ internal sealed record SalesOutlook(StatsReport Sales)
     /// <summary>The expected net sales of each day from today, in minor units.</summary>
     public double[] Forecast { get; init; } = [];
 
+    /// <summary>The net sales of today so far, in minor units.</summary>
+    public double? Today { get; init; }
+
     public CoincidingEvent[] Events { get; init; } = [];
 
     /// <summary>
@@ -49,7 +52,7 @@ internal sealed record SalesOutlook(StatsReport Sales)
     {
         var chart = new MetricChart(Sales.Metrics[0], format);
         var sold = Sales.Rows.Select(row => row.Values[SalesMetric.NetSales]).ToArray();
-        List<object> series = [chart.DrawBars("Net sales", sold, MetricChart.Color)];
+        List<object> series = [chart.DrawBars("Net sales", [.. sold, Today], MetricChart.Color)];
         if (Forecast is not [])
         {
             series.Add(chart.DrawBars("Forecast", [.. new double?[sold.Length], .. Forecast], ForecastColor));
@@ -68,7 +71,7 @@ internal sealed record SalesOutlook(StatsReport Sales)
             series.Add(new { type = "scatter", name = "Changes", color = EventColor, markPoint });
         }
 
-        var days = Enumerable.Range(0, sold.Length + Forecast.Length).Select(Sales.From.AddDays);
+        var days = Enumerable.Range(0, sold.Length + Math.Max(1, Forecast.Length)).Select(Sales.From.AddDays);
         return chart.ToOption(days.Select(day => day.ToString("ddd d MMM", CultureInfo.InvariantCulture)), [.. series]);
     }
 

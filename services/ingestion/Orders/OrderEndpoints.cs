@@ -34,7 +34,8 @@ internal static class OrderEndpoints
         }
 
         var edits = history.Version == 1 ? [] : await orders.ReadEditsAsync(history.OrderId, cancellation);
-        return TypedResults.Ok(OrderResponse.From(history) with { Edits = edits });
+        return TypedResults.Ok(
+            OrderResponse.From(history) with { Edits = [.. edits.Select(edit => edit.WithShopTime(history))] });
     }
 }
 

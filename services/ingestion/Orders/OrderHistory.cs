@@ -33,6 +33,9 @@ internal sealed class OrderHistory
 
     public DateTimeOffset? UpdatedAt { get; set; }
 
+    /// <summary>When the shop edited a guest's order, by version. The log has the time of the order instead.</summary>
+    public Dictionary<int, DateTimeOffset>? GuestEditTimes { get; set; }
+
     /// <summary>The newest Order Updated event.</summary>
     public OrderEdit? Edit { get; set; }
 

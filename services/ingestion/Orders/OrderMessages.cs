@@ -86,7 +86,13 @@ internal sealed class OrderMessages(ReadEvent cause)
 
         // On a shared browser, the time of the order decides whose event it is.
         var placedAt = owner.Customer is null ? (next.Order ?? changed.Previous.Order)?.PlacedAt : null;
-        Add(changed.EventId, changed, owner, placedAt ?? cause.Order.UpdatedAt ?? cause.OccurredAt);
+        var changedAt = cause.Order.UpdatedAt ?? cause.OccurredAt;
+        if (placedAt is not null && OrderRevision.From(changed, changedAt) is not null)
+        {
+            (history.GuestEditTimes ??= [])[changed.Version] = changedAt;
+        }
+
+        Add(changed.EventId, changed, owner, placedAt ?? changedAt);
     }
 
     private void Add(Guid id, object message, (string? Customer, string? Browser) owner, DateTimeOffset at)

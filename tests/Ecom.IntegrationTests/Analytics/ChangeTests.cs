@@ -66,7 +66,7 @@ public sealed class ChangeTests(AnalyticsFixture analytics) : AnalyticsTest(anal
         Assert.Equal(
             [
                 "100% of the product views named a product that is not in the catalogue.",
-                "Fraud screening stopped 30 purchases worth £900.00, up from 2.",
+                "Fraud screening held or blocked 30 purchases worth £900.00, up from 2.",
                 "One of the shop's systems has sent no events since 17 Nov 2026.",
                 "The promotion Autumn ran on 2 of these days, and on 7 of the earlier ones.",
             ],

@@ -45,6 +45,22 @@ public sealed class TimelineTests(AnalyticsFixture analytics) : AnalyticsTest(an
     }
 
     [Fact]
+    public async Task A_refund_after_a_cancellation_has_a_step()
+    {
+        var at = Now.AddDays(-3);
+        await Analytics.PublishAsync(
+            Order("1", "ann", at, Line("mug", 1000)),
+            Cancellation("1", at.AddHours(1)),
+            Refund("r1", "1", at.AddHours(2), 1000));
+
+        var story = await GetAsync<OrderStory>("/v1/orders/1");
+        var timeline = await GetAsync<CustomerTimeline>("/v1/customers/ann/timeline?limit=1");
+
+        Assert.Equal(["order", "cancellation", "refund"], story.Steps.Select(step => step.Kind));
+        Assert.Equal("£10.00 was refunded.", Assert.Single(timeline.Steps).Text);
+    }
+
+    [Fact]
     public async Task Pages_have_each_step_once_even_if_times_are_equal_and_new_orders_arrive()
     {
         var at = Now.AddDays(-3);

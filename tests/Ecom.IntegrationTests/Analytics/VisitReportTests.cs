@@ -58,8 +58,12 @@ public sealed class VisitReportTests(AnalyticsFixture analytics) : AnalyticsTest
         // A year comes from the monthly sums, and a few days from the searches themselves.
         foreach (var path in new[] { $"/v1/searches?{Year}", "/v1/searches?from=2026-11-19" })
         {
-            string[] all = ["mug,2,0,1,1,1,12.5", "'=lid,1,1,0,0,0,0", "[email],1,,1,1,0,0", "cup,1,0,0,1,0,0"];
-            string[] mobile = [all[1], all[3], "mug,1,0,0,0,1,12.5"];
+            string[] all =
+            [
+                "mug,2,0,1,1,1,12.50,GBP", "'=lid,1,1,0,0,0,0.00,GBP", "[email],1,,1,1,0,0.00,GBP",
+                "cup,1,0,0,1,0,0.00,GBP",
+            ];
+            string[] mobile = [all[1], all[3], "mug,1,0,0,0,1,12.50,GBP"];
             Assert.Equal(all, await ReadCsvAsync(path));
             Assert.Equal([all[1]], await ReadCsvAsync($"{path}&only=without_results"));
             Assert.Equal([all[3]], await ReadCsvAsync($"{path}&sort=-term&cursor=1&limit=1"));

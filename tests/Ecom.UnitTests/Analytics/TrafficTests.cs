@@ -62,7 +62,9 @@ public sealed class TrafficTests
     [InlineData("07700900123", "[number]")]
     [InlineData("(202) 555-0100", "[number]")]
     [InlineData("978-0-306-40615-7", "978-0-306-40615-7")]
-    [InlineData("012345678905", "012345678905")]
+    [InlineData("ph 017612345678", "ph [number]")]
+    [InlineData("İZMİR", "izmir")]
+    [InlineData("712345678904", "712345678904")]
     [InlineData("5012345678900", "5012345678900")]
     public void A_search_term_is_normalised_and_masked(string query, string expected) =>
         Assert.Equal(expected, VisitText.CleanTerm(query));

@@ -120,6 +120,11 @@ async function drawChart(element, option, owner) {
             const format = new Intl.NumberFormat("en", given.tooltip.valueFormat);
             given.tooltip.valueFormatter = (value) => (typeof value === "number" ? format.format(value) : "–");
         }
+        const label = given.yAxis?.axisLabel;
+        if (label?.template) {
+            const [prefix, suffix] = label.template.split("{value}");
+            label.formatter = (tick) => [tick < 0 ? "−" : "", prefix, Math.abs(tick).toLocaleString("en"), suffix].join("");
+        }
         const legend = given.legend && { type: "scroll", pageTextStyle: chartText, ...given.legend };
         chart.setOption({ animation: false, useUTC: true, ...given, legend }, { notMerge: true });
     }
