@@ -149,30 +149,32 @@ internal static class AttributionWriter
                 from sales where order_id = any(@orderIds) and kind = 'order'
             ),
             found as (
-                select o.order_id, o.visit_id as former_visit_id, placed.visit_id,
-                    case
-                        when has_source then own_channel
-                        when credited.channel is not null then credited.channel
-                        when exists (select from {EarlierVisits}) then 'direct'
-                        else own_channel
-                    end as channel,
-                    coalesce(credited.campaign, own_campaign) as campaign,
-                    coalesce(credited.landing_page, placed.landing_page, '') as landing_page,
-                    coalesce(nullif(placed.device, ''), own_device) as device
-                from orders o
-                left join lateral (
-                    select * from {EarlierVisits} and started_at >= o.occurred_at - interval '720 hours'
-                        and ended_at > o.occurred_at - interval '30 minutes'
-                    order by (anonymous_id = o.anonymous_id) is true desc, browsing_step desc, ended_at desc,
-                        anonymous_id
-                    limit 1
-                ) placed on true
-                left join lateral (
-                    select * from {EarlierVisits} and started_at >= o.occurred_at - interval '720 hours'
-                        and channel <> 'direct' and coalesce(channel_at, started_at) <= o.occurred_at
-                        and (not has_source or (channel, campaign) = (own_channel, own_campaign))
-                    order by started_at desc, anonymous_id limit 1
-                ) credited on true
+                select o.order_id, o.visit_id as former_visit_id, origin.*
+                from orders o, lateral (
+                    with recent as materialized (
+                        select * from {EarlierVisits} and started_at >= o.occurred_at - interval '720 hours')
+                    select placed.visit_id,
+                        case
+                            when has_source then own_channel
+                            when credited.channel is not null then credited.channel
+                            when placed.visit_id is not null or exists (select from {EarlierVisits}) then 'direct'
+                            else own_channel
+                        end as channel,
+                        coalesce(credited.campaign, own_campaign) as campaign,
+                        coalesce(credited.landing_page, placed.landing_page, '') as landing_page,
+                        coalesce(nullif(placed.device, ''), own_device) as device
+                    from (select) one left join (
+                        select * from recent where ended_at > o.occurred_at - interval '30 minutes'
+                        order by (anonymous_id = o.anonymous_id) is true desc, browsing_step desc, ended_at desc,
+                            anonymous_id
+                        limit 1
+                    ) placed on true left join (
+                        select * from recent
+                        where channel <> 'direct' and coalesce(channel_at, started_at) <= o.occurred_at
+                            and (not has_source or (channel, campaign) = (own_channel, own_campaign))
+                        order by started_at desc, anonymous_id limit 1
+                    ) credited on true
+                ) origin
             ),
             updated as (
                 update sales s set (visit_id, channel, campaign, landing_page, device)
