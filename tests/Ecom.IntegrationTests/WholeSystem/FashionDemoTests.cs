@@ -23,11 +23,13 @@ public sealed class FashionDemoTests : IAsyncLifetime
     [Fact]
     public async Task Every_service_has_results_and_agrees_with_the_event_log()
     {
+        // Training three years needs optimised code, so this restores the default delay of 100 ms.
+        var variables = new Dictionary<string, string> { ["DOTNET_TC_CallCountingDelayMs"] = "64" };
         var options = new DemoOptions
         {
             Fashion = new FashionOptions { Customers = 600 },
             Instance = _instance,
-            Up = new UpOptions { Built = true, OwnServers = true },
+            Up = new UpOptions { Built = true, OwnServers = true, Variables = variables },
         };
 
         var summary = await new DemoRun(options, TimeProvider.System).RunAsync(default);
