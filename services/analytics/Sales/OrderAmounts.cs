@@ -26,7 +26,7 @@ internal sealed record OrderAmounts(long Total, long Tax, long Shipping, LineAmo
         bool hasCoupon = false)
     {
         OrderLine[] lines = [.. sent.OrderBy(line => line.ProductId, StringComparer.Ordinal)];
-        var values = Array.ConvertAll(lines, line => line.UnitPrice.Amount * line.Quantity);
+        var values = Array.ConvertAll(lines, GetValue);
         var goods = values.Sum();
         var rounding = Math.Min(MaxRounding, lines.Sum(line => (long)line.Quantity / 2));
         var ownTax = Math.Min(tax?.Amount ?? 0, total.Amount);
@@ -56,7 +56,7 @@ internal sealed record OrderAmounts(long Total, long Tax, long Shipping, LineAmo
         long[] reductions =
         [
             .. Shares.Spread(goods + Math.Min(0, excess), values)
-                .Zip(lines, (share, line) => (GetListPrice(line).Amount * line.Quantity) - share),
+                .Zip(lines, (share, line) => GetListValue(line) - share),
         ];
         var discounts = Shares.Spread(ToBase(reductions.Sum()), reductions);
         var amounts = lines.Select((line, index) =>
@@ -81,6 +81,11 @@ internal sealed record OrderAmounts(long Total, long Tax, long Shipping, LineAmo
             (BigInteger)untaxed * lines.Sum(line => checked(GetListPrice(line).BaseAmount * line.Quantity)),
             (BigInteger)whole * lines.Sum(line => GetListPrice(line).Amount * line.Quantity));
     }
+
+    private static long GetValue(OrderLine line) => (line.UnitPrice.Amount * line.Quantity) + (line.Remainder ?? 0);
+
+    private static long GetListValue(OrderLine line) =>
+        line.ListPrice?.Amount > line.UnitPrice.Amount ? line.ListPrice.Amount * line.Quantity : GetValue(line);
 
     private static Money GetListPrice(OrderLine line) =>
         line.ListPrice?.Amount > line.UnitPrice.Amount ? line.ListPrice : line.UnitPrice;

@@ -49,7 +49,7 @@ internal static class RefundCompletion
 
         var lines = refund.Lines
             .Select(line => rest.Products.Contains(line.ProductId)
-                ? line with { UnitPrice = paid[line.ProductId] }
+                ? line with { UnitPrice = paid[line.ProductId], Remainder = null }
                 : line)
             .ToArray();
         var returned = Array.FindAll(lines, line => rest.Products.Contains(line.ProductId));

@@ -93,6 +93,7 @@ internal static class RefundLedger
             .Select(line => line with
             {
                 Quantity = units[line.ProductId].Aggregate(line.Quantity, (left, less) => Math.Max(0, left - less)),
+                Remainder = units.Contains(line.ProductId) ? null : line.Remainder,
             })
             .Where(line => line.Quantity > 0),
     ];

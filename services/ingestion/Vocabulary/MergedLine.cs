@@ -27,6 +27,10 @@ internal sealed class MergedLine
     /// <summary>The total paid for all units.</summary>
     public long Amount => _lines.Sum(line => line.Price * line.Quantity);
 
+    private int Quantity => _lines.Sum(line => line.Quantity);
+
+    private long Price => Average(_lines, line => line.Price);
+
     public void Add(SentLine line) => _lines.Add(line);
 
     /// <param name="productId">The product.</param>
@@ -35,8 +39,9 @@ internal sealed class MergedLine
     {
         ProductId = productId,
         ParentId = _lines[0].ParentId,
-        Quantity = _lines.Sum(line => line.Quantity),
-        UnitPrice = toMoney(Average(_lines, line => line.Price)),
+        Quantity = Quantity,
+        UnitPrice = toMoney(Price),
+        Remainder = Amount - (Price * Quantity) is not 0 and var remainder ? remainder : null,
         // Units without a list price were sold at their list price.
         ListPrice = _lines.Exists(line => line.ListPrice is not null)
             ? toMoney(Average(_lines, line => line.ListPrice ?? line.Price)) : null,

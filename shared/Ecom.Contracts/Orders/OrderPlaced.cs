@@ -80,6 +80,13 @@ public sealed record OrderLine
     /// <summary>Price of one unit, as paid.</summary>
     public required Money UnitPrice { get; init; }
 
+    /// <summary>
+    /// The minor units of the order's currency to add to price × quantity, if units were sold at different prices and
+    /// their mean price was rounded; otherwise absent. It can be negative.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? Remainder { get; init; }
+
     /// <summary>The unit price before discounts; null if not provided.</summary>
     public Money? ListPrice { get; init; }
 

@@ -62,7 +62,9 @@ public static class Scopes
     /// <summary>Send traces and logs to the console.</summary>
     public const string Telemetry = "telemetry";
 
-    /// <summary>Follow the stored keys and shop settings, and read facts for analytics. Only services have it.</summary>
+    /// <summary>
+    /// Follow the stored keys and shop settings, and read facts for analytics. Only services have it.
+    /// </summary>
     public const string Service = "service";
 
     /// <summary>Everything, erasure included. Implies all other scopes.</summary>

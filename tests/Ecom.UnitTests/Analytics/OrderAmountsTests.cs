@@ -134,6 +134,16 @@ public sealed class OrderAmountsTests
         Money? Maybe(double rate) => Amount(random.Next(2) == 0 ? null : random.Next(300), rate);
     }
 
+    [Theory]
+    [InlineData(400, 100_400)]
+    [InlineData(-400, 99_600)]
+    public void The_rounding_of_a_mean_price_is_neither_a_fee_nor_a_discount(int remainder, int paid)
+    {
+        var order = Order(paid + 500, null, null, Line("a", 100, 1_000) with { Remainder = remainder }, Line("b", 500));
+
+        Assert.Equal([new("a", 1_000, paid), new LineAmounts("b", 1, 500)], order.Amounts.Lines);
+    }
+
     private static Money? Amount(int? amount, double rate = 1) => amount is null ? null : new()
     {
         Amount = amount.Value,

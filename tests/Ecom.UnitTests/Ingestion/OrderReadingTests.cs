@@ -137,6 +137,7 @@ public sealed class OrderReadingTests
         Assert.Equal(["p", "q", "r"], order.Lines.Select(line => line.ProductId));
         Assert.Equal((2, 100), (order.Lines[0].Quantity, order.Lines[0].UnitPrice.Amount)); // 100.5 → 100
         Assert.Equal((2, 102), (order.Lines[2].Quantity, order.Lines[2].UnitPrice.Amount)); // 101.5 → 102
+        Assert.Equal([1, null, -1], order.Lines.Select(line => line.Remainder));
     }
 
     [Fact]
