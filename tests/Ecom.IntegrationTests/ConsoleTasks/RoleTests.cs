@@ -23,13 +23,11 @@ public sealed partial class RoleTests(DemoShop shop)
         ("ingestion (GET /v1/connectors|POST /v1/connectors/)", "ops"),
         ("ingestion GET /v1/data-health", "ops"),
         ("ingestion .* /v1/import", "ops"),
-        ("analytics GET /v1/log-fill", "everyone"),
         ("console GET /v1/(trace|metrics)", "ops"),
         ("ingestion GET /v1/(products|shop|summary)", "everyone"),
         ("feature-store GET /v1/(definitions|freshness|statistics)", "everyone"),
         ("feature-store .* /v1/features", "fraud"),
         ("feature-store POST /v1/training-sets", "scientist"),
-        ("analytics GET /v1/(stats|funnel|searches|products)", "everyone"),
         ("training GET", "everyone"),
         ("training", "scientist"),
         ("recommendation .* /v1/(feedback|ratings)", ""),
@@ -47,7 +45,7 @@ public sealed partial class RoleTests(DemoShop shop)
         ("fraud GET /v1/results/stopped", "everyone"),
         ("fraud GET /v1/decisions/verification", "fraud ops"),
         ("fraud", "fraud"),
-        ("analytics GET /v1/(changes|sales-alerts)", "everyone"),
+        ("analytics GET /v1/(stats|funnel|searches|products|changes|sales-alerts|value|log-fill)", "everyone"),
     ];
 
     // Requests that are not GET, but only compute something or take in the shop's data.
