@@ -14,7 +14,8 @@ internal static class AnalyticsShop
     private const string Product = "'product-' || floor(5000 * random() ^ 3)";
     private const string OriginColumns = "channel, campaign, landing_page, country, device";
     private const string Origin = $"""
-        (array['direct', 'search', 'paid', 'email', 'social', 'referral'])[1 + floor(6 * random() ^ 2)],
+        (array['direct', 'organic_search', 'paid_search', 'email', 'paid_social', 'referral'])
+            [1 + floor(6 * random() ^ 2)],
         case when random() < 0.3 then 'campaign-' || floor(100 * random() ^ 2) else '' end,
         case when random() < 0.4 then '/' else '/products/' || {Product} end,
         (array['GB', 'DE', 'FR', 'US', 'NL', 'IE', 'ES', 'IT', 'SE', 'PL'])[1 + floor(10 * random() ^ 4)],
