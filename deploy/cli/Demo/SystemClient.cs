@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Microsoft.Extensions.Http.Resilience;
 using Polly;
@@ -25,18 +24,17 @@ internal sealed class SystemClient : IDisposable
             })
             .Build();
 
-    private readonly InstanceDirectory _instance;
     private readonly HttpClient _http =
         new(new ResilienceHandler(_rateLimitRetry) { InnerHandler = new HttpClientHandler() });
 
-    /// <exception cref="SetupException">No system has been started in the instance.</exception>
-    public SystemClient(InstanceDirectory instance)
+    /// <exception cref="SetupException">The installation's key is not known.</exception>
+    public SystemClient(Installation installation)
     {
-        _instance = instance;
-        var keys = instance.Load<Dictionary<string, string>>("secrets/keys.json");
-        _http.DefaultRequestHeaders.Add("X-Api-Key", keys?.GetValueOrDefault("admin")
-            ?? throw new SetupException("No system has been started here. Run ./ecom up."));
+        Installation = installation;
+        _http.DefaultRequestHeaders.Add("X-Api-Key", installation.GetKey());
     }
+
+    public Installation Installation { get; }
 
     /// <summary>The request timeout.</summary>
     public TimeSpan Timeout { get => _http.Timeout; init => _http.Timeout = value; }
@@ -125,8 +123,7 @@ internal sealed class SystemClient : IDisposable
     }
 
     /// <summary>Returns the URL of a path on a service.</summary>
-    public Uri Address(string service, string path = "") => new(
-        ServiceEnvironment.GetAddress(_instance, ServiceDefinition.All.Single(known => known.Name == service)), path);
+    public Uri Address(string service, string path = "") => Installation.GetAddress(service, path);
 
     private async Task<JsonNode?> TrySendAsync(HttpRequestMessage request, CancellationToken cancellation)
     {

@@ -8,10 +8,13 @@ internal static class Repository
     private const string Mark = "Ecom.sln";
     private static readonly string? _checkout = Find(AppContext.BaseDirectory);
 
+    /// <summary>False if the command was shipped alone, as in its container image.</summary>
+    public static bool Exists => InstalledPackage.Programs is not null || _checkout is not null;
+
     /// <summary>The nearest folder above the program that contains the solution.</summary>
     public static string Root => InstalledPackage.Programs is not null
         ? InstalledPackage.Folder
-        : _checkout ?? throw new InvalidOperationException($"No {Mark} found above {AppContext.BaseDirectory}.");
+        : _checkout ?? throw new SetupException("This command needs a clone of Ecom's repository.");
 
     /// <summary>The folder of the main instance.</summary>
     public static string MainInstance => Path.Combine(Root, ".local");
