@@ -11,7 +11,7 @@ x-logging: &logging
 x-service: &service
   restart: unless-stopped
   logging: *logging
-  env_file: [deploy/settings/services.env]
+  env_file: [deploy/helm/settings/services.env]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   depends_on:
@@ -135,7 +135,7 @@ services:
     <<: *service
     image: ecom-ingestion
     build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: ingestion } }
-    env_file: [deploy/settings/services.env, deploy/settings/ingestion.env]
+    env_file: [deploy/helm/settings/services.env, deploy/helm/settings/ingestion.env]
     environment:
       <<: *environment
       ConnectionStrings__Postgres: "Host=postgres;Database=ecom;Username=ecom_ingestion;Password=${INGESTION_DB_PASSWORD};Maximum Pool Size=10"
@@ -158,7 +158,7 @@ services:
     <<: *service
     image: ecom-training
     build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: training } }
-    env_file: [deploy/settings/services.env, deploy/settings/training.env]
+    env_file: [deploy/helm/settings/services.env, deploy/helm/settings/training.env]
     environment:
       <<: *environment
       ConnectionStrings__Postgres: "Host=postgres;Database=ecom;Username=ecom_training;Password=${TRAINING_DB_PASSWORD};Maximum Pool Size=10"
@@ -192,7 +192,7 @@ services:
     <<: *service
     image: ecom-profiling
     build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: profiling } }
-    env_file: [deploy/settings/services.env, deploy/settings/profiling.env]
+    env_file: [deploy/helm/settings/services.env, deploy/helm/settings/profiling.env]
     environment:
       <<: *environment
       ConnectionStrings__Postgres: "Host=postgres;Database=ecom;Username=ecom_profiling;Password=${PROFILING_DB_PASSWORD};Maximum Pool Size=10"
@@ -215,7 +215,7 @@ services:
     <<: *service
     image: ecom-analytics
     build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: analytics } }
-    env_file: [deploy/settings/services.env, deploy/settings/analytics.env]
+    env_file: [deploy/helm/settings/services.env, deploy/helm/settings/analytics.env]
     environment:
       <<: *environment
       ConnectionStrings__Postgres: "Host=postgres;Database=ecom;Username=ecom_analytics;Password=${ANALYTICS_DB_PASSWORD};Maximum Pool Size=10"

@@ -32,7 +32,7 @@ internal sealed record ServiceDefinition(string Name, string Key)
 
     public string Role => "ecom_" + Schema;
 
-    /// <summary>Reads the environment variables from deploy/settings, which Compose passes too.</summary>
+    /// <summary>Reads the environment variables from deploy/helm/settings, which Compose passes too.</summary>
     public IEnumerable<KeyValuePair<string, string>> ReadSettings() => new[] { "services.env", $"{Name}.env" }
         .Where(DeploymentFiles.Exists)
         .SelectMany(file => DeploymentFiles.ReadSettings(file));

@@ -38,7 +38,7 @@ public sealed partial class SubscriberTests
         var section = compose[compose.IndexOf($"\n  {service}:\n", StringComparison.Ordinal)..];
         section = section[..section.IndexOf("ports:", StringComparison.Ordinal)];
 
-        Assert.Contains($"deploy/settings/{service}.env", section, StringComparison.Ordinal);
+        Assert.Contains($"deploy/helm/settings/{service}.env", section, StringComparison.Ordinal);
     }
 
     private static IEnumerable<string> GetQueues(Func<Type, bool> isWanted) => ServiceDefinition.All
