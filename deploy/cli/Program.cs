@@ -27,6 +27,8 @@ var root = new RootCommand("Ecom: analytics and decisions for online shops.")
     LabCommands.Screenshots(),
     RebuildCommand.Create(),
     VerifyCommand.Create(),
+    SecretsCommand.Create(),
+    SetupCommand.Create(),
     BackupCommand.Create(),
     RestoreCommand.Create(),
     TestCommand.Create(),

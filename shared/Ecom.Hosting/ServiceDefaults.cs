@@ -3,6 +3,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Jobs;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Hosting.Settings;
 using Ecom.Hosting.Telemetry;
 using Ecom.Shops;
 using Microsoft.AspNetCore.Builder;
@@ -33,6 +34,7 @@ public static class ServiceDefaults
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(service);
 
+        builder.Configuration.AddSecretFiles();
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.AddServerHeader = false);
         builder.Services.TryAddSingleton(TimeProvider.System);
         builder.Services.AddSingleton(new ServiceIdentity(service));

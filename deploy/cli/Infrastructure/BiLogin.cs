@@ -17,9 +17,15 @@ internal sealed class BiLogin(NpgsqlConnection administrator)
     public async Task<string> EnableAsync(CancellationToken cancellation)
     {
         var password = RandomNumberGenerator.GetHexString(40, lowercase: true);
-        await EnsureRoleAsync(cancellation);
-        await RunAsync($"alter role {Role} login password '{password}'", cancellation);
+        await EnableAsync(password, cancellation);
         return password;
+    }
+
+    /// <summary>Allows the role to log in with the given password.</summary>
+    public async Task EnableAsync(string password, CancellationToken cancellation)
+    {
+        await EnsureRoleAsync(cancellation);
+        await RunAsync($"alter role {Role} login password {ServiceDatabase.ToLiteral(password)}", cancellation);
     }
 
     /// <summary>Removes the password and ends the role's sessions.</summary>

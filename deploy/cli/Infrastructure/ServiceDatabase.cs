@@ -3,7 +3,18 @@ using Npgsql;
 namespace Ecom.Cli.Infrastructure;
 
 /// <summary>A schema with the one role that may use it.</summary>
-internal sealed record SchemaOwner(string Schema, string Role, string Password);
+internal sealed record SchemaOwner(string Schema, string Role, string Password)
+{
+    /// <summary>Returns the administrator's connection string with the role, password and database replaced.</summary>
+    public string GetConnectionString(string administrator, string database) =>
+        new NpgsqlConnectionStringBuilder(administrator)
+        {
+            Database = database,
+            Username = Role,
+            Password = Password,
+            MaxPoolSize = 10,
+        }.ConnectionString;
+}
 
 /// <summary>Creates databases, roles and schemas idempotently.</summary>
 internal static class ServiceDatabase
@@ -41,16 +52,11 @@ internal static class ServiceDatabase
             await EnsureAsync(connection, database, owner, cancellation);
         }
 
-        return owners
-            .Select(owner => new NpgsqlConnectionStringBuilder(administrator)
-            {
-                Database = database,
-                Username = owner.Role,
-                Password = owner.Password,
-                MaxPoolSize = 10,
-            }.ConnectionString)
-            .ToArray();
+        return [.. owners.Select(owner => owner.GetConnectionString(administrator, database))];
     }
+
+    /// <summary>Quotes a text for a statement that takes no parameters.</summary>
+    public static string ToLiteral(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
 
     /// <summary>Creates those of the roles that are missing. Nobody can sign in with them.</summary>
     public static async Task EnsureRolesAsync(
@@ -96,7 +102,7 @@ internal static class ServiceDatabase
         var verb = await ExistsAsync(connection, "select 1 from pg_roles where rolname = $1", owner.Role, cancellation)
             ? "alter"
             : "create";
-        await RunAsync(connection, $"{verb} role {role} login password '{owner.Password}'", cancellation);
+        await RunAsync(connection, $"{verb} role {role} login password {ToLiteral(owner.Password)}", cancellation);
 
         // An administrator that is not a superuser must be a member of a role to make it a schema owner.
         await RunAsync(connection, $"grant {role} to current_user", cancellation);

@@ -1,7 +1,6 @@
-using System.Globalization;
-using System.Security.Cryptography;
-using System.Text;
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Setup;
+using static Ecom.Cli.Setup.GeneratedKeys;
 
 namespace Ecom.Cli.Services;
 
@@ -60,10 +59,9 @@ internal static class ApiKeyFile
         var clear = Read(instance);
         var before = instance.Load<KeyFile>(HashedFile) is { } file ? file.Keys ?? [] : null;
         var hashed = before?.ToList() ?? [];
-        foreach (var line in DeploymentFiles.ReadLines("keys.txt"))
+        foreach (var rights in GeneratedKeys.All)
         {
-            var columns = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-            var (client, scopes, rate, origins) = (columns[0], columns[1], columns[2], columns[3]);
+            var client = rights.Client;
             if (clear.TryGetValue(client, out var key) && before is not null)
             {
                 if (stored is not null && stored.TryGetValue(Hash(key), out var isActive)
@@ -77,15 +75,8 @@ internal static class ApiKeyFile
                 clear.Remove(client);
             }
 
-            clear.TryAdd(client, $"{client}-{RandomNumberGenerator.GetHexString(32, lowercase: true)}");
-            hashed.Add(new HashedKey
-            {
-                Client = client,
-                Sha256 = Hash(clear[client]),
-                Scopes = scopes.Split(','),
-                RequestsPerSecond = rate == "-" ? null : int.Parse(rate, CultureInfo.InvariantCulture),
-                Origins = origins == "-" ? null : origins.Split(','),
-            });
+            clear.TryAdd(client, GeneratedKeys.Create(client));
+            hashed.Add(rights with { Sha256 = Hash(clear[client]) });
         }
 
         // Written only when something is new: the services reload the file when it changes.
@@ -120,8 +111,6 @@ internal static class ApiKeyFile
 
     private static bool HasHash(object? entry, string hash) =>
         $"{entry}".Contains(hash, StringComparison.OrdinalIgnoreCase);
-
-    private static string Hash(string key) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key)));
 
     // Entries stay raw JSON, so that a mistyped one is no error here and no field is lost. The services validate them.
     private sealed record KeyFile(IReadOnlyList<object?>? Keys);
