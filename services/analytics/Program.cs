@@ -1,8 +1,9 @@
 using Ecom.Analytics;
+using Ecom.Storage.Postgres;
 
 var builder = WebApplication.CreateBuilder(args);
 builder.AddAnalytics();
 
 var app = builder.Build();
 app.MapAnalytics();
-await app.RunAsync();
+return await app.RunOrMigrateAsync(args);

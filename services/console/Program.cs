@@ -1,8 +1,9 @@
 using Ecom.Console;
+using Ecom.Storage.Postgres;
 
 var builder = WebApplication.CreateBuilder(args);
 builder.AddConsole();
 
 var app = builder.Build();
 app.MapConsole();
-await app.RunAsync();
+return await app.RunOrMigrateAsync(args);

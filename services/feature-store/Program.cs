@@ -1,5 +1,6 @@
 using Ecom.FeatureStore;
 using Ecom.Hosting.Http;
+using Ecom.Storage.Postgres;
 
 var builder = WebApplication.CreateBuilder(args);
 builder.AddFeatureStore();
@@ -8,4 +9,4 @@ var app = builder.Build();
 app.MapFeatureStore();
 app.WarmUpAtStart("/v1/features/customer/warm-up");
 
-await app.RunAsync();
+return await app.RunOrMigrateAsync(args);

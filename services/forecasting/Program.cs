@@ -1,8 +1,9 @@
 using Ecom.Forecasting;
+using Ecom.Storage.Postgres;
 
 var builder = WebApplication.CreateBuilder(args);
 builder.AddForecasting();
 
 var app = builder.Build();
 app.MapForecasting();
-await app.RunAsync();
+return await app.RunOrMigrateAsync(args);

@@ -2,6 +2,7 @@ using Ecom.Fraud;
 using Ecom.Fraud.Replay;
 using Ecom.Fraud.Screening;
 using Ecom.Hosting.Http;
+using Ecom.Storage.Postgres;
 
 if (args is [ReplayProcess.Command, .. var files])
 {
@@ -14,5 +15,4 @@ builder.AddFraud();
 var app = builder.Build();
 app.MapFraud();
 app.WarmUpAtStart("/health/live", AssessmentWarmUp.RunAsync);
-await app.RunAsync();
-return 0;
+return await app.RunOrMigrateAsync(args);

@@ -1,5 +1,6 @@
 using Ecom.Hosting.Http;
 using Ecom.Profiling;
+using Ecom.Storage.Postgres;
 
 var builder = WebApplication.CreateBuilder(args);
 builder.AddProfiling();
@@ -7,4 +8,4 @@ builder.AddProfiling();
 var app = builder.Build();
 app.MapProfiling();
 app.WarmUpAtStart("/v1/customers/warm-up/profile");
-await app.RunAsync();
+return await app.RunOrMigrateAsync(args);

@@ -1,6 +1,7 @@
 using Ecom.Hosting.Http;
 using Ecom.Recommendation;
 using Ecom.Recommendation.Serving;
+using Ecom.Storage.Postgres;
 
 var builder = WebApplication.CreateBuilder(args);
 builder.AddRecommendation();
@@ -8,4 +9,4 @@ builder.AddRecommendation();
 var app = builder.Build();
 app.MapRecommendation();
 app.WarmUpAtStart("/v1/recommendations?preview=true", RecommendationWarmUp.RunAsync);
-await app.RunAsync();
+return await app.RunOrMigrateAsync(args);

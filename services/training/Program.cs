@@ -1,3 +1,4 @@
+using Ecom.Storage.Postgres;
 using Ecom.Training;
 using Ecom.Training.Runs;
 
@@ -16,5 +17,4 @@ var builder = WebApplication.CreateBuilder(args);
 builder.AddTraining();
 var app = builder.Build();
 app.MapTraining();
-await app.RunAsync();
-return 0;
+return await app.RunOrMigrateAsync(args);

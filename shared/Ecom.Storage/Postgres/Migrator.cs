@@ -1,7 +1,8 @@
 using System.Reflection;
+using System.Text.RegularExpressions;
 using DbUp;
+using DbUp.Builder;
 using DbUp.Engine;
-using DbUp.Engine.Output;
 using Ecom.Hosting;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -12,7 +13,8 @@ namespace Ecom.Storage.Postgres;
 /// <summary>Migrates the service's schema before any other part of the service starts.</summary>
 /// <remarks>
 /// Replicas that start together wait for each other on an advisory lock. PostgreSQL may start up to a minute after the
-/// service. There is no timeout, because building an index takes longer the more history there is.
+/// service. There is no timeout, because building an index takes longer the more history there is. Migrations that
+/// only a later release knows are ignored.
 /// </remarks>
 internal sealed partial class Migrator(
     Assembly migrations, NpgsqlDataSource database, ServiceIdentity identity, ILogger<Migrator> logger) : IHostedService
@@ -39,35 +41,101 @@ internal sealed partial class Migrator(
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
+    /// <summary>Returns whether a script builds or drops indexes concurrently, which no transaction allows.</summary>
+    internal static bool IsConcurrent(string script) => ConcurrentStatement().IsMatch(script);
+
     private async Task MigrateAsync(CancellationToken cancellation)
     {
-        // The lock is always released when its transaction ends.
+        // A replica of the previous release must be able to start while the next release holds the lock.
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        await using var locking = connection.CreateCommand();
-        locking.CommandText = "select pg_advisory_xact_lock(hashtext('migrations ' || current_schema()))";
-        locking.CommandTimeout = 0;
-        using var notice = new Timer(_ => LogSlow(), null, _noticeAfter, Timeout.InfiniteTimeSpan);
-        await locking.ExecuteNonQueryAsync(cancellation);
-
-        // The common migrations run first, so that a service's own can build on them.
-        var first = new SqlScriptOptions { RunGroupOrder = 0 };
-        var result = DeployChanges.To
-            .PostgresqlDatabase(new DbUp.Postgresql.PostgresqlConnectionManager(database))
-            .WithScriptsEmbeddedInAssembly(typeof(Migrator).Assembly, IsMigration, first)
-            .WithScriptsEmbeddedInAssembly(migrations, IsMigration)
-            .JournalToPostgresqlTable(identity.Schema, "schema_migrations")
-            .WithTransactionPerScript()
-            .WithExecutionTimeout(TimeSpan.Zero)
-            .WithVariablesDisabled()
-            .LogTo(new UpgradeLog(logger))
-            .Build()
-            .PerformUpgrade();
-        if (!result.Successful)
+        if (FindPending().Count == 0)
         {
-            throw new InvalidOperationException($"Migration {result.ErrorScript?.Name} failed.", result.Error);
+            return;
+        }
+
+        using var notice = new Timer(_ => LogSlow(), null, _noticeAfter, Timeout.InfiniteTimeSpan);
+        await using var locked = await LockAsync(connection, cancellation);
+        foreach (var script in FindPending())
+        {
+            for (var attempt = 1; !await TryApplyAsync(script, cancellation); attempt++)
+            {
+                LogBlocked(script.Name, attempt);
+                await Task.Delay(TimeSpan.FromSeconds(Math.Min(attempt * attempt, 30)), cancellation);
+            }
         }
     }
+
+    // A concurrent index build waits for every older snapshot, so neither the holder of the lock nor those who wait for
+    // it may keep one. That rules out a blocking call, and the second statement releases the snapshot of the first.
+    private static async Task<NpgsqlTransaction> LockAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        var transaction = await connection.BeginTransactionAsync(cancellation);
+        await using var locking = connection.CreateCommand();
+        locking.CommandText = """
+            select pg_try_advisory_xact_lock(hashtext('migrations ' || current_schema()));
+            set local idle_in_transaction_session_timeout = 0
+            """;
+        while (await locking.ExecuteScalarAsync(cancellation) is false)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(200), cancellation);
+        }
+
+        return transaction;
+    }
+
+    // The common migrations run first, so that a service's own can build on them.
+    private List<SqlScript> FindPending() => CreateBuilder()
+        .WithScriptsEmbeddedInAssembly(
+            typeof(Migrator).Assembly, IsMigration, new SqlScriptOptions { RunGroupOrder = 0 })
+        .WithScriptsEmbeddedInAssembly(migrations, IsMigration)
+        .Build()
+        .GetScriptsToExecute();
+
+    /// <returns>False if the script was rolled back because a table is in use.</returns>
+    private async Task<bool> TryApplyAsync(SqlScript script, CancellationToken cancellation)
+    {
+        // All other queries on a table queue behind a statement that waits for its lock, so the wait must be short.
+        // It is longer than the second after which autovacuum gives way.
+        var (builder, preparation) = IsConcurrent(script.Contents)
+            ? (CreateBuilder().WithoutTransaction(), await GetCleanupAsync(script, cancellation))
+            : (CreateBuilder().WithTransactionPerScript(), "set local lock_timeout = '2s';");
+        return builder.WithScript(script.Name, $"{preparation}\n{script.Contents}").Build().PerformUpgrade() switch
+        {
+            { Successful: true } => true,
+            {
+                Error: PostgresException
+                {
+                    SqlState: PostgresErrorCodes.LockNotAvailable or PostgresErrorCodes.DeadlockDetected,
+                },
+            } => false,
+            var failed => throw new InvalidOperationException(
+                $"Migration {script.Name} failed: {failed.Error.Message}", failed.Error),
+        };
+    }
+
+    // An interrupted build leaves an invalid index, which "if not exists" would accept.
+    private async Task<string> GetCleanupAsync(SqlScript script, CancellationToken cancellation)
+    {
+        await using var command = database.CreateCommand("""
+            select string_agg(format('drop index concurrently %s;', indexrelid::regclass), ' ')
+            from unnest($1) name join pg_index on indexrelid = to_regclass(name) where not indisvalid
+            """);
+        command.Parameters.AddWithValue(ConcurrentStatement().Matches(script.Contents)
+            .Select(statement => statement.Groups["index"].Value).Distinct().ToArray());
+        return await command.ExecuteScalarAsync(cancellation) as string ?? "";
+    }
+
+    private UpgradeEngineBuilder CreateBuilder() => DeployChanges.To
+        .PostgresqlDatabase(new DbUp.Postgresql.PostgresqlConnectionManager(database))
+        .JournalToPostgresqlTable(identity.Schema, "schema_migrations")
+        .WithExecutionTimeout(TimeSpan.Zero)
+        .WithVariablesDisabled()
+        .LogToNowhere();
+
+    [GeneratedRegex(
+        @"^\s*(create|drop)\s+(unique\s+)?index\s+concurrently\s+(if\s+(not\s+)?exists\s+)?(?<index>\w+)",
+        RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex ConcurrentStatement();
 
     private static bool IsMigration(string resource) =>
         resource.Contains(".Migrations.", StringComparison.Ordinal)
@@ -81,24 +149,8 @@ internal sealed partial class Migrator(
         Message = "Still migrating the tables, which takes minutes with a long history. Leave the service running")]
     private partial void LogSlow();
 
-    private sealed partial class UpgradeLog(ILogger logger) : IUpgradeLog
-    {
-        public void LogTrace(string format, params object[] args) { }
-
-        public void LogDebug(string format, params object[] args) { }
-
-        public void LogInformation(string format, params object[] args) =>
-            Write(LogLevel.Debug, string.Format(System.Globalization.CultureInfo.InvariantCulture, format, args));
-
-        public void LogWarning(string format, params object[] args) =>
-            Write(LogLevel.Warning, string.Format(System.Globalization.CultureInfo.InvariantCulture, format, args));
-
-        public void LogError(string format, params object[] args) =>
-            Write(LogLevel.Error, string.Format(System.Globalization.CultureInfo.InvariantCulture, format, args));
-
-        public void LogError(Exception ex, string format, params object[] args) => LogError(format, args);
-
-        [LoggerMessage(Message = "Migration: {Text}")]
-        private partial void Write(LogLevel level, string text);
-    }
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Migration {Script} waits for a table that a long query or a backup is using (attempt {Attempt})")]
+    private partial void LogBlocked(string script, int attempt);
 }

@@ -44,8 +44,8 @@ public static class PostgresExtensions
 
         builder.Services.AddSingleton(
             services => CreateDataSource(configured, services.GetRequiredService<ServiceIdentity>()));
-        builder.Services.AddHostedService(
-            services => ActivatorUtilities.CreateInstance<Migrator>(services, migrations));
+        builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<Migrator>(services, migrations));
+        builder.Services.AddHostedService(services => services.GetRequiredService<Migrator>());
         SharedSettings.AddFollowers(builder);
         builder.Services.AddOptions<PrivacyOptions>()
             .BindConfiguration(PrivacyOptions.Section).ValidateDataAnnotations().ValidateOnStart();
