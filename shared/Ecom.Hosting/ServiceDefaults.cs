@@ -40,6 +40,7 @@ public static class ServiceDefaults
         builder.Services.AddSingleton(new ServiceIdentity(service));
         builder.AddShop(service);
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(15));
+        DelayedShutdown.AddTo(builder);
 
         builder.Services.AddHostedService<IdleMemory>();
         builder.AddTelemetry(service);

@@ -144,16 +144,11 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
             }
 
             await CloseAsync();
-            var address = MessagingExtensions.BrokerAddress(configuration);
-            var factory = new ConnectionFactory
-            {
-                Uri = address,
-                Ssl = BrokerTls.CreateOptions(address),
-                AutomaticRecoveryEnabled = false,
-                // Health requests wait for this timeout.
-                RequestedConnectionTimeout = TimeSpan.FromSeconds(3),
-                ClientProvidedName = $"{identity.Name} inspection",
-            };
+            var factory = MessagingExtensions.GetAddress(configuration).CreateFactory();
+            factory.ClientProvidedName = $"{identity.Name} inspection";
+
+            // Health requests wait for this timeout.
+            factory.RequestedConnectionTimeout = TimeSpan.FromSeconds(3);
             var connection = await factory.CreateConnectionAsync(cancellation);
             _tlsFailures.TryEnd();
             _isBlocked = false;
@@ -161,7 +156,7 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
             connection.ConnectionUnblockedAsync += (_, _) => SetBlocked(false);
             return _connection = connection;
         }
-        catch (BrokerUnreachableException error) when (BrokerTls.DescribeFailure(error) is { } reason)
+        catch (BrokerUnreachableException error) when (ServerCertificate.DescribeFailure(error) is { } reason)
         {
             if (_tlsFailures.ShouldLog(error))
             {

@@ -1,42 +1,56 @@
 using System.Net.Sockets;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using RabbitMQ.Client;
 
 namespace Ecom.Messaging;
 
 /// <summary>
-/// Delays MassTransit's connection attempts until the broker listens. MassTransit retries a failed attempt only after
+/// Delays MassTransit's connection attempts until a node listens. MassTransit retries a failed attempt only after
 /// up to half a minute, which is too long for a broker that has just restarted.
 /// </summary>
 internal sealed partial class BrokerWait(IHostApplicationLifetime lifetime, ILogger<BrokerWait> logger)
 {
-    private const int PlainPort = 5672;
-    private const int SecurePort = 5671;
+    private static readonly TimeSpan _connectTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(250);
 
     // After this time the connection attempt goes ahead, because its error describes the problem better.
     private static readonly TimeSpan _timeout = TimeSpan.FromMinutes(10);
 
-    public async Task UntilListeningAsync(Uri broker)
+    public async Task UntilListeningAsync(BrokerAddress broker)
     {
-        var port = broker.Port > 0 ? broker.Port : broker.Scheme == "amqps" ? SecurePort : PlainPort;
+        var nodes = broker.CreateEndpoints();
         for (var waited = TimeSpan.Zero; waited < _timeout; waited += _poll)
         {
-            try
+            foreach (var node in nodes)
             {
-                using var client = new TcpClient();
-                await client.ConnectAsync(broker.Host, port, lifetime.ApplicationStopping);
-                return;
-            }
-            catch (SocketException error)
-            {
-                if (waited == TimeSpan.Zero)
+                if (await FindFailureAsync(node) is not { } reason)
                 {
-                    LogWaiting(broker.Host, port, error.Message);
+                    return;
                 }
 
-                await Task.Delay(_poll, lifetime.ApplicationStopping);
+                if (waited == TimeSpan.Zero)
+                {
+                    LogWaiting(node.HostName, node.Port, reason);
+                }
             }
+
+            await Task.Delay(_poll, lifetime.ApplicationStopping);
+        }
+    }
+
+    private async Task<string?> FindFailureAsync(AmqpTcpEndpoint node)
+    {
+        try
+        {
+            using var client = new TcpClient();
+            await client.ConnectAsync(node.HostName, node.Port, lifetime.ApplicationStopping)
+                .AsTask().WaitAsync(_connectTimeout);
+            return null;
+        }
+        catch (Exception error) when (error is SocketException or TimeoutException)
+        {
+            return error.Message;
         }
     }
 

@@ -77,8 +77,8 @@ public static class MessagingExtensions
         return builder;
     }
 
-    internal static Uri BrokerAddress(IConfiguration configuration) =>
-        new(configuration.GetConnectionString("RabbitMq")
+    internal static BrokerAddress GetAddress(IConfiguration configuration) =>
+        BrokerAddress.Parse(configuration.GetConnectionString("RabbitMq")
             ?? throw new InvalidOperationException("ConnectionStrings:RabbitMq is not configured."));
 
     /// <summary>Names the queues of a service: <c>feature-store-order-placed</c>.</summary>
@@ -97,11 +97,11 @@ public static class MessagingExtensions
         bus.UsingRabbitMq((context, broker) =>
         {
             broker.AddDeserializer(new EnvelopeReader(), isDefault: true);
-            var address = BrokerAddress(context.GetRequiredService<IConfiguration>());
+            var address = GetAddress(context.GetRequiredService<IConfiguration>());
             var wait = context.GetRequiredService<BrokerWait>();
-            broker.Host(address, host => host.OnRefreshConnectionFactory = factory =>
+            broker.Host(address.Nodes[0], host => host.OnRefreshConnectionFactory = factory =>
             {
-                factory.Ssl = BrokerTls.CreateOptions(address);
+                factory.EndpointResolverFactory = address.CreateFactory().EndpointResolverFactory;
                 return wait.UntilListeningAsync(address);
             });
             broker.ConfigureEndpoints(context, QueueNames(context.GetRequiredService<ServiceIdentity>()));

@@ -27,9 +27,8 @@ internal sealed class QueueCheck(
         }
         catch (Exception error) when (error is BrokerUnreachableException or OperationInterruptedException)
         {
-            return HealthCheckResult.Unhealthy(BrokerTls.DescribeFailure(error) is null
-                ? "RabbitMQ cannot be reached."
-                : "RabbitMQ cannot be reached with TLS. Check its certificate; the service's log has the reason.");
+            return HealthCheckResult.Unhealthy(
+                ServerCertificate.DescribeFailure(error) ?? "RabbitMQ cannot be reached.");
         }
     }
 

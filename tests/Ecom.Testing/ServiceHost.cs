@@ -108,7 +108,7 @@ public sealed class ServiceHost : IAsyncDisposable
 
     private static async Task<bool> HasBrokerAsync(IConfiguration configuration)
     {
-        var address = new Uri(configuration.GetConnectionString("RabbitMq")!);
+        var address = new Uri(configuration.GetConnectionString("RabbitMq")!.Split(',')[^1]);
         using var client = new TcpClient();
         try
         {

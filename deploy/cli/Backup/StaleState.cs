@@ -21,13 +21,13 @@ internal static class StaleState
     {
         try
         {
-            await using var redis = await ConnectionMultiplexer.ConnectAsync(servers.Redis);
+            await using var redis = await ConnectionMultiplexer.ConnectAsync(RedisAddress.Parse(servers.Redis));
             await redis.GetDatabase().PingAsync();
             await using var broker = await ConnectAsync(servers.RabbitMq, cancellation);
         }
-        catch (BrokerUnreachableException failure) when (BrokerTls.DescribeFailure(failure) is { } reason)
+        catch (Exception failure) when (ServerCertificate.DescribeFailure(failure) is { } reason)
         {
-            throw new SetupException($"{reason} Check ECOM_RABBITMQ. No data was changed.", failure);
+            throw new SetupException($"{reason} No data was changed.", failure);
         }
         catch (Exception failure) when (failure is RedisException or TimeoutException or BrokerUnreachableException)
         {
@@ -45,13 +45,12 @@ internal static class StaleState
         await DeleteQueuesAsync(servers.RabbitMq, cancellation);
     }
 
-    private static Task<IConnection> ConnectAsync(Uri address, CancellationToken cancellation) =>
-        new ConnectionFactory { Uri = address, Ssl = BrokerTls.CreateOptions(address) }
-            .CreateConnectionAsync(cancellation);
+    private static Task<IConnection> ConnectAsync(string address, CancellationToken cancellation) =>
+        BrokerAddress.Parse(address).CreateFactory().CreateConnectionAsync(cancellation);
 
     private static async Task DeleteKeysAsync(string configuration, CancellationToken cancellation)
     {
-        await using var redis = await ConnectionMultiplexer.ConnectAsync(configuration);
+        await using var redis = await ConnectionMultiplexer.ConnectAsync(RedisAddress.Parse(configuration));
         var database = redis.GetDatabase();
         foreach (var server in redis.GetServers().Where(server => !server.IsReplica))
         {
@@ -68,7 +67,7 @@ internal static class StaleState
     }
 
     // The services declare their queues again at start-up. Deleting a missing queue is harmless.
-    private static async Task DeleteQueuesAsync(Uri address, CancellationToken cancellation)
+    private static async Task DeleteQueuesAsync(string address, CancellationToken cancellation)
     {
         var consumed = ServiceDefinition.All.SelectMany(service => Subscribers.GetQueues(service.Name)).ToArray();
         string[] queues =

@@ -126,7 +126,7 @@ internal static class TestCommand
         {
             start.Environment["ECOM_TEST_POSTGRES"] = addresses.Postgres;
             start.Environment["ECOM_TEST_REDIS"] = addresses.Redis;
-            start.Environment["ECOM_TEST_RABBITMQ"] = addresses.RabbitMq.AbsoluteUri;
+            start.Environment["ECOM_TEST_RABBITMQ"] = addresses.RabbitMq;
             start.Environment["ECOM_TEST_RABBITMQ_MANAGEMENT"] = addresses.RabbitMqManagement?.AbsoluteUri;
         }
 

@@ -40,7 +40,7 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
         {
             Postgres = given.Postgres ?? _postgres.ConnectionString,
             Redis = given.Redis ?? _redis.Configuration,
-            RabbitMq = given.RabbitMq ?? _rabbitMq.Address,
+            RabbitMq = given.RabbitMq ?? _rabbitMq.Address.AbsoluteUri,
         };
     }
 

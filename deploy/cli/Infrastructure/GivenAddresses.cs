@@ -9,8 +9,8 @@ internal sealed record GivenAddresses
     /// <summary>StackExchange.Redis configuration; every service uses the same database.</summary>
     public string? Redis { get; init; }
 
-    /// <summary><c>amqp://user:password@host:port/vhost</c>, with all permissions in that virtual host.</summary>
-    public Uri? RabbitMq { get; init; }
+    /// <summary><c>amqp://user:password@host:port/vhost</c> for each node, with all permissions in that vhost.</summary>
+    public string? RabbitMq { get; init; }
 
     /// <summary>The names of the servers without an address.</summary>
     public IReadOnlyList<string> Absent =>
@@ -26,24 +26,35 @@ internal sealed record GivenAddresses
     /// <exception cref="SetupException">A value has an invalid format.</exception>
     public static GivenAddresses FromEnvironment(Func<string, string?> read)
     {
-        var postgres = Value("ECOM_POSTGRES");
-        var rabbitMq = Value("ECOM_RABBITMQ");
-        if (postgres?.Contains("://", StringComparison.Ordinal) == true)
+        return new GivenAddresses
         {
-            throw new SetupException(
-                "ECOM_POSTGRES must have the form Host=…;Port=5432;Username=…;Password=…, of a role that may create "
-                + "databases and roles.");
-        }
+            Postgres = Read(
+                "ECOM_POSTGRES",
+                text => PostgresAddress.Parse(text) is { Host.Length: > 0 } settings ? settings.ConnectionString : null,
+                "Host=…;Port=5432;Username=…;Password=…, of a role that may create databases and roles"),
+            Redis = Read(
+                "ECOM_REDIS",
+                text => RedisAddress.Parse(text).EndPoints.Count > 0 && !IsUrl(text) ? text : null,
+                "host:6379,password=…, with the options of StackExchange.Redis"),
+            RabbitMq = Read(
+                "ECOM_RABBITMQ",
+                text => string.Join(',', BrokerAddress.Parse(text).Nodes.Select(node => node.AbsoluteUri)),
+                "amqp://user:password@host:5672/vhost, or list several such URLs that differ only in host and port"),
+        };
 
-        Uri? address = null;
-        if (rabbitMq is not null
-            && (!Uri.TryCreate(rabbitMq, UriKind.Absolute, out address) || address.Scheme is not ("amqp" or "amqps")))
+        string? Read(string name, Func<string, string?> normalize, string form)
         {
-            throw new SetupException("ECOM_RABBITMQ must have the form amqp://user:password@host:5672/vhost.");
+            try
+            {
+                return read(name) is { Length: > 0 } text ? normalize(text) ?? throw new FormatException() : null;
+            }
+            catch (Exception error) when (error is ArgumentException or FormatException)
+            {
+                // The library's message can quote a part of the password.
+                throw new SetupException($"{name} must have the form {form}.");
+            }
         }
-
-        return new GivenAddresses { Postgres = postgres, Redis = Value("ECOM_REDIS"), RabbitMq = address };
-
-        string? Value(string name) => read(name) is { Length: > 0 } value ? value : null;
     }
+
+    private static bool IsUrl(string text) => text.Split('=')[0].Contains("://", StringComparison.Ordinal);
 }

@@ -62,7 +62,7 @@ internal sealed class PostgresTools(string administrator)
 
         var settings = new NpgsqlConnectionStringBuilder(administrator) { Database = database, Pooling = false };
         var start = new ProcessStartInfo(
-            Find(program, await ReadVersionAsync(settings, cancellation)),
+            Find(program, await SelectHostAsync(settings, cancellation)),
             ["--no-password", $"--dbname={database}", .. arguments]);
         foreach (var (name, value) in Variables(settings))
         {
@@ -76,11 +76,13 @@ internal sealed class PostgresTools(string administrator)
         }
     }
 
-    private static async Task<int> ReadVersionAsync(
+    // Narrows several hosts to the one that Npgsql selects, and returns its major version.
+    private static async Task<int> SelectHostAsync(
         NpgsqlConnectionStringBuilder settings, CancellationToken cancellation)
     {
         await using var connection = new NpgsqlConnection(settings.ConnectionString);
         await connection.OpenAsync(cancellation);
+        (settings.Host, settings.Port) = (connection.Host, connection.Port);
         return connection.PostgreSqlVersion.Major;
     }
 

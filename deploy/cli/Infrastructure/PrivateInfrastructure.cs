@@ -9,8 +9,8 @@ internal sealed record InfrastructureAddresses
     /// <summary>StackExchange.Redis configuration.</summary>
     public required string Redis { get; init; }
 
-    /// <summary><c>amqp://user:password@host:port/vhost</c>.</summary>
-    public required Uri RabbitMq { get; init; }
+    /// <summary><c>amqp://user:password@host:port/vhost</c> for each node, separated by commas.</summary>
+    public required string RabbitMq { get; init; }
 
     /// <summary>The broker's management interface, with user and password; null where it is off.</summary>
     public Uri? RabbitMqManagement { get; init; }
@@ -58,7 +58,7 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
         {
             Postgres = given.Postgres ?? _postgres.ConnectionString,
             Redis = given.Redis ?? _redis.Configuration,
-            RabbitMq = given.RabbitMq ?? _rabbitMq.Address,
+            RabbitMq = given.RabbitMq ?? _rabbitMq.Address.AbsoluteUri,
             RabbitMqManagement = given.RabbitMq is null ? _rabbitMq.ManagementAddress : null,
         };
 

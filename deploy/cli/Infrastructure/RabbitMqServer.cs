@@ -118,7 +118,8 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         },
     });
 
-    private Dictionary<string, string> Variables(string folder) => new()
+    /// <summary>Returns the environment of a broker that keeps its files in a folder.</summary>
+    public Dictionary<string, string> Variables(string folder) => new()
     {
         ["HOME"] = folder,
         ["ERL_EPMD_ADDRESS"] = "127.0.0.1",

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using Npgsql;
-using RabbitMQ.Client;
 using StackExchange.Redis;
 
 namespace Ecom.Cli.Infrastructure;
@@ -20,7 +19,7 @@ internal sealed record ServerAddress(string Host, int Port)
             all[PostgresServer.Name] = Read(postgres.Host.Split(',')[0].Trim(), postgres.Port);
         }
 
-        if (given.Redis is not null && ConfigurationOptions.Parse(given.Redis) is { EndPoints: [_, ..] } redis)
+        if (given.Redis is not null && RedisAddress.Parse(given.Redis) is { EndPoints: [_, ..] } redis)
         {
             redis.SetDefaultPorts();
             all[RedisServer.Name] = Read(EndPointCollection.ToString(redis.EndPoints[0]), 0);
@@ -28,7 +27,7 @@ internal sealed record ServerAddress(string Host, int Port)
 
         if (given.RabbitMq is not null)
         {
-            var broker = new ConnectionFactory { Uri = given.RabbitMq }.Endpoint;
+            var broker = BrokerAddress.Parse(given.RabbitMq).CreateEndpoints()[0];
             all[RabbitMqServer.Name] = new ServerAddress(broker.HostName, broker.Port);
         }
 
@@ -48,7 +47,8 @@ internal sealed record ServerAddress(string Host, int Port)
             cancellation);
     }
 
-    private static ServerAddress Read(string text, int defaultPort) =>
+    /// <summary>Parses <c>host</c> or <c>host:port</c>.</summary>
+    public static ServerAddress Read(string text, int defaultPort) =>
         !text.StartsWith('/') && Uri.TryCreate($"tcp://{text}", UriKind.Absolute, out var address)
             ? new ServerAddress(address.IdnHost, address.Port > 0 ? address.Port : defaultPort)
             : new ServerAddress(text, defaultPort);

@@ -19,10 +19,8 @@ internal sealed class ServerChoice(InstanceDirectory instance, GivenAddresses gi
         [PostgresServer.Name] = given.Postgres is { } postgres
             ? Describe(new NpgsqlConnectionStringBuilder(postgres))
             : Default,
-        [RedisServer.Name] = given.Redis is { } redis ? Describe(ConfigurationOptions.Parse(redis)) : Default,
-        [RabbitMqServer.Name] = given.RabbitMq is { } broker
-            ? $"{broker.Host}:{broker.Port}{broker.AbsolutePath} (ECOM_RABBITMQ)"
-            : Default,
+        [RedisServer.Name] = given.Redis is { } redis ? Describe(RedisAddress.Parse(redis)) : Default,
+        [RabbitMqServer.Name] = given.RabbitMq is { } broker ? Describe(BrokerAddress.Parse(broker).Nodes[0]) : Default,
     };
 
     private string Default => docker ? Container : Own;
@@ -71,6 +69,8 @@ internal sealed class ServerChoice(InstanceDirectory instance, GivenAddresses gi
 
     private static string Describe(NpgsqlConnectionStringBuilder postgres) =>
         $"{postgres.Host}:{postgres.Port} (ECOM_POSTGRES)";
+
+    private static string Describe(Uri broker) => $"{broker.Host}:{broker.Port}{broker.AbsolutePath} (ECOM_RABBITMQ)";
 
     private static string Describe(ConfigurationOptions redis) =>
         $"{string.Join(',', redis.EndPoints.Select(Text))}/{redis.DefaultDatabase ?? 0} (ECOM_REDIS)";

@@ -74,7 +74,7 @@ internal sealed class ServiceEnvironment(
             ["ASPNETCORE_ENVIRONMENT"] = "Production",
             ["ConnectionStrings__Postgres"] = postgresByService[service.Name],
             ["ConnectionStrings__Redis"] = addresses.Redis,
-            ["ConnectionStrings__RabbitMq"] = addresses.RabbitMq.AbsoluteUri,
+            ["ConnectionStrings__RabbitMq"] = addresses.RabbitMq,
             ["Keys__Path"] = ApiKeyFile.HashedPath(instance),
             ["Shop__Path"] = Path.Combine(instance.Root, "config", "shop.json"),
             ["Keys__Own"] = clearKeys[service.Client],

@@ -69,7 +69,8 @@ public static class PostgresExtensions
 
     private static NpgsqlDataSource CreateDataSource(string configured, ServiceIdentity identity)
     {
-        var connection = new NpgsqlConnectionStringBuilder(configured) { SearchPath = identity.Schema };
+        var connection = PostgresAddress.Parse(configured);
+        connection.SearchPath = identity.Schema;
         if (!configured.Contains("Maximum Pool Size", StringComparison.OrdinalIgnoreCase))
         {
             connection.MaxPoolSize = 10;

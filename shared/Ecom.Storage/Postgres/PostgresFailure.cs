@@ -16,7 +16,7 @@ public static class PostgresFailure
     public static string? Describe(Exception error) => error switch
     {
         PostgresException failure => Describe(failure),
-        NpgsqlException => "PostgreSQL cannot be reached",
+        NpgsqlException => PostgresAddress.DescribeTlsFailure(error) ?? "PostgreSQL cannot be reached",
         _ => null,
     };
 

@@ -37,7 +37,7 @@ public static class RedisExtensions
 
     private static ConfigurationOptions CreateOptions(string configured, string client)
     {
-        var options = ConfigurationOptions.Parse(configured);
+        var options = RedisAddress.Parse(configured);
         options.AbortOnConnectFail = false;
 
         // By default each attempt waits for half the connection timeout, which is longer than Redis takes to restart.

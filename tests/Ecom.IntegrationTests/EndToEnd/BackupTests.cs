@@ -259,7 +259,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.NotNull(_fresh.Processes.Find("ingestion"));
 
         var servers = await new EcomSystem(_fresh).StartServersAsync(_built, Log, default);
-        var wrong = servers with { RabbitMq = new UriBuilder(servers.RabbitMq) { Password = "wrong" }.Uri };
+        var wrong = servers with { RabbitMq = new UriBuilder(servers.RabbitMq) { Password = "wrong" }.ToString() };
         rejected = await Assert.ThrowsAsync<SetupException>(() => StaleState.CheckAsync(wrong, default));
         Assert.Contains("ECOM_RABBITMQ", rejected.Message, StringComparison.Ordinal);
     }

@@ -36,7 +36,7 @@ public sealed class BrokerTlsTests(Backends backends) : IClassFixture<Backends>,
         {
             Postgres = (await backends.CreateDatabaseAsync("trial")).ConnectionString,
             Redis = await backends.CreateRedisDatabaseAsync(),
-            RabbitMq = trusted,
+            RabbitMq = trusted.AbsoluteUri,
         };
 
         Uri[] untrusted =
@@ -48,7 +48,7 @@ public sealed class BrokerTlsTests(Backends backends) : IClassFixture<Backends>,
         ];
         foreach (var one in untrusted)
         {
-            await AssertRejectedAsync(servers with { RabbitMq = one });
+            await AssertRejectedAsync(servers with { RabbitMq = one.AbsoluteUri });
         }
 
         await StaleState.CheckAsync(servers, default);
@@ -63,7 +63,7 @@ public sealed class BrokerTlsTests(Backends backends) : IClassFixture<Backends>,
         using var log = new CapturedLog();
         var builder = WebApplication.CreateBuilder();
         builder.Configuration["ConnectionStrings:Postgres"] = servers.Postgres;
-        builder.Configuration["ConnectionStrings:RabbitMq"] = servers.RabbitMq.AbsoluteUri;
+        builder.Configuration["ConnectionStrings:RabbitMq"] = servers.RabbitMq;
         builder.Configuration["Privacy:HashKey"] = Convert.ToBase64String(SHA256.HashData("test"u8));
         builder.AddServiceDefaults("trial");
         builder.AddPostgres(typeof(TrialService).Assembly);

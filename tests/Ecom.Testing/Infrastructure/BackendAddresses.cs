@@ -58,7 +58,7 @@ internal static class BackendAddresses
         {
             Postgres = postgres!,
             Redis = redis!,
-            RabbitMq = new Uri(rabbitMq!),
+            RabbitMq = rabbitMq!,
             RabbitMqManagement = new Uri(management!),
         };
     }
@@ -100,7 +100,7 @@ internal static class BackendAddresses
         {
             Postgres = postgres.GetConnectionString(),
             Redis = redis.GetConnectionString(),
-            RabbitMq = new Uri(rabbitMq.GetConnectionString()),
+            RabbitMq = rabbitMq.GetConnectionString(),
             RabbitMqManagement = new Uri(
                 $"http://{User}:{password}@{rabbitMq.Hostname}:{rabbitMq.GetMappedPublicPort(ManagementPort)}"),
         };

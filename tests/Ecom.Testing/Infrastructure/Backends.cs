@@ -198,7 +198,7 @@ public sealed class Backends : IAsyncLifetime
     private async Task<Uri> CreateVirtualHostAsync(string name)
     {
         using var client = ManagementClient();
-        var user = Uri.UnescapeDataString(Addresses.RabbitMq.UserInfo.Split(':')[0]);
+        var user = Uri.UnescapeDataString(new Uri(Addresses.RabbitMq).UserInfo.Split(':')[0]);
         using var created = await client.PutAsync($"api/vhosts/{name}", content: null);
         created.EnsureSuccessStatusCode();
         using var granted = await client.PutAsJsonAsync(

@@ -68,7 +68,7 @@ public sealed class ServerChoiceTests : IDisposable
     public void Addresses_are_recognised_in_any_notation(string postgres, string redis, string broker, string all)
     {
         var instance = new InstanceDirectory(_folder);
-        var given = new GivenAddresses { Postgres = postgres, Redis = redis, RabbitMq = new Uri(broker) };
+        var given = new GivenAddresses { Postgres = postgres, Redis = redis, RabbitMq = broker };
 
         new ServerChoice(instance, given, docker: false).Save();
 

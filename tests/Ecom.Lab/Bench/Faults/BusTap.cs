@@ -13,7 +13,7 @@ internal static class BusTap
     private const string ScoredExchange = "Ecom.Contracts.Fraud:PaymentScored";
 
     /// <summary>Declares the queue that captures every published decision.</summary>
-    public static async Task PrepareAsync(Uri broker, CancellationToken cancellation)
+    public static async Task PrepareAsync(string broker, CancellationToken cancellation)
     {
         await using var connection = await ConnectAsync(broker, cancellation);
         await using var channel = await connection.CreateChannelAsync(cancellationToken: cancellation);
@@ -31,7 +31,7 @@ internal static class BusTap
 
     /// <summary>Removes and returns all messages of a queue.</summary>
     public static async Task<IReadOnlyList<TappedMessage>> DrainAsync(
-        Uri broker, string queue, CancellationToken cancellation)
+        string broker, string queue, CancellationToken cancellation)
     {
         await using var connection = await ConnectAsync(broker, cancellation);
         await using var channel = await connection.CreateChannelAsync(cancellationToken: cancellation);
@@ -44,7 +44,6 @@ internal static class BusTap
         return messages;
     }
 
-    private static Task<IConnection> ConnectAsync(Uri broker, CancellationToken cancellation) =>
-        new ConnectionFactory { Uri = broker, Ssl = BrokerTls.CreateOptions(broker), AutomaticRecoveryEnabled = false }
-            .CreateConnectionAsync(cancellation);
+    private static Task<IConnection> ConnectAsync(string broker, CancellationToken cancellation) =>
+        BrokerAddress.Parse(broker).CreateFactory().CreateConnectionAsync(cancellation);
 }

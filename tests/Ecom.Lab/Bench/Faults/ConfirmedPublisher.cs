@@ -72,12 +72,7 @@ internal sealed class ConfirmedPublisher(TrialSystem trial) : IAsyncDisposable
             _connection = null;
         }
 
-        var factory = new ConnectionFactory
-        {
-            Uri = trial.Broker,
-            Ssl = BrokerTls.CreateOptions(trial.Broker),
-            AutomaticRecoveryEnabled = false,
-        };
+        var factory = BrokerAddress.Parse(trial.Broker).CreateFactory();
         _connection = await factory.CreateConnectionAsync(cancellation);
         _channel = await _connection.CreateChannelAsync(
             new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true),

@@ -19,7 +19,7 @@ namespace Ecom.Lab.Bench.Faults;
 /// <param name="broker">Its broker.</param>
 /// <param name="client">Calls its services.</param>
 /// <param name="clock">Provides the promotion time.</param>
-internal sealed class TrialModel(InstanceDirectory instance, Uri broker, SystemClient client, TimeProvider clock)
+internal sealed class TrialModel(InstanceDirectory instance, string broker, SystemClient client, TimeProvider clock)
 {
     private const int Version = 1;
     private const int Rows = 4_000;
@@ -102,7 +102,7 @@ internal sealed class TrialModel(InstanceDirectory instance, Uri broker, SystemC
         var body = JsonSerializer.SerializeToUtf8Bytes(
             new { messageId = Guid.NewGuid(), messageType = new[] { $"urn:message:{exchange}" }, message = promoted },
             JsonSerializerOptions.Web);
-        var factory = new ConnectionFactory { Uri = broker, Ssl = BrokerTls.CreateOptions(broker) };
+        var factory = BrokerAddress.Parse(broker).CreateFactory();
         await using var connection = await factory.CreateConnectionAsync(cancellation);
         await using var channel = await connection.CreateChannelAsync(
             new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true),

@@ -28,7 +28,7 @@ internal sealed class TrialSystem : IDisposable
     /// <summary>A client with the administrator key.</summary>
     public SystemClient Client { get; }
 
-    public Uri Broker => new RabbitMqServer(Instance, management: false).Address;
+    public string Broker => new RabbitMqServer(Instance, management: false).Address.AbsoluteUri;
 
     /// <summary>Key of the client that sends the load.</summary>
     public string SenderKey => _keys["simulator"];

@@ -118,7 +118,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
     private async Task<bool> HasModelAsync(CancellationToken cancellation) =>
         (await client.GetAsync(Service, "/v1/models", cancellation))!["champion"] is not null;
 
-    private Uri Broker => _given.RabbitMq ?? new RabbitMqServer(instance, management: false).Address;
+    private string Broker => _given.RabbitMq ?? new RabbitMqServer(instance, management: false).Address.AbsoluteUri;
 
     private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();
 

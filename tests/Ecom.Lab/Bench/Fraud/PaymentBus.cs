@@ -40,14 +40,9 @@ internal sealed class PaymentBus : IAsyncDisposable
     /// <summary>The number of payments whose decision was not published within a minute.</summary>
     public long Missing => Interlocked.Read(ref _missing);
 
-    public static async Task<PaymentBus> OpenAsync(Uri broker, CancellationToken cancellation)
+    public static async Task<PaymentBus> OpenAsync(string broker, CancellationToken cancellation)
     {
-        var factory = new ConnectionFactory
-        {
-            Uri = broker,
-            Ssl = BrokerTls.CreateOptions(broker),
-            AutomaticRecoveryEnabled = false,
-        };
+        var factory = BrokerAddress.Parse(broker).CreateFactory();
         var (sending, receiving) = (
             await factory.CreateConnectionAsync(cancellation), await factory.CreateConnectionAsync(cancellation));
         var publisher = await sending.CreateChannelAsync(

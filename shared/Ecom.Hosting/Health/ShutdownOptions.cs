@@ -1,0 +1,13 @@
+using System.ComponentModel.DataAnnotations;
+
+namespace Ecom.Hosting.Health;
+
+/// <summary>The settings for stopping a service.</summary>
+internal sealed class ShutdownOptions
+{
+    public const string Section = "Shutdown";
+
+    /// <summary>How long the service keeps serving after SIGTERM, while it reports that it is not ready.</summary>
+    [Range(typeof(TimeSpan), "00:00:00", "00:05:00")]
+    public TimeSpan Delay { get; set; }
+}

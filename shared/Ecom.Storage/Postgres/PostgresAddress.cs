@@ -1,0 +1,33 @@
+using Npgsql;
+
+namespace Ecom;
+
+/// <summary>Reads a PostgreSQL connection string, and explains why a connection with it failed.</summary>
+/// <remarks>The command compiles this file too.</remarks>
+internal static class PostgresAddress
+{
+    /// <summary>
+    /// Parses the text. Among several hosts it selects the primary, where Npgsql would take the first that responds.
+    /// </summary>
+    /// <exception cref="ArgumentException">A setting is unknown or has an invalid value.</exception>
+    public static NpgsqlConnectionStringBuilder Parse(string text)
+    {
+        var settings = new NpgsqlConnectionStringBuilder(text);
+        if (settings.Host?.Contains(',', StringComparison.Ordinal) == true)
+        {
+            settings.TargetSessionAttributes ??= "primary";
+        }
+
+        return settings;
+    }
+
+    /// <summary>Returns why TLS failed, or null if the connection failed for another reason.</summary>
+    /// <remarks>Npgsql verifies certificates itself, and does not say which check failed.</remarks>
+    public static string? DescribeTlsFailure(Exception error) => ServerCertificate.DescribeFailure(error) switch
+    {
+        null => null,
+        var reason when reason.Contains("remote certificate", StringComparison.Ordinal) =>
+            "PostgreSQL's certificate is not trusted, has expired or is not valid for the host",
+        _ => "The TLS handshake with PostgreSQL failed",
+    };
+}
