@@ -10,6 +10,7 @@ using Ecom.Console.Products;
 using Ecom.Console.Sessions;
 using Ecom.Console.Traces;
 using Ecom.Hosting;
+using Ecom.Hosting.Http;
 using Ecom.Storage.Postgres;
 using MudBlazor.Services;
 using OpenTelemetry.Instrumentation.AspNetCore;
@@ -68,6 +69,9 @@ internal static class Composition
     {
         builder.Services.AddRazorComponents().AddInteractiveServerComponents()
             .AddHubOptions(hub => hub.MaximumReceiveMessageSize = 512 * 1024);
+        builder.Services.AddOptions<ProxyOptions>().Validate(
+            proxy => !Uri.TryCreate(proxy.PublicUrl, UriKind.Absolute, out var url) || url.AbsolutePath == "/",
+            "The console's public address cannot have a path. Give it a host of its own in Console:PublicUrl.");
         builder.Services.AddMudServices();
         builder.Services.AddHttpClient(nameof(ServiceApi), http => http.Timeout = TimeSpan.FromMinutes(1))
             .AddHttpMessageHandler(() => new UntracedReads())

@@ -8,6 +8,9 @@ internal sealed class ConsoleOptions
 {
     public const string Section = "Console";
 
+    /// <summary>Overrides <c>Proxy:PublicUrl</c>, through which it is read.</summary>
+    public string? PublicUrl { get; init; }
+
     /// <summary>The number of full days for which spans and log records are retained. The default is 3.</summary>
     [Range(1, 90)]
     public int RetentionDays { get; init; } = 3;

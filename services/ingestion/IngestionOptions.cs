@@ -33,8 +33,7 @@ internal sealed partial class IngestionOptions
     [Range(1, 2_000)]
     public int MaxOrderLines { get; init; } = 2_000;
 
-    /// <summary>The address at which this service is reachable from the internet, for webhooks.</summary>
-    [Url]
+    /// <summary>Overrides <c>Proxy:PublicUrl</c>, through which it is read.</summary>
     public string? PublicUrl { get; init; }
 
     /// <summary>The settings of all connectors.</summary>

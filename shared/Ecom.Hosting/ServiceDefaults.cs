@@ -46,6 +46,7 @@ public static class ServiceDefaults
         builder.AddTelemetry(service);
         builder.AddApiKeys();
         builder.AddProblems();
+        builder.Services.AddProxies(service);
         builder.AddHealth();
         builder.Services.AddApiReference(service);
         return builder;

@@ -6,6 +6,6 @@ internal static class SignInLink
     public static async Task<Uri> CreateAsync(SystemClient client, CancellationToken cancellation)
     {
         var link = await client.PostAsync("console", "/v1/sign-in-links", null, cancellation);
-        return client.Address("console", (string)link!["path"]!);
+        return (string?)link!["url"] is { } url ? new Uri(url) : client.Address("console", (string)link["path"]!);
     }
 }

@@ -13,6 +13,8 @@ public sealed record ServiceHealth(string Service, ServiceState State)
 
     public IReadOnlyList<QueueState> Queues { get; init; } = [];
 
+    public string? PublicUrl { get; init; }
+
     /// <summary>Null for a service without an outbox.</summary>
     public OutboxState? Outbox { get; init; }
 
@@ -47,12 +49,13 @@ public sealed record ServiceHealth(string Service, ServiceState State)
         return new ServiceHealth(service, state)
         {
             FailedChecks = failed,
+            PublicUrl = report.PublicUrl,
             Queues = [.. queues.Select(queue => queue.Value with { Service = service, Name = queue.Key })],
             Outbox = GetData<OutboxState>("outbox"),
         };
     }
 
-    private sealed record Report(string Status, Check[] Checks);
+    private sealed record Report(string Status, Check[] Checks, string? PublicUrl = null);
 
     private sealed record Check(string Name, string Status, string? Description, JsonElement? Data);
 }

@@ -1,13 +1,15 @@
 using System.Security.Cryptography;
 using System.Text;
+using Ecom.Hosting.Http;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
+using Microsoft.Extensions.Options;
 using Npgsql;
 
 namespace Ecom.Console.People;
 
 /// <summary>Stores the links that set a person's password or sign in with a key's rights.</summary>
-internal sealed class OneTimeLinkStore(NpgsqlDataSource database, TimeProvider clock)
+internal sealed class OneTimeLinkStore(NpgsqlDataSource database, IOptions<ProxyOptions> proxy, TimeProvider clock)
 {
     private static readonly TimeSpan _passwordLifetime = TimeSpan.FromDays(7);
     private static readonly TimeSpan _signInLifetime = TimeSpan.FromHours(1);
@@ -41,7 +43,7 @@ internal sealed class OneTimeLinkStore(NpgsqlDataSource database, TimeProvider c
             """,
             new { hash = Hash(token), email, keyHash, link.ExpiresAt, now },
             cancellation);
-        return link;
+        return proxy.Value.PublicUrl is { } address ? link with { Url = address + link.Path } : link;
     }
 
     public async Task<LinkTarget> FindAsync(string? token, CancellationToken cancellation) =>

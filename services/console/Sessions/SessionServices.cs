@@ -27,6 +27,7 @@ internal static class SessionServices
         {
             antiforgery.Cookie.Name = "ecom-form";
             antiforgery.Cookie.SameSite = SameSiteMode.Lax;
+            antiforgery.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
         });
         services.AddDataProtection().SetApplicationName("ecom-console");
         services.AddSingleton<DataProtectionKeyStore>().AddOptions<KeyManagementOptions>()

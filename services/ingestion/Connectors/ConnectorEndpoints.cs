@@ -13,7 +13,11 @@ namespace Ecom.Ingestion.Connectors;
 
 /// <summary>Manages the connectors.</summary>
 internal sealed partial class ConnectorEndpoints(
-    ConnectorStore connectors, PullJob pulls, IOptions<IngestionOptions> options, TimeProvider clock)
+    ConnectorStore connectors,
+    PullJob pulls,
+    IOptions<IngestionOptions> options,
+    IOptions<ProxyOptions> proxy,
+    TimeProvider clock)
 {
     private const int MaxConnectors = 50;
 
@@ -149,7 +153,7 @@ internal sealed partial class ConnectorEndpoints(
     private async ValueTask<ConnectorResponse> DescribeAsync(Connector connector, CancellationToken cancellation)
     {
         var activity = await connectors.ReadActivityAsync(connector.Id, cancellation);
-        return ConnectorResponse.From(connector, activity, options.Value.PublicUrl, clock.GetUtcNow());
+        return ConnectorResponse.From(connector, activity, proxy.Value.PublicUrl, clock.GetUtcNow());
     }
 
     [GeneratedRegex(@"^[a-z0-9-]{1,40}\z")]

@@ -26,7 +26,7 @@ internal sealed record ConnectorResponse(
     {
         var (settings, state) = (connector.Settings, connector.Pull);
         var webhooks = new WebhookStatus(
-            $"{publicUrl?.TrimEnd('/')}/v1/connectors/{connector.Id}/webhook",
+            $"{publicUrl}/v1/connectors/{connector.Id}/webhook",
             connector.Secrets.WebhookSecret is not null,
             activity.LastWebhookAt,
             activity.RejectedAt < activity.LastWebhookAt || activity.RejectedAt < now.AddDays(-1)
@@ -48,7 +48,7 @@ internal sealed record ConnectorResponse(
 }
 
 /// <summary>The state of a connector's webhooks.</summary>
-/// <param name="Url">Where the vendor must send them. It is only a path unless Ingestion:PublicUrl is set.</param>
+/// <param name="Url">Where the vendor must send them. It is only a path unless Proxy:PublicUrl is set.</param>
 /// <param name="HasSecret">Whether a signing secret is stored.</param>
 /// <param name="LastReceivedAt">When the last valid webhook arrived.</param>
 /// <param name="Error">Why the latest webhook was rejected, if that happened within the last day.</param>

@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
 namespace Ecom.Hosting.Health;
 
@@ -59,6 +60,7 @@ internal static class HealthEndpoints
         var body = new
         {
             status = blocking.Length == 0 ? "ready" : "unready",
+            publicUrl = context.RequestServices.GetRequiredService<IOptions<ProxyOptions>>().Value.PublicUrl,
             checks = report.Entries.Select(entry => new
             {
                 name = entry.Key,

@@ -15,8 +15,9 @@ internal static class RouteIds
     // Ingestion cleans these ids before any service stores them.
     private static readonly string[] _cleaned = ["customerId", "productId"];
 
+    // The rebuilt path includes that of the public address, so UseProxies must remove it afterwards.
     public static void UseRoutingWithIds(this IApplicationBuilder app) =>
-        app.Use(RebuildPathAsync).UseRouting().Use(DecodeValuesAsync);
+        app.Use(RebuildPathAsync).UseProxies().UseRouting().Use(DecodeValuesAsync);
 
     private static Task RebuildPathAsync(HttpContext context, RequestDelegate next)
     {

@@ -1,0 +1,54 @@
+using System.Net;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Hosting.Http;
+
+/// <summary>Describes the proxies in front of a service.</summary>
+public sealed class ProxyOptions
+{
+    /// <summary>The configuration section.</summary>
+    public const string Section = "Proxy";
+
+    /// <summary>The comma-separated IP addresses and networks whose forwarded headers are applied.</summary>
+    public string? Trusted { get; set; }
+
+    /// <summary>The address at which clients reach the service, without a trailing slash; null if unknown.</summary>
+    public string? PublicUrl { get; set; }
+
+    private string[] Entries =>
+        Trusted?.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) ?? [];
+
+    internal IPNetwork[] GetTrustedNetworks() => [.. Entries.Select(entry => ParseNetwork(entry)!.Value)];
+
+    private static IPNetwork? ParseNetwork(string text)
+    {
+        var isV6 = text.Contains(':');
+        var cidr = text.Contains('/') ? text : text + (isV6 ? "/128" : "/32");
+
+        // The framework would read the incomplete address 10.1 as 10.0.0.1.
+        return (isV6 || text.AsSpan().Count('.') == 3) && IPNetwork.TryParse(cidr, out var network) ? network : null;
+    }
+
+    internal sealed class Validator : IValidateOptions<ProxyOptions>
+    {
+        public ValidateOptionsResult Validate(string? name, ProxyOptions options)
+        {
+            if (Array.Find(options.Entries, entry => ParseNetwork(entry) is null) is { } invalid)
+            {
+                return ValidateOptionsResult.Fail(
+                    $"Proxy:Trusted contains '{invalid}', which is not an IP address or a network such as 10.0.0.0/8.");
+            }
+
+            return options.PublicUrl is null || IsPublicUrl(options.PublicUrl)
+                ? ValidateOptionsResult.Success
+                : ValidateOptionsResult.Fail(
+                    "Proxy:PublicUrl must be an address such as https://shop.example/ingestion, without a user, a "
+                    + "query or a route such as /v1.");
+        }
+
+        private static bool IsPublicUrl(string text) =>
+            Uri.TryCreate(text, UriKind.Absolute, out var url) && !text.Contains('{')
+            && url is { Scheme: "http" or "https", UserInfo: "", Query: "", Fragment: "" }
+            && url.AbsolutePath is not ("/v1" or "/health" or "/metrics");
+    }
+}
