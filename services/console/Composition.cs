@@ -32,6 +32,9 @@ internal static class Composition
         builder.Services.AddSingleton<TraceReader>();
         builder.Services.AddHosted<TelemetryWriter>();
         builder.Services.AddHostedService<Pruning>();
+
+        // The first writer that accepts an error writes it.
+        builder.Services.Insert(0, ServiceDescriptor.Singleton<IProblemDetailsWriter, OtlpErrors>());
         builder.Services.PostConfigure<AspNetCoreTraceInstrumentationOptions>(TraceApiOnly);
 
         builder.Services.AddHttpClient(nameof(ServiceProbe), http => http.Timeout = ServiceProbe.Timeout)

@@ -16,19 +16,25 @@ internal sealed class QueueCheck(
     FailureQueues failures,
     ParkedCounts parked,
     InFlightMessages held,
+    QueueMetrics metrics,
     IEnumerable<TableQueue> tables) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context, CancellationToken cancellationToken = default)
     {
+        var lengths = new Dictionary<string, long>();
         try
         {
-            return await InspectAsync(cancellationToken);
+            return await InspectAsync(lengths, cancellationToken);
         }
         catch (Exception error) when (error is BrokerUnreachableException or OperationInterruptedException)
         {
             return HealthCheckResult.Unhealthy(
                 ServerCertificate.DescribeFailure(error) ?? "RabbitMQ cannot be reached.");
+        }
+        finally
+        {
+            metrics.Update(lengths);
         }
     }
 
@@ -45,7 +51,7 @@ internal sealed class QueueCheck(
         }
     }
 
-    private async Task<HealthCheckResult> InspectAsync(CancellationToken cancellation)
+    private async Task<HealthCheckResult> InspectAsync(Dictionary<string, long> lengths, CancellationToken cancellation)
     {
         var data = new Dictionary<string, object>();
         var unconsumed = new List<string>();
@@ -53,9 +59,10 @@ internal sealed class QueueCheck(
         {
             var queue = await broker.ReadQueueAsync(name, cancellation);
             var errors = await broker.ReadQueueAsync(FailureQueues.GetErrorQueue(name), cancellation);
+            lengths[name] = queue?.Messages ?? 0;
             data[name] = new
             {
-                messages = (queue?.Messages ?? 0) + held.Count(name),
+                messages = lengths[name] + held.Count(name),
                 consumers = queue?.Consumers ?? 0,
                 errors = parked.Get(name) + (errors?.Messages ?? 0),
             };
@@ -68,13 +75,15 @@ internal sealed class QueueCheck(
         foreach (var (name, delay) in queues.Names.Count == 0 ? [] : failures.Delays)
         {
             var waiting = await broker.ReadQueueAsync(name, cancellation);
-            data[name] = new { messages = waiting?.Messages ?? 0, delaySeconds = delay.TotalSeconds };
+            lengths[name] = waiting?.Messages ?? 0;
+            data[name] = new { messages = lengths[name], delaySeconds = delay.TotalSeconds };
         }
 
         // Counted last, because messages move from the queues to these tables.
         foreach (var table in tables)
         {
-            data[table.Name] = new { messages = await CountAsync(table, cancellation) };
+            lengths[table.Name] = await CountAsync(table, cancellation);
+            data[table.Name] = new { messages = lengths[table.Name] };
         }
 
         return unconsumed.Count == 0

@@ -12,9 +12,12 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
     private const int RetentionDays = 30;
     private const int PruneBatchSize = 5_000;
     private const string Matching = "where webhook_id = @webhookId and (@state::text is null or state = @state)";
+    private const string IsActive = "w.disabled_at is null and (w.paused_until is null or w.paused_until <= @now)";
 
     private readonly string _select = $"""
-        select delivery_id, number, d.position, kind, state, attempts, next_at, last_status, last_error, finished_at
+        select delivery_id, number, d.position, kind, state, attempts, last_status, last_error, finished_at,
+            greatest(next_at, case when state = 'pending'
+                then (select paused_until from webhooks where webhook_id = @webhookId) end) as next_at
         from webhook_deliveries d
         join {feed.Events} using (position)
         {Matching}
@@ -54,8 +57,10 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
     /// <summary>Webhooks with deliveries that are due.</summary>
     public async Task<IReadOnlyList<Guid>> ListDueWebhooksAsync(CancellationToken cancellation)
     {
-        const string Sql = """
-            select distinct webhook_id from webhook_deliveries where state = 'pending' and next_at <= @now
+        const string Sql = $"""
+            select webhook_id from webhooks w
+            where {IsActive} and @now >= (
+                select min(next_at) from webhook_deliveries d where d.webhook_id = w.webhook_id and state = 'pending')
             """;
 
         return await database.QueryAsync<Guid>(Sql, new { now = clock.GetUtcNow().UtcDateTime }, cancellation);
@@ -71,7 +76,7 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
             from webhook_deliveries d
             join webhooks w using (webhook_id)
             join {feed.Events} e using (position)
-            where d.webhook_id = @webhookId and d.state = 'pending' and d.next_at <= @now
+            where d.webhook_id = @webhookId and d.state = 'pending' and d.next_at <= @now and {IsActive}
             order by d.position
             limit @limit
             """;
@@ -93,7 +98,9 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
 
         var now = clock.GetUtcNow();
         var attempts = delivery.Attempts + 1;
-        var wait = RetrySchedule.After(attempts);
+
+        // A delivery that disabled its webhook is due as soon as the webhook is enabled.
+        var wait = attempt.IsGone ? TimeSpan.Zero : RetrySchedule.After(attempts);
         var state = attempt.IsDelivered ? "delivered" : wait is null ? "dead" : "pending";
         await database.ExecuteAsync(
             Sql,

@@ -23,6 +23,15 @@ internal sealed record Webhook
     /// </summary>
     public required DateTimeOffset? PreviousUntil { get; init; }
 
+    /// <summary>When the webhook was disabled, or null if it is enabled. Its deliveries wait meanwhile.</summary>
+    public required DateTimeOffset? DisabledAt { get; init; }
+
+    /// <summary>Why the webhook was disabled, or null if it is enabled.</summary>
+    public required string? DisabledReason { get; init; }
+
+    /// <summary>The time until which deliveries wait because the receiver sent <c>Retry-After</c>, or null.</summary>
+    public required DateTimeOffset? PausedUntil { get; init; }
+
     public required string CreatedBy { get; init; }
 
     public required DateTimeOffset CreatedAt { get; init; }
@@ -99,4 +108,12 @@ internal sealed record DueDelivery
 /// <param name="IsDelivered">Whether the receiver responded with 2xx.</param>
 /// <param name="Status">The HTTP status, or null if there was no response.</param>
 /// <param name="Error">The error, or null on success.</param>
-internal sealed record Attempt(bool IsDelivered, int? Status, string? Error);
+/// <param name="RetryAfter">The delay that the receiver asked for, or null.</param>
+internal sealed record Attempt(bool IsDelivered, int? Status, string? Error, TimeSpan? RetryAfter = null)
+{
+    /// <summary>Whether the receiver wants no more deliveries.</summary>
+    public bool IsGone => Status == 410;
+
+    /// <summary>Whether the webhook's other deliveries must wait too.</summary>
+    public bool StopsWebhook => IsGone || RetryAfter is not null;
+}

@@ -39,6 +39,11 @@ internal static class WebhookEndpoints
             .WithSummary("Rotates a webhook's signing secret.")
             .WithDescription(
                 "Deliveries are signed with both the old and the new secret for overlapHours (default 24).");
+        webhooks.MapPost("/{webhookId:guid}/enable", EnableWebhook)
+            .WithName(nameof(EnableWebhook)).Audited()
+            .ProducesErrors(404)
+            .WithSummary("Enables a webhook that its receiver disabled with 410 or paused with Retry-After.")
+            .WithDescription("The deliveries that have waited meanwhile are sent.");
         webhooks.MapPost("/{webhookId:guid}/test", TestWebhook)
             .WithName(nameof(TestWebhook))
             .ProducesErrors(404)
@@ -115,6 +120,18 @@ internal static class WebhookEndpoints
 
         var webhook = await webhooks.FindAsync(webhookId, cancellation);
         return TypedResults.Ok(new SecretResponse { Secret = secret, Webhook = webhook! });
+    }
+
+    private static async Task<Results<Ok<Webhook>, ProblemHttpResult>> EnableWebhook(
+        Guid webhookId, WebhookStore webhooks, CancellationToken cancellation)
+    {
+        if (await webhooks.FindAsync(webhookId, cancellation) is not { } webhook)
+        {
+            return NotFound();
+        }
+
+        await webhooks.EnableAsync(webhook, cancellation);
+        return TypedResults.Ok(webhook with { DisabledAt = null, DisabledReason = null, PausedUntil = null });
     }
 
     private static async Task<Results<Ok<TestResponse>, ProblemHttpResult>> TestWebhook(

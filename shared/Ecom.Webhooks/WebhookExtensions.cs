@@ -21,6 +21,7 @@ public static class WebhookExtensions
         builder.Services.AddSingleton<WebhookStore>();
         builder.Services.AddSingleton<DeliveryStore>();
         builder.Services.AddHostedService<WebhookJob>();
+        builder.Services.AddHostedService<WebhookMetrics>();
         return builder;
     }
 

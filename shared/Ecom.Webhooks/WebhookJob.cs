@@ -8,6 +8,7 @@ namespace Ecom.Webhooks;
 /// itself. A crash before a response is recorded sends the event again with the same delivery id.
 /// </summary>
 internal sealed class WebhookJob(
+    WebhookStore webhooks,
     DeliveryStore deliveries,
     WebhookSender sender,
     WebhookFeed feed,
@@ -82,12 +83,19 @@ internal sealed class WebhookJob(
     private async Task DeliverAsync(Guid webhookId, CancellationToken cancellation)
     {
         var due = await deliveries.ListDueAsync(webhookId, BatchSize, cancellation);
+        var isStopped = false;
         await Parallel.ForEachAsync(
-            due,
+            due.TakeWhile(_ => !Volatile.Read(ref isStopped)),
             new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrency, CancellationToken = cancellation },
             async (delivery, token) =>
             {
                 var attempt = await sender.SendAsync(delivery, token);
+                if (attempt.StopsWebhook)
+                {
+                    Volatile.Write(ref isStopped, true);
+                    await webhooks.StopAsync(webhookId, attempt, token);
+                }
+
                 var state = await deliveries.RecordAttemptAsync(delivery, attempt, token);
                 feed.Count(state == "pending" ? "retry" : state);
             });

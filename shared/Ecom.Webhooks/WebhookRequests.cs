@@ -22,7 +22,7 @@ internal sealed record WebhookRequest
 /// <summary>A webhook with its new secret, which is returned only once.</summary>
 internal sealed record SecretResponse
 {
-    /// <summary>The signing secret. The entire text, including its prefix, is the HMAC key.</summary>
+    /// <summary>The signing secret. Pass it unchanged to a Standard Webhooks library.</summary>
     public required string Secret { get; init; }
 
     public required Webhook Webhook { get; init; }

@@ -12,11 +12,13 @@ namespace Ecom.Webhooks;
 /// </summary>
 internal sealed class WebhookSecrets(IOptions<PrivacyOptions> privacy, ServiceIdentity service)
 {
-    private const string Prefix = "whsec_";
+    public const string Prefix = "whsec_";
+
     private const int Bytes = 32;
 
     private readonly DataCipher _cipher = new(privacy.Value, $"ecom {service.Name} webhook secrets");
 
+    // The 64 digits are also valid base64, as Standard Webhooks requires.
     public static string Generate() => Prefix + Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(Bytes));
 
     public byte[] Encrypt(string secret) => _cipher.Encrypt(Encoding.UTF8.GetBytes(secret));

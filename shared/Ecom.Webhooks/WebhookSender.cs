@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
@@ -35,7 +36,8 @@ internal sealed class WebhookSender : IDisposable
                 status,
                 response.IsSuccessStatusCode ? null
                     : status is >= 300 and < 400 ? $"Answered {status}; redirects are not followed."
-                    : $"Answered {status}.");
+                    : $"Answered {status}.",
+                RetrySchedule.GetRequestedDelay(response, _clock.GetUtcNow()));
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
@@ -78,8 +80,13 @@ internal sealed class WebhookSender : IDisposable
         {
             Content = new StringContent(body, Encoding.UTF8, "application/json"),
         };
+        var id = delivery.DeliveryId.ToString();
+        var timestamp = now.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
+        request.Headers.Add("webhook-id", id);
+        request.Headers.Add("webhook-timestamp", timestamp);
+        request.Headers.Add("webhook-signature", WebhookSignature.ComputeStandard(secrets, id, timestamp, body));
         request.Headers.Add(WebhookSignature.Header, WebhookSignature.Compute(secrets, now, body));
-        request.Headers.Add("X-Ecom-Delivery", delivery.DeliveryId.ToString());
+        request.Headers.Add("X-Ecom-Delivery", id);
         request.Headers.Add("X-Ecom-Event", delivery.Kind);
         return request;
     }

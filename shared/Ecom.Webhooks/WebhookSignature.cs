@@ -23,4 +23,16 @@ internal static class WebhookSignature
             $",v1={Convert.ToHexStringLower(HMACSHA256.HashData(Encoding.UTF8.GetBytes(secret), signed))}");
         return $"t={seconds}{string.Concat(signatures)}";
     }
+
+    /// <summary>
+    /// Computes the header <c>webhook-signature</c> of Standard Webhooks: the HMAC-SHA256 of "id.timestamp.body" with
+    /// each valid secret. The key is the secret after its prefix, decoded as base64.
+    /// </summary>
+    public static string ComputeStandard(IEnumerable<string> secrets, string id, string timestamp, string body)
+    {
+        var signed = Encoding.UTF8.GetBytes($"{id}.{timestamp}.{body}");
+        return string.Join(' ', secrets
+            .Select(secret => Convert.FromBase64String(secret[WebhookSecrets.Prefix.Length..]))
+            .Select(key => $"v1,{Convert.ToBase64String(HMACSHA256.HashData(key, signed))}"));
+    }
 }

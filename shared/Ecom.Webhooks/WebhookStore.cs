@@ -11,6 +11,7 @@ internal sealed class WebhookStore(
     private readonly string _select = $"""
         select webhook_id, url, kinds, {(feed.Subject is null ? "null::text[] as subjects" : "subjects")}, 
             case when previous_until > @now then previous_until end as previous_until, created_by, created_at,
+            disabled_at, disabled_reason, case when paused_until > @now then paused_until end as paused_until,
             (select count(*)::integer from webhook_deliveries d
                 where d.webhook_id = w.webhook_id and d.state = 'pending') as pending,
             (select count(*)::integer from webhook_deliveries d
@@ -152,6 +153,53 @@ internal sealed class WebhookStore(
             $"webhook:{webhookId}", null, new { OverlapHours = overlap.TotalHours }, cancellation);
         await transaction.CommitAsync(cancellation);
         return secret;
+    }
+
+    /// <summary>Disables or pauses a webhook, as the response of its receiver asks.</summary>
+    public async Task StopAsync(Guid webhookId, Attempt attempt, CancellationToken cancellation)
+    {
+        const string Disable = """
+            update webhooks set disabled_at = @now, disabled_reason = 'The receiver responded with 410 Gone.'
+            where webhook_id = @webhookId
+            """;
+        const string Pause = """
+            update webhooks set paused_until = greatest(paused_until, @until) where webhook_id = @webhookId
+            """;
+
+        var now = clock.GetUtcNow().UtcDateTime;
+        await database.ExecuteAsync(
+            attempt.IsGone ? Disable : Pause, new { webhookId, now, until = now + attempt.RetryAfter }, cancellation);
+    }
+
+    /// <summary>Resumes the deliveries of a disabled or paused webhook.</summary>
+    public async Task EnableAsync(Webhook webhook, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update webhooks set disabled_at = null, disabled_reason = null, paused_until = null
+            where webhook_id = @WebhookId
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await connection.ExecuteAsync(Sql, new { webhook.WebhookId }, cancellation);
+        await connection.AuditAsync(
+            $"webhook:{webhook.WebhookId}",
+            new { Enabled = webhook.DisabledAt is null, webhook.DisabledReason, webhook.PausedUntil },
+            new { Enabled = true },
+            cancellation);
+        await transaction.CommitAsync(cancellation);
+    }
+
+    /// <summary>Counts the webhooks that are disabled, or have a pending delivery that failed four times.</summary>
+    public async Task<long> CountFailingAsync(CancellationToken cancellation)
+    {
+        const string Sql = """
+            select count(*) from webhooks w
+            where disabled_at is not null or 4 <= (
+                select max(attempts) from webhook_deliveries d where d.webhook_id = w.webhook_id and state = 'pending')
+            """;
+
+        return await database.ExecuteScalarAsync<long>(Sql, null, cancellation);
     }
 
     // The path and query of a receiver's address often contain a secret, so audit records have only the host.

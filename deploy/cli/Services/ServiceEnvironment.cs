@@ -46,17 +46,10 @@ internal sealed class ServiceEnvironment(
             variables.TryAdd("Training__TorchPath", torch);
         }
 
-        // Telemetry goes to the console, unless the user has a collector. The console keeps no metrics.
-        if (given.GetValueOrDefault(Collector) is null or "")
-        {
-            variables[Collector] = variables["Services__Console"];
-            variables["OTEL_EXPORTER_OTLP_PROTOCOL"] = "http/protobuf";
-            variables["OTEL_EXPORTER_OTLP_HEADERS"] = $"X-Api-Key={clearKeys[ApiKeyFile.Telemetry]}";
-            variables["OTEL_METRICS_EXPORTER"] = "none";
-            return variables;
-        }
-
-        return variables.Concat(given.Where(setting => !variables.ContainsKey(setting.Key))).ToDictionary();
+        // Without a collector, the OTEL_* variables of the shell are meant for other programs.
+        return given.GetValueOrDefault(Collector) is null or ""
+            ? variables
+            : variables.Concat(given.Where(setting => !variables.ContainsKey(setting.Key))).ToDictionary();
     }
 
     /// <summary>Returns whether a variable is an address, which only the command may set.</summary>
@@ -80,6 +73,7 @@ internal sealed class ServiceEnvironment(
             ["Keys__Own"] = clearKeys[service.Client],
             ["Privacy__HashKey"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(instance.Secret(PrivacyKey))),
             ["Storage__Path"] = storage,
+            ["Telemetry__ConsoleKey"] = clearKeys[ApiKeyFile.Telemetry],
             ["Telemetry__SampleRatio"] = sampleRatio?.ToString(CultureInfo.InvariantCulture) ?? string.Empty,
         };
         foreach (var other in ServiceDefinition.All)

@@ -1,45 +1,40 @@
+using System.Globalization;
 using System.IO.Compression;
+using System.Text.Json.Nodes;
 using Ecom.Console.Otlp.Wire;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Google.Protobuf;
+using Google.Protobuf.WellKnownTypes;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Console.Otlp;
 
 /// <summary>
-/// The endpoints that receive telemetry: OTLP over HTTP in binary protobuf, optionally gzipped, with an API key.
+/// The endpoints that receive telemetry: OTLP over HTTP in protobuf or JSON, optionally gzipped, with an API key.
 /// </summary>
 internal static class OtlpEndpoints
 {
-    private const string MediaType = "application/x-protobuf";
+    public const string ProtobufType = "application/x-protobuf";
+    public const string JsonType = "application/json";
 
     public static void MapOtlp(this IEndpointRouteBuilder app)
     {
         app.MapPost("/v1/traces", ReceiveTraces)
-            .WithOwnBodyLimit()
-            .RequireScope(Scopes.Telemetry, Scopes.Ingest, Scopes.Ops)
+            .AcceptsOtlp("""{"resourceSpans": []}""")
             .WithName(nameof(ReceiveTraces))
-            .WithBody<Stream>(MediaType)
-            .Produces<Stream>(contentType: MediaType)
-            .WithSummary("Receives spans over OTLP/HTTP in protobuf.")
+            .WithSummary("Receives spans over OTLP/HTTP in protobuf or JSON.")
             .WithDescription("The response reports the number of spans that could not be stored.");
         app.MapPost("/v1/logs", ReceiveLogs)
-            .WithOwnBodyLimit()
-            .RequireScope(Scopes.Telemetry, Scopes.Ingest, Scopes.Ops)
+            .AcceptsOtlp("""{"resourceLogs": []}""")
             .WithName(nameof(ReceiveLogs))
-            .WithBody<Stream>(MediaType)
-            .Produces<Stream>(contentType: MediaType)
-            .WithSummary("Receives log records over OTLP/HTTP in protobuf.")
+            .WithSummary("Receives log records over OTLP/HTTP in protobuf or JSON.")
             .WithDescription("Only records that belong to a trace and have severity warning or higher are stored.");
         app.MapPost("/v1/metrics", ReceiveMetrics)
-            .WithOwnBodyLimit()
-            .RequireScope(Scopes.Telemetry, Scopes.Ingest, Scopes.Ops)
+            .AcceptsOtlp("""{"resourceMetrics": []}""")
             .WithName(nameof(ReceiveMetrics))
-            .WithBody<Stream>(MediaType)
-            .Produces<Stream>(contentType: MediaType)
             .WithSummary("Accepts metrics and discards them.")
             .WithDescription("The console and Prometheus read the /metrics endpoint of each service instead.");
     }
@@ -48,6 +43,19 @@ internal static class OtlpEndpoints
     public static bool IsExport(HttpRequest request) =>
         HttpMethods.IsPost(request.Method)
         && request.Path.Value is "/v1/traces" or "/v1/logs" or "/v1/metrics";
+
+    private static RouteHandlerBuilder AcceptsOtlp(this RouteHandlerBuilder route, string example) => route
+        .WithOwnBodyLimit()
+        .RequireScope(Scopes.Telemetry, Scopes.Ingest, Scopes.Ops)
+        .WithBody<Stream>(ProtobufType)
+        .WithBody<JsonObject>(JsonType, example)
+        .Produces<Stream>(contentType: ProtobufType)
+        .AddOpenApiOperationTransformer((operation, _, _) =>
+        {
+            operation.Responses!["200"].Content![JsonType] =
+                new() { Schema = operation.RequestBody!.Content![JsonType].Schema };
+            return OtlpErrors.DescribeAsync(operation);
+        });
 
     private static async Task<IResult> ReceiveTraces(
         HttpRequest request, TelemetryWriter writer, IOptions<ConsoleOptions> options, CancellationToken cancellation)
@@ -65,7 +73,8 @@ internal static class OtlpEndpoints
             Telemetry.SpansDropped.Add(invalid, Telemetry.Reason("invalid"));
         }
 
-        return Respond(invalid + writer.Enqueue(spans), "Spans were invalid, too old, in the future, or too many.");
+        var rejected = invalid + writer.Enqueue(spans);
+        return Respond(request, "rejectedSpans", rejected, "Spans were invalid, too old, in the future, or too many.");
     }
 
     private static async Task<IResult> ReceiveLogs(
@@ -75,24 +84,24 @@ internal static class OtlpEndpoints
             request, ExportLogsServiceRequest.Parser, options.Value.MaxOtlpBytes, cancellation);
         return export is null
             ? rejection!
-            : Respond(writer.Enqueue(OtlpDecoder.Logs(export)), "More log records than can be written.");
+            : Respond(request, "rejectedLogRecords", writer.Enqueue(OtlpDecoder.Logs(export)), "Too many log records.");
     }
 
     private static async Task<IResult> ReceiveMetrics(
         HttpRequest request, IOptions<ConsoleOptions> options, CancellationToken cancellation)
     {
-        var (export, rejection) = await ReadAsync(
-            request, ExportMetricsServiceRequest.Parser, options.Value.MaxOtlpBytes, cancellation);
-        return export is null ? rejection! : Respond(0, "");
+        var (export, rejection) = await ReadAsync(request, Empty.Parser, options.Value.MaxOtlpBytes, cancellation);
+        return export is null ? rejection! : Respond(request, "rejectedDataPoints", 0, "");
     }
 
     private static async Task<(T? Message, ProblemHttpResult? Problem)> ReadAsync<T>(
         HttpRequest request, MessageParser<T> parser, int maxBytes, CancellationToken cancellation)
-        where T : class, IMessage<T>
+        where T : class, IMessage<T>, new()
     {
-        if (request.ContentType?.Split(';')[0].Trim() != MediaType)
+        var isJson = request.HasJsonContentType();
+        if (!isJson && request.ContentType?.Split(';')[0].Trim() != ProtobufType)
         {
-            return (null, Problem(StatusCodes.Status415UnsupportedMediaType, $"Send {MediaType}."));
+            return (null, Problem(StatusCodes.Status415UnsupportedMediaType, $"Send {ProtobufType} or {JsonType}."));
         }
 
         var encoding = request.Headers.ContentEncoding.ToString();
@@ -112,13 +121,17 @@ internal static class OtlpEndpoints
                 ? new GZipStream(request.Body, CompressionMode.Decompress)
                 : request.Body;
             using var buffer = new MemoryStream();
-            return await CopyAsync(body, buffer, maxBytes, cancellation)
-                ? (parser.ParseFrom(buffer.GetBuffer(), 0, (int)buffer.Length), null)
-                : (null, TooLarge(maxBytes));
+            if (!await CopyAsync(body, buffer, maxBytes, cancellation))
+            {
+                return (null, TooLarge(maxBytes));
+            }
+
+            var bytes = buffer.GetBuffer().AsSpan(0, (int)buffer.Length);
+            return (isJson ? OtlpJson.Parse<T>(bytes) : parser.ParseFrom(bytes), null);
         }
         catch (Exception error) when (error is InvalidProtocolBufferException or InvalidDataException)
         {
-            return (null, Problem(StatusCodes.Status400BadRequest, "The body is not an OTLP message."));
+            return (null, Problem(StatusCodes.Status400BadRequest, $"The body is not valid OTLP. {error.Message}"));
         }
     }
 
@@ -141,15 +154,25 @@ internal static class OtlpEndpoints
         return true;
     }
 
-    private static FileContentHttpResult Respond(int rejected, string reason)
+    private static IResult Respond(HttpRequest request, string jsonField, int rejected, string reason)
     {
+        if (request.HasJsonContentType())
+        {
+            var partialSuccess = new JsonObject
+            {
+                [jsonField] = rejected.ToString(CultureInfo.InvariantCulture),
+                ["errorMessage"] = reason,
+            };
+            return TypedResults.Json<object>(rejected > 0 ? new { partialSuccess } : new { }, contentType: JsonType);
+        }
+
         var response = new ExportServiceResponse();
         if (rejected > 0)
         {
             response.PartialSuccess = new ExportPartialSuccess { Rejected = rejected, ErrorMessage = reason };
         }
 
-        return TypedResults.Bytes(response.ToByteArray(), MediaType);
+        return TypedResults.Bytes(response.ToByteArray(), ProtobufType);
     }
 
     private static ProblemHttpResult TooLarge(int maxBytes) => Problem(

@@ -1,8 +1,22 @@
+using Ecom.Console.Components;
+
 namespace Ecom.Console.Webhooks;
 
 /// <summary>An address that receives a service's events.</summary>
-internal sealed record Webhook(Guid WebhookId, string Url, string[] Kinds, int Pending, int Dead)
+internal sealed record Webhook(
+    Guid WebhookId,
+    string Url,
+    string[] Kinds,
+    int Pending,
+    int Dead,
+    string? DisabledReason = null,
+    DateTimeOffset? PausedUntil = null)
 {
+    public (string Text, Tone Tone) Status =>
+        DisabledReason is not null ? ("Disabled", Tone.Bad)
+        : PausedUntil is not null ? ("Paused", Tone.Info)
+        : ("Enabled", Tone.Good);
+
     public string Events => Kinds.Length == 0 ? "All events" : string.Join(", ", Kinds.Select(DescribeKind));
 
     public static string DescribeKind(string kind) => Format.Words(kind.Replace('.', ' '));

@@ -21,6 +21,15 @@ internal static class HealthEndpoints
     {
         builder.Services.AddHealthChecks().AddCheck<JobCheck>("jobs", tags: ["ready"]);
         builder.Services.AddSingleton<IHealthCheckPublisher, HealthChangeLogger>();
+        builder.Services.AddSingleton<IHealthCheckPublisher, HealthMetrics>();
+        builder.Services.PostConfigure<HealthCheckServiceOptions>(options =>
+        {
+            // A report that takes 30 seconds is not published, so a hanging check would leave the metrics healthy.
+            foreach (var check in options.Registrations.Where(check => check.Timeout == Timeout.InfiniteTimeSpan))
+            {
+                check.Timeout = TimeSpan.FromSeconds(25);
+            }
+        });
         builder.Services.Configure<HealthCheckPublisherOptions>(options =>
         {
             // A starting service has started its consumers by then.

@@ -6,8 +6,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Console;
 using Microsoft.Extensions.Options;
-using OpenTelemetry;
-using OpenTelemetry.Logs;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
@@ -66,9 +64,10 @@ internal static class TelemetryExtensions
                 .AddPrometheusExporter())
             .WithLogging();
 
-        if (builder.Configuration["OTEL_EXPORTER_OTLP_ENDPOINT"] is { Length: > 0 })
+        telemetry.ExportToCollector(builder.Configuration);
+        if (options.ConsoleKey?.Trim() is { Length: > 0 } key)
         {
-            Export(telemetry, builder.Configuration);
+            telemetry.ExportToConsole(builder.Configuration, key);
         }
     }
 
@@ -87,22 +86,6 @@ internal static class TelemetryExtensions
     public static bool IsBusiness(HttpContext context) =>
         !context.Request.Path.StartsWithSegments("/health") && !context.Request.Path.StartsWithSegments("/metrics")
         && !context.Request.Path.StartsWithSegments("/v1/shared-settings");
-
-    // Each metrics exporter records every measurement again, and the SDK does not read OTEL_METRICS_EXPORTER itself.
-    // Only the combined exporter for all three signals reads the per-signal settings.
-    private static void Export(OpenTelemetryBuilder telemetry, ConfigurationManager settings)
-    {
-        var isSetBySignal = settings.GetChildren().Any(setting =>
-            setting.Key.Split('_') is ["OTEL", "EXPORTER", "OTLP", "TRACES" or "LOGS" or "METRICS", ..]);
-        if (isSetBySignal || settings["OTEL_METRICS_EXPORTER"] != "none")
-        {
-            telemetry.UseOtlpExporter();
-        }
-        else
-        {
-            telemetry.WithTracing(tracing => tracing.AddOtlpExporter()).WithLogging(logs => logs.AddOtlpExporter());
-        }
-    }
 
     private static void AddLogging(WebApplicationBuilder builder)
     {

@@ -3,12 +3,17 @@ using System.ComponentModel.DataAnnotations;
 namespace Ecom.Hosting.Telemetry;
 
 /// <summary>
-/// The <c>Telemetry</c> configuration section. The OTLP address comes from the standard OTEL_EXPORTER_OTLP_ENDPOINT.
+/// The <c>Telemetry</c> configuration section. A collector is configured with the standard OTEL_* variables.
 /// </summary>
 public sealed class TelemetryOptions
 {
     /// <summary>Name of the section.</summary>
     public const string Section = "Telemetry";
+
+    /// <summary>
+    /// An API key with the scope <c>telemetry</c>. If it is set, traces and logs go to <c>Services:Console</c>.
+    /// </summary>
+    public string? ConsoleKey { get; init; }
 
     /// <summary>
     /// The fraction of new traces to sample, from 0 to 1, without a rate limit. A caller's sampling decision always

@@ -42,6 +42,7 @@ public static class PostgresExtensions
         var configured = builder.Configuration.GetConnectionString("Postgres")
             ?? throw new InvalidOperationException("ConnectionStrings:Postgres is not configured.");
 
+        builder.Services.AddHostedService<PoolMetrics>();
         builder.Services.AddSingleton(
             services => CreateDataSource(configured, services.GetRequiredService<ServiceIdentity>()));
         builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<Migrator>(services, migrations));

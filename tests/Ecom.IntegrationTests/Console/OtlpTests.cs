@@ -266,10 +266,7 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     public async Task A_body_that_is_not_otlp_is_rejected()
     {
         using var client = console.Host.CreateClient(Scopes.Ingest);
-        using var json = JsonContent.Create(new { resourceSpans = Array.Empty<object>() });
-        using var asJson = await client.PostAsync("/v1/traces", json);
 
-        Assert.Equal(HttpStatusCode.UnsupportedMediaType, asJson.StatusCode);
         Assert.Equal(HttpStatusCode.UnsupportedMediaType, await PostAsync(client, "/v1/traces", [], "br"));
         Assert.Equal(HttpStatusCode.BadRequest, await PostAsync(client, "/v1/traces", "no protobuf"u8.ToArray()));
         Assert.Equal(HttpStatusCode.BadRequest, await PostAsync(client, "/v1/traces", "no gzip"u8.ToArray(), "gzip"));

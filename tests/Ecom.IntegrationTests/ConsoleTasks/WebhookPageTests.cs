@@ -16,9 +16,10 @@ namespace Ecom.IntegrationTests.ConsoleTasks;
 public sealed class WebhookPageTests(DemoShop shop)
 {
     private readonly ConcurrentQueue<string?> _received = [];
+    private volatile bool _isGone;
 
     [Fact]
-    public async Task A_webhook_is_added_tested_resent_rotated_and_deleted()
+    public async Task A_webhook_is_added_tested_enabled_resent_rotated_and_deleted()
     {
         await using var receiver = await StartReceiverAsync();
         var url = $"{receiver.Urls.Single()}/secret-path";
@@ -40,9 +41,16 @@ public sealed class WebhookPageTests(DemoShop shop)
         await tab.Button("Send test event").ClickAsync();
         await tab.SeeToastAsync("responded with 200");
         var id = tab.Page.Url.Split('/')[^1];
+        _isGone = true;
         await RaiseAlertAsync();
+        await tab.SeeAsync("Answered 410.");
+        await tab.GoToAsync($"/settings/webhooks/fraud/{id}");
+        await tab.SeeAsync("The receiver responded with 410 Gone.");
+        await tab.CheckLayoutAsync("webhook-disabled");
+        _isGone = false;
+        await tab.Button("Enable").ClickAsync();
         await tab.Button("Resend", tab.Row("Delivered").First).ClickAsync();
-        await Eventually.BeTrueAsync(() => Task.FromResult(_received.Count(kind => kind == "alert.raised") >= 2));
+        await Eventually.BeTrueAsync(() => Task.FromResult(_received.Count(kind => kind == "alert.raised") >= 3));
         await Eventually.BeTrueAsync(async () =>
             (int)(await admin.PostAsync("fraud", $"/v1/webhooks/{id}/replay", new { delivered = true }))["replayed"]!
             > 0);
@@ -99,7 +107,11 @@ public sealed class WebhookPageTests(DemoShop shop)
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Logging.ClearProviders();
         var receiver = builder.Build();
-        receiver.MapPost("/secret-path", (HttpRequest request) => _received.Enqueue(request.Headers["X-Ecom-Event"]));
+        receiver.MapPost("/secret-path", (HttpRequest request) =>
+        {
+            _received.Enqueue(request.Headers["X-Ecom-Event"]);
+            return Results.StatusCode(_isGone ? 410 : 200);
+        });
         await receiver.StartAsync();
         return receiver;
     }

@@ -266,6 +266,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         await AssertCheapAsync<EventLogStore>(events => events.MarkPublishedAsync([39], default));
         await AssertCheapAsync<DeliveryStore>(deliveries => deliveries.FanOutAsync(default));
         await AssertCheapAsync<DeliveryStore>(deliveries => deliveries.ListDueWebhooksAsync(default));
+        await AssertCheapAsync<WebhookStore>(webhooks => webhooks.CountFailingAsync(default));
         await AssertCheapAsync<DeliveryStore>(deliveries => deliveries.ListDueAsync(GetId(1), Page, default));
         await AssertCheapAsync<ChangeLogStore>(changes => changes.ReadNewestAsync(default));
         await AssertCheapAsync<PolicyStore>(policies => policies.ReadCurrentAsync(default));

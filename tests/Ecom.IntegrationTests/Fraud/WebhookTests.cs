@@ -1,8 +1,11 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Dapper;
+using Ecom.Cli.Infrastructure;
 using Ecom.Fraud;
 using Ecom.Hosting.Keys;
 using Ecom.Testing;
@@ -87,6 +90,7 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         for (var attempts = 1; attempts <= 10; attempts++)
         {
             await StateAsync(fails, "pending", attempts);
+            Assert.True(attempts < 4 || await CountFailingAsync() > 0);
             _clock.Now += TimeSpan.FromHours(11.1);
         }
 
@@ -147,6 +151,14 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
             both.Signature,
             WebhookSignature.Compute(
                 [secret, old], DateTimeOffset.FromUnixTimeSeconds(ParseTimestamp(both)), both.Body));
+
+        // Secrets have had this format in every release.
+        Assert.Matches("^whsec_[0-9a-f]{64}$", old);
+        Assert.Equal(both.Delivery, both.Headers["webhook-id"]);
+        Assert.Equal(
+            "[true,true,false,false]",
+            await VerifyAsync(
+                (old, both), (secret, both), (secret, both with { Body = "{}" }), (WebhookSecrets.Generate(), both)));
         _clock.Now += TimeSpan.FromHours(2);
         await AttackAsync("rot2");
         var one = await ReceivedAsync("rotated", 2);
@@ -192,8 +204,53 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         });
     }
 
+    [Fact]
+    public async Task Gone_disables_a_webhook_and_retry_after_pauses_it_without_losing_an_event()
+    {
+        var (gone, _) = await SubscribeAsync("gone");
+        var (busy, _) = await SubscribeAsync("busy");
+        await SubscribeAsync("ok");
+        await AttackAsync("first");
+        await StateAsync(gone, "pending", 1);
+        var dueAt = (DateTimeOffset)(await StateAsync(busy, "pending", 1))["nextAt"]!;
+        Assert.Equal(1_800, (dueAt - _clock.Now).TotalSeconds, tolerance: 0.001);
+
+        _isFailing = false;
+        _clock.Now += TimeSpan.FromMinutes(29);
+        await AttackAsync("second");
+        await ReceivedAsync("ok", 2);
+        await AttackAsync("third");
+        await ReceivedAsync("ok", 3);
+
+        Assert.Equal(2, _received.Count(one => one.Path != "ok"));
+        var disabled = (await _client.GetFromJsonAsync<JsonNode>($"/v1/webhooks/{gone}"))!;
+        Assert.Equal("The receiver responded with 410 Gone.", (string?)disabled["disabledReason"]);
+        Assert.Equal((3, 1L), ((int)disabled["pending"]!, await CountFailingAsync()));
+
+        _clock.Now += TimeSpan.FromMinutes(1);
+        await ReceivedAsync("busy", 4);
+        (await _client.PostAsync($"/v1/webhooks/{gone}/enable", null)).EnsureSuccessStatusCode();
+        await ReceivedAsync("gone", 4);
+
+        Assert.Equal(9, _received.DistinctBy(one => one.Delivery).Count());
+        Assert.Equal(0, await CountFailingAsync());
+    }
+
     private static long ParseTimestamp(Received one) => long.Parse(
         one.Signature.Split(',')[0][2..], System.Globalization.CultureInfo.InvariantCulture);
+
+    private Task<long> CountFailingAsync() =>
+        _fraud.Services.GetRequiredService<WebhookStore>().CountFailingAsync(default);
+
+    private async Task<string> VerifyAsync(params (string Secret, Received Delivery)[] deliveries)
+    {
+        var script = Path.Combine(Repository.Root, "tests", "libraries", "standard-webhooks.js");
+        var json = JsonSerializer.Serialize(
+            deliveries.Select(one => new { one.Secret, one.Delivery.Body, one.Delivery.Headers }),
+            JsonSerializerOptions.Web);
+        var start = new ProcessStartInfo("node", [script, $"{_clock.Now.ToUnixTimeMilliseconds()}", json]);
+        return (await ExternalCommand.TryRunAsync(start, _ => { }, default)).Output.Trim();
+    }
 
     private async Task<IResult> ReceiveAsync(string path, HttpRequest request)
     {
@@ -202,13 +259,16 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
             path,
             request.Headers["X-Ecom-Delivery"].ToString(),
             request.Headers[WebhookSignature.Header].ToString(),
-            await reader.ReadToEndAsync()));
+            await reader.ReadToEndAsync(),
+            request.Headers.ToDictionary(header => header.Key, header => header.Value.ToString())));
         if (path.StartsWith("hangs", StringComparison.Ordinal))
         {
             await Task.Delay(Timeout.Infinite, _hanging.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
-        return path == "fails" && _isFailing ? Results.StatusCode(500) : Results.Ok();
+        request.HttpContext.Response.Headers.RetryAfter = path == "busy" ? "1800" : null;
+        var failure = path switch { "fails" => 500, "gone" => 410, "busy" => 429, _ => 200 };
+        return Results.StatusCode(_isFailing ? failure : 200);
     }
 
     private async Task<(string Id, string Secret)> SubscribeAsync(string path)
@@ -254,5 +314,6 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         return all[count - 1];
     }
 
-    private sealed record Received(string Path, string Delivery, string Signature, string Body);
+    private sealed record Received(
+        string Path, string Delivery, string Signature, string Body, Dictionary<string, string> Headers);
 }

@@ -20,48 +20,106 @@ public sealed class ExportTests
     [InlineData(null, null, "/v1/logs /v1/metrics /v1/traces")]
     [InlineData("none", null, "/v1/logs /v1/traces")]
     [InlineData("none", "/v1/own", "/v1/logs /v1/own /v1/traces")]
-    public async Task A_collector_gets_metrics_unless_it_wants_none(string? exporter, string? ownPath, string paths)
+    public async Task The_console_and_a_collector_each_get_their_own_signals_and_credentials(
+        string? exporter, string? ownPath, string paths)
     {
-        var received = new ConcurrentQueue<string>();
-        await using var collector = await StartCollectorAsync(received);
-        var builder = WebApplication.CreateSlimBuilder();
-        builder.Configuration["OTEL_EXPORTER_OTLP_ENDPOINT"] = collector.Urls.Single();
-        builder.Configuration["OTEL_EXPORTER_OTLP_PROTOCOL"] = "http/protobuf";
-        builder.Configuration["OTEL_EXPORTER_OTLP_HEADERS"] = "X-Api-Key=key";
-        builder.Configuration["OTEL_EXPORTER_OTLP_TIMEOUT"] = "60000";
-        builder.Configuration["OTEL_METRICS_EXPORTER"] = exporter;
-        if (ownPath is not null)
+        ConcurrentQueue<Export> atConsole = [], atCollector = [];
+        await using var console = await StartReceiverAsync(atConsole);
+        await using var collector = await StartReceiverAsync(atCollector);
+
+        await ExportAsync(console.Urls.Single(), new()
         {
-            builder.Configuration["OTEL_EXPORTER_OTLP_METRICS_ENDPOINT"] = collector.Urls.Single() + ownPath;
-        }
+            ["OTEL_EXPORTER_OTLP_ENDPOINT"] = collector.Urls.Single(),
+            ["OTEL_EXPORTER_OTLP_HEADERS"] = "X-Token=collector-token",
+            ["OTEL_METRICS_EXPORTER"] = exporter,
+            ["OTEL_EXPORTER_OTLP_METRICS_ENDPOINT"] = ownPath is null ? null : collector.Urls.Single() + ownPath,
+        });
 
-        builder.Services.AddSingleton(TimeProvider.System);
-        builder.AddTelemetry("exporting");
-        await using var service = builder.Build();
-        var traces = service.Services.GetRequiredService<TracerProvider>();
-        var metrics = service.Services.GetRequiredService<MeterProvider>();
-        using var source = new ActivitySource("Ecom.Exported");
-        using var meter = new Meter("Ecom.Exported");
-
-        source.StartActivity("work")!.Dispose();
-        meter.CreateCounter<long>("ecom.exported").Add(1);
-        service.Logger.Log(LogLevel.Warning, default, "Exported", null, (text, _) => text);
-        traces.ForceFlush();
-        metrics.ForceFlush();
-        service.Services.GetRequiredService<LoggerProvider>().ForceFlush();
-
-        Assert.Equal(paths, string.Join(' ', received.Distinct().Order(StringComparer.Ordinal)));
+        Assert.Equal(paths, GetPaths(atCollector.Distinct()));
+        Assert.Equal("/v1/logs /v1/traces", GetPaths(atConsole));
+        Assert.All(atCollector, export => Assert.Equal("collector-token", export.Credentials));
+        Assert.All(atConsole, export => Assert.Equal("console-key", export.Credentials));
     }
 
-    private static async Task<WebApplication> StartCollectorAsync(ConcurrentQueue<string> received)
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_console_gets_everything_once_even_if_it_is_the_collector(bool isCollector)
+    {
+        ConcurrentQueue<Export> received = [];
+        await using var console = await StartReceiverAsync(received);
+
+        await ExportAsync(console.Urls.Single(), new()
+        {
+            ["OTEL_EXPORTER_OTLP_ENDPOINT"] = isCollector ? console.Urls.Single() + "/" : null,
+            ["OTEL_METRICS_EXPORTER"] = "none",
+        });
+
+        Assert.Equal("/v1/logs /v1/traces", GetPaths(received));
+    }
+
+    private static string GetPaths(IEnumerable<Export> exports) =>
+        string.Join(' ', exports.Select(export => export.Path).Order(StringComparer.Ordinal));
+
+    // The variables are really set, because parts of the SDK read them without the service's configuration.
+    private static async Task ExportAsync(string console, Dictionary<string, string?> variables)
+    {
+        variables["OTEL_EXPORTER_OTLP_PROTOCOL"] = "http/protobuf";
+        variables["OTEL_EXPORTER_OTLP_TIMEOUT"] = "60000";
+        var before = variables.Keys.ToDictionary(name => name, Environment.GetEnvironmentVariable);
+        Set(variables);
+        try
+        {
+            var builder = WebApplication.CreateSlimBuilder();
+            builder.Configuration["Services:Console"] = console;
+            builder.Configuration["Telemetry:ConsoleKey"] = "console-key";
+            builder.Services.AddSingleton(TimeProvider.System);
+            builder.AddTelemetry("exporting");
+            await using var service = builder.Build();
+            var traces = service.Services.GetRequiredService<TracerProvider>();
+            var metrics = service.Services.GetRequiredService<MeterProvider>();
+            using var source = new ActivitySource("Ecom.Exported");
+            using var meter = new Meter("Ecom.Exported");
+
+            source.StartActivity("work")!.Dispose();
+            meter.CreateCounter<long>("ecom.exported").Add(1);
+            service.Logger.Log(LogLevel.Warning, default, "Exported", null, (text, _) => text);
+            traces.ForceFlush();
+            metrics.ForceFlush();
+            service.Services.GetRequiredService<LoggerProvider>().ForceFlush();
+        }
+        finally
+        {
+            Set(before);
+        }
+    }
+
+    private static void Set(Dictionary<string, string?> variables)
+    {
+        foreach (var (name, value) in variables)
+        {
+            Environment.SetEnvironmentVariable(name, value);
+        }
+    }
+
+    private static async Task<WebApplication> StartReceiverAsync(ConcurrentQueue<Export> received)
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Logging.ClearProviders();
-        var collector = builder.Build();
-        collector.MapPost("/v1/{signal}", (HttpRequest request) =>
-            received.Enqueue(request.Headers["X-Api-Key"] == "key" ? request.Path.Value! : "no key"));
-        await collector.StartAsync();
-        return collector;
+        var receiver = builder.Build();
+        receiver.MapPost("/v1/{signal}", async (HttpRequest request) =>
+        {
+            // The receiver's own requests are traced too, since it runs in the same process.
+            using var body = new StreamReader(request.Body);
+            if ((await body.ReadToEndAsync()).Contains("Exported", StringComparison.Ordinal))
+            {
+                received.Enqueue(new(request.Path, $"{request.Headers["X-Api-Key"]}{request.Headers["X-Token"]}"));
+            }
+        });
+        await receiver.StartAsync();
+        return receiver;
     }
+
+    private sealed record Export(string Path, string Credentials);
 }

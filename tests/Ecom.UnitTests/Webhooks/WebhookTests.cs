@@ -23,6 +23,37 @@ public sealed class WebhookTests
     }
 
     [Fact]
+    public void The_standard_signature_matches_the_published_test_vector() => Assert.Equal(
+        "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=",
+        WebhookSignature.ComputeStandard(
+            ["whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"],
+            "msg_p5jXN8AQM9LWM0D4loKWxJek",
+            "1614265330",
+            """{"test": 2432232314}"""));
+
+    [Theory]
+    [InlineData(429, "120", 120)]
+    [InlineData(503, "Thu, 01 Jan 2026 00:05:00 GMT", 300)]
+    [InlineData(503, "Thu, 01 Jan 2026 00:05:00 GMT", 60, "Thu, 01 Jan 2026 00:04:00 GMT")]
+    [InlineData(429, "999999999", 3_600)]
+    [InlineData(503, "Fri, 31 Dec 9999 23:59:59 GMT", 3_600)]
+    [InlineData(503, "Wed, 31 Dec 2025 23:00:00 GMT", null)]
+    [InlineData(429, "-5", null)]
+    [InlineData(429, "soon", null)]
+    [InlineData(202, "120", null)]
+    public void Retry_after_is_read_as_seconds_or_a_date_and_capped(
+        int status, string retryAfter, int? seconds, string? date = null)
+    {
+        using var response = new HttpResponseMessage((HttpStatusCode)status);
+        response.Headers.TryAddWithoutValidation("Retry-After", retryAfter);
+        response.Headers.TryAddWithoutValidation("Date", date);
+
+        var delay = RetrySchedule.GetRequestedDelay(response, new DateTimeOffset(2026, 1, 1, 0, 0, 0, TimeSpan.Zero));
+
+        Assert.Equal(seconds, (int?)delay?.TotalSeconds);
+    }
+
+    [Fact]
     public void Retries_grow_over_more_than_a_day_and_end()
     {
         var waits = Enumerable.Range(1, 20).Select(RetrySchedule.After).ToArray();

@@ -1,0 +1,25 @@
+using System.Diagnostics.Metrics;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+
+namespace Ecom.Hosting.Health;
+
+/// <summary>Records the results of the periodic health checks, so that a scrape runs no check itself.</summary>
+internal sealed class HealthMetrics : IHealthCheckPublisher
+{
+    private static readonly Meter _meter = new("Ecom.Health");
+
+    private static readonly Gauge<double> _status = _meter.CreateGauge<double>(
+        "ecom.health.status", "{status}", "The result of a health check: 1 healthy, 0.5 degraded, 0 unhealthy.");
+
+    public Task PublishAsync(HealthReport report, CancellationToken cancellationToken)
+    {
+        foreach (var (name, check) in report.Entries)
+        {
+            _status.Record(
+                check.Status switch { HealthStatus.Healthy => 1, HealthStatus.Degraded => 0.5, _ => 0 },
+                new KeyValuePair<string, object?>("ecom.check", name));
+        }
+
+        return Task.CompletedTask;
+    }
+}

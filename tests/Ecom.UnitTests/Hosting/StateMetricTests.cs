@@ -1,0 +1,48 @@
+using Ecom.Hosting.Health;
+using Ecom.Messaging;
+using Ecom.Testing;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+
+namespace Ecom.UnitTests.Hosting;
+
+[Collection(nameof(TracedService))]
+public sealed class StateMetricTests
+{
+    [Theory]
+    [InlineData(HealthStatus.Healthy, "1")]
+    [InlineData(HealthStatus.Degraded, "0.5")]
+    [InlineData(HealthStatus.Unhealthy, "0")]
+    public async Task A_health_check_is_a_metric(HealthStatus status, string value)
+    {
+        await using var app = await StartAsync();
+        var checks = new Dictionary<string, HealthReportEntry> { ["redis"] = new(status, null, default, null, null) };
+
+        await new HealthMetrics().PublishAsync(new HealthReport(checks, TimeSpan.Zero), default);
+
+        Assert.Matches($"ecom_health_status{{.*ecom_check=\"redis\"}} {value}\\s", await ScrapeAsync(app));
+    }
+
+    [Fact]
+    public async Task A_queue_that_cannot_be_read_does_not_keep_its_old_length()
+    {
+        await using var app = await StartAsync();
+        using var metrics = new QueueMetrics(new ConsumerQueues(["orders"]), new InFlightMessages());
+
+        metrics.Update(new() { ["orders"] = 7 });
+        Assert.Matches("ecom_queue_messages{.*=\"orders\"} 7\\s", await ScrapeAsync(app));
+
+        metrics.Update([]);
+        await Eventually.ReadAsync(
+            () => ScrapeAsync(app), page => !page.Contains("ecom_queue_messages{", StringComparison.Ordinal));
+    }
+
+    private static Task<WebApplication> StartAsync() =>
+        TracedService.StartAsync(app => app.MapPrometheusScrapingEndpoint("/metrics"));
+
+    private static async Task<string> ScrapeAsync(WebApplication app)
+    {
+        using var client = new HttpClient();
+        return await client.GetStringAsync($"{app.Urls.First()}/metrics");
+    }
+}
