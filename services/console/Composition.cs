@@ -12,6 +12,7 @@ using Ecom.Console.Traces;
 using Ecom.Hosting;
 using Ecom.Hosting.Http;
 using Ecom.Storage.Postgres;
+using Ecom.Storage.Restores;
 using MudBlazor.Services;
 using OpenTelemetry.Instrumentation.AspNetCore;
 
@@ -24,7 +25,7 @@ internal static class Composition
     {
         builder.AddServiceDefaults("console");
         builder.AddPostgres(typeof(Composition).Assembly);
-        builder.Services.AddSingleton<KeyStore>().AddHosted<KeyPublisher>();
+        builder.Services.AddSingleton<KeyStore>().AddSingleton<IRestoreStep, KeyStore>().AddHosted<KeyPublisher>();
 
         builder.Services.AddOptions<ConsoleOptions>()
             .BindConfiguration(ConsoleOptions.Section).ValidateDataAnnotations().ValidateOnStart();

@@ -31,6 +31,7 @@ using Ecom.Storage.Artefacts;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Postgres;
 using Ecom.Storage.Redis;
+using Ecom.Storage.Restores;
 using Ecom.Webhooks;
 using Microsoft.Extensions.Options;
 using StackExchange.Redis;
@@ -68,6 +69,7 @@ internal static class Composition
         AddModels(builder.Services);
         builder.Services.AddSingleton<MergeStore>().AddHosted<CustomerIdCache>();
         builder.TrackErasures<CustomerErased>(message => message.CustomerId);
+        builder.Services.AddSingleton<IRestoreStep, EventLogStore>().AddSingleton<RecoversFromLog>();
         builder.AddMessaging(typeof(Composition).Assembly);
         AddDecisions(builder.Services);
         AddImports(builder.Services);

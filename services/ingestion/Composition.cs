@@ -15,12 +15,14 @@ using Ecom.Ingestion.Operations;
 using Ecom.Ingestion.Orders;
 using Ecom.Ingestion.Products;
 using Ecom.Ingestion.RawLog;
+using Ecom.Ingestion.Restores;
 using Ecom.Ingestion.Scripts;
 using Ecom.Ingestion.Vocabulary;
 using Ecom.Messaging;
 using Ecom.Shops;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Postgres;
+using Ecom.Storage.Restores;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Ingestion;
@@ -76,6 +78,7 @@ internal static class Composition
         services.AddSingleton<RetentionStore>();
         services.AddHosted<RetentionJob>();
         builder.AddIntake();
+        services.AddRestores();
         services.AddImports();
     }
 
@@ -142,6 +145,13 @@ internal static class Composition
         services.AddSingleton<ConnectorStore>().AddSingleton<ConnectorEndpoints>().AddSingleton<WebhookReceiver>();
         services.AddSingleton<DeliveryStore>().AddSingleton<DeliveryLogStore>().AddSingleton<DeliveryMapping>();
         services.AddSingleton<VendorClient>().AddHosted<DeliveryJob>().AddHosted<PullJob>();
+    }
+
+    private static void AddRestores(this IServiceCollection services)
+    {
+        services.AddSingleton<IRestoreStep, ShopFileStep>().AddSingleton<IRestoreStep, RepublishStore>();
+        services.AddSingleton<RepublishStore>().AddHosted<RepublishJob>();
+        services.AddHealthChecks().AddCheck<RepublishJob>("rebuild", tags: ["watch"]);
     }
 
     private static void AddImports(this IServiceCollection services)

@@ -19,6 +19,7 @@ using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Ecom.Storage.Redis;
+using Ecom.Storage.Restores;
 using Ecom.Webhooks;
 using Microsoft.Extensions.Options;
 
@@ -57,6 +58,7 @@ internal static class Composition
         AddModels(builder);
         builder.Services.AddSingleton<MergeStore>().AddSingleton<MergedProfileStore>().AddHosted<CustomerIdCache>();
         builder.TrackErasures<CustomerErased>(message => message.CustomerId);
+        builder.Services.AddSingleton<IRestoreStep, SegmentRestoreWriter>();
         builder.AddMessaging(typeof(Composition).Assembly);
         builder.Services.AddHostedService<RefillProgressReader>();
         builder.Services.AddHostedService<ProfileJob>();

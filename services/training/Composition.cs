@@ -4,6 +4,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Settings;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
+using Ecom.Storage.Restores;
 using Ecom.Training.Data;
 using Ecom.Training.Models;
 using Ecom.Training.Monitoring;
@@ -30,7 +31,8 @@ internal static class Composition
         builder.Services.AddSingleton<RunStore>();
         builder.Services.AddSingleton<QualityStore>();
         builder.Services.AddSingleton<CatalogueStore>();
-        builder.Services.AddSingleton<ArtefactStore>();
+        builder.Services.AddSingleton<ArtefactFolder>().AddSingleton<ArtefactStore>().AddHosted<ArtefactJob>();
+        builder.Services.AddSingleton<IRestoreStep, ArtefactStore>().AddSingleton<IRestoreStep, ChampionStore>();
         builder.Services.AddSingleton<ModelStore>();
         builder.Services.AddSingleton<ChampionStore>();
         builder.Services.AddSingleton<VersionWriter>();

@@ -126,7 +126,7 @@ internal sealed class StorageOptions
 {
     public const string Section = "Storage";
 
-    /// <summary>The directory for artefacts and work in progress, which replicas share.</summary>
+    /// <summary>This replica's directory for cached artefacts and work in progress.</summary>
     [Required]
     public required string Path { get; init; }
 }

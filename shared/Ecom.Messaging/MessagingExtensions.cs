@@ -41,6 +41,7 @@ public static class MessagingExtensions
             host.StopTimeout = TimeSpan.FromSeconds(10);
         });
         builder.Services.AddSingleton(new DefaultEndpoints(app => app.MapErrors()));
+        builder.Services.AddSingleton(new DefaultEndpoints(InboxEndpoints.Map));
         builder.Services.AddSingleton<Outbox>();
         builder.Services.AddSingleton<Broker>();
         builder.Services.AddSingleton<BrokerWait>();

@@ -1,4 +1,5 @@
 using Ecom.Hosting;
+using Ecom.Storage.Restores;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -18,7 +19,7 @@ public static class OnlineStateExtensions
     public static WebApplicationBuilder AddOnlineState(
         this WebApplicationBuilder builder, Func<IServiceProvider, string> definitions)
     {
-        builder.Services.AddSingleton<Generations>();
+        builder.Services.AddSingleton<Generations>().AddSingleton<IRestoreStep, GenerationRestoreStep>();
         builder.Services.AddSingleton<RebuildThrottle>();
         builder.Services.AddHealthChecks().AddCheck<RebuildCheck>("rebuild", tags: ["ready"]);
         builder.Services.AddHostedService<CountedEventsWatch>();

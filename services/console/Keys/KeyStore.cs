@@ -2,12 +2,13 @@ using System.Text.Json;
 using Ecom.Hosting.Keys;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
+using Ecom.Storage.Restores;
 using Npgsql;
 
 namespace Ecom.Console.Keys;
 
 /// <summary>Stores the hashes and rights of API keys.</summary>
-internal sealed class KeyStore(NpgsqlDataSource database, ApiKeys accepted, TimeProvider clock)
+internal sealed class KeyStore(NpgsqlDataSource database, ApiKeys accepted, TimeProvider clock) : IRestoreStep
 {
     private static readonly TimeSpan _listedAfterEnd = TimeSpan.FromDays(90);
     private static readonly JsonSerializerOptions _columns = new()
@@ -49,6 +50,17 @@ internal sealed class KeyStore(NpgsqlDataSource database, ApiKeys accepted, Time
         await transaction.CommitAsync(cancellation);
         return result;
     }
+
+    /// <summary>Keeps the changes since the backup, so that revoked keys stay revoked.</summary>
+    public async Task RecoverAsync(Restore restore, CancellationToken cancellation) =>
+        await restore.Connection.ExecuteAsync(
+            """
+            delete from api_keys
+            where sha256 in (select sha256 from json_populate_recordset(null::api_keys, @kept::json));
+            insert into api_keys select * from json_populate_recordset(null::api_keys, @kept::json)
+            """,
+            new { kept = await restore.ReadKeptRowsAsync("api_keys", cancellation) },
+            cancellation);
 
     private static object? ToAudited(StoredKey? key) => key is null ? null : new
     {

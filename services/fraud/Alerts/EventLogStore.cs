@@ -1,6 +1,7 @@
 using System.Data;
 using Ecom.Fraud.Payments;
 using Ecom.Storage.Postgres;
+using Ecom.Storage.Restores;
 using Npgsql;
 
 namespace Ecom.Fraud.Alerts;
@@ -12,7 +13,7 @@ namespace Ecom.Fraud.Alerts;
 /// A position works as a cursor only if no lower position is committed later. Writers therefore take a lock before they
 /// allocate positions and hold it until they commit. They take it last, to hold it as briefly as possible.
 /// </remarks>
-internal sealed class EventLogStore(NpgsqlDataSource database, TimeProvider clock)
+internal sealed class EventLogStore(NpgsqlDataSource database, TimeProvider clock) : IRestoreStep
 {
     private const string Columns =
         "position, event_id, kind, version, body, message_type, routing_key, made_by, trace_parent, at";
@@ -152,4 +153,11 @@ internal sealed class EventLogStore(NpgsqlDataSource database, TimeProvider cloc
         await database.ExecuteAsync(
             Sql, new { positions = positions.ToArray(), now = clock.GetUtcNow().UtcDateTime }, cancellation);
     }
+
+    /// <summary>Has recent alerts published again, because they may have been in RabbitMQ.</summary>
+    public Task RecoverAsync(Restore restore, CancellationToken cancellation) => restore.Connection.ExecuteAsync(
+        "update alert_events set published_at = null where published_at > @since",
+        new { since = restore.BackupAt - Restore.MaxMessageAge },
+        cancellation,
+        timeoutSeconds: 0);
 }

@@ -11,6 +11,16 @@ internal sealed class ShopPublisher(
     private byte[]? _imported;
     private string _exported = "";
 
+    /// <summary>Reads and validates the content of a shop's file.</summary>
+    public static ShopDescription Parse(string path, byte[] content)
+    {
+        using var stream = new MemoryStream(content);
+        var file = new ConfigurationBuilder().AddJsonStream(stream).Build().Get<ShopOptions>() ?? new ShopOptions();
+        return file.Problems().FirstOrDefault() is ({ } field, var problem)
+            ? throw new InvalidDataException($"{path}, {field}: {problem}")
+            : ShopDescription.From(file);
+    }
+
     protected override Task<string?> ReadAsync(CancellationToken cancellation) => store.ReadAsync(cancellation);
 
     protected override async Task RefreshAsync(CancellationToken cancellation)
@@ -35,14 +45,7 @@ internal sealed class ShopPublisher(
             return;
         }
 
-        using var stream = new MemoryStream(content);
-        var file = new ConfigurationBuilder().AddJsonStream(stream).Build().Get<ShopOptions>() ?? new ShopOptions();
-        if (file.Problems().FirstOrDefault() is ({ } field, var problem))
-        {
-            throw new InvalidDataException($"{path}, {field}: {problem}");
-        }
-
-        await store.ImportAsync(ShopDescription.From(file), cancellation);
+        await store.ImportAsync(Parse(path!, content), cancellation);
         _imported = content;
     }
 

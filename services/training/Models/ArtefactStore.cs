@@ -1,77 +1,125 @@
-using System.Security.Cryptography;
-using Microsoft.Extensions.Options;
+using Ecom.Storage.Postgres;
+using Ecom.Storage.Restores;
+using Npgsql;
 
 namespace Ecom.Training.Models;
 
 /// <summary>
-/// Stores the files of model versions under <c>Storage:Path</c>. They are written once and verified on every use.
+/// Stores the files of model versions in PostgreSQL. They are written once, cached in the replica's folder and
+/// verified on every use.
 /// </summary>
-internal sealed class ArtefactStore(IOptions<StorageOptions> options)
+internal sealed class ArtefactStore(NpgsqlDataSource database, ArtefactFolder folder) : IRestoreStep
 {
-    private string Root => Path.Combine(options.Value.Path, "artefacts");
+    private const int ChunkBytes = 1 << 20;
 
-    private string Work => Path.Combine(options.Value.Path, "work");
-
-    /// <summary>Creates an empty directory for one attempt at a run, and deletes those of earlier attempts.</summary>
-    public string CreateWorkFolder(Guid runId, int attempt)
+    /// <summary>Stores a version's file in the connection's open transaction.</summary>
+    public static async Task WriteAsync(
+        NpgsqlConnection connection, string model, int version, Stream file, CancellationToken cancellation)
     {
-        DeleteWorkFolders(runId);
-        return Directory.CreateDirectory(
-            Path.Combine(Work, FormattableString.Invariant($"{runId:N}-{attempt}"))).FullName;
-    }
+        const string Sql = """
+            insert into artefact_chunks (model, version, number, content) values (@model, @version, @number, @content)
+            on conflict do nothing
+            """;
 
-    public void DeleteWorkFolders(Guid runId)
-    {
-        Directory.CreateDirectory(Work);
-        foreach (var folder in Directory.EnumerateDirectories(Work, $"{runId:N}-*"))
+        var (buffer, length) = (new byte[ChunkBytes], ChunkBytes);
+        for (var number = 0; length == ChunkBytes; number++)
         {
-            Directory.Delete(folder, recursive: true);
+            length = await file.ReadAtLeastAsync(buffer, ChunkBytes, throwOnEndOfStream: false, cancellation);
+            var content = length == ChunkBytes ? buffer : buffer[..length];
+            await connection.ExecuteAsync(Sql, new { model, version, number, content }, cancellation);
         }
-    }
-
-    /// <summary>SHA-256 of a file, lower-case hex, and its length.</summary>
-    public static async Task<(string Sha256, long Bytes)> MeasureAsync(string file, CancellationToken cancellation)
-    {
-        await using var stream = File.OpenRead(file);
-        return (Convert.ToHexStringLower(await SHA256.HashDataAsync(stream, cancellation)), stream.Length);
-    }
-
-    /// <summary>Moves a finished file to its final location atomically.</summary>
-    /// <returns>Its path below the artefacts' directory.</returns>
-    public string Store(string finishedFile, string model, int version)
-    {
-        var name = Path.Combine(model, FormattableString.Invariant($"{version}.bin"));
-        var target = Path.Combine(Root, name);
-        Directory.CreateDirectory(Path.GetDirectoryName(target)!);
-        // A file of this number can only be left over from a registration that was rolled back.
-        File.Move(finishedFile, target, overwrite: true);
-        return name;
     }
 
     /// <summary>Verifies a version's checksum and opens its file for reading.</summary>
     /// <returns>Null if the file is missing or corrupt.</returns>
-    public async Task<Stream?> OpenAsync(VersionRow version, CancellationToken cancellation)
+    public async Task<Stream?> OpenAsync(VersionRow version, CancellationToken cancellation) =>
+        await folder.OpenAsync(version.ArtefactFile, version.ArtefactSha256, cancellation)
+        ?? await FetchAsync(
+            version.ArtefactFile,
+            version.ArtefactSha256,
+            number => database.ExecuteScalarAsync<byte[]>(
+                "select content from artefact_chunks where model = @Model and version = @Version and number = @number",
+                new { version.Model, version.Version, number },
+                cancellation),
+            cancellation);
+
+    public Task<List<Artefact>> ListAsync(CancellationToken cancellation) => database.QueryAsync<Artefact>(
+        """
+        select model, version, artefact_file as name, artefact_sha256 as sha256,
+            exists (select from artefact_chunks c where (c.model, c.version, c.number) = (v.model, v.version, 0))
+                as isstored,
+            exists (select from aliases a where (a.model, a.version) = (v.model, v.version)) as isinuse
+        from versions v
+        order by isinuse desc, trained_at desc
+        """,
+        null,
+        cancellation);
+
+    /// <summary>Stores a file that only the folder has. Returns false if it is missing or corrupt.</summary>
+    public async Task<bool> TryAdoptAsync(Artefact artefact, CancellationToken cancellation)
     {
-        FileStream stream;
+        await using var file = await folder.OpenAsync(artefact.Name, artefact.Sha256, cancellation);
+        if (file is null)
+        {
+            return false;
+        }
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await WriteAsync(connection, artefact.Model, artefact.Version, file, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return true;
+    }
+
+    /// <summary>Stores the files that an older backup has next to its database.</summary>
+    public async Task RecoverAsync(Restore restore, CancellationToken cancellation)
+    {
+        foreach (var artefact in (await ListAsync(cancellation)).Where(artefact => !artefact.IsStored))
+        {
+            await using var file = await FetchAsync(
+                artefact.Name,
+                artefact.Sha256,
+                number => restore.ReadChunkAsync($"{ArtefactFolder.Artefacts}/{artefact.Name}", number, cancellation),
+                cancellation);
+
+            // Each file is committed by itself, so an interrupted start continues. The cache may be too small for all.
+            if (file is not null && await TryAdoptAsync(artefact, cancellation) && !artefact.IsInUse)
+            {
+                File.Delete(folder.GetPath(artefact.Name));
+            }
+        }
+    }
+
+    // Copies chunks into the cache, and opens the file if it is intact.
+    private async Task<Stream?> FetchAsync(
+        string name, string sha256, Func<int, Task<byte[]?>> readChunk, CancellationToken cancellation)
+    {
+        var download = Guid.NewGuid();
+        var path = Path.Combine(folder.CreateWorkFolder(download, attempt: 1), "artefact");
         try
         {
-            stream = new FileStream(
-                Path.Combine(Root, version.ArtefactFile),
-                new FileStreamOptions { Options = FileOptions.Asynchronous | FileOptions.SequentialScan });
-        }
-        catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException)
-        {
-            return null;
-        }
+            await using (var file = File.Create(path))
+            {
+                for (var number = 0; await readChunk(number) is { } chunk; number++)
+                {
+                    await file.WriteAsync(chunk, cancellation);
+                }
+            }
 
-        var hash = Convert.ToHexStringLower(await SHA256.HashDataAsync(stream, cancellation));
-        if (hash != version.ArtefactSha256)
-        {
-            await stream.DisposeAsync();
-            return null;
-        }
+            if ((await ArtefactFolder.MeasureAsync(path, cancellation)).Sha256 != sha256)
+            {
+                return null;
+            }
 
-        stream.Position = 0;
-        return stream;
+            folder.Add(path, name);
+            return File.OpenRead(folder.GetPath(name));
+        }
+        finally
+        {
+            folder.DeleteWorkFolders(download);
+        }
     }
 }
+
+/// <summary>The file of a version, whether PostgreSQL has it, and whether it is a champion or challenger.</summary>
+internal sealed record Artefact(string Model, int Version, string Name, string Sha256, bool IsStored, bool IsInUse);

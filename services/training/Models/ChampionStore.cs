@@ -3,6 +3,7 @@ using Ecom.Contracts.Models;
 using Ecom.Messaging;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
+using Ecom.Storage.Restores;
 using Ecom.Training.Tasks;
 using Npgsql;
 
@@ -12,7 +13,7 @@ namespace Ecom.Training.Models;
 /// Manages champions: promotes, rolls back, records the audit trail and notifies the services that use the model.
 /// </summary>
 internal sealed class ChampionStore(
-    NpgsqlDataSource database, Outbox outbox, ArtefactStore artefacts, TimeProvider clock)
+    NpgsqlDataSource database, Outbox outbox, ArtefactStore artefacts, TimeProvider clock) : IRestoreStep
 {
     /// <summary>Name of the gate in the audit trail.</summary>
     public const string Gatekeeper = "gate";
@@ -140,21 +141,48 @@ internal sealed class ChampionStore(
             new { Champion = next.Version },
             cancellation,
             reason);
+        await PublishAsync(connection, next, (champion?.Version, by, now), cancellation);
+        Telemetry.Promotions.Add(1, new TagList { { "ecom.model", next.Model }, { "kind", kind } });
+    }
+
+    /// <summary>Publishes the champions again, because a promotion may have been in RabbitMQ.</summary>
+    public async Task RecoverAsync(Restore restore, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select distinct on (model) model, version, previous_version, kind, promoted_by, reason, promoted_at
+            from aliases join promotions using (model, version)
+            where alias = 'champion'
+            order by model, position desc
+            """;
+
+        foreach (var row in await restore.Connection.QueryAsync<PromotionRow>(Sql, null, cancellation))
+        {
+            var champion = await ModelStore.FindAsync(restore.Connection, row.Model, row.Version, cancellation);
+            await PublishAsync(
+                restore.Connection, champion!, (row.PreviousVersion, row.PromotedBy, row.PromotedAt), cancellation);
+        }
+    }
+
+    private async Task PublishAsync(
+        NpgsqlConnection connection,
+        VersionRow next,
+        (int? PreviousVersion, string By, DateTimeOffset At) promotion,
+        CancellationToken cancellation)
+    {
         var message = new ModelPromoted
         {
             Model = next.Model,
             Version = next.Version,
-            PreviousVersion = champion?.Version,
+            PreviousVersion = promotion.PreviousVersion,
             Trainer = next.Trainer,
             ArtefactPath = ArtefactPath(next.Model, next.Version),
             ArtefactSha256 = next.ArtefactSha256,
             EventWeights = TunedConfig.Read(next.Settled)?.EventWeights,
-            PromotedBy = by,
-            PromotedAt = now,
+            PromotedBy = promotion.By,
+            PromotedAt = promotion.At,
         };
         await outbox.AddAsync(
             connection, [new OutboxMessage(Guid.NewGuid(), message, Activity.Current?.Id)], cancellation);
-        Telemetry.Promotions.Add(1, new TagList { { "ecom.model", next.Model }, { "kind", kind } });
     }
 
     /// <summary>Serialises the changes to one model until the transaction ends.</summary>

@@ -15,7 +15,7 @@ namespace Ecom.Training.Runs;
 internal sealed partial class RunExecution(
     RunStore runs,
     ModelStore registry,
-    ArtefactStore artefacts,
+    ArtefactFolder artefacts,
     CatalogueStore catalogue,
     VersionWriter registration,
     TrainingProcess process,

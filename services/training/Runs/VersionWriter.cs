@@ -12,13 +12,13 @@ using Npgsql;
 namespace Ecom.Training.Runs;
 
 /// <summary>
-/// Completes a successful run by storing the version, its gate result, the promotion and their messages in one
-/// transaction.
+/// Completes a successful run by storing the version, its file and gate result, the promotion and their messages in
+/// one transaction.
 /// </summary>
 internal sealed class VersionWriter(
     NpgsqlDataSource database,
     RunStore runs,
-    ArtefactStore artefacts,
+    ArtefactFolder artefacts,
     ChampionStore champions,
     Outbox outbox,
     IOptions<TrainingOptions> options,
@@ -28,7 +28,7 @@ internal sealed class VersionWriter(
     /// <returns>Null if another replica has taken over the run, in which case nothing was changed.</returns>
     public async Task<VersionRow?> RegisterAsync(FinishedTraining finished, CancellationToken cancellation)
     {
-        var (sha256, bytes) = await ArtefactStore.MeasureAsync(finished.Task.ArtefactFile, cancellation);
+        var (sha256, bytes) = await ArtefactFolder.MeasureAsync(finished.Task.ArtefactFile, cancellation);
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         var run = finished.Run;
@@ -55,11 +55,17 @@ internal sealed class VersionWriter(
 
         var version = ToVersion(finished, number, champion, gate) with
         {
-            ArtefactFile = artefacts.Store(finished.Task.ArtefactFile, run.Model, number),
+            ArtefactFile = ArtefactFolder.GetName(run.Model, number),
             ArtefactBytes = bytes,
             ArtefactSha256 = sha256,
         };
         await InsertAsync(connection, version, cancellation);
+        await using (var file = File.OpenRead(finished.Task.ArtefactFile))
+        {
+            await ArtefactStore.WriteAsync(connection, run.Model, number, file, cancellation);
+        }
+
+        artefacts.Add(finished.Task.ArtefactFile, version.ArtefactFile);
         await PublishAsync(connection, version, finished.Result.Metrics, cancellation);
         if (gate.Passed && !isHeld && options.Value.AutoPromote)
         {

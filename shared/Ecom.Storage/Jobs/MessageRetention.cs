@@ -12,7 +12,8 @@ namespace Ecom.Storage.Jobs;
 /// <remarks>
 /// A parked message can be replayed at any age, so its inbox row is retained in case it failed after taking effect. The
 /// first run after a start prunes nothing: a service that was down for longer than the retention period first receives
-/// its unacknowledged messages again, and the inbox must still recognize them.
+/// its unacknowledged messages again, and the inbox must still recognize them. After a restore, the inbox is kept for
+/// a full retention period, because old messages are sent again.
 /// </remarks>
 public sealed partial class MessageRetention(
     NpgsqlDataSource database,
@@ -38,6 +39,7 @@ public sealed partial class MessageRetention(
                 where received_at < @before and not exists (
                     select from parked_messages parked
                     where parked.queue = inbox.endpoint and parked.message_id = inbox.message_id::text)
+                    and not exists (select from restore_state where started_at > @before)
                 order by received_at
                 limit @BatchSize))
             """;

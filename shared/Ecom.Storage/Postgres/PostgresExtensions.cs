@@ -7,6 +7,7 @@ using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Jobs;
+using Ecom.Storage.Restores;
 using Ecom.Storage.Settings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
@@ -47,6 +48,7 @@ public static class PostgresExtensions
             services => CreateDataSource(configured, services.GetRequiredService<ServiceIdentity>()));
         builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<Migrator>(services, migrations));
         builder.Services.AddHostedService(services => services.GetRequiredService<Migrator>());
+        builder.Services.AddHostedService<RestoreRecovery>();
         SharedSettings.AddFollowers(builder);
         builder.Services.AddOptions<PrivacyOptions>()
             .BindConfiguration(PrivacyOptions.Section).ValidateDataAnnotations().ValidateOnStart();

@@ -1,0 +1,59 @@
+using Ecom.Hosting.Jobs;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Training.Models;
+
+/// <summary>
+/// Copies the files that an earlier release left in this replica's folder into PostgreSQL, and deletes old copies.
+/// </summary>
+internal sealed partial class ArtefactJob(
+    ArtefactStore artefacts,
+    ArtefactFolder folder,
+    IOptions<TrainingOptions> options,
+    TimeProvider clock,
+    ILogger<ArtefactJob> logger) : PollingCache("the model files", TimeSpan.FromMinutes(1), logger)
+{
+    // During an upgrade, replicas of the previous release still read the folder.
+    private static readonly TimeSpan _retention = TimeSpan.FromDays(7);
+
+    private readonly HashSet<(string Name, DateTime WrittenAt)> _damaged = [];
+
+    protected override async Task RefreshAsync(CancellationToken cancellation)
+    {
+        var now = clock.GetUtcNow();
+        foreach (var artefact in await artefacts.ListAsync(cancellation))
+        {
+            var file = new FileInfo(folder.GetPath(artefact.Name));
+            if (!file.Exists || _damaged.Contains((artefact.Name, file.LastWriteTimeUtc)))
+            {
+                continue;
+            }
+
+            if (artefact.IsStored)
+            {
+                if (!artefact.IsInUse && file.LastWriteTimeUtc < now - _retention)
+                {
+                    file.Delete();
+                }
+            }
+            else if (await artefacts.TryAdoptAsync(artefact, cancellation))
+            {
+                LogAdopted(artefact.Name);
+                file.LastWriteTimeUtc = now.UtcDateTime;
+            }
+            else
+            {
+                LogDamaged(artefact.Name);
+                _damaged.Add((artefact.Name, file.LastWriteTimeUtc));
+            }
+        }
+
+        folder.DeleteWorkFolders(now - options.Value.RunTimeout - TimeSpan.FromHours(1));
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Copied the model file {File} into PostgreSQL")]
+    private partial void LogAdopted(string file);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The model file {File} is damaged, and PostgreSQL has no copy")]
+    private partial void LogDamaged(string file);
+}
