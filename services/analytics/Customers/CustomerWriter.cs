@@ -112,11 +112,48 @@ internal static class CustomerWriter
         var merged = await MergedCustomers.FindAsync(connection, signIns.Select(one => one.CustomerId), cancellation);
         signIns = Array.ConvertAll(
             signIns, one => one with { CustomerId = merged.GetValueOrDefault(one.CustomerId, one.CustomerId) });
+        var browsers = await FindChangingBrowsersAsync(connection, signIns, cancellation);
         await SignIns.AddAsync(connection, signIns, cancellation);
-        var changes = await FindChangesAsync(connection, signIns, cancellation);
+        if (browsers.Count == 0)
+        {
+            return;
+        }
+
+        var changes = await FindChangesAsync(
+            connection, [.. signIns.Where(one => browsers.Contains(one.AnonymousId))], cancellation);
         var buyers = await connection.QueryAsync<string>(Sql, AttributionWriter.ToArguments(changes), cancellation);
         await UpdateTypesAsync(connection, buyers, cancellation);
         await AttributionWriter.ApplyAsync(connection, changes, cancellation);
+    }
+
+    // Most sign-ins change no owner, because the stored ones before and after them are of the same customer.
+    private static Task<List<string>> FindChangingBrowsersAsync(
+        NpgsqlConnection connection, SignIn[] signIns, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select distinct browser
+            from unnest(@Browsers, @Customers, @Times) as s (browser, customer, signed_in_at),
+                date_trunc('milliseconds', signed_in_at) as stored_at
+            where (
+                select bool_and(customer_id = customer)
+                from (
+                    (select customer_id from sign_ins
+                        where anonymous_id = browser and (at, customer_id) < (stored_at, customer)
+                        order by at desc, customer_id desc limit 1)
+                    union all
+                    (select customer_id from sign_ins
+                        where anonymous_id = browser and (at, customer_id) > (stored_at, customer)
+                        order by at, customer_id limit 1)
+                ) neighbours) is not true
+            """;
+
+        var arguments = new
+        {
+            Browsers = Array.ConvertAll(signIns, signIn => signIn.AnonymousId),
+            Customers = Array.ConvertAll(signIns, signIn => signIn.CustomerId),
+            Times = Array.ConvertAll(signIns, signIn => signIn.At.UtcDateTime),
+        };
+        return connection.QueryAsync<string>(Sql, arguments, cancellation);
     }
 
     // A sign-in can change the owner of what happened since the previous one, or else since the browser's first use.

@@ -13,6 +13,13 @@ namespace Ecom.Recommendation.Visitors;
 /// </summary>
 internal sealed class BrowserLinkStore
 {
+    // Merged rows can change their owner only if several customers have signed in on their browser.
+    private const string SharedBrowsers = """
+        array(
+            select id from unnest(@Browsers) as id
+            where (select count(distinct customer_id) from sign_ins where anonymous_id = substr(id, 3)) <> 1)
+        """;
+
     // A row whose first and last events have different owners stays with the browser. Rows are locked and written in
     // key order to avoid deadlocks. A statement can write a row only once, so this one runs until nothing moves.
     internal const string MoveHistory = $"""
@@ -21,7 +28,7 @@ internal sealed class BrowserLinkStore
                 browser_owner(substr(origin, 3), first_event(p)) as first_owner,
                 browser_owner(substr(origin, 3), last_event(p)) as last_owner
             from visitor_products p, coalesce(browser, visitor) as origin
-            where visitor = any(@Browsers) or browser = any(@Browsers)
+            where visitor = any(@Browsers) or browser = any({SharedBrowsers})
             order by visitor, product_id
             for update of p
         ), moves as materialized (
@@ -30,7 +37,7 @@ internal sealed class BrowserLinkStore
             where target <> visitor
         ), moved as (
             delete from visitor_products p using moves
-            where (p.visitor = any(@Browsers) or p.browser = any(@Browsers))
+            where p.visitor = any(array(select visitor from moves))
                 and p.visitor = moves.visitor and p.product_id = moves.product_id
             returning target, p.product_id, bought, wished, last_at, in_cart, cart_at, hidden, hidden_at,
                 rating, rated_at, wished_at, nullif(origin, target), first_event(p)
@@ -194,11 +201,11 @@ internal sealed class BrowserLinkStore
     private static async Task<HashSet<(string Browser, string Visitor)>> MergeAsync(
         NpgsqlConnection connection, string[] browsers, CancellationToken cancellation)
     {
-        const string Orders = """
+        const string Orders = $"""
             update bought_orders o set visitor = target, browser = origin
             from bought_orders placed, coalesce(placed.browser, placed.visitor) as origin,
                 textcat('c:', browser_owner(substr(origin, 3), coalesce(placed.placed_at, placed.recorded_at))) target
-            where (placed.visitor = any(@Browsers) or placed.browser = any(@Browsers))
+            where (placed.visitor = any(@Browsers) or placed.browser = any({SharedBrowsers}))
                 and o.order_id = placed.order_id and placed.visitor <> target
             """;
 

@@ -1,4 +1,5 @@
 using Ecom.Hosting.Telemetry;
+using Ecom.Messaging;
 using StackExchange.Redis;
 
 namespace Ecom.Recommendation.Visitors;
@@ -16,18 +17,23 @@ internal sealed class ImportedVisitorStore(IConnectionMultiplexer redis, RecentW
     private const string WaitingKey = "recommendation:{imported}:waiting";
     private const string TakenKey = "recommendation:{imported}:taken";
 
-    /// <summary>Adds visitors. Their imported history must already be in the database.</summary>
-    public async Task AddAsync(IReadOnlyCollection<string> visitors, CancellationToken cancellation)
-    {
-        if (visitors.Count > 0)
+    private const int MaxMessages = 256;
+
+    private readonly MessageBatcher<IReadOnlyCollection<string>> _batches = new(
+        MaxMessages,
+        async (batch, cancellation) =>
         {
+            string[] visitors = [.. batch.SelectMany(visitors => visitors).Distinct()];
             await recent.RecordImportedAsync(visitors, cancellation);
             var now = clock.GetUtcNow().ToUnixTimeMilliseconds();
             using var span = RedisSpans.Start("ZADD");
             await redis.GetDatabase().SortedSetAddAsync(
                 WaitingKey, [.. visitors.Select(visitor => new SortedSetEntry(visitor, now))]);
-        }
-    }
+        });
+
+    /// <summary>Adds visitors. Their imported history must already be in the database.</summary>
+    public Task AddAsync(IReadOnlyCollection<string> visitors, CancellationToken cancellation) =>
+        visitors.Count == 0 ? Task.CompletedTask : _batches.WriteAsync(visitors, cancellation);
 
     /// <summary>
     /// Moves all waiting visitors to the processing set once none has arrived for a while or one has waited too long.

@@ -1,4 +1,3 @@
-using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -9,7 +8,7 @@ namespace Ecom.Recommendation.Visitors;
 /// <c>recent_writes</c>. A Redis that restarts with a position has everything sent before it, so only later visitors
 /// can be missing.
 /// </summary>
-internal sealed class RecentWriteStore
+internal sealed class RecentWriteStore(NpgsqlDataSource database)
 {
     /// <summary>Records the visitors <c>@Visitors</c>. Run it before their values are written.</summary>
     public const string Record = "insert into recent_writes (visitors) values (@Visitors)";
@@ -20,24 +19,14 @@ internal sealed class RecentWriteStore
         where visitors && @Visitors
         """;
 
-    private const int MaxMessages = 256;
-
     // A generous upper bound on the time between recording visitors and their values reaching Redis.
     private static readonly TimeSpan _inFlight = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan _positionRetention = TimeSpan.FromMinutes(2);
 
-    private readonly NpgsqlDataSource _database;
-    private readonly MessageBatcher<IReadOnlyCollection<string>> _imports;
-
-    public RecentWriteStore(NpgsqlDataSource database)
-    {
-        _database = database;
-        _imports = new MessageBatcher<IReadOnlyCollection<string>>(MaxMessages, RecordImportsAsync);
-    }
-
     /// <summary>Records visitors who are about to be queued in Redis until an import ends.</summary>
-    public Task RecordImportedAsync(IReadOnlyCollection<string> visitors, CancellationToken cancellation) =>
-        _imports.WriteAsync(visitors, cancellation);
+    public Task RecordImportedAsync(string[] visitors, CancellationToken cancellation) =>
+        database.ExecuteAsync(
+            "insert into recent_writes (visitors, imported) values (@visitors, true)", new { visitors }, cancellation);
 
     /// <summary>Adds a position, and deletes old positions and the rows that only they needed.</summary>
     public async Task<long> AddPositionAsync(CancellationToken cancellation)
@@ -49,7 +38,7 @@ internal sealed class RecentWriteStore
             insert into recent_writes default values returning at
             """;
 
-        var at = await _database.ExecuteScalarAsync<DateTime>(
+        var at = await database.ExecuteScalarAsync<DateTime>(
             Sql,
             new { Retention = _positionRetention, VisitorRetention = _positionRetention + _inFlight },
             cancellation);
@@ -74,15 +63,9 @@ internal sealed class RecentWriteStore
 
         // The order matters: if the position still exists after the read, none of its rows had been deleted.
         var since = new { At = new DateTime(position, DateTimeKind.Utc), InFlight = _inFlight };
-        var written = await _database.QueryAsync<RecentWrite>(Written, since, cancellation);
-        return await _database.ExecuteScalarAsync<bool>(IsUsable, since, cancellation) ? written : null;
+        var written = await database.QueryAsync<RecentWrite>(Written, since, cancellation);
+        return await database.ExecuteScalarAsync<bool>(IsUsable, since, cancellation) ? written : null;
     }
-
-    private Task RecordImportsAsync(IReadOnlyList<IReadOnlyCollection<string>> group, CancellationToken cancellation) =>
-        _database.ExecuteAsync(
-            "insert into recent_writes (visitors, imported) values (@Visitors, true)",
-            new { Visitors = group.SelectMany(visitors => visitors).Distinct().ToArray() },
-            cancellation);
 }
 
 /// <summary>A visitor for whom something was written to Redis.</summary>
