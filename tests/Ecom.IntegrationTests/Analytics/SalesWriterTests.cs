@@ -76,6 +76,20 @@ public sealed class SalesWriterTests(AnalyticsFixture fixture) : AnalyticsTest(f
     }
 
     [Fact]
+    public async Task A_repeated_sign_in_takes_over_an_order_when_its_neighbour_is_another_customer()
+    {
+        await WriteAsync(
+            Order("1", null, Now, _tea) with { AnonymousId = "tablet" },
+            Identified("bob", Now.AddHours(-5), "tablet"),
+            Identified("ann", Now.AddHours(5), "tablet"));
+        await AssertSalesAsync("customer_id", "bob");
+
+        await WriteAsync(Identified("ann", Now.AddHours(-1), "tablet"));
+
+        await AssertSalesAsync("customer_id", "ann");
+    }
+
+    [Fact]
     public async Task A_catalogue_that_arrives_later_gives_each_order_the_cost_of_its_time()
     {
         await WriteAsync(

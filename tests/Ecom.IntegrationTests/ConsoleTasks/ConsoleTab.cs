@@ -24,6 +24,22 @@ public sealed class ConsoleTab : IAsyncDisposable
             .map(box => `${box.getAttribute("aria-label") ?? "The page"} is ${box.scrollWidth} pixels wide`)
         """;
 
+    // Charts resize in the next frame, and colours fade when the theme changes.
+    private const string FinishRendering = """
+        async () => {
+            await document.fonts.ready;
+            for (let quiet = 0; quiet < 3; quiet++) {
+                await new Promise(requestAnimationFrame);
+                for (const animation of document.getAnimations()) {
+                    if (animation.playState === "running" && isFinite(animation.effect.getComputedTiming().endTime)) {
+                        animation.finish();
+                        quiet = 0;
+                    }
+                }
+            }
+        }
+        """;
+
     private readonly ConcurrentQueue<string> _faults = [];
 
     private ConsoleTab(IPage page) => Page = page;
@@ -136,7 +152,7 @@ public sealed class ConsoleTab : IAsyncDisposable
 
     /// <summary>
     /// Checks the page at 1,400 pixels in the light theme and at 390 in the dark one: nothing is cut off, and axe finds
-    /// nothing serious. Saves both screenshots in artifacts/screenshots.
+    /// nothing serious.
     /// </summary>
     public async Task CheckLayoutAsync(string name)
     {
@@ -146,6 +162,7 @@ public sealed class ConsoleTab : IAsyncDisposable
         {
             await Page.SetViewportSizeAsync(width, 900);
             await Page.EmulateMediaAsync(new() { ColorScheme = scheme });
+            await Page.EvaluateAsync(FinishRendering);
             await SaveScreenshotAsync($"{name}-{width}");
             faults.AddRange((await Page.EvaluateAsync<string[]>(FindCutContent)).Select(cut => $"{width}: {cut}"));
             var axe = await Page.RunAxe(new AxeRunOptions { ResultTypes = [ResultType.Violations] });
@@ -160,21 +177,19 @@ public sealed class ConsoleTab : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         var hasCrashed = await Page.Locator("[data-page-error]").CountAsync() > 0;
-        if (Environment.GetEnvironmentVariable("ECOM_TEST_TIMEOUT") is not null)
-        {
-            await SaveScreenshotAsync($"last{new Uri(Page.Url).AbsolutePath.Replace('/', '-')}");
-        }
-
+        await SaveScreenshotAsync($"last{new Uri(Page.Url).AbsolutePath.Replace('/', '-')}");
         string[] faults = [.. _faults];
         await Page.Context.DisposeAsync();
         Assert.False(hasCrashed, "The page failed. The console's log has the cause.");
         Assert.True(faults.Length == 0, string.Join('\n', faults));
     }
 
-    private Task<byte[]> SaveScreenshotAsync(string name) => Page.ScreenshotAsync(new()
-    {
-        Path = Path.Combine(Repository.Root, "artifacts", "screenshots", $"{name}.png"),
-        FullPage = true,
-        Animations = ScreenshotAnimations.Disabled,
-    });
+    private Task SaveScreenshotAsync(string name) => Environment.GetEnvironmentVariable("ECOM_TEST_SCREENSHOTS") is null
+        ? Task.CompletedTask
+        : Page.ScreenshotAsync(new()
+        {
+            Path = Path.Combine(Repository.Root, "artifacts", "screenshots", $"{name}.png"),
+            FullPage = true,
+            Animations = ScreenshotAnimations.Disabled,
+        });
 }

@@ -12,7 +12,7 @@ using Xunit.Abstractions;
 namespace Ecom.IntegrationTests.EndToEnd;
 
 /// <summary>The command as a package, installed and used in a folder without the sources.</summary>
-[Trait("Length", "Long")]
+[Trait("Category", "System")]
 public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
 {
     // If this run is killed, the next run removes the shop's .local folder from here.

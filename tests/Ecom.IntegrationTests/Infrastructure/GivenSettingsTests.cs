@@ -13,6 +13,7 @@ public sealed class GivenSettingsTests : IAsyncLifetime
 
     private static readonly ServiceDefinition _ingestion = ServiceDefinition.All.Single(s => s.Name == "ingestion");
     private static readonly ServiceDefinition _fraud = ServiceDefinition.All.Single(s => s.Name == "fraud");
+    private static readonly KnownSettings _known = KnownSettings.FromPrograms();
 
     private readonly InstanceDirectory _instance = new(Directory.CreateTempSubdirectory("ecom-").FullName);
 
@@ -108,7 +109,7 @@ public sealed class GivenSettingsTests : IAsyncLifetime
     }
 
     private GivenSettings Given(params (string Name, string Value)[] variables) => new(
-        _instance, variables.ToDictionary(given => given.Name, given => given.Value), KnownSettings.FromPrograms);
+        _instance, variables.ToDictionary(given => given.Name, given => given.Value), () => _known);
 
     private static Dictionary<string, IReadOnlyDictionary<string, string>> GetSettings(GivenSettings settings) =>
         ServiceDefinition.All.ToDictionary(service => service.Name, settings.GetSettings);
