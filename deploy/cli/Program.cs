@@ -1,8 +1,9 @@
 using System.CommandLine;
 using Ecom.Cli.Commands;
+using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Pack;
 
-if (InstalledPackage.Programs is not null)
+if (InstalledPackage.Programs is not null || !Repository.Exists)
 {
     Console.SetOut(new InstalledOutput(Console.Out));
 }

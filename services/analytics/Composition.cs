@@ -15,6 +15,7 @@ using Ecom.Analytics.Value;
 using Ecom.Analytics.Visits;
 using Ecom.Contracts.Customers;
 using Ecom.Hosting;
+using Ecom.Hosting.Consistency;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.Settings;
@@ -37,6 +38,7 @@ internal static class Composition
             .BindSettings(AnalyticsOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddSingleton<SalesWriter>().AddSingleton<OrderWriter>().AddSingleton<SalesErasureStore>();
         builder.Services.AddSingleton<MergeStore>().AddHosted<CustomerIdCache>();
+        builder.Services.AddSingleton<IProductTotalReader, ProductTotalReader>();
         builder.Services.AddSingleton<ShopDayStore>().AddHostedService<ShopDayJob>();
         builder.AddMessaging(typeof(Composition).Assembly);
         PeerClient.Register(builder);
@@ -54,6 +56,7 @@ internal static class Composition
     public static void MapAnalytics(this WebApplication app)
     {
         app.MapServiceDefaults();
+        app.MapProductTotals();
         app.MapLogFill();
         app.MapStats();
         app.MapChanges();

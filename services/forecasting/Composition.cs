@@ -7,6 +7,7 @@ using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Reorders;
 using Ecom.Forecasting.Sales;
 using Ecom.Hosting;
+using Ecom.Hosting.Consistency;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -33,6 +34,7 @@ internal static class Composition
             .ValidateOnStart();
 
         builder.Services.AddSingleton<SalesStore>();
+        builder.Services.AddSingleton<IProductTotalReader, ProductTotalReader>();
         builder.Services.AddSingleton<ForecastStore>();
         builder.Services.AddSingleton<ForecastRecordStore>();
         builder.Services.AddSingleton<ForecastWeekStore>();
@@ -64,6 +66,7 @@ internal static class Composition
     public static void MapForecasting(this WebApplication app)
     {
         app.MapServiceDefaults();
+        app.MapProductTotals();
         app.MapForecasts();
         app.MapMethods();
         app.MapTotals();

@@ -95,6 +95,7 @@ internal static class Composition
         app.Use(CustomerIdCache.ResolveRequestAsync);
         app.MapScreening();
         app.MapDecisions();
+        app.MapConsistency();
         app.MapAlerts();
         app.MapStream();
         app.MapCases();
@@ -152,7 +153,7 @@ internal static class Composition
         services.AddSingleton<FeatureReader>();
         services.AddSingleton<FraudEngine>();
         services.AddSingleton<VerificationReader>();
-        services.AddSingleton<DecisionListReader>();
+        services.AddSingleton<DecisionListReader>().AddSingleton<AssessedPaymentReader>();
         services.AddSingleton<ResultReader>().AddSingleton<StoppedPurchaseReader>();
         services.AddSingleton<ExplanationReader>().AddSingleton<PaymentEventReader>();
         services.AddSingleton<FeatureWriter>();

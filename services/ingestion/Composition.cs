@@ -60,7 +60,7 @@ internal static class Composition
         services.AddSingleton<RejectionStore>();
         services.AddSingleton<OrderStore>();
         services.AddSingleton<CatalogueReader>().AddSingleton<SenderStore>().AddSingleton<DataHealthReader>();
-        services.AddSingleton<LogReader>();
+        services.AddSingleton<LogReader>().AddSingleton<LogCoverageReader>();
         services.AddSingleton<RecentEventReader>();
         services.AddSingleton<CustomerDataStore>();
         services.AddSingleton<CustomerSearchReader>();

@@ -1,5 +1,6 @@
 using Ecom.Contracts.Customers;
 using Ecom.Hosting;
+using Ecom.Hosting.Consistency;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Settings;
 using Ecom.Messaging;
@@ -52,6 +53,7 @@ internal static class Composition
         AddServing(builder);
         AddPollingCaches(builder);
         builder.Services.AddSingleton<MergeStore>().AddHosted<CustomerIdCache>();
+        builder.Services.AddSingleton<IProductTotalReader, ProductTotalReader>();
         builder.TrackErasures<CustomerErased>(message => message.CustomerId, Visitor.Customer);
         builder.AddMessaging(typeof(Composition).Assembly);
         AddMetricsAndJobs(builder);
@@ -60,6 +62,7 @@ internal static class Composition
     public static void MapRecommendation(this WebApplication app)
     {
         app.MapServiceDefaults();
+        app.MapProductTotals();
         app.MapRecommendations();
         app.MapPreviews();
         app.MapFeedback();

@@ -29,7 +29,8 @@ internal sealed class RebuildWaiter(SystemClient client, TimeSpan poll)
             }
             else if (++unchanged == MaxPollsWithoutProgress)
             {
-                report($"{service} shows no progress; not waiting any longer. See ./ecom logs {service}");
+                report($"{service} shows no progress; not waiting any longer. "
+                    + $"See {client.Installation.DescribeLog(service)}");
                 break;
             }
 

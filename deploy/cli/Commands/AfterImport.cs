@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
 using Ecom.Cli.Training;
 using Ecom.Import.Sending;
 
@@ -12,18 +12,16 @@ internal static class AfterImport
 {
     /// <param name="target">The target of the import.</param>
     /// <param name="importId">The import whose training to wait for; null if it requested none.</param>
-    /// <param name="isLocal">Whether the command can reach the other services, which waiting requires.</param>
     /// <param name="cancellation">Stops waiting. The training continues.</param>
-    public static async Task RunAsync(
-        IngestionTarget target, Guid? importId, bool isLocal, CancellationToken cancellation)
+    public static async Task RunAsync(IngestionTarget target, Guid? importId, CancellationToken cancellation)
     {
-        if (importId is not null && !isLocal)
+        if (importId is not null && target.Installation is null)
         {
             Terminal.Write("The first models and forecasts follow by themselves. The console shows their progress.");
         }
         else if (await target.TryGetAsync("v1/summary", TimeSpan.FromSeconds(10), cancellation) is { } summary)
         {
-            var training = importId is { } id ? await WaitAsync(id, summary, cancellation) : null;
+            var training = importId is { } id ? await WaitAsync(target.Installation!, id, summary, cancellation) : null;
             foreach (var line in FeatureReadiness.Describe(summary, training))
             {
                 Terminal.Write(line);
@@ -33,7 +31,7 @@ internal static class AfterImport
 
     // The import has succeeded, whatever happens here.
     private static async Task<IReadOnlyDictionary<string, string?>?> WaitAsync(
-        Guid importId, JsonNode summary, CancellationToken cancellation)
+        Installation installation, Guid importId, JsonNode summary, CancellationToken cancellation)
     {
         IReadOnlyDictionary<string, string?>? reasons = null;
         if (FeatureReadiness.GetTrainers(summary) is not { Count: > 0 } wanted)
@@ -44,7 +42,7 @@ internal static class AfterImport
         try
         {
             Terminal.Write("Everything is sent. Models and forecasts follow; --no-training skips them.");
-            using var client = new SystemClient(new InstanceDirectory(Repository.MainInstance));
+            using var client = new SystemClient(installation);
             await Terminal.RunAsync("training", async report =>
                 reasons = await new FirstModels(client).WaitAsync(importId, wanted, report, cancellation));
         }

@@ -19,7 +19,10 @@ internal static class BiCommand
         var command = new Command(name, description);
         command.SetAction(async (_, cancellation) =>
         {
-            var server = EcomSystem.FromCheckout().FindPostgres();
+            var server = Installation.IsRemote || !Repository.Exists
+                ? GivenAddresses.FromEnvironment(Installation.GetVariable).Postgres ?? throw new SetupException(
+                    "Only PostgreSQL's administrator can manage this login. Set ECOM_POSTGRES or ECOM_SECRETS.")
+                : EcomSystem.FromCheckout().FindPostgres();
             await using var connection = new NpgsqlConnection($"{server};Database={EcomSystem.Database}");
             try
             {

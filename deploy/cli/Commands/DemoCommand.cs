@@ -44,6 +44,7 @@ internal static class DemoCommand
         command.SetAction((parsed, cancellation) => RunAsync(
             new DemoOptions
             {
+                Instance = Installation.Resolve(),
                 Data = parsed.GetValue(data),
                 KeepDates = parsed.GetValue(keepDates),
                 Json = parsed.GetValue(json),
@@ -64,6 +65,11 @@ internal static class DemoCommand
             throw new SetupException($"There is no file {file}.");
         }
 
+        if (options.Up.Docker || options.Instance.Local is not null)
+        {
+            Installation.RequireLocal(options.Up.Docker ? "demo --docker" : "demo", "docker compose run ecom demo");
+        }
+
         var summary = await new DemoRun(options, TimeProvider.System).RunAsync(cancellation);
         if (options.Data is not null || !summary.History.AddsUp)
         {
@@ -72,7 +78,9 @@ internal static class DemoCommand
 
         // The lines bypass the terminal's wrapping, which would break the link.
         using var client = new SystemClient(options.Instance);
-        foreach (var line in DemoDisplay.GetLines(summary, $"{await SignInLink.CreateAsync(client, cancellation)}"))
+        var link = await SignInLink.CreateAsync(client, cancellation);
+        summary = summary with { Console = new Uri(link, "..") };
+        foreach (var line in DemoDisplay.GetLines(summary, $"{link}"))
         {
             await AnsiConsole.Profile.Out.Writer.WriteLineAsync(line);
         }

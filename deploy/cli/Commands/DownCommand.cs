@@ -19,6 +19,7 @@ internal static class DownCommand
 
     private static async Task<int> RunAsync(bool purge, CancellationToken cancellation)
     {
+        Installation.RequireLocal("down", "docker compose down or helm uninstall");
         if (InstalledPackage.Programs is not null && !Directory.Exists(Repository.MainInstance))
         {
             throw new SetupException("There is no shop in this folder. Run this where you started it.");

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Commands;
@@ -223,5 +222,5 @@ internal static class ErrorsCommand
         Arity = ArgumentArity.ZeroOrMore,
     };
 
-    private static SystemClient Client() => new(new InstanceDirectory(Repository.MainInstance));
+    private static SystemClient Client() => new(Installation.Resolve());
 }

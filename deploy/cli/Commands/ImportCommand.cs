@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
 using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
 using Ecom.Import.Sending;
@@ -86,7 +86,7 @@ internal static class ImportCommand
 
     private static readonly Option<string?> _rejected = new("--rejected")
     {
-        Description = "File for rejected rows, or a folder for several files. Default: .local/imports.",
+        Description = "File for rejected rows, or a folder for several files. Default: .local/imports, or ECOM_HOME.",
     };
 
     private static readonly Option<string?> _json = new("--json") { Description = "File for the summary as JSON." };
@@ -96,9 +96,6 @@ internal static class ImportCommand
     };
 
     private static readonly Option<string?> _key = new("--key") { Description = "API key with the scope ingest." };
-
-    /// <summary>The folder that stores unfinished imports and the last imported shop.</summary>
-    public static string StateFolder => Path.Combine(Repository.MainInstance, "imports");
 
     public static Command Create()
     {
@@ -121,7 +118,7 @@ internal static class ImportCommand
         var files = parsed.GetRequiredValue(_files);
         var isDry = parsed.GetValue(_dryRun);
         var target = FindTarget(parsed, isDry);
-        var shop = await ShopSettingsLookup.FindAsync(target, IsLocal(parsed), cancellation);
+        var shop = await ShopSettingsLookup.FindAsync(target, cancellation);
         var answers = ParseAnswers(parsed);
         var options = GetOptions(parsed) with { Answers = answers };
         using var reader = new HistoryReader(
@@ -131,7 +128,8 @@ internal static class ImportCommand
         var own = options.ParseMappings(saved.Deserialize<SavedMapping[]>(JsonSerializerOptions.Web) ?? []);
         await Task.Run(() => Read(parsed, reader, own), cancellation);
 
-        var import = isDry ? null : new ShopImport(target!, files, StateFolder, TimeProvider.System);
+        var folder = target?.GetStateFolder() ?? IngestionTarget.GetDefaultFolder();
+        var import = isDry ? null : new ShopImport(target!, files, folder, TimeProvider.System);
         var now = TimeProvider.System.GetUtcNow();
         var trains = !parsed.GetValue(_noTraining);
         using var history = reader.Build(
@@ -149,10 +147,10 @@ internal static class ImportCommand
             TransferDisplay.Show(report, json: false);
         }
 
-        WriteFiles(parsed, history, report);
+        WriteFiles(parsed, history, report, folder);
         if (!report.DryRun)
         {
-            await AfterImport.RunAsync(target!, trains ? import!.Id : null, IsLocal(parsed), cancellation);
+            await AfterImport.RunAsync(target!, trains ? import!.Id : null, cancellation);
         }
 
         return (isDry || !report.DryRun) && report.IsGood ? 0 : 1;
@@ -186,9 +184,9 @@ internal static class ImportCommand
     private static string ToPlainText(string text) =>
         string.Concat(text.Select(letter => char.IsControl(letter) ? ' ' : letter));
 
-    private static void WriteFiles(ParseResult parsed, History history, ImportReport report)
+    private static void WriteFiles(ParseResult parsed, History history, ImportReport report, string folder)
     {
-        var files = RejectedFile.WriteAll(history, StateFolder, parsed.GetValue(_rejected), report.DryRun);
+        var files = RejectedFile.WriteAll(history, folder, parsed.GetValue(_rejected), report.DryRun);
         foreach (var written in files)
         {
             Terminal.Write($"  rejected lines, with reasons: {written}");
@@ -206,8 +204,6 @@ internal static class ImportCommand
         }
     }
 
-    private static bool IsLocal(ParseResult parsed) => parsed.GetValue(_url) is null;
-
     // A dry run needs no system, but uses the currency and time zone of a running one.
     private static IngestionTarget? FindTarget(ParseResult parsed, bool isDry)
     {
@@ -215,7 +211,7 @@ internal static class ImportCommand
         {
             return IngestionTarget.Resolve(parsed.GetValue(_url), parsed.GetValue(_key), "importer");
         }
-        catch (SetupException) when (isDry)
+        catch (SetupException) when (isDry && parsed.GetValue(_url) is null && !Installation.IsRemote)
         {
             return null;
         }
@@ -285,8 +281,9 @@ internal static class ImportCommand
         command.SetAction(async (parsed, cancellation) =>
         {
             var target = IngestionTarget.Resolve(parsed.GetValue(url), parsed.GetValue(key), "importer");
-            var import = new ShopImport(target, [parsed.GetRequiredValue(file)], StateFolder, TimeProvider.System);
-            var shop = await ShopSettingsLookup.FindAsync(target, parsed.GetValue(url) is null, cancellation);
+            var import = new ShopImport(
+                target, [parsed.GetRequiredValue(file)], target.GetStateFolder(), TimeProvider.System);
+            var shop = await ShopSettingsLookup.FindAsync(target, cancellation);
             var isJson = parsed.GetValue(json);
             var report = await TransferDisplay.RunAsync(isJson, progress => import.RunAsync(
                 shop, moveToPresent: false, progress, cancellation));

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
-using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Spectre.Console;
 
@@ -21,7 +20,7 @@ internal static class KeysCommand
         Description = $"When the new key expires: {Times} (the default).",
     };
 
-    public static Command Create() => Create(() => new KeyClient(new InstanceDirectory(Repository.MainInstance)));
+    public static Command Create() => Create(() => new KeyClient(Installation.Resolve()));
 
     public static Command Create(Func<KeyClient> connect)
     {

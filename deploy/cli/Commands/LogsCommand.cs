@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Commands;
 
@@ -30,6 +31,7 @@ internal static class LogsCommand
 
     private static async Task<int> RunAsync(string? name, bool follow, int lines, CancellationToken cancellation)
     {
+        Installation.RequireLocal("logs", "docker compose logs or kubectl logs");
         var instance = new InstanceDirectory(Repository.MainInstance);
         if (name is not null && ServerChoice.Elsewhere(instance, name) is { } place)
         {

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Commands;
 
@@ -12,7 +12,7 @@ internal static class PeopleCommand
         var link = new Command("link", "Prints a link that signs in as an administrator. It works once, for an hour.");
         link.SetAction(async (_, cancellation) =>
         {
-            using var client = new SystemClient(new InstanceDirectory(Repository.MainInstance));
+            using var client = new SystemClient(Installation.Resolve());
             Terminal.Write($"{await SignInLink.CreateAsync(client, cancellation)}");
         });
         return new Command("people", "Gives access to the console.") { link };

@@ -1,8 +1,9 @@
 using System.CommandLine;
+using System.Net.Http.Headers;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
 using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
@@ -104,12 +105,19 @@ internal static class PlanCommand
             throw new SetupException($"There is no file {file}.");
         }
 
-        using var system = new SystemClient(new InstanceDirectory(Repository.MainInstance));
-        using var http = system.Connect();
-        http.Timeout = _timeout;
+        if (!MediaTypeHeaderValue.TryParse(charset is null ? "text/csv" : $"text/csv; charset={charset}", out var type))
+        {
+            throw new SetupException($"'{charset}' is not the name of a code page, such as windows-1250.");
+        }
+
+        using var system = new SystemClient(Installation.Resolve()) { Timeout = _timeout };
+        using var sheet = new StreamContent(file.OpenRead()) { Headers = { ContentType = type } };
         JsonNode response = null!;
-        async Task Send() => response = await PlanSheet.SendAsync(
-            http, system.Address("forecasting", $"/v1/{what}"), file, charset, cancellation);
+
+        // Plans replace earlier ones. Market prices are appended.
+        async Task Send() => response = (await (what == "market-prices"
+            ? system.PostAsync("forecasting", $"/v1/{what}", sheet, cancellation)
+            : system.PutAsync("forecasting", $"/v1/{what}", sheet, cancellation)))!;
         if (json)
         {
             await Send();

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Spectre.Console;
 
@@ -61,7 +60,7 @@ internal static class RebuildCommand
 
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
-        using var client = new SystemClient(new InstanceDirectory(Repository.MainInstance));
+        using var client = new SystemClient(Installation.Resolve());
         var service = parsed.GetValue(_service)!;
         var verify = parsed.GetResult(_verify) is null ? 0 : parsed.GetValue(_verify) ?? Rebuild.DefaultVerified;
         var isJson = parsed.GetValue(_asJson);

@@ -1,9 +1,8 @@
 using System.CommandLine;
-using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
 using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
@@ -38,30 +37,21 @@ internal static class ShopCommand
 
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
-        using var system = new SystemClient(new InstanceDirectory(Repository.MainInstance));
-        using var http = system.Connect();
-        var address = system.Address("ingestion", "/v1/shop");
-        try
+        using var system = new SystemClient(Installation.Resolve());
+        var shop = await system.GetAsync<JsonObject>("ingestion", "/v1/shop", cancellation);
+        var events = shop["events"]?.DeepClone();
+        if (ShopCommandOptions.Apply(parsed, shop))
         {
-            var shop = (await http.GetFromJsonAsync<JsonObject>(address, cancellation))!;
-            if (ShopCommandOptions.Apply(parsed, shop))
-            {
-                using var response = await http.PutAsJsonAsync(address, shop, cancellation);
-                shop = (await response.Content.ReadFromJsonAsync<JsonObject>(cancellation))!;
-                if (!response.IsSuccessStatusCode)
-                {
-                    throw new SetupException($"{SystemClient.DescribeProblem(shop)} Nothing was changed.");
-                }
-            }
+            shop = (await system.PutAsync("ingestion", "/v1/shop", shop, cancellation))!.AsObject();
+        }
 
-            Show(shop, parsed.GetValue(_json));
-            return 0;
-        }
-        catch (HttpRequestException failure)
+        Show(shop, parsed.GetValue(_json));
+        if (!parsed.GetValue(_json) && !JsonNode.DeepEquals(events, shop["events"]))
         {
-            throw new SetupException(
-                $"The system does not respond ({failure.Message}). Start it with ./ecom up.", failure);
+            Terminal.Write("The feature store and fraud now restart. ./ecom status shows when they are ready.");
         }
+
+        return 0;
     }
 
     private static void Show(JsonObject shop, bool json)

@@ -83,8 +83,14 @@ internal static class SimulateCommand
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
         var target = IngestionTarget.Resolve(parsed.GetValue(_url), parsed.GetValue(_key), "simulator");
+        if (target.Installation is { Local: null })
+        {
+            // Sending retries for minutes, which would hide a wrong address.
+            await ShopSettingsLookup.FindAsync(target, cancellation);
+        }
+
         var gateway = IngestionGateway.Connect(target.Address, target.Key, TimeProvider.System);
-        var run = new SimulationRun(gateway, TimeProvider.System, ImportCommand.StateFolder);
+        var run = new SimulationRun(gateway, TimeProvider.System, target.GetStateFolder());
         var report = await TransferDisplay.RunAsync(
             parsed.GetValue(_json), progress => TransferAsync(run, parsed, progress, cancellation));
         return TransferDisplay.Show(report, parsed.GetValue(_json));

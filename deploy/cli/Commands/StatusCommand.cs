@@ -22,7 +22,11 @@ internal static class StatusCommand
 
     private static async Task<int> RunAsync(bool json, CancellationToken cancellation)
     {
-        var processes = await EcomSystem.FromCheckout().StatusAsync(cancellation);
+        var installation = Installation.Resolve();
+        var processes = installation.Local is { } instance
+            ? await new EcomSystem(instance).StatusAsync(cancellation)
+            : await Task.WhenAll(ServiceDefinition.All.Select(
+                service => ServiceProbe.ReadAsync(installation, service.Name, cancellation)));
         if (json)
         {
             Terminal.Write(JsonSerializer.Serialize(processes, _json));
@@ -31,7 +35,7 @@ internal static class StatusCommand
         {
             AnsiConsole.Write(Table(processes));
             foreach (var note in processes.SelectMany(
-                process => new[] { process.Rebuild, process.Failing, process.Warning }.OfType<string>(),
+                process => new[] { process.Problem, process.Rebuild, process.Failing, process.Warning }.OfType<string>(),
                 (process, text) => $"{process.Name}: {text}"))
             {
                 AnsiConsole.MarkupLineInterpolated($"[yellow]{note}[/]");
@@ -52,11 +56,11 @@ internal static class StatusCommand
                 Markup.Escape(process.Name),
                 process.Kind,
                 process.ProcessId is { } id ? id.ToString(CultureInfo.InvariantCulture) : "–",
-                process.Address ?? "–",
+                Markup.Escape(process.Address ?? "–"),
                 process switch
                 {
                     { Ready: true } => "[green]ready[/]",
-                    { ProcessId: not null } => "[yellow]not ready[/]",
+                    { ProcessId: not null } or { Responds: true } => "[yellow]not ready[/]",
                     _ => "[grey]down[/]",
                 },
                 process.ProcessId is null ? "–" : $"{process.MemoryBytes / BytesPerMegabyte:0} MB");

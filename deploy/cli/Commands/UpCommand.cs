@@ -40,6 +40,7 @@ internal static class UpCommand
 
     private static async Task<int> RunAsync(UpOptions options, CancellationToken cancellation)
     {
+        Installation.RequireLocal("up", "docker compose up or helm upgrade");
         var system = EcomSystem.FromCheckout();
         var isFirst = !File.Exists(ApiKeyFile.HashedPath(new InstanceDirectory(Repository.MainInstance)));
         await Terminal.RunAsync("starting", report => system.UpAsync(options, report, cancellation));

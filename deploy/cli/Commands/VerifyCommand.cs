@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
 using Ecom.Cli.Verify;
 
 namespace Ecom.Cli.Commands;
@@ -54,7 +54,7 @@ internal static class VerifyCommand
 
     private static async Task<int> RunAsync(int? sample, bool isJson, CancellationToken cancellation)
     {
-        var verification = new Verification(new InstanceDirectory(Repository.MainInstance), TimeProvider.System);
+        var verification = new Verification(Installation.Resolve(), TimeProvider.System);
         VerificationResult? result = null;
         if (isJson)
         {

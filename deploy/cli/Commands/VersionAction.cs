@@ -16,9 +16,10 @@ internal sealed class VersionAction : AsynchronousCommandLineAction
             return 0;
         }
 
-        var commit = await ExternalCommand.TryRunAsync(
-            "git", ["-C", Repository.Root, "rev-parse", "HEAD"], cancellationToken);
-        Terminal.Write($"{Release.Line}.0{(commit.ExitCode == 0 ? $"+{commit.Output.Trim()}" : "")}");
+        var commit = Repository.Exists
+            ? await ExternalCommand.TryRunAsync("git", ["-C", Repository.Root, "rev-parse", "HEAD"], cancellationToken)
+            : null;
+        Terminal.Write($"{Release.Line}.0{(commit?.ExitCode == 0 ? $"+{commit.Output.Trim()}" : "")}");
         return 0;
     }
 }

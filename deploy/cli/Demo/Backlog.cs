@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Services;
+using Ecom.Import.Sending;
 
 namespace Ecom.Cli.Demo;
 
@@ -26,7 +27,7 @@ internal sealed class Backlog(SystemClient client)
         for (var read = 1; ; read++)
         {
             var health = await ReadHealthAsync(cancellation);
-            var left = Count(health);
+            var left = health.Sum(CountWaiting);
             quiet = left == 0 ? quiet + 1 : 0;
             if (quiet == QuietReads)
             {
@@ -46,11 +47,8 @@ internal sealed class Backlog(SystemClient client)
     /// <summary>
     /// Counts the messages in outboxes, queues, consumers and retry queues. Parked messages are excluded.
     /// </summary>
-    public async Task<long> CountAsync(CancellationToken cancellation) => Count(await ReadHealthAsync(cancellation));
-
-    // The backlog of an unavailable service is unknown, so it must not count as empty.
-    private static long Count(JsonNode?[] health) =>
-        health.Sum(response => response is null ? 1 : CountWaiting(response));
+    public async Task<long> CountAsync(CancellationToken cancellation) =>
+        (await ReadHealthAsync(cancellation)).Sum(CountWaiting);
 
     // Fraud defers an imported history until its rebuild is done, so the count may not change for minutes.
     private static string? Explain(string service, JsonNode? health) => health is null
@@ -58,16 +56,8 @@ internal sealed class Backlog(SystemClient client)
         : HealthNotes.From(health).Rebuild is { } progress ? $"{service}: {progress}" : null;
 
     private Task<JsonNode?[]> ReadHealthAsync(CancellationToken cancellation) =>
-        Task.WhenAll(_services.Select(service => client.TryReadHealthAsync(service, cancellation)));
+        Task.WhenAll(_services.Select(service => client.TryReadBacklogAsync(service, cancellation)));
 
-    internal static long CountWaiting(JsonNode health) =>
-        (health["checks"]?.AsArray() ?? []).Sum(check => check?["name"]?.GetValue<string>() switch
-        {
-            "outbox" => check["data"]?["rows"]?.GetValue<long>() ?? 0,
-
-            // The broker is unavailable and may hold any number of messages.
-            "queues" when (string?)check["status"] == "Unhealthy" && check["data"] is JsonObject { Count: 0 } => 1,
-            "queues" => (check["data"]?.AsObject() ?? []).Sum(queue => queue.Value?["messages"]?.GetValue<long>() ?? 0),
-            _ => 0,
-        });
+    internal static long CountWaiting(JsonNode? health) =>
+        ServiceBacklog.CountUnsent(health) + ServiceBacklog.CountQueued(health);
 }

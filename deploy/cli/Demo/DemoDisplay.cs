@@ -36,8 +36,10 @@ internal static class DemoDisplay
         "Open the console with this link. It works once, and ./ecom people link prints another.",
         $"  {signInLink}",
         "",
-        Fit($"The API keys are in {summary.KeyFile}."),
-        "Next: ./ecom status, ./ecom simulate --live 600, ./ecom down",
+        summary.KeyFile is null
+            ? "To get an API key, run ./ecom keys create my-shop --scope ingest recommend"
+            : Fit($"The API keys are in {summary.KeyFile}."),
+        $"Next: ./ecom status, ./ecom simulate --live 600{(summary.KeyFile is null ? "" : ", ./ecom down")}",
     ];
 
     private static IEnumerable<string> DescribeModels(DemoSummary summary)

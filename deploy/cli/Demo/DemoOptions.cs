@@ -1,4 +1,3 @@
-using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Simulator;
 using Ecom.Simulator.Fashion;
@@ -27,5 +26,5 @@ internal sealed record DemoOptions
     public UpOptions Up { get; init; } = new();
 
     /// <summary>The system that gets the simulated shop.</summary>
-    public InstanceDirectory Instance { get; init; } = new(Repository.MainInstance);
+    public required Installation Instance { get; init; }
 }

@@ -41,8 +41,9 @@ internal sealed class DemoResults(SystemClient client)
                 "forecasting", "/v1/reorder-proposals?state=open&sort=-revenueAtRisk&limit=5", cancellation),
             FraudAlerts = await RowsAsync("fraud", "/v1/alerts?limit=5", cancellation),
             Console = client.Address("console"),
-            KeyFile = Path.GetRelativePath(
-                Repository.Root, ApiKeyFile.ClearPath(new InstanceDirectory(Repository.MainInstance))),
+            KeyFile = client.Installation.Local is { } instance
+                ? Path.GetRelativePath(Repository.Root, ApiKeyFile.ClearPath(instance))
+                : null,
             Seconds = elapsedSeconds(),
         };
     }

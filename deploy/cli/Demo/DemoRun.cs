@@ -1,6 +1,6 @@
+using System.Text.Json.Nodes;
 using Ecom.Cli.Commands;
 using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Cli.Training;
 using Ecom.Import.Sending;
@@ -23,8 +23,8 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         Fraud,
     ];
 
-    private readonly InstanceDirectory _instance = options.Instance;
-    private readonly string _stateFolder = Path.Combine(options.Instance.Root, "imports");
+    private readonly Installation _installation = options.Instance;
+    private readonly string _stateFolder = options.Instance.ImportFolder;
 
     /// <summary>
     /// The fraud training configuration. Six months of a small shop contain few frauds, and half of the disputes take
@@ -41,11 +41,14 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
     public async Task<DemoSummary> RunAsync(CancellationToken cancellation)
     {
         var started = clock.GetTimestamp();
-        var system = new EcomSystem(_instance);
-        var up = options.Fashion is null ? options.Up : options.Up with { Settings = FashionPlans.Settings };
-        await Terminal.RunAsync("starting", report => system.UpAsync(up, report, cancellation));
+        await Terminal.RunAsync("starting", report => StartAsync(report, cancellation));
 
-        using var client = new SystemClient(_instance);
+        using var client = new SystemClient(_installation);
+        if (options.Fashion is not null)
+        {
+            await FashionPlans.AddSuppliersAsync(client, cancellation);
+        }
+
         var fashion = options.Fashion is null ? null : CreateSimulation().GenerateFashion(options.Fashion);
         var history = await (fashion is null
             ? LoadAsync(cancellation)
@@ -81,6 +84,29 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         return results with { NoFraudModel = noFraudModel };
     }
 
+    private async Task StartAsync(Action<string> report, CancellationToken cancellation)
+    {
+        if (_installation.Local is { } instance)
+        {
+            var up = options.Fashion is null ? options.Up : options.Up with { Settings = FashionPlans.Settings };
+            await new EcomSystem(instance).UpAsync(up, report, cancellation);
+            return;
+        }
+
+        // A wrong address or key must show before anything is loaded.
+        using var client = new SystemClient(_installation);
+        await client.GetAsync<JsonNode>("console", "/v1/keys?limit=1", cancellation);
+        foreach (var service in ServiceDefinition.All)
+        {
+            if (await ServiceProbe.ReadAsync(_installation, service.Name, cancellation) is { Responds: false } status)
+            {
+                throw new SetupException($"{status.Problem} Run the demo once ./ecom status shows all services ready.");
+            }
+        }
+
+        report($"loading the demo into {client.Address("ingestion")}");
+    }
+
     private Task<ImportReport> LoadAsync(CancellationToken cancellation) =>
         TransferDisplay.RunAsync(silent: false, async progress =>
         {
@@ -90,9 +116,9 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
                     options.Shop, rate: 0, progress, cancellation);
             }
 
-            var target = IngestionTarget.Resolve(null, null, "importer");
-            var shop = await ShopSettingsLookup.FindAsync(target, isLocal: true, cancellation);
-            return await new ShopImport(target, [file], ImportCommand.StateFolder, clock)
+            var target = IngestionTarget.Resolve(null, null, "importer", _installation);
+            var shop = await ShopSettingsLookup.FindAsync(target, cancellation);
+            return await new ShopImport(target, [file], _stateFolder, clock)
                 .RunAsync(shop, moveToPresent: !options.KeepDates, progress, cancellation);
         });
 
@@ -107,7 +133,7 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
 
     private SimulationRun CreateSimulation()
     {
-        var target = IngestionTarget.Resolve(null, null, "simulator", _instance);
+        var target = IngestionTarget.Resolve(null, null, "simulator", _installation);
         return new SimulationRun(IngestionGateway.Connect(target.Address, target.Key, clock), clock, _stateFolder);
     }
 

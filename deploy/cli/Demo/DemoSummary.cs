@@ -51,6 +51,6 @@ internal sealed record DemoSummary
     /// <summary>Address of the console.</summary>
     public required Uri Console { get; init; }
 
-    /// <summary>File with the keys in clear text.</summary>
-    public required string KeyFile { get; init; }
+    /// <summary>File with the keys in clear text; null for a remote installation.</summary>
+    public required string? KeyFile { get; init; }
 }

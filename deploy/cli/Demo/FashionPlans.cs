@@ -13,15 +13,27 @@ internal static class FashionPlans
         ["Forecasting__HorizonDays"] = $"{Supplier.Overseas.LeadTimeDays + Supplier.Overseas.ReviewDays + 1}",
     };
 
+    /// <exception cref="SetupException">The installation lacks the <see cref="Settings"/>.</exception>
+    public static async Task AddSuppliersAsync(SystemClient client, CancellationToken cancellation)
+    {
+        foreach (var supplier in FashionShop.Suppliers.OrderByDescending(supplier => supplier.LeadTimeDays))
+        {
+            var terms = new { supplier.Name, supplier.LeadTimeDays, supplier.LeadTimeDeviation, supplier.PackSize };
+            try
+            {
+                await client.PutAsync(Service, $"/v1/suppliers/{supplier.Id}", terms, cancellation);
+            }
+            catch (SetupException failure)
+            {
+                var (name, value) = Settings.Single();
+                throw new SetupException($"{failure.Message} The fashion shop needs {name}={value}.", failure);
+            }
+        }
+    }
+
     public static async Task AddAsync(
         SystemClient client, FashionHistory shop, TimeProvider clock, CancellationToken cancellation)
     {
-        foreach (var supplier in FashionShop.Suppliers)
-        {
-            var terms = new { supplier.Name, supplier.LeadTimeDays, supplier.LeadTimeDeviation, supplier.PackSize };
-            await client.PutAsync(Service, $"/v1/suppliers/{supplier.Id}", terms, cancellation);
-        }
-
         foreach (var (id, variant) in shop.Truth.Variants.Where(one => one.Value.Style.Parts.Count == 0))
         {
             var terms = new { Supplier = variant.Style.Supplier.Id, CoverDays = variant.Style.Supplier.ReviewDays };

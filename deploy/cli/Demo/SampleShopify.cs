@@ -13,14 +13,14 @@ internal sealed class SampleShopify(HttpClient admin, Uri ingestion, string conn
 {
     private readonly string _secret = RandomNumberGenerator.GetHexString(40);
 
-    public Uri Url { get; } = new(ingestion, $"/v1/connectors/{connectorId}");
+    public Uri Url { get; } = new(ingestion, $"v1/connectors/{connectorId}");
 
     /// <summary>Creates the connector, replacing one with the same name.</summary>
     public async Task CreateAsync(CancellationToken cancellation)
     {
         using var deleted = await admin.DeleteAsync(Url, cancellation);
         var connector = new { connectorId, vendor = "shopify", webhookSecret = _secret };
-        using var created = await admin.PostAsJsonAsync(new Uri(ingestion, "/v1/connectors"), connector, cancellation);
+        using var created = await admin.PostAsJsonAsync(new Uri(ingestion, "v1/connectors"), connector, cancellation);
         created.EnsureSuccessStatusCode();
     }
 

@@ -3,12 +3,13 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Services;
+using Ecom.Import.Sending;
 using Microsoft.Extensions.Http.Resilience;
 using Polly;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>Calls the services of the running system with the administrator key.</summary>
+/// <summary>Calls the services of an installation with the administrator key.</summary>
 internal sealed class SystemClient : IDisposable
 {
     private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(20);
@@ -24,14 +25,30 @@ internal sealed class SystemClient : IDisposable
             })
             .Build();
 
-    private readonly HttpClient _http =
-        new(new ResilienceHandler(_rateLimitRetry) { InnerHandler = new HttpClientHandler() });
+    // Reads are retried, so that a long wait survives the restart of one replica.
+    private static readonly ResiliencePipeline<HttpResponseMessage> _readRetry =
+        new ResiliencePipelineBuilder<HttpResponseMessage>()
+            .AddRetry(new HttpRetryStrategyOptions
+            {
+                Delay = TimeSpan.FromMilliseconds(200),
+                ShouldRetryAfterHeader = false,
+                ShouldHandle = attempt => ValueTask.FromResult(
+                    (int?)attempt.Outcome.Result?.StatusCode is 502 or 503 or 504
+                    || (attempt.Outcome.Exception?.InnerException is HttpRequestException error
+                        && !HttpFailure.IsTls(error))),
+            })
+            .Build();
 
+    private readonly HttpClient _http =
+        new(new ResilienceHandler(_rateLimitRetry) { InnerHandler = CreateHandler() });
+
+    /// <param name="installation">The system to call.</param>
+    /// <param name="key">The API key; null for the admin key.</param>
     /// <exception cref="SetupException">The installation's key is not known.</exception>
-    public SystemClient(Installation installation)
+    public SystemClient(Installation installation, string? key = null)
     {
         Installation = installation;
-        _http.DefaultRequestHeaders.Add("X-Api-Key", installation.GetKey());
+        _http.DefaultRequestHeaders.Add("X-Api-Key", key ?? installation.GetKey());
     }
 
     public Installation Installation { get; }
@@ -48,20 +65,18 @@ internal sealed class SystemClient : IDisposable
     /// <exception cref="SetupException">The service rejects the request or does not respond.</exception>
     public async Task<JsonNode?> GetAsync(string service, string path, CancellationToken cancellation)
     {
-        using var response = await SendAsync(
-            new HttpRequestMessage(HttpMethod.Get, Address(service, path)), cancellation);
-        return response.StatusCode == HttpStatusCode.NotFound
+        using var response = await GetResponseAsync(Address(service, path), cancellation);
+        return response.StatusCode == HttpStatusCode.NotFound && !HttpFailure.IsForeign(response)
             ? null
-            : await ReadAsync<JsonNode>(response, cancellation);
+            : await ServiceRequests.ReadAsync<JsonNode>(response, Installation, cancellation);
     }
 
     /// <summary>Gets a resource that must exist.</summary>
     /// <exception cref="SetupException">The service rejects the request or does not respond.</exception>
     public async Task<T> GetAsync<T>(string service, string path, CancellationToken cancellation)
     {
-        var address = Address(service, path);
-        using var response = await SendAsync(new HttpRequestMessage(HttpMethod.Get, address), cancellation);
-        return await ReadAsync<T>(response, cancellation) ?? throw new SetupException($"{address} returned no body.");
+        using var response = await GetResponseAsync(Address(service, path), cancellation);
+        return await ServiceRequests.ReadAsync<T>(response, Installation, cancellation);
     }
 
     /// <exception cref="SetupException">The service rejects the request or does not respond.</exception>
@@ -73,19 +88,12 @@ internal sealed class SystemClient : IDisposable
         ChangeAsync(HttpMethod.Put, service, path, body, cancellation);
 
     /// <summary>Returns a service's readiness report, even if it is not ready; null if it does not respond.</summary>
-    public async Task<JsonNode?> TryReadHealthAsync(string service, CancellationToken cancellation)
-    {
-        try
-        {
-            using var response = await _http.GetAsync(Address(service, "/health/ready"), cancellation);
-            return await response.Content.ReadFromJsonAsync<JsonNode>(cancellation);
-        }
-        catch (Exception exception) when (exception is HttpRequestException
-            || (exception is TaskCanceledException && !cancellation.IsCancellationRequested))
-        {
-            return null;
-        }
-    }
+    public Task<JsonNode?> TryReadHealthAsync(string service, CancellationToken cancellation) =>
+        ServiceBacklog.TryReadReplicaAsync(_http, Address(service, "/health/ready"), cancellation);
+
+    /// <summary>Returns the readiness report of a replica that has a backlog, if there is one.</summary>
+    public Task<JsonNode?> TryReadBacklogAsync(string service, CancellationToken cancellation) =>
+        ServiceBacklog.ReadAsync(_http, Address(service, "/health/ready"), cancellation);
 
     /// <summary>Returns whether a service reports that it is ready.</summary>
     public async Task<bool> IsReadyAsync(string service, CancellationToken cancellation) =>
@@ -107,12 +115,6 @@ internal sealed class SystemClient : IDisposable
     public static bool IsNoResponse(Exception error, CancellationToken cancellation) =>
         error is HttpRequestException or IOException or JsonException
         || (error is OperationCanceledException && !cancellation.IsCancellationRequested);
-
-    /// <summary>Returns the message of an error response.</summary>
-    public static string DescribeProblem(JsonNode problem) =>
-        problem["errors"] is JsonObject errors
-            ? string.Join('\n', errors.Select(error => $"{error.Key}: {error.Value![0]}"))
-            : $"{problem["detail"] ?? problem["title"]}";
 
     /// <summary>Creates a separate client for bulk requests, with the administrator key and without tracing.</summary>
     public HttpClient Connect()
@@ -146,41 +148,26 @@ internal sealed class SystemClient : IDisposable
         }
     }
 
-    private async Task<JsonNode?> ChangeAsync(
+    /// <summary>Sends a body as JSON, unless it is <see cref="HttpContent"/>.</summary>
+    /// <exception cref="SetupException">The service rejects the request or does not respond.</exception>
+    public async Task<JsonNode?> ChangeAsync(
         HttpMethod method, string service, string path, object? body, CancellationToken cancellation)
     {
-        var request = new HttpRequestMessage(method, Address(service, path))
-        {
-            Content = body is null ? null : JsonContent.Create(body),
-        };
-        using var response = await SendAsync(request, cancellation);
-        return await ReadAsync<JsonNode>(response, cancellation);
+        using var request = new HttpRequestMessage(method, Address(service, path));
+        request.Content = body is null ? null : body as HttpContent ?? JsonContent.Create(body);
+        using var response = await ServiceRequests.SendAsync(_http, request, Installation, cancellation);
+        return await ServiceRequests.ReadAsync<JsonNode>(response, Installation, cancellation);
     }
 
-    private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellation)
-    {
-        try
-        {
-            return await _http.SendAsync(request, cancellation);
-        }
-        catch (Exception failure) when (IsNoResponse(failure, cancellation))
-        {
-            throw new SetupException(
-                $"{request.RequestUri} does not answer ({failure.Message}). See ./ecom status and ./ecom logs.",
-                failure);
-        }
-    }
+    private ValueTask<HttpResponseMessage> GetResponseAsync(Uri address, CancellationToken cancellation) =>
+        _readRetry.ExecuteAsync(
+            async token =>
+            {
+                using var request = new HttpRequestMessage(HttpMethod.Get, address);
+                return await ServiceRequests.SendAsync(_http, request, Installation, token);
+            },
+            cancellation);
 
-    private static async Task<T?> ReadAsync<T>(HttpResponseMessage response, CancellationToken cancellation)
-    {
-        if (!response.IsSuccessStatusCode)
-        {
-            var text = await response.Content.ReadAsStringAsync(cancellation);
-            var start = text[..Math.Min(500, text.Length)];
-            throw new SetupException(
-                $"{response.RequestMessage?.RequestUri} says {(int)response.StatusCode}: {start}");
-        }
-
-        return await response.Content.ReadFromJsonAsync<T>(cancellation);
-    }
+    // A redirect would take the key to another host, and a proxy's cookie would pin the client to one replica.
+    private static SocketsHttpHandler CreateHandler() => new() { AllowAutoRedirect = false, UseCookies = false };
 }

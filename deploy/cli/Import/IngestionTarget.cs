@@ -1,55 +1,71 @@
-using System.Net.Http.Json;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Import;
 
 /// <summary>The URL and API key of the ingestion service.</summary>
 internal sealed record IngestionTarget(Uri Address, string Key)
 {
+    /// <summary>The installation; null if only the address of ingestion is known.</summary>
+    public Installation? Installation { get; private init; }
+
+    /// <summary>The folder for unfinished imports, rejected rows and the shop that was loaded last.</summary>
+    public string GetStateFolder() => Installation?.ImportFolder ?? GetDefaultFolder();
+
+    /// <summary>The folder for imports that belong to no known installation.</summary>
+    public static string GetDefaultFolder() => Repository.Exists
+        ? Path.Combine(Repository.MainInstance, "imports")
+        : Installation.CreateImportFolder("other", Installation.GetVariable("ECOM_HOME"));
+
+    /// <summary>Returns the given target, or else the ingestion service of an installation.</summary>
+    /// <param name="url">The URL of ingestion; null to use the installation.</param>
+    /// <param name="key">The API key; null to use the key of <paramref name="client"/>.</param>
+    /// <param name="client">The client whose generated key is used.</param>
+    /// <param name="installation">Null for the one that the variables select.</param>
+    /// <exception cref="SetupException">The URL is invalid, or no installation or key is known.</exception>
+    public static IngestionTarget Resolve(string? url, string? key, string client, Installation? installation = null)
+    {
+        if (url is not null)
+        {
+            // ECOM_KEY belongs to ECOM_URL, and must not be sent to another address.
+            var address = Installation.ParseUrl("--url", url);
+            key ??= Repository.Exists
+                ? ApiKeyFile.Read(new InstanceDirectory(Repository.MainInstance)).GetValueOrDefault(client)
+                : null;
+            return new(address, key ?? throw new SetupException($"No key of {client} is known here. Pass --key."));
+        }
+
+        installation ??= Installation.Resolve();
+        return installation.Local?.Assigned.ContainsKey("ingestion") == false
+            ? throw new SetupException(Installation.NotStarted)
+            : new(installation.GetAddress("ingestion"), key ?? installation.GetKey(client))
+            {
+                Installation = installation,
+            };
+    }
+
+    /// <exception cref="SetupException">Ingestion rejects the request or does not respond.</exception>
+    public async Task<JsonNode> GetAsync(string path, TimeSpan timeout, CancellationToken cancellation)
+    {
+        using var http = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = Installation is null });
+        http.Timeout = timeout;
+        http.DefaultRequestHeaders.Add("X-Api-Key", Key);
+        using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(Address, path));
+        using var response = await ServiceRequests.SendAsync(http, request, Installation, cancellation);
+        return await ServiceRequests.ReadAsync<JsonNode>(response, Installation, cancellation);
+    }
+
     /// <summary>Sends a GET request. Returns null if it fails.</summary>
     public async Task<JsonNode?> TryGetAsync(string path, TimeSpan timeout, CancellationToken cancellation)
     {
-        using var http = new HttpClient { Timeout = timeout };
-        http.DefaultRequestHeaders.Add("X-Api-Key", Key);
         try
         {
-            return await http.GetFromJsonAsync<JsonNode>(new Uri(Address, path), cancellation);
+            return await GetAsync(path, timeout, cancellation);
         }
-        catch (Exception exception) when (exception is HttpRequestException or JsonException
-            || (exception is TaskCanceledException && !cancellation.IsCancellationRequested))
+        catch (SetupException)
         {
             return null;
         }
-    }
-
-    /// <summary>Returns the given target, or else the system that runs in this checkout.</summary>
-    /// <param name="url">The URL of ingestion; null to use the running system.</param>
-    /// <param name="key">The API key; null to use the key of <paramref name="client"/>.</param>
-    /// <param name="client">Client whose key is taken from the secrets of the check-out.</param>
-    /// <param name="instance">The running system; null for the main instance.</param>
-    /// <exception cref="SetupException">
-    /// The URL is invalid, or no target is given and no system has been started.
-    /// </exception>
-    public static IngestionTarget Resolve(string? url, string? key, string client, InstanceDirectory? instance = null)
-    {
-        instance ??= new InstanceDirectory(Repository.MainInstance);
-        if (url is null && !instance.Assigned.ContainsKey("ingestion"))
-        {
-            throw new SetupException("No system has been started here. Run ./ecom up, or pass --url and --key.");
-        }
-
-        var address = url ?? $"http://127.0.0.1:{instance.Ports.Get("ingestion")}";
-        if (!Uri.TryCreate(address.TrimEnd('/') + "/", UriKind.Absolute, out var uri)
-            || uri.Scheme is not ("http" or "https"))
-        {
-            throw new SetupException($"--url {url} is not a URL of the form http://host:port.");
-        }
-
-        var known = instance.Load<Dictionary<string, string>>("secrets/keys.json") ?? [];
-        key ??= known.GetValueOrDefault(client)
-            ?? throw new SetupException($"No key of {client} is known here. Pass --key.");
-        return new IngestionTarget(uri, key);
     }
 }

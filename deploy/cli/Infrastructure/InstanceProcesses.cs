@@ -45,7 +45,7 @@ internal sealed class InstanceProcesses(string instance)
     public const int Terminate = 15;
 
     public IReadOnlyList<InstanceProcess> All() =>
-        Directory.EnumerateDirectories("/proc")
+        (OperatingSystem.IsLinux() ? Directory.EnumerateDirectories("/proc") : [])
             .Select(path => int.TryParse(Path.GetFileName(path), CultureInfo.InvariantCulture, out var id) ? id : 0)
             .Where(id => id > 0 && id != Environment.ProcessId)
             .Select(Read)

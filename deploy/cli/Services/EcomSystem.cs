@@ -1,7 +1,6 @@
 using System.Collections;
 using System.Net.Sockets;
 using Ecom.Cli.Infrastructure;
-using Npgsql;
 
 namespace Ecom.Cli.Services;
 
@@ -11,6 +10,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     public const string Database = "ecom";
 
     private static readonly TimeSpan _connectTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan _keyFileReload = TimeSpan.FromSeconds(3);
 
     private readonly PrivateInfrastructure _infrastructure = new(instance, forTests: false);
     private readonly DockerInfrastructure _containers = new(instance);
@@ -37,6 +37,20 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     {
         using var systemLock = await LockAsync(report, cancellation);
         UnfinishedRestore.RequireNone(instance);
+        await StartAllAsync(options, report, cancellation);
+
+        // Only the running console knows whether a key that the command needs has ended.
+        var before = ApiKeyFile.Read(instance);
+        if (!ApiKeyFile.Ensure(instance, report, await StoredKeys.ReadAsync(instance, cancellation))
+            .SequenceEqual(before))
+        {
+            await Task.Delay(_keyFileReload, cancellation);
+            await StartAllAsync(options with { Built = true }, report, cancellation);
+        }
+    }
+
+    private async Task StartAllAsync(UpOptions options, Action<string> report, CancellationToken cancellation)
+    {
         var servers = Choose(options);
         var building = options.Built
             ? Task.CompletedTask
@@ -51,7 +65,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         await building;
         var settings = new GivenSettings(instance, Variables(options), KnownSettings.FromPrograms);
         var postgres = await CreateDatabaseAsync(addresses, cancellation);
-        var keys = ApiKeyFile.Ensure(instance, report, await ReadStoredKeysAsync(postgres["console"], cancellation));
+        var keys = ApiKeyFile.Ensure(instance, report);
         var environment = new ServiceEnvironment(instance, addresses, postgres, keys, options.SampleRatio);
         servers.Save();
         await _services.AssignPortsAsync(cancellation);
@@ -187,16 +201,13 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     public async Task<IReadOnlyList<ProcessStatus>> StatusAsync(CancellationToken cancellation)
     {
         var services = await Task.WhenAll(ServiceDefinition.All.Select(async service =>
-        {
-            var process = instance.Processes.Find(service.Name);
-            var (ready, notes) = process is null ? default : await _services.ReadHealthAsync(service, cancellation);
-            return Describe(service.Name, "service", process, ready) with
-            {
-                Rebuild = notes.Rebuild,
-                Failing = notes.Jobs,
-                Warning = notes.Warning,
-            };
-        }));
+            instance.Processes.Find(service.Name) is { } process
+                ? await ServiceProbe.ReadAsync(instance, service.Name, cancellation) with
+                {
+                    ProcessId = process.Id,
+                    MemoryBytes = InstanceProcesses.MemoryBytes(process.Id),
+                }
+                : Describe(service.Name, "service", process: null, ready: false)));
         var given = ServerChoice.Given(instance);
         var servers = await Task.WhenAll(PrivateInfrastructure.Processes
             .Where(name => name != RabbitMqServer.PortMapper || instance.Processes.Find(name) is not null)
@@ -234,14 +245,6 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         UpOptions options, Action<string> report, CancellationToken cancellation) => options.Docker
             ? _containers.StartAsync(_given, report, cancellation)
             : _infrastructure.StartAsync(_given, report, cancellation);
-
-    private static async Task<Dictionary<string, bool>> ReadStoredKeysAsync(
-        string postgres, CancellationToken cancellation)
-    {
-        await using var connection = new NpgsqlConnection($"{postgres};Pooling=false");
-        await connection.OpenAsync(cancellation);
-        return await StoredKeyReader.ReadAsync(connection, cancellation);
-    }
 
     private static Dictionary<string, string> Variables(UpOptions options) =>
         Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()

@@ -41,7 +41,7 @@ internal sealed class FailedMessages(SystemClient client)
         var path = $"/v1/errors?state={Uri.EscapeDataString(state)}&limit={limit}";
         path += filter.Queue is { } queue ? $"&queue={Uri.EscapeDataString(queue)}" : "";
         path += filter.Type is { } type ? $"&type={Uri.EscapeDataString(type)}" : "";
-        return (await client.GetAsync(service, path, cancellation))!;
+        return await client.GetAsync<JsonNode>(service, path, cancellation);
     }
 
     /// <summary>Returns the details of a message and its service; null if no service has it.</summary>

@@ -7,6 +7,9 @@ namespace Ecom.Cli.Services;
 /// <summary>The system that a command works on: a local instance, or services that run elsewhere.</summary>
 internal sealed class Installation
 {
+    public const string NotStarted =
+        "No system has been started here. Run ./ecom up, or set ECOM_URL and ECOM_KEY to use another installation.";
+
     private const string Placeholder = "{service}";
     private const string HowToSelect = $"Set ECOM_URL to a template such as https://ecom.example.com/{Placeholder}.";
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
@@ -30,7 +33,7 @@ internal sealed class Installation
     /// <summary>The folder for unfinished imports, rejected rows and the shop that was loaded last.</summary>
     public string ImportFolder => field ??= Local is not null
         ? Path.Combine(Local.Root, "imports")
-        : CreateImportFolder(GetAddress("ingestion"), _read("ECOM_HOME"));
+        : CreateImportFolder(GetAddress("ingestion").AbsoluteUri, _read("ECOM_HOME"));
 
     public static implicit operator Installation(InstanceDirectory instance) => new(instance);
 
@@ -39,6 +42,23 @@ internal sealed class Installation
     public static Installation Resolve() => _remote.Value ?? (Repository.Exists
         ? new Installation(new InstanceDirectory(Repository.MainInstance))
         : throw new SetupException($"No installation is selected. {HowToSelect}"));
+
+    /// <summary>Rejects a command that manages local processes, if it is aimed elsewhere.</summary>
+    /// <param name="command">The command's name.</param>
+    /// <param name="instead">The equivalent commands of Compose and Kubernetes.</param>
+    public static void RequireLocal(string command, string instead)
+    {
+        var reason = IsRemote ? "ECOM_URL or the services' own variables select another installation"
+            : !Repository.Exists ? "this copy of the command has no services"
+            : !OperatingSystem.IsLinux() ? "that needs Linux"
+            : null;
+        if (reason is not null)
+        {
+            throw new SetupException(
+                $"./ecom {command} is only for a system that the command runs on this machine, but {reason}. "
+                + $"Use {instead} instead.");
+        }
+    }
 
     /// <summary>Returns null unless the variables give every service an address.</summary>
     /// <param name="read">Returns a variable's value, or null.</param>
@@ -102,14 +122,14 @@ internal sealed class Installation
             : throw new SetupException($"{source} is not a URL of the form http://host:port or https://host/path.");
 
     /// <summary>Creates the folder for the imports to a remote address.</summary>
-    /// <param name="ingestion">The address of ingestion.</param>
+    /// <param name="target">Tells the installations apart.</param>
     /// <param name="home">The value of <c>ECOM_HOME</c>.</param>
     /// <exception cref="SetupException">The given folder is not writable.</exception>
-    public static string CreateImportFolder(Uri ingestion, string? home)
+    public static string CreateImportFolder(string target, string? home)
     {
         var data = Environment.GetFolderPath(
             Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify);
-        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(ingestion.AbsoluteUri)))[..8];
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(target)))[..8];
         try
         {
             var folder = Path.Combine(home ?? Path.Combine(data, "ecom"), "imports", hash);
@@ -130,11 +150,15 @@ internal sealed class Installation
             : ServiceEnvironment.GetAddress(Local, ServiceDefinition.All.Single(known => known.Name == service)),
         path.TrimStart('/'));
 
-    /// <summary>Returns a client's generated API key. A remote installation falls back to the admin key.</summary>
+    /// <summary>Returns a client's generated API key. A remote installation has only the admin key.</summary>
     /// <exception cref="SetupException">No key is known.</exception>
     public string GetKey(string client = "admin") => Local is null
-        ? _read("ECOM_KEY")?.Trim() ?? throw new SetupException(
-            "Set ECOM_KEY to the installation's admin key, or ECOM_SECRETS to its secrets folder.")
-        : ApiKeyFile.Read(Local).GetValueOrDefault(client)
-            ?? throw new SetupException("No system has been started here. Run ./ecom up.");
+        ? _read("ECOM_KEY")?.Trim() is { } key && key.All(letter => letter is >= ' ' and <= '~')
+            ? key
+            : throw new SetupException("Set ECOM_KEY to the admin key, or ECOM_SECRETS to the secrets folder.")
+        : ApiKeyFile.Read(Local).GetValueOrDefault(client) ?? throw new SetupException(NotStarted);
+
+    /// <summary>Says where the log of a service is.</summary>
+    public string DescribeLog(string service) =>
+        Local is null ? $"the log of {service} in the console, Docker or Kubernetes" : $"./ecom logs {service}";
 }

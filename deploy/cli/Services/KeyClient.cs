@@ -1,13 +1,10 @@
-using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Services;
 
 /// <summary>Manages the API keys of a running system through its console. Keys are given by name or id.</summary>
-internal sealed class KeyClient(InstanceDirectory instance)
+internal sealed class KeyClient(Installation installation)
 {
     private const int PageSize = 500;
 
@@ -36,7 +33,11 @@ internal sealed class KeyClient(InstanceDirectory instance)
         var id = (string)(await FindAsync(key, cancellation))["id"]!;
         var created = await SendAsync(HttpMethod.Post, $"/{id}/rotate", new { overlapHours, expiresAt }, cancellation);
         var secret = (string)created["secret"]!;
-        ApiKeyFile.ReplaceSecret(instance, id, secret);
+        if (installation.Local is { } instance)
+        {
+            ApiKeyFile.ReplaceSecret(instance, id, secret);
+        }
+
         return secret;
     }
 
@@ -64,23 +65,10 @@ internal sealed class KeyClient(InstanceDirectory instance)
 
     private async Task<JsonNode> SendAsync(HttpMethod method, string path, object? body, CancellationToken cancellation)
     {
-        using var system = new SystemClient(instance);
-        using var http = system.Connect();
-        using var request = new HttpRequestMessage(method, system.Address("console", $"/v1/keys{path}"));
-        request.Content = body is null ? null : JsonContent.Create(body);
-        try
-        {
-            using var response = await http.SendAsync(request, cancellation);
-            var json = (await response.Content.ReadFromJsonAsync<JsonNode>(cancellation))!;
-            return response.IsSuccessStatusCode ? json : throw new SetupException(
-                response.StatusCode == HttpStatusCode.Unauthorized
-                    ? "The admin key has expired or was revoked. Run ./ecom up to get a new one."
-                    : SystemClient.DescribeProblem(json));
-        }
-        catch (Exception failure) when (SystemClient.IsNoResponse(failure, cancellation))
-        {
-            throw new SetupException(
-                $"The console does not respond ({failure.Message}). Start it with ./ecom up.", failure);
-        }
+        using var system = new SystemClient(installation);
+        path = $"/v1/keys{path}";
+        return method == HttpMethod.Get
+            ? await system.GetAsync<JsonNode>("console", path, cancellation)
+            : (await system.ChangeAsync(method, "console", path, body, cancellation))!;
     }
 }

@@ -8,16 +8,20 @@ internal sealed record ProcessStatus
     /// <summary>"service" or "server".</summary>
     public required string Kind { get; init; }
 
-    /// <summary>The process id; null if it is not running.</summary>
+    /// <summary>The process id; null if it is not running on this machine.</summary>
     public int? ProcessId { get; init; }
 
-    /// <summary>"127.0.0.1", except for external servers.</summary>
+    /// <summary>"127.0.0.1", except for external servers and remote services.</summary>
     public string Host { get; init; } = "127.0.0.1";
 
     public int? Port { get; init; }
 
     /// <summary>The address as clients use it, without a trailing slash.</summary>
-    public string? Address => Port is null ? null : $"{(Kind == "service" ? "http://" : "")}{Host}:{Port}";
+    public string? Address
+    {
+        get => field ?? (Port is null ? null : $"{(Kind == "service" ? "http://" : "")}{Host}:{Port}");
+        init;
+    }
 
     public required bool Ready { get; init; }
 
@@ -30,5 +34,11 @@ internal sealed record ProcessStatus
     /// <summary>A problem with the installation that an operator should fix, or null.</summary>
     public string? Warning { get; init; }
 
+    /// <summary>Why the service cannot be reached, or its other failing checks; null if there are none.</summary>
+    public string? Problem { get; init; }
+
     public long MemoryBytes { get; init; }
+
+    /// <summary>Whether the service sent a health report.</summary>
+    internal bool Responds { get; init; }
 }

@@ -52,7 +52,7 @@ internal sealed class Rebuild(SystemClient client, Action<string> report)
         {
             var generations = await client.GetAsync(service, Path, cancellation);
             var active = Newest(generations, "active");
-            if (Number(active) is { } number && number > Number(before))
+            if (Number(active) is { } number && number > (Number(before) ?? 0))
             {
                 return new RebuildResult
                 {
@@ -92,7 +92,7 @@ internal sealed class Rebuild(SystemClient client, Action<string> report)
         const string Service = "recommendation";
         const string Path = "/v1/generations";
 
-        var before = Newest(await client.GetAsync(Service, Path, cancellation), "current")
+        var before = Newest(await client.GetAsync<JsonNode>(Service, Path, cancellation), "current")
             ?? throw new SetupException("No model is promoted yet: there are no lists to rebuild.");
         await client.PostAsync(Service, Path, null, cancellation);
         while (true)

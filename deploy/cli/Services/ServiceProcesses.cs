@@ -96,14 +96,6 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
             + $"Full log: ./ecom logs {service.Name}. After fixing the cause: ./ecom up");
     }
 
-    /// <summary>Returns whether a service is ready, and its health notices.</summary>
-    public async Task<(bool Ready, HealthNotes Notes)> ReadHealthAsync(
-        ServiceDefinition service, CancellationToken cancellation)
-    {
-        var (ready, result) = await ProbeAsync(service, cancellation);
-        return (ready, HealthNotes.Parse(result));
-    }
-
     public Task StopAsync(string name, CancellationToken cancellation) =>
         instance.Processes.StopAsync(name, InstanceProcesses.Terminate, _stopTimeout, cancellation);
 

@@ -77,7 +77,7 @@ internal sealed class FirstDecisions(SystemClient client)
             if (watch.Elapsed > _timeout)
             {
                 throw new SetupException(
-                    $"After {_timeout.TotalMinutes:N0} minutes there are no {what}. See ./ecom logs.");
+                    $"After {_timeout.TotalMinutes:N0} minutes there are no {what}. See ./ecom status.");
             }
 
             await Task.Delay(_interval, cancellation);

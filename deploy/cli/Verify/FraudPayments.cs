@@ -1,5 +1,4 @@
-using Ecom.Cli.Infrastructure;
-using Npgsql;
+using Ecom.Cli.Demo;
 
 namespace Ecom.Cli.Verify;
 
@@ -28,31 +27,22 @@ internal sealed class FraudPayments
 
     /// <summary>Reads bot payments from the log, and payments missing from the log from fraud's decisions.</summary>
     public static async Task<FraudPayments> ReadAsync(
-        InstanceDirectory instance, ShopTruth truth, CancellationToken cancellation)
+        SystemClient client, ShopTruth truth, CancellationToken cancellation)
     {
-        const string Sql = """
-            select payment_id, attempted_at, base_amount, customer_id, anonymous_id, card_hash, device_id
-            from decisions where arrival = 'Request'
-            """;
-
-        await using var connection = new NpgsqlConnection(SalesCheck.GetConnectionString(instance, "fraud"));
-        await connection.OpenAsync(cancellation);
-        await using var command = new NpgsqlCommand(Sql, connection) { CommandTimeout = 0 };
-        await using var row = await command.ExecuteReaderAsync(cancellation);
         List<CountedPayment> all = [.. truth.RobotPayments];
-        while (await row.ReadAsync(cancellation))
+        for (var cursor = ""; cursor is not null;)
         {
-            if (!truth.HasPayment(row.GetString(0)))
-            {
-                var at = row.GetFieldValue<DateTimeOffset>(1).ToUnixTimeMilliseconds();
-                all.Add(new(
-                    new LogEvent(LogEventKind.Payment, at, row.GetInt64(2)), Text(3), Text(4), Text(5), Text(6)));
-            }
+            var page = await client.GetAsync<Page>(
+                "fraud", $"/v1/consistency/payments?cursor={Uri.EscapeDataString(cursor)}", cancellation);
+            all.AddRange(
+                from one in page.Items
+                where !truth.HasPayment(one.PaymentId)
+                let paid = new LogEvent(LogEventKind.Payment, one.AttemptedAt.ToUnixTimeMilliseconds(), one.BaseAmount)
+                select new CountedPayment(paid, one.CustomerId, one.AnonymousId, one.CardHash, one.DeviceId));
+            cursor = page.Next;
         }
 
         return new FraudPayments(truth, all);
-
-        string? Text(int column) => row.IsDBNull(column) ? null : row.GetString(column);
     }
 
     /// <summary>Returns the events of a customer, including these payments.</summary>
@@ -67,4 +57,17 @@ internal sealed class FraudPayments
 
     /// <summary>Returns the events of a device, including these payments.</summary>
     public IEnumerable<LogEvent> GetDeviceEvents(string id) => _truth.Devices[id].Concat(_devices[id]);
+
+    private sealed record Page(IReadOnlyList<Payment> Items, string? Next);
+
+    private sealed record Payment(string PaymentId, DateTimeOffset AttemptedAt, long BaseAmount)
+    {
+        public string? CustomerId { get; init; }
+
+        public string? AnonymousId { get; init; }
+
+        public string? CardHash { get; init; }
+
+        public string? DeviceId { get; init; }
+    }
 }

@@ -1,7 +1,6 @@
 using Ecom.Cli.Backup;
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
-using Npgsql;
+using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Verify;
 
@@ -13,7 +12,7 @@ internal sealed record VerificationResult(
     long Events, long Compared, IReadOnlyCollection<Difference> Differences);
 
 /// <summary>Recounts the raw log and compares the results with each service.</summary>
-internal sealed class Verification(InstanceDirectory instance, TimeProvider clock)
+internal sealed class Verification(Installation installation, TimeProvider clock)
 {
     private static readonly TimeSpan _pause = TimeSpan.FromSeconds(2);
 
@@ -29,7 +28,7 @@ internal sealed class Verification(InstanceDirectory instance, TimeProvider cloc
     public async Task<VerificationResult> RunAsync(
         int? sample, Action<string> report, CancellationToken cancellation)
     {
-        using var client = new SystemClient(instance);
+        using var client = new SystemClient(installation);
         if (await client.IsReadyAsync("analytics", cancellation))
         {
             await new RebuildWaiter(client, _pause).WaitAsync("analytics", report, cancellation);
@@ -57,17 +56,15 @@ internal sealed class Verification(InstanceDirectory instance, TimeProvider cloc
     private async Task<Comparison> CompareAsync(
         SystemClient client, ShopTruth truth, Selection selection, CancellationToken cancellation)
     {
-        await using var ingestion = NpgsqlDataSource.Create(SalesCheck.GetConnectionString(instance, "ingestion"));
-        var comparison = new Comparison
-        {
-            HasErased = await SalesCheck.HasErasedAsync(instance, cancellation),
-            ExpiredBefore = await LogExpiryQuery.FindFirstDayAsync(ingestion, cancellation),
-        };
-        var fraud = await FraudPayments.ReadAsync(instance, truth, cancellation);
+        var log = await client.GetAsync<LogCoverage>("ingestion", "/v1/consistency/log", cancellation);
+        var comparison = new Comparison { HasErased = log.HasErasures, ExpiredBefore = log.OrdersExpiredBefore };
+        var fraud = await FraudPayments.ReadAsync(client, truth, cancellation);
         await new FeatureCheck(client, truth, comparison, clock).CompareAsync(selection, fraud, cancellation);
         await new ProfileCheck(client, truth, comparison).CompareAsync(selection, cancellation);
-        await new SalesCheck(instance, truth, comparison, clock).CompareAsync(selection, cancellation);
+        await new SalesCheck(client, truth, comparison, clock).CompareAsync(selection, cancellation);
         await new DailySalesCheck(client, truth, comparison).CompareAsync(selection, cancellation);
         return comparison;
     }
+
+    private sealed record LogCoverage(bool HasErasures, DateOnly? OrdersExpiredBefore);
 }

@@ -1,5 +1,4 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
+using Ecom.Import.Sending;
 using Ecom.Messaging;
 using Ecom.Storage.Jobs;
 
@@ -57,20 +56,8 @@ internal sealed class FirstTrainingJob(
             return 0;
         }
 
-        try
-        {
-            using var http = clients.CreateClient();
-            using var response = await http.GetAsync($"{address.TrimEnd('/')}/health/ready", cancellation);
-            var health = await response.Content.ReadFromJsonAsync<JsonNode>(cancellation);
-            var queues = health?["checks"]?.AsArray().FirstOrDefault(check => (string?)check?["name"] == "queues");
-            return queues?["data"] is JsonObject { Count: > 0 } data
-                ? data.Sum(queue => (long?)queue.Value?["messages"] ?? 0)
-                : 1;
-        }
-        catch (Exception error) when (error is HttpRequestException or JsonException or TaskCanceledException)
-        {
-            cancellation.ThrowIfCancellationRequested();
-            return 1;
-        }
+        using var http = clients.CreateClient();
+        var readiness = new Uri($"{address.TrimEnd('/')}/health/ready");
+        return ServiceBacklog.CountQueued(await ServiceBacklog.ReadAsync(http, readiness, cancellation));
     }
 }

@@ -25,7 +25,11 @@ internal static class LogEndpoints
     private static readonly string[] _interactions = Enum.GetNames<InteractionKind>();
     private static readonly string[] _kinds = [.. _types.Keys, .. _interactions];
 
-    public static void MapLog(this IEndpointRouteBuilder app) =>
+    public static void MapLog(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/consistency/log", GetLogCoverage).WithName(nameof(GetLogCoverage))
+            .RequireScope(Scopes.Ops, Scopes.System).WithTags("Log")
+            .WithSummary("Reports whether erasures or the retention period have removed orders from the log.");
         app.MapGet("/v1/log", GetLog).WithName(nameof(GetLog))
             .Produces<LogPageResponse>()
             .RequireScope(Scopes.Read).WithTags("Log")
@@ -41,6 +45,10 @@ internal static class LogEndpoints
                 + "interactions without a customer. A message then contains only its remaining events. Excluded "
                 + "events still count towards limit and towards the events field of the response.")
             .ProducesProblem(StatusCodes.Status400BadRequest);
+    }
+
+    private static Task<LogCoverage> GetLogCoverage(LogCoverageReader coverage, CancellationToken cancellation) =>
+        coverage.ReadAsync(cancellation);
 
     private static async Task GetLog(
         HttpContext context,

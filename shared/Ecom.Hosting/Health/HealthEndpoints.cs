@@ -66,6 +66,7 @@ internal static class HealthEndpoints
         context.Response.StatusCode = blocking.Length == 0
             ? StatusCodes.Status200OK
             : StatusCodes.Status503ServiceUnavailable;
+        var identity = context.RequestServices.GetService<ServiceIdentity>();
         var body = new
         {
             status = blocking.Length == 0 ? "ready" : "unready",
@@ -77,6 +78,10 @@ internal static class HealthEndpoints
                 description = entry.Value.Description ?? entry.Value.Exception?.Message,
                 data = entry.Value.Data,
             }),
+            service = identity?.Name,
+
+            // The rest of the instance's name would tell anyone the host's name.
+            replica = identity?.Instance[^12..],
         };
         await context.Response.WriteAsJsonAsync(body, _json, "application/json", context.RequestAborted);
     }

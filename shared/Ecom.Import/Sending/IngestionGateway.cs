@@ -53,11 +53,11 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
                     return await ReadAsync<T>(response, cancellation);
                 }
 
-                problem = await DescribeAsync(response, cancellation);
+                problem = await HttpFailure.DescribeAsync(response, cancellation);
                 if (response.StatusCode is not (HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
                     or HttpStatusCode.BadGateway or HttpStatusCode.GatewayTimeout))
                 {
-                    throw new SetupException($"{http.BaseAddress}{path} rejected the request: {problem}");
+                    throw new SetupException($"{http.BaseAddress}{path} {problem}");
                 }
 
                 retryAfter = response.Headers.RetryAfter is { } after
@@ -67,13 +67,16 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
             catch (Exception exception) when (exception is HttpRequestException or IOException
                 || (exception is TaskCanceledException && !cancellation.IsCancellationRequested))
             {
-                problem = exception.Message;
+                problem = HttpFailure.Describe(exception);
+                if (HttpFailure.IsTls(exception))
+                {
+                    throw new SetupException($"{http.BaseAddress}{path} {problem}", exception);
+                }
             }
 
             if (attempt == MaxAttempts)
             {
-                throw new SetupException(
-                    $"{http.BaseAddress}{path} does not answer after {attempt} attempts: {problem}");
+                throw new SetupException($"After {attempt} attempts, {http.BaseAddress}{path} {problem}");
             }
 
             await Task.Delay(GetDelay(retryAfter, attempt), time, cancellation);
@@ -128,18 +131,6 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
         {
             throw new SetupException($"{http.BaseAddress} does not respond like the ingestion service.", exception);
         }
-    }
-
-    private static async Task<string> DescribeAsync(HttpResponseMessage response, CancellationToken cancellation)
-    {
-        var text = await response.Content.ReadAsStringAsync(cancellation);
-        if (response.Content.Headers.ContentType?.MediaType == "application/problem+json"
-            && JsonElement.Parse(text).TryGetProperty("detail", out var detail))
-        {
-            text = $"({detail})";
-        }
-
-        return $"{(int)response.StatusCode} {response.ReasonPhrase} {text[..Math.Min(text.Length, 500)]}".TrimEnd();
     }
 
     private sealed record BatchResponse

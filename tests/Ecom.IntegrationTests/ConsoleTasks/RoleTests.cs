@@ -16,6 +16,7 @@ public sealed partial class RoleTests(DemoShop shop)
     [
         (".* /v1/audit/configuration", ""),
         (".* /v1/audit", "fraud planner marketer merchandiser scientist ops"),
+        ("fraud GET /v1/consistency", ""),
         (".* /v1/(errors|generations|log-fills|consistency|profile-refresh|rejected|events/recent)", "ops"),
         (".* /v1/customers/{customerId}/(erase|erasure|export|merge)", "ops"),
         (".* /v1/(customers|orders|predictions|segments/.*/customers|audiences/.*/members)", "fraud marketer ops"),
@@ -56,7 +57,7 @@ public sealed partial class RoleTests(DemoShop shop)
         "ReceiveLogs", "ReceiveMetrics", "ReceiveTraces", "UploadImportFile",
         "SearchCustomers", "SearchListEntries", "ReadFeatures", "EstimatePlacement", "PreviewRecommendations",
         "SimulateRule", "PostWhatIf", "PreviewPromotion", "PreviewAudience", "ExplainRule", "ValidateRule",
-        "BacktestRule", "TestWebhook",
+        "BacktestRule", "TestWebhook", "ReadProductTotals",
     ];
 
     [Fact]

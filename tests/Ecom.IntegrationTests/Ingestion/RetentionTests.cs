@@ -1,5 +1,4 @@
 using Dapper;
-using Ecom.Cli.Verify;
 using Ecom.Ingestion.RawLog;
 using Ecom.Storage.Jobs;
 using Ecom.Testing;
@@ -51,12 +50,13 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
         await alone.SendOrderAsync("old", "1");
         clock.Now = _start.AddDays(1);
         await alone.SendOrderAsync("kept", "2");
-        Assert.Null(await LogExpiryQuery.FindFirstDayAsync(alone.Database, default));
+        var coverage = new LogCoverageReader(alone.Database);
+        Assert.Null((await coverage.ReadAsync(default)).OrdersExpiredBefore);
 
         clock.Now = _start.AddDays(401);
         await alone.PruneAsync();
 
-        Assert.Equal(new DateOnly(2026, 1, 2), await LogExpiryQuery.FindFirstDayAsync(alone.Database, default));
+        Assert.Equal(new DateOnly(2026, 1, 2), (await coverage.ReadAsync(default)).OrdersExpiredBefore);
     }
 
     [Fact]

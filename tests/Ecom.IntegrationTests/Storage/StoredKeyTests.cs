@@ -214,8 +214,8 @@ public sealed class StoredKeyTests(Backends backends) : IClassFixture<Backends>,
 
     private async Task<IReadOnlyDictionary<string, string>> EnsureAsync()
     {
-        await using var connection = await OpenAsync(_database);
-        return ApiKeyFile.Ensure(_instance, null, await StoredKeyReader.ReadAsync(connection, default));
+        ApiKeyFile.Ensure(_instance);
+        return ApiKeyFile.Ensure(_instance, null, await StoredKeys.ReadAsync(new(_instance.Root), default));
     }
 
     private async Task RunAsync(string arguments) => Assert.Equal(0, await KeysCommand.Create(() => Client)

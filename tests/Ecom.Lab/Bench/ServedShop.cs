@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Ecom.Cli.Commands;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Training;
@@ -17,11 +16,11 @@ internal sealed class ServedShop(SystemClient client, IngestionTarget target)
     /// <summary>Uses the existing shop, or loads and trains the simulated one if there is none.</summary>
     public async Task<ImportedShop> PrepareAsync(Action<string> report, CancellationToken cancellation)
     {
-        if (SavedShop.Load(ImportCommand.StateFolder) is null)
+        if (SavedShop.Load(target.GetStateFolder()) is null)
         {
             report("loading the simulated shop");
             var gateway = IngestionGateway.Connect(target.Address, target.Key, TimeProvider.System);
-            await new SimulationRun(gateway, TimeProvider.System, ImportCommand.StateFolder)
+            await new SimulationRun(gateway, TimeProvider.System, target.GetStateFolder())
                 .LoadHistoryAsync(new ShopOptions(), rate: 0, (_, _, _) => { }, cancellation);
             await new Backlog(client).DrainAsync(report, cancellation);
         }
@@ -39,7 +38,7 @@ internal sealed class ServedShop(SystemClient client, IngestionTarget target)
         }
         while (!await IsServedAsync(cancellation) || await IsMakingListsAsync(cancellation));
 
-        return SavedShop.Load(ImportCommand.StateFolder)
+        return SavedShop.Load(target.GetStateFolder())
             ?? throw new SetupException("The loaded shop was not saved: run ./ecom demo.");
     }
 

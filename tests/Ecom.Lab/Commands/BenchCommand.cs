@@ -358,7 +358,7 @@ internal static class BenchCommand
     {
         var instance = new InstanceDirectory(Repository.MainInstance);
         using var client = new SystemClient(instance);
-        var target = IngestionTarget.Resolve(null, null, "simulator");
+        var target = IngestionTarget.Resolve(null, null, "simulator", instance);
         return await ShowAsync(
             async report =>
             {

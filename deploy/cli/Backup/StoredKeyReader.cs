@@ -1,6 +1,6 @@
 using Npgsql;
 
-namespace Ecom.Cli.Services;
+namespace Ecom.Cli.Backup;
 
 /// <summary>Reads the API keys that the console has stored, also while it is stopped.</summary>
 internal static class StoredKeyReader

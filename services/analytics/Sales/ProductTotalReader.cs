@@ -1,0 +1,22 @@
+using Ecom.Hosting.Consistency;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Analytics.Sales;
+
+/// <summary>Sums the ordered units of products in one scan, which is too rare to justify an index.</summary>
+internal sealed class ProductTotalReader(NpgsqlDataSource database) : IProductTotalReader
+{
+    public Task<List<StoredProductTotals>> ReadAsync(string[] ids, DateOnly from, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select product_id, coalesce(units, 0) as units
+            from unnest(@ids) as product_id left join (
+                select product_id, sum(units) as units from sale_lines
+                where product_id = any(@ids) and kind = 'order' and day >= @from
+                group by product_id) sold using (product_id)
+            """;
+
+        return database.QueryAsync<StoredProductTotals>(Sql, new { ids, from }, cancellation);
+    }
+}

@@ -1,0 +1,22 @@
+using Ecom.Hosting.Consistency;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Forecasting.Sales;
+
+/// <summary>Sums the order lines of products. The stock is as reported, without the sales since then.</summary>
+internal sealed class ProductTotalReader(NpgsqlDataSource database) : IProductTotalReader
+{
+    public Task<List<StoredProductTotals>> ReadAsync(string[] ids, DateOnly from, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select id as product_id, sold.units, sold.revenue,
+                (select told_stock from products where product_id = id) as stock
+            from unnest(@ids) as id, lateral (
+                select coalesce(sum(units), 0)::bigint as units, coalesce(sum(revenue), 0)::bigint as revenue
+                from order_lines where product_id = id and day >= @from) sold
+            """;
+
+        return database.QueryAsync<StoredProductTotals>(Sql, new { ids, from }, cancellation);
+    }
+}

@@ -1,0 +1,20 @@
+using Ecom.Hosting.Consistency;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Recommendation.Products;
+
+/// <summary>Reads the order counts and the stock of products.</summary>
+internal sealed class ProductTotalReader(NpgsqlDataSource database) : IProductTotalReader
+{
+    public Task<List<StoredProductTotals>> ReadAsync(string[] ids, DateOnly from, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select id as product_id, (select stock from products where product_id = id),
+                (select coalesce(sum(orders), 0) from product_days where product_id = id and day >= @from) order_lines
+            from unnest(@ids) as id
+            """;
+
+        return database.QueryAsync<StoredProductTotals>(Sql, new { ids, from }, cancellation);
+    }
+}
