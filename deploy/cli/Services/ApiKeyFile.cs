@@ -32,6 +32,9 @@ internal static class ApiKeyFile
     /// <summary>Client whose key the services send their traces, metrics and logs with.</summary>
     public const string Telemetry = "telemetry";
 
+    // The console creates such keys, and stores their hashes itself.
+    private const string RotatedPrefix = "ecom_";
+
     private const string HashedFile = "config/keys.json";
     private const string ClearFile = "secrets/keys.json";
 
@@ -51,7 +54,7 @@ internal static class ApiKeyFile
     /// </summary>
     /// <param name="instance">The instance.</param>
     /// <param name="report">Called for each replaced key.</param>
-    /// <param name="stored">The result of <see cref="StoredKeyReader.ReadAsync"/>.</param>
+    /// <param name="stored">The result of <see cref="StoredKeys.ReadAsync"/>; null keeps all rotated keys.</param>
     /// <returns>The plain-text keys by client.</returns>
     public static IReadOnlyDictionary<string, string> Ensure(
         InstanceDirectory instance, Action<string>? report = null, IReadOnlyDictionary<string, bool>? stored = null)
@@ -66,7 +69,8 @@ internal static class ApiKeyFile
             {
                 if (stored is not null && stored.TryGetValue(Hash(key), out var isActive)
                     ? isActive || !_usedByCommand.Contains(client)
-                    : before.Any(entry => HasHash(entry, Hash(key))))
+                    : before.Any(entry => HasHash(entry, Hash(key)))
+                        || (stored is null && key.StartsWith(RotatedPrefix, StringComparison.Ordinal)))
                 {
                     continue;
                 }

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
+using Ecom.Cli.Setup;
 
 namespace Ecom.Cli.Services;
 
@@ -37,6 +38,10 @@ internal sealed class KeyClient(Installation installation)
         {
             ApiKeyFile.ReplaceSecret(instance, id, secret);
         }
+        else
+        {
+            ReplaceRemoteSecret(id, secret);
+        }
 
         return secret;
     }
@@ -51,6 +56,33 @@ internal sealed class KeyClient(Installation installation)
 
     public async Task RevokeAsync(string key, CancellationToken cancellation) =>
         await SendAsync(HttpMethod.Post, $"/{(await FindAsync(key, cancellation))["id"]}/revoke", null, cancellation);
+
+    // The new secret cannot be read again, so no failure here may keep it from being printed.
+    private void ReplaceRemoteSecret(string id, string secret)
+    {
+        try
+        {
+            if (Installation.GetVariable("ECOM_SECRETS") is { } path && new SecretsFolder(path) is var folder
+                && folder.ReadClearKeys() is var keys && keys.Values.Any(IsOld))
+            {
+                folder.Replace(clearKeys: keys.ToDictionary(
+                    key => key.Key, key => IsOld(key.Value) ? secret : key.Value));
+            }
+
+            if (IsOld(installation.GetKey()))
+            {
+                Console.Error.WriteLine("The command uses this key itself. Set ECOM_KEY to the new secret.");
+            }
+        }
+        catch (SetupException failure)
+        {
+            Console.Error.WriteLine(
+                $"{failure.Message} Put the new secret into {SecretsFolder.ClearKeysName} of the secrets folder, "
+                + "and run the command \"secrets\".");
+        }
+
+        bool IsOld(string key) => GeneratedKeys.Hash(key).StartsWith(id, StringComparison.Ordinal);
+    }
 
     private async Task<JsonNode> FindAsync(string given, CancellationToken cancellation) =>
         (await ListAsync(cancellation)).FindAll(key => (string?)key["id"] == given

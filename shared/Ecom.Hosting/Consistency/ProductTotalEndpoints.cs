@@ -16,7 +16,7 @@ public static class ProductTotalEndpoints
     /// <summary>Maps <c>/v1/consistency/products</c>. Requires an <see cref="IProductTotalReader"/>.</summary>
     public static void MapProductTotals(this IEndpointRouteBuilder app) =>
         app.MapPost("/v1/consistency/products", ReadProductTotals)
-            .WithName(nameof(ReadProductTotals))
+            .WithName(nameof(ReadProductTotals)).WithBodyLimit(BodyLimits.MiB)
             .WithSummary("Returns the stored sales and stock of products, for a comparison with the event log.")
             .WithDescription("Sales include cancelled orders. A value that this service does not store is null.")
             .RequireScope(Scopes.Ops, Scopes.System);

@@ -13,6 +13,7 @@ using Ecom.Fraud.Labels;
 using Ecom.Fraud.Lists;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Privacy;
+using Ecom.Fraud.Recovery;
 using Ecom.Fraud.Replay;
 using Ecom.Fraud.Reports;
 using Ecom.Fraud.Rings;
@@ -192,6 +193,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
                 list => list.ListAsync(filter, "-time", 0, Page, default), $"{filter}");
         }
 
+        await AssertCheapAsync<AssessedPaymentReader>(payments => payments.ReadAsync("p2", Page, default));
         await AssertCheapAsync<PaymentEventReader>(events => events.ListAsync(
             new() { Order = "o7", Payments = ["p8"], Customer = "c9" }, explain: false, 0, Page, default));
         await AssertCheapAsync<QueueReader>(

@@ -101,7 +101,7 @@ public sealed partial class OwnershipTests
         }
     }
 
-    private static IEnumerable<string> Tables(string folder) =>
+    internal static IEnumerable<string> Tables(string folder) =>
         Repository.FilesBelow(Path.Combine(folder, "Migrations"), "*.sql")
             .SelectMany(file => CreatedTable().Matches(
                 SqlComment().Replace(File.ReadAllText(Path.Combine(folder, "Migrations", file)), "")))

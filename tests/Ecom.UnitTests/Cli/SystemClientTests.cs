@@ -21,18 +21,18 @@ public sealed class SystemClientTests
     [Fact]
     public async Task Reading_the_log_gets_past_the_rate_limit()
     {
-        await using var system = new ScriptedSystem { ErrorStatuses = new([429, 503]) };
+        await using var system = new ScriptedSystem { ErrorStatuses = new([429, 500]) };
         using var client = new SystemClient(await system.StartAsync());
 
         var error = await Assert.ThrowsAsync<SetupException>(
             () => new RawLog(client, new ShopTruth()).CatchUpAsync(_ => { }, default));
 
-        Assert.Contains("says 503", error.Message);
+        Assert.Contains("says 500", error.Message);
     }
 
     [Theory]
     [InlineData(429, 1_000)]
-    [InlineData(503, 1)]
+    [InlineData(500, 1)]
     public async Task A_persistent_rate_limit_and_any_other_rejection_are_reported(int status, int times)
     {
         await using var system = new ScriptedSystem { ErrorStatuses = new(Enumerable.Repeat(status, times)) };
