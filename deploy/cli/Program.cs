@@ -13,6 +13,7 @@ var root = new RootCommand("Ecom: analytics and decisions for online shops.")
     UpCommand.Create(),
     DownCommand.Create(),
     StatusCommand.Create(),
+    DoctorCommand.Create(),
     LogsCommand.Create(),
     DemoCommand.Create(),
     PeopleCommand.Create(),

@@ -75,6 +75,7 @@ internal static class Composition
         AddImports(builder.Services);
         AddLabels(builder.Services);
         AddAlerts(builder.Services);
+        AddFeeds(builder.Services);
         builder.AddWebhooks(
             new WebhookFeed
             {
@@ -181,6 +182,14 @@ internal static class Composition
         services.AddHostedService<LabelJob>();
         services.AddHostedService<MaturityJob>();
     }
+
+    // Cases are left out, because people use a case's position as its number.
+    private static void AddFeeds(IServiceCollection services) => services
+        .AddSingleton(CursorFeed.FromColumn("alerts"))
+        .AddSingleton(CursorFeed.FromColumn("case_notes"))
+        .AddSingleton(CursorFeed.FromColumn("labels"))
+        .AddSingleton(CursorFeed.FromColumn("list_entries"))
+        .AddSingleton(CursorFeed.FromSequence("ring_positions"));
 
     private static void AddAlerts(IServiceCollection services)
     {

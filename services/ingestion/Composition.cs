@@ -53,7 +53,7 @@ internal static class Composition
 
         var services = builder.Services;
         services.AddReaders();
-        services.AddHostedService<LogOffsetWriter>();
+        services.AddSingleton(LogOffset.Feed).AddSingleton(CursorFeed.FromColumn("products", "index_position"));
         services.AddHosted<CurrencyCheck>().AddHealthChecks().AddCheck<CurrencyCheck>("currency", tags: ["ready"]);
         services.AddSingleton<EventPartitionStore>();
         services.AddSingleton<CounterStore>();

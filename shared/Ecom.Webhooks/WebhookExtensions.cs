@@ -1,3 +1,4 @@
+using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -15,6 +16,8 @@ public static class WebhookExtensions
     {
         ArgumentNullException.ThrowIfNull(builder);
         builder.Services.AddSingleton(feed);
+        builder.Services.AddSingleton(CursorFeed.FromColumn(feed.Events));
+        builder.Services.AddSingleton(CursorFeed.FromColumn("webhook_deliveries", "number"));
         builder.Services.AddSingleton(options);
         builder.Services.AddSingleton<WebhookSecrets>();
         builder.Services.AddSingleton<WebhookSender>();

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Npgsql;
 using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
@@ -28,6 +29,11 @@ internal static class Terminal
         catch (SetupException failure)
         {
             AnsiConsole.MarkupLineInterpolated($"[red]{failure.Message}[/]");
+            return 1;
+        }
+        catch (NpgsqlException failure) when (PostgresAddress.DescribeTlsFailure(failure) is { } reason)
+        {
+            AnsiConsole.MarkupLineInterpolated($"[red]{reason}. Run ./ecom doctor for the details.[/]");
             return 1;
         }
         catch (OperationCanceledException)

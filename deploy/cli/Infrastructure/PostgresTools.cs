@@ -87,7 +87,7 @@ internal sealed class PostgresTools(string administrator)
     }
 
     // Without a configured root certificate, Npgsql trusts the system store. PostgreSQL's programs need its path.
-    private static string? RootCertificate(NpgsqlConnectionStringBuilder settings) =>
+    internal static string? RootCertificate(NpgsqlConnectionStringBuilder settings) =>
         settings.RootCertificate ?? Environment.GetEnvironmentVariable("PGSSLROOTCERT")
         ?? (settings.SslMode is SslMode.VerifyCA or SslMode.VerifyFull
             ? Array.Find(_rootCertificates, File.Exists)

@@ -6,9 +6,9 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Messaging;
 using Ecom.Storage.Jobs;
+using Ecom.Storage.Postgres;
 using Ecom.Storage.Settings;
 using MassTransit;
-using Npgsql;
 
 namespace Ecom.Analytics.Replay;
 
@@ -29,8 +29,8 @@ internal sealed partial class LogFillJob(
     private const string Query = "limit=1000&orderChanges=true";
 
     /// <summary>A page is written again after an outage, but one that timed out would only time out again.</summary>
-    internal static bool ShouldRetry(Exception error) => error
-        is OperationCanceledException or NpgsqlException { IsTransient: true, InnerException: not TimeoutException };
+    internal static bool ShouldRetry(Exception error) => error is OperationCanceledException
+        || (PostgresFailure.IsTransient(error) && error.InnerException is not TimeoutException);
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {

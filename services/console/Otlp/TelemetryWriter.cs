@@ -1,7 +1,7 @@
 using System.Threading.Channels;
 using Ecom.Console.Traces;
+using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Options;
-using Npgsql;
 using OpenTelemetry;
 
 namespace Ecom.Console.Otlp;
@@ -116,7 +116,7 @@ internal sealed partial class TelemetryWriter(
     // Retry only if the database is unavailable. A batch that it rejects would otherwise block all later ones.
     private async Task RecoverAsync<T>(Exception error, List<T> batch, CancellationToken stopping)
     {
-        if (error is NpgsqlException { IsTransient: true })
+        if (PostgresFailure.IsTransient(error))
         {
             LogWaiting(error.Message);
             await Task.Delay(_retryDelay, clock, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

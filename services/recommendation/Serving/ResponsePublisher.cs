@@ -1,7 +1,7 @@
 using System.Threading.Channels;
 using Ecom.Hosting.Jobs;
 using Ecom.Recommendation.Outcomes;
-using Npgsql;
+using Ecom.Storage.Postgres;
 
 namespace Ecom.Recommendation.Serving;
 
@@ -80,10 +80,8 @@ internal sealed partial class ResponsePublisher(ResponseStore store, ILogger<Res
         }
     }
 
-    private static bool IsTemporary(Exception error) => error
-        is OperationCanceledException
-        or NpgsqlException { IsTransient: true }
-        or PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction };
+    private static bool IsTemporary(Exception error) =>
+        error is OperationCanceledException || PostgresFailure.IsTransient(error) || PostgresFailure.IsReadOnly(error);
 
     private Batch? TakeBatch()
     {

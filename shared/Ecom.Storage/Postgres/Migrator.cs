@@ -31,7 +31,11 @@ internal sealed partial class Migrator(
                 await MigrateAsync(cancellationToken);
                 return;
             }
-            catch (NpgsqlException error) when (error.IsTransient && attempt < MaxAttempts)
+            catch (NpgsqlException error) when (PostgresAddress.DescribeTlsFailure(error) is { } reason)
+            {
+                throw new NpgsqlException($"{reason}. The command ecom doctor shows the details.", error);
+            }
+            catch (NpgsqlException error) when (PostgresFailure.IsTransient(error) && attempt < MaxAttempts)
             {
                 LogWaiting(attempt, error.Message);
                 await Task.Delay(TimeSpan.FromSeconds(Math.Min(attempt, 8)), cancellationToken);

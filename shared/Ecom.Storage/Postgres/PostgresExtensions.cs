@@ -44,10 +44,11 @@ public static class PostgresExtensions
             ?? throw new InvalidOperationException("ConnectionStrings:Postgres is not configured.");
 
         builder.Services.AddHostedService<PoolMetrics>();
-        builder.Services.AddSingleton(
-            services => CreateDataSource(configured, services.GetRequiredService<ServiceIdentity>()));
+        builder.Services.AddSingleton(services => CreateDataSource(configured, services));
         builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<Migrator>(services, migrations));
         builder.Services.AddHostedService(services => services.GetRequiredService<Migrator>());
+        builder.Services.AddSingleton<CursorGuard>().AddHostedService<CursorGuard.Watch>();
+        builder.Services.AddSingleton(CursorFeed.FromColumn("merged_customers", "number"));
         builder.Services.AddHostedService<RestoreRecovery>();
         SharedSettings.AddFollowers(builder);
         builder.Services.AddOptions<PrivacyOptions>()
@@ -70,8 +71,9 @@ public static class PostgresExtensions
         return builder;
     }
 
-    private static NpgsqlDataSource CreateDataSource(string configured, ServiceIdentity identity)
+    private static NpgsqlDataSource CreateDataSource(string configured, IServiceProvider services)
     {
+        var identity = services.GetRequiredService<ServiceIdentity>();
         var connection = PostgresAddress.Parse(configured);
         connection.SearchPath = identity.Schema;
         if (!configured.Contains("Maximum Pool Size", StringComparison.OrdinalIgnoreCase))
@@ -92,6 +94,7 @@ public static class PostgresExtensions
 
         // Without a name, every span would carry the connection string.
         var source = new NpgsqlDataSourceBuilder(connection.ConnectionString) { Name = identity.Name };
+        services.GetRequiredService<CursorGuard>().AddTo(source);
 
         // A command without a parent span is a job polling for work. There are many per second and they belong to no
         // trace.

@@ -27,6 +27,15 @@ public static class PostgresFailure
     public static bool IsReadOnly(Exception error) =>
         error is PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction };
 
+    /// <summary>
+    /// Returns whether a retry can succeed. Unlike Npgsql, it includes the time of a failover, when no host is the
+    /// primary.
+    /// </summary>
+    public static bool IsTransient(Exception error) =>
+        error is NpgsqlException failure
+        && (failure.IsTransient || failure.InnerException is AggregateException
+            || failure.Message.StartsWith("No suitable host", StringComparison.Ordinal));
+
     private static string? Describe(PostgresException failure) => failure.SqlState switch
     {
         PostgresErrorCodes.ReadOnlySqlTransaction => "PostgreSQL is read-only",

@@ -14,6 +14,7 @@ public sealed class LogContinuationTests(IngestionFixture ingestion) : IClassFix
         const string Move = """
             update events set transaction_id = (transaction_id::text::bigint + 1000000000)::text::xid8;
             update order_keys set transaction_id = (transaction_id::text::bigint + 1000000000)::text::xid8;
+            update cursor_server set server = 'another';
             """;
         var database = await ingestion.CreateDatabaseAsync();
         await using (var before = await ingestion.StartOnAsync(database))
@@ -43,7 +44,7 @@ public sealed class LogContinuationTests(IngestionFixture ingestion) : IClassFix
         Assert.Equal(["new-1", "new-2"], (await ReadAsync(again, "5000000000-7")).Products);
     }
 
-    private static async Task SendAsync(ServiceHost service, params string[] products)
+    internal static async Task SendAsync(ServiceHost service, params string[] products)
     {
         foreach (var product in products)
         {
@@ -53,7 +54,7 @@ public sealed class LogContinuationTests(IngestionFixture ingestion) : IClassFix
         }
     }
 
-    private static async Task<(string[] Products, string? Next)> ReadAsync(
+    internal static async Task<(string[] Products, string? Next)> ReadAsync(
         ServiceHost service, string? after)
     {
         // Open transactions of other tests on the same server delay the visible end of the log.

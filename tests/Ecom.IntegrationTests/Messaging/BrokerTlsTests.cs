@@ -1,7 +1,7 @@
-using System.Net;
 using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using Ecom.Cli.Backup;
+using Ecom.Cli.Commands;
+using Ecom.Cli.Doctor;
 using Ecom.Cli.Infrastructure;
 using Ecom.Hosting;
 using Ecom.IntegrationTests.Hosting;
@@ -12,26 +12,22 @@ using Ecom.Testing.Infrastructure;
 using MassTransit;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
 using RabbitMQ.Client.Exceptions;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-public sealed class BrokerTlsTests(Backends backends) : IClassFixture<Backends>, IDisposable
+public sealed class BrokerTlsTests(Backends backends) : IClassFixture<Backends>
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory().FullName;
-
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
-
     [Fact]
     public async Task Amqps_uses_TLS_on_any_port_and_verifies_the_certificate()
     {
-        var (certificate, key) = IssueCertificate("ca");
-        _ = IssueCertificate("other");
+        using TestCertificate certificate = new(), other = new();
         var broker = await backends.StartOwnBrokerAsync();
-        var address = await broker.ListenWithTlsAsync(certificate, key);
-        var trusted = new Uri($"{address}?cacertfile={_folder}/ca.pem");
+        var address = await broker.ListenWithTlsAsync(certificate);
+        var trusted = new Uri($"{address}?cacertfile={certificate.CaFile}");
         var servers = new InfrastructureAddresses
         {
             Postgres = (await backends.CreateDatabaseAsync("trial")).ConnectionString,
@@ -42,8 +38,8 @@ public sealed class BrokerTlsTests(Backends backends) : IClassFixture<Backends>,
         Uri[] untrusted =
         [
             address,
-            new($"{address}?cacertfile={_folder}/other.pem"),
-            new($"{address}?cacertfile={_folder}/missing.pem"),
+            new($"{address}?cacertfile={other.CaFile}"),
+            new($"{address}?cacertfile={other.CaFile}.missing"),
             new UriBuilder(trusted) { Host = "localhost" }.Uri,
         ];
         foreach (var one in untrusted)
@@ -73,6 +69,11 @@ public sealed class BrokerTlsTests(Backends backends) : IClassFixture<Backends>,
         await Assert.ThrowsAsync<BrokerUnreachableException>(
             () => app.Services.GetRequiredService<Broker>().OpenChannelAsync(default));
         Assert.True(log.Has("certificate"));
+        var health = await app.Services.GetRequiredService<HealthCheckService>()
+            .CheckHealthAsync(check => check.Name == "queues");
+        Assert.StartsWith("RabbitMQ's certificate", health.Entries["queues"].Description, StringComparison.Ordinal);
+        var findings = await DoctorCommand.CheckAsync(new GivenAddresses { RabbitMq = servers.RabbitMq }, 1, default);
+        Assert.Contains(findings, finding => finding is { Check: "tls", Status: FindingStatus.Error });
 
         using var stop = new CancellationTokenSource();
         Task starting = app.Services.GetRequiredService<IBusControl>().StartAsync(stop.Token);
@@ -82,24 +83,5 @@ public sealed class BrokerTlsTests(Backends backends) : IClassFixture<Backends>,
 
         var error = await Assert.ThrowsAsync<SetupException>(() => StaleState.CheckAsync(servers, default));
         Assert.Contains("certificate", error.Message, StringComparison.Ordinal);
-    }
-
-    // Writes the file of a new CA, and returns a certificate that it issued for 127.0.0.1.
-    private (byte[] Certificate, byte[] Key) IssueCertificate(string name)
-    {
-        var now = TimeProvider.System.GetUtcNow();
-        using var caKey = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest($"CN={name}", caKey, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority());
-        using var ca = request.CreateSelfSigned(now.AddDays(-2), now.AddDays(2));
-        File.WriteAllText($"{_folder}/{name}.pem", ca.ExportCertificatePem());
-
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var names = new SubjectAlternativeNameBuilder();
-        names.AddIpAddress(IPAddress.Loopback);
-        request = new CertificateRequest("CN=broker", key, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(names.Build());
-        using var certificate = request.Create(ca, now.AddDays(-1), now.AddDays(1), [1]);
-        return (certificate.RawData, key.ExportPkcs8PrivateKey());
     }
 }

@@ -70,11 +70,11 @@ internal sealed class TrialService : IAsyncDisposable
 {
     public const string Queue = "trial-fragile";
     private readonly TestDatabase _database;
-    private readonly Uri _broker;
+    private readonly string _broker;
     private readonly string[] _delays;
     private ServiceHost? _host;
 
-    private TrialService(TestDatabase database, Uri broker, string[] delays)
+    private TrialService(TestDatabase database, string broker, string[] delays)
     {
         _database = database;
         _broker = broker;
@@ -83,7 +83,7 @@ internal sealed class TrialService : IAsyncDisposable
 
     public TrialScript Script { get; } = new();
 
-    public Uri BrokerAddress => _broker;
+    public Uri BrokerAddress => new(_broker);
 
     /// <summary>Setting <c>Messaging:MissingConsumerTimeout</c> of the next start; null is the default.</summary>
     public string? MissingConsumerTimeout { get; set; }
@@ -115,10 +115,14 @@ internal sealed class TrialService : IAsyncDisposable
     /// <param name="backends">Provides the servers.</param>
     /// <param name="broker">A dedicated broker, or null for a virtual host on the shared one.</param>
     /// <param name="delays">The intervals of the delayed retries.</param>
-    public static async Task<TrialService> StartAsync(Backends backends, Uri? broker, params string[] delays)
+    public static async Task<TrialService> StartAsync(Backends backends, Uri? broker, params string[] delays) =>
+        await StartOnAsync(backends, $"{broker ?? await backends.CreateVirtualHostAsync()}", delays);
+
+    /// <summary>Starts the service on the broker nodes of a connection string.</summary>
+    public static async Task<TrialService> StartOnAsync(Backends backends, string broker, params string[] delays)
     {
         var database = await backends.CreateDatabaseAsync("trial");
-        var service = new TrialService(database, broker ?? await backends.CreateVirtualHostAsync(), delays);
+        var service = new TrialService(database, broker, delays);
         await service.StartAsync();
         await using var source = NpgsqlDataSource.Create(database.ConnectionString);
         await using var command = source.CreateCommand("create table effects (order_id text not null)");
@@ -131,7 +135,7 @@ internal sealed class TrialService : IAsyncDisposable
         var configuration = new Dictionary<string, string?>
         {
             ["ConnectionStrings:Postgres"] = _database.ConnectionString,
-            ["ConnectionStrings:RabbitMq"] = _broker.ToString(),
+            ["ConnectionStrings:RabbitMq"] = _broker,
             ["Messaging:RetryDelays:0"] = "00:00:00.010",
         };
         if (MissingConsumerTimeout is not null)

@@ -131,6 +131,17 @@ public sealed class Backends : IAsyncLifetime
         return await PooledVirtualHost.TakeAsync(service, client, CreateVirtualHostAsync);
     }
 
+    /// <summary>Gives the user all permissions in a virtual host, or all except one.</summary>
+    public async Task SetPermissionsAsync(Uri virtualHost, string? except = null)
+    {
+        string[] names = ["configure", "write", "read"];
+        using var client = ManagementClient();
+        using var granted = await client.PutAsJsonAsync(
+            $"api/permissions{virtualHost.AbsolutePath}/{virtualHost.UserInfo.Split(':')[0]}",
+            names.ToDictionary(name => name, name => name == except ? "^$" : ".*"));
+        granted.EnsureSuccessStatusCode();
+    }
+
     /// <summary>Whether a queue of a virtual host exists and is bound to an exchange.</summary>
     public async Task<bool> IsBoundAsync(Uri virtualHost, string exchange, string queue)
     {
@@ -154,6 +165,18 @@ public sealed class Backends : IAsyncLifetime
         var postgres = new OwnPostgres(OwnFolder());
         await postgres.StartAsync();
         return postgres;
+    }
+
+    /// <summary>Starts a copy of a server: a streaming standby, or else a restored snapshot.</summary>
+    public Task<OwnPostgres> StartCopyAsync(OwnPostgres source, bool isStandby) =>
+        source.StartCopyAsync(OwnFolder(), isStandby);
+
+    /// <summary>Starts a dedicated RabbitMQ cluster whose nodes the class may kill and restart.</summary>
+    public async Task<OwnBrokerCluster> StartOwnBrokerClusterAsync()
+    {
+        var cluster = new OwnBrokerCluster(OwnFolder, await CondaTools.InstallAsync("rabbitmq-server=4.2"));
+        await cluster.StartAsync();
+        return cluster;
     }
 
     /// <summary>Puts PgBouncer in front of a database.</summary>
@@ -198,13 +221,11 @@ public sealed class Backends : IAsyncLifetime
     private async Task<Uri> CreateVirtualHostAsync(string name)
     {
         using var client = ManagementClient();
-        var user = Uri.UnescapeDataString(new Uri(Addresses.RabbitMq).UserInfo.Split(':')[0]);
         using var created = await client.PutAsync($"api/vhosts/{name}", content: null);
         created.EnsureSuccessStatusCode();
-        using var granted = await client.PutAsJsonAsync(
-            $"api/permissions/{name}/{user}", new { configure = ".*", write = ".*", read = ".*" });
-        granted.EnsureSuccessStatusCode();
-        return new UriBuilder(Addresses.RabbitMq) { Path = name }.Uri;
+        var address = new UriBuilder(Addresses.RabbitMq) { Path = name }.Uri;
+        await SetPermissionsAsync(address);
+        return address;
     }
 
     // The copy's tables belong to the same role as the template's.

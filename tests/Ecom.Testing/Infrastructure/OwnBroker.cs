@@ -36,16 +36,14 @@ public sealed class OwnBroker
     public Task StopAsync() => _server.StopAsync(default);
 
     /// <summary>Opens a TLS port until the broker stops, and returns its <c>amqps</c> address.</summary>
-    /// <param name="certificate">The broker's certificate as DER.</param>
-    /// <param name="key">Its private key as PKCS #8.</param>
-    public async Task<Uri> ListenWithTlsAsync(byte[] certificate, byte[] key)
+    public async Task<Uri> ListenWithTlsAsync(TestCertificate certificate)
     {
         var port = await _instance.Ports.AssignAsync("rabbitmq-tls", default);
         var listen = $$"""
             application:ensure_all_started(ssl),
             ok = rabbit_networking:start_ssl_listener({"127.0.0.1", {{port}} }, [
-                {cert, base64:decode("{{Convert.ToBase64String(certificate)}}")},
-                {key, {'PrivateKeyInfo', base64:decode("{{Convert.ToBase64String(key)}}")} }], 1, 1).
+                {certfile, "{{certificate.CertificateFile}}"},
+                {keyfile, "{{certificate.KeyFile}}"}], 1, 1).
             """;
         await _server.ControlAsync(["eval", listen], default);
         return new UriBuilder(Address) { Scheme = "amqps", Port = port }.Uri;

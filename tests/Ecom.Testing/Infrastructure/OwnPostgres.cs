@@ -7,6 +7,7 @@ namespace Ecom.Testing.Infrastructure;
 /// <remarks>It keeps its address and data across <see cref="StopAsync"/> and <see cref="StartAsync"/>.</remarks>
 public sealed class OwnPostgres
 {
+    private readonly ServerAccount _account = new("postgres");
     private readonly InstanceDirectory _instance;
     private readonly PostgresServer _server;
 
@@ -15,6 +16,14 @@ public sealed class OwnPostgres
         _instance = new InstanceDirectory(directory);
         _server = new PostgresServer(_instance, durable: false);
     }
+
+    /// <summary>The superuser's connection string.</summary>
+    public string ConnectionString => _server.ConnectionString;
+
+    /// <summary><c>127.0.0.1:port</c>.</summary>
+    public string Host => $"127.0.0.1:{_instance.Ports.Get(PostgresServer.Name)}";
+
+    private string Data => Path.Combine(_instance.Root, PostgresServer.Name, "data");
 
     /// <summary>Starts the server and waits until it responds. The first start takes a few seconds.</summary>
     public async Task StartAsync()
@@ -47,5 +56,32 @@ public sealed class OwnPostgres
         await connection.OpenAsync();
         await using var command = new NpgsqlCommand(sql, connection);
         await command.ExecuteNonQueryAsync();
+    }
+
+    /// <summary>Restarts the server so that it also accepts TLS.</summary>
+    public async Task UseTlsAsync(TestCertificate certificate)
+    {
+        File.Copy(certificate.CertificateFile, Path.Combine(Data, "server.crt"), overwrite: true);
+        await ExternalCommand.RunAsync("install", ["-m600", certificate.KeyFile, $"{Data}/server.key"], default);
+        await ExecuteAsync("alter system set ssl = on");
+        await StopAsync();
+        await StartAsync();
+    }
+
+    internal async Task<OwnPostgres> StartCopyAsync(string directory, bool isStandby)
+    {
+        await File.AppendAllTextAsync($"{Data}/pg_hba.conf", "host replication all 127.0.0.1/32 scram-sha-256\n");
+        await ExecuteAsync("select pg_reload_conf()");
+        var (copy, password) = (new OwnPostgres(directory), _instance.Secret(PostgresServer.Name));
+        copy._instance.SetSecret(PostgresServer.Name, password);
+        var folder = await _account.FolderAsync(copy._instance, PostgresServer.Name, default);
+        string[] command =
+        [
+            Path.Combine(DebianPackages.PostgresPrograms()!, "pg_basebackup"), $"--pgdata={folder}/data",
+            $"--dbname=postgresql://postgres:{password}@{Host}", "--checkpoint=fast", "--no-sync",
+        ];
+        await _account.RunAsync(isStandby ? [.. command, "--write-recovery-conf"] : command, default);
+        await copy.StartAsync();
+        return copy;
     }
 }

@@ -38,6 +38,22 @@ public sealed class OwnRedis
     /// <summary>Sets additional configuration lines, which apply from the next start.</summary>
     public void Configure(string settings) => _server = new RedisServer(_instance, durable: true, settings);
 
+    /// <summary>Restarts the server with an additional TLS port.</summary>
+    /// <returns>The address of that port, with the password.</returns>
+    public async Task<string> UseTlsAsync(TestCertificate certificate)
+    {
+        await StopAsync();
+        var port = await _instance.Ports.AssignAsync("redis-tls", default);
+        Configure($"""
+            tls-port {port}
+            tls-cert-file {certificate.CertificateFile}
+            tls-key-file {certificate.KeyFile}
+            tls-auth-clients no
+            """);
+        await StartAsync();
+        return $"127.0.0.1:{port},password={_instance.Secret(RedisServer.Name)}";
+    }
+
     /// <summary>Starts the server for the first time as a cluster node without slots or peers.</summary>
     /// <param name="password">The password shared by all nodes.</param>
     /// <returns>The client port and the cluster bus port.</returns>
