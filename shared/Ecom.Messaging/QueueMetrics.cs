@@ -3,19 +3,19 @@ using System.Diagnostics.Metrics;
 namespace Ecom.Messaging;
 
 /// <summary>Reports the queue lengths that <see cref="QueueCheck"/> read last, so a scrape calls no server.</summary>
-internal sealed class QueueMetrics : IDisposable
+internal sealed class QueueMetrics
 {
-    private readonly Meter _meter = new("Ecom.Messaging");
     private volatile Dictionary<string, long> _lengths = [];
 
-    public QueueMetrics(ConsumerQueues queues, InFlightMessages held)
+    public QueueMetrics(ConsumerQueues queues, InFlightMessages held, IMeterFactory meters)
     {
-        _meter.CreateObservableGauge(
+        var meter = meters.Create("Ecom.Messaging");
+        meter.CreateObservableGauge(
             "ecom.queue.messages",
             () => _lengths.Select(queue => Measure(queue.Key, queue.Value)),
             "{message}",
             "Messages that wait in a queue. Every replica reports the same queue.");
-        _meter.CreateObservableGauge(
+        meter.CreateObservableGauge(
             "ecom.queue.in_flight",
             () => queues.Names.Select(queue => Measure(queue, held.Count(queue))),
             "{message}",
@@ -24,8 +24,6 @@ internal sealed class QueueMetrics : IDisposable
 
     /// <summary>Replaces all lengths. A queue that could not be read has no value, instead of an old one.</summary>
     public void Update(Dictionary<string, long> lengths) => _lengths = lengths;
-
-    public void Dispose() => _meter.Dispose();
 
     private static Measurement<long> Measure(string queue, long messages) =>
         new(messages, new KeyValuePair<string, object?>("messaging.destination.name", queue));

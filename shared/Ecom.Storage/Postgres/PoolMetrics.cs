@@ -9,13 +9,12 @@ namespace Ecom.Storage.Postgres;
 /// Npgsql's instruments are not exported directly. With several hosts it reports each host's pool under the same name,
 /// and it labels an unnamed pool with its connection string.
 /// </remarks>
-internal sealed class PoolMetrics(ServiceIdentity service) : IHostedService, IDisposable
+internal sealed class PoolMetrics(ServiceIdentity service, IMeterFactory meters) : IHostedService, IDisposable
 {
     private const string Count = "db.client.connection.count";
     private const string Max = "db.client.connection.max";
     private const string Pending = "db.client.connection.npgsql.pending_requests";
 
-    private readonly Meter _meter = new("Ecom.Postgres");
     private readonly MeterListener _npgsql = new();
     private readonly Lock _reading = new();
     private (int Used, int Idle, int Max) _pool;
@@ -32,21 +31,18 @@ internal sealed class PoolMetrics(ServiceIdentity service) : IHostedService, IDi
         };
         _npgsql.SetMeasurementEventCallback<int>((instrument, value, tags, _) => Add(instrument.Name, value, tags));
         _npgsql.Start();
-        _meter.CreateObservableGauge("ecom.pool.used", () => Read().Used, "{connection}", "Connections in use.");
-        _meter.CreateObservableGauge("ecom.pool.idle", () => Read().Idle, "{connection}", "Open, unused connections.");
-        _meter.CreateObservableGauge("ecom.pool.max", () => Read().Max, "{connection}", "The pool's maximum size.");
-        _meter.CreateObservableGauge(
+        var meter = meters.Create("Ecom.Postgres");
+        meter.CreateObservableGauge("ecom.pool.used", () => Read().Used, "{connection}", "Connections in use.");
+        meter.CreateObservableGauge("ecom.pool.idle", () => Read().Idle, "{connection}", "Open, unused connections.");
+        meter.CreateObservableGauge("ecom.pool.max", () => Read().Max, "{connection}", "The pool's maximum size.");
+        meter.CreateObservableGauge(
             "ecom.pool.waiting", () => Volatile.Read(ref _waiting), "{request}", "Requests waiting for a connection.");
         return Task.CompletedTask;
     }
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public void Dispose()
-    {
-        _meter.Dispose();
-        _npgsql.Dispose();
-    }
+    public void Dispose() => _npgsql.Dispose();
 
     private static bool HasTag(ReadOnlySpan<KeyValuePair<string, object?>> tags, string name, string value)
     {

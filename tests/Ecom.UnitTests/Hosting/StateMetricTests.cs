@@ -2,6 +2,7 @@ using Ecom.Hosting.Health;
 using Ecom.Messaging;
 using Ecom.Testing;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Ecom.UnitTests.Hosting;
@@ -27,7 +28,8 @@ public sealed class StateMetricTests
     public async Task A_queue_that_cannot_be_read_does_not_keep_its_old_length()
     {
         await using var app = await StartAsync();
-        using var metrics = new QueueMetrics(new ConsumerQueues(["orders"]), new InFlightMessages());
+        var metrics = ActivatorUtilities.CreateInstance<QueueMetrics>(
+            app.Services, new ConsumerQueues(["orders"]), new InFlightMessages());
 
         metrics.Update(new() { ["orders"] = 7 });
         Assert.Matches("ecom_queue_messages{.*=\"orders\"} 7\\s", await ScrapeAsync(app));

@@ -58,6 +58,7 @@ internal static class TelemetryNames
             "CreateCounter" or "CreateHistogram" or "CreateUpDownCounter" or "CreateGauge"
                 or "CreateObservableCounter" or "CreateObservableUpDownCounter" or "CreateObservableGauge"
                 => (Metrics, arguments.FirstOrDefault()),
+            "Create" when call.Expression.ToString() == "meters.Create" => (Sources, arguments.FirstOrDefault()),
             "StartActivity" or "CreateActivity" => (Spans, arguments.FirstOrDefault()),
             // EventSpans.Start(source, name, …): the one place that continues the traces of batched events.
             "Start" when call.Expression.ToString() == "EventSpans.Start" => (Spans, arguments.ElementAtOrDefault(1)),
