@@ -75,7 +75,17 @@ public sealed class ServiceHost : IAsyncDisposable
         builder.Logging.AddProvider(new ServiceLog()).AddFilter<ServiceLog>("Ecom", LogLevel.Information);
         var app = builder.Build();
         map(app);
-        await app.StartAsync();
+        try
+        {
+            await app.StartAsync();
+        }
+        catch
+        {
+            await app.DisposeAsync();
+            File.Delete(keyFile);
+            throw;
+        }
+
         if (app.Services.GetService<IBusControl>() is { } bus && await HasBrokerAsync(app.Configuration))
         {
             // The service itself waits only a few seconds, and messages published before its queues exist are lost.

@@ -1,7 +1,5 @@
 using System.Text.Json;
 using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Pack;
-using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Backup;
 
@@ -15,7 +13,7 @@ internal sealed record BackupManifest
     /// <summary>Folder of the database, as <c>pg_dump</c> writes it.</summary>
     public const string Database = "database";
 
-    /// <summary>Folder of the instance's own files.</summary>
+    /// <summary>Folder of the installation's own files.</summary>
     public const string Files = "files";
 
     private const int NewestFormat = 1;
@@ -63,18 +61,21 @@ internal sealed record BackupManifest
         string folder, Action<string> report, CancellationToken cancellation)
     {
         var path = Path.Combine(folder, FileName);
-        if (!File.Exists(path))
-        {
-            throw new SetupException(Directory.Exists(folder)
-                ? $"{folder} is not a complete backup: it has no {FileName}."
-                : $"There is no folder {folder}.");
-        }
-
         BackupManifest manifest;
         try
         {
             manifest = JsonSerializer.Deserialize<BackupManifest>(
                 await File.ReadAllTextAsync(path, cancellation), _json)!;
+        }
+        catch (Exception missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
+        {
+            throw new SetupException(Directory.Exists(folder)
+                ? $"{folder} is not a complete backup: it has no {FileName}."
+                : $"There is no folder {folder}.");
+        }
+        catch (UnauthorizedAccessException exception)
+        {
+            throw new SetupException($"This user may not read {folder}. Change its owner with chown -R.", exception);
         }
         catch (JsonException exception)
         {
@@ -105,12 +106,6 @@ internal sealed record BackupManifest
         }
     }
 
-    private static IEnumerable<string> KnownMigrations() => InstalledPackage.Programs is not null
-        ? InstalledPackage.ReadMigrations()
-        : ServiceDefinition.All
-            .Select(service => Path.Combine("services", service.Name))
-            .Append(Path.Combine("shared", "Ecom.Storage"))
-            .Select(project => Path.Combine(Repository.Root, project, "Migrations"))
-            .SelectMany(folder => Directory.EnumerateFiles(folder, "*.sql"))
-            .Select(file => Path.GetFileName(file));
+    private static IEnumerable<string> KnownMigrations() =>
+        typeof(BackupManifest).Assembly.GetManifestResourceNames().Select(name => Path.GetFileName(name));
 }

@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Backup;
 
@@ -26,12 +25,6 @@ internal sealed record BackupSecrets
     public static string Fingerprint(string privacyKey) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"fingerprint of {privacyKey}")))[..16];
 
-    public static BackupSecrets From(InstanceDirectory instance) => new()
-    {
-        PrivacyKey = instance.Secret(ServiceEnvironment.PrivacyKey),
-        ApiKeys = ApiKeyFile.Read(instance),
-    };
-
     /// <exception cref="SetupException">The file cannot be read or belongs to another backup.</exception>
     public static async Task<BackupSecrets> ReadAsync(
         string path, BackupManifest backup, CancellationToken cancellation)
@@ -44,7 +37,7 @@ internal sealed record BackupSecrets
                 ? secrets
                 : throw new SetupException($"{path} belongs to another shop: its privacy key is not the backup's.");
         }
-        catch (Exception failure) when (failure is IOException or JsonException)
+        catch (Exception failure) when (failure is IOException or JsonException or UnauthorizedAccessException)
         {
             throw new SetupException($"The secrets in {path} cannot be read: {failure.Message}", failure);
         }
@@ -61,13 +54,5 @@ internal sealed record BackupSecrets
         };
         using var writer = new StreamWriter(path, options);
         writer.Write(JsonSerializer.Serialize(this, _json));
-    }
-
-    /// <summary>Replaces the secrets of an instance with these.</summary>
-    public void Restore(InstanceDirectory instance)
-    {
-        // Write the privacy key last: a repeated restore treats it as proof that the secrets were restored.
-        ApiKeyFile.Restore(instance, ApiKeys);
-        instance.SetSecret(ServiceEnvironment.PrivacyKey, PrivacyKey);
     }
 }

@@ -6,12 +6,23 @@ namespace Ecom.Cli.Backup;
 /// <summary>
 /// Saves and restores the server-independent files of an instance: shop settings, accepted keys and models.
 /// </summary>
-internal static class InstanceFiles
+internal sealed class InstanceFiles(InstanceDirectory instance) : IInstallationFiles
 {
     private static readonly string[] _folders = ["config", "storage"];
 
-    /// <summary>Copies them into a folder.</summary>
-    public static void Save(InstanceDirectory instance, string folder)
+    public string Root => instance.Root;
+
+    public IReadOnlyList<SchemaOwner> Owners => new EcomSystem(instance).Owners;
+
+    public bool IsWritable() => true;
+
+    public BackupSecrets ReadSecrets() => new()
+    {
+        PrivacyKey = instance.Secret(ServiceEnvironment.PrivacyKey),
+        ApiKeys = ApiKeyFile.Read(instance),
+    };
+
+    public void Save(string folder)
     {
         foreach (var file in _folders.SelectMany(part => ListFiles(instance.Root, part)).Where(IsIncluded))
         {
@@ -26,14 +37,8 @@ internal static class InstanceFiles
         }
     }
 
-    /// <summary>Replaces the files of an instance with the saved ones.</summary>
-    /// <param name="folder">The folder with the saved files.</param>
-    /// <param name="instance">The instance.</param>
-    /// <param name="savedAt">
-    /// The time at which this shop saved them; null if another shop did. Keys changed since then are kept, so that
-    /// revoked keys stay revoked. The shop's retention settings are kept too.
-    /// </param>
-    public static void Restore(string folder, InstanceDirectory instance, DateTimeOffset? savedAt)
+    // The shop that took the backup also keeps its retention settings.
+    public void Restore(string folder, BackupSecrets? secrets, DateTimeOffset? savedAt)
     {
         var retention = savedAt is null ? [] : GivenSettings.LoadRetention(instance);
         var shop = savedAt is null ? [] : GivenSettings.LoadShop(instance);
@@ -58,6 +63,12 @@ internal static class InstanceFiles
         instance.Save(GivenSettings.RetentionFile, retention
             .UnionBy(GivenSettings.LoadRetention(instance), setting => setting.Key, StringComparer.OrdinalIgnoreCase)
             .ToDictionary());
+        if (secrets is not null)
+        {
+            // Write the privacy key last: a repeated restore treats it as proof that the secrets were restored.
+            ApiKeyFile.Restore(instance, secrets.ApiKeys);
+            instance.SetSecret(ServiceEnvironment.PrivacyKey, secrets.PrivacyKey);
+        }
     }
 
     /// <summary>Flushes the file systems of the given paths to disk.</summary>
@@ -65,10 +76,10 @@ internal static class InstanceFiles
     public static Task FlushAsync(string[] paths, CancellationToken cancellation) =>
         ExternalCommand.RunAsync("sync", ["-f", "--", .. paths], cancellation);
 
-    // Excludes temporary training files and the console's session keys, which are secrets.
+    // Before an upgrade, training has the only copy of its models. The rest of the storage is caches and secrets.
     private static bool IsIncluded(string file) =>
         !file.EndsWith(".part", StringComparison.Ordinal) && !file.EndsWith(".new", StringComparison.Ordinal)
-        && file.Split('/') is not (["storage", _, "work" or "session-keys", ..]);
+        && file.Split('/') is ["config", ..] or ["storage", "training", "artefacts", ..];
 
     private static string[] ListFiles(string root, string part)
     {

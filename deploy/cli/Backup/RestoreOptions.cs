@@ -15,4 +15,7 @@ internal sealed record RestoreOptions
 
     /// <summary>Whether the instance keeps its own privacy key because the backup's key is lost.</summary>
     public bool WithoutSecrets { get; init; }
+
+    /// <summary>Whether to replace the secrets even of the same shop, and nothing else.</summary>
+    public bool SecretsOnly { get; init; }
 }

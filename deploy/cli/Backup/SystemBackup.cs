@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Npgsql;
@@ -6,26 +7,28 @@ namespace Ecom.Cli.Backup;
 
 /// <summary>Backs up a shop to a folder while the system is running.</summary>
 /// <remarks>
-/// The tables of all services are copied from one snapshot. Messages in the broker are not saved:
-/// <see cref="MessageRecovery"/> recreates them from the tables. Redis is rebuilt from the tables too.
+/// The tables of all services are copied from one snapshot. Messages in the broker are not saved: after a restore,
+/// the services recreate them from their tables. Redis is rebuilt from the tables too.
 /// </remarks>
-/// <param name="instance">The instance to back up.</param>
+/// <param name="files">The secrets and settings of the installation.</param>
 /// <param name="administrator">Npgsql connection string of PostgreSQL's administrator.</param>
 /// <param name="clock">Provides the time of the backup.</param>
-internal sealed class SystemBackup(InstanceDirectory instance, string administrator, TimeProvider clock)
+internal sealed class SystemBackup(IInstallationFiles files, string administrator, TimeProvider clock)
 {
     private const UnixFileMode OwnerOnly =
         UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
     private static readonly TimeSpan _reportInterval = TimeSpan.FromSeconds(2);
-    private static readonly string[] _schemas = [.. ServiceDefinition.All.Select(service => service.Schema)];
-
-    // These rows would let a reader of the backup act as anyone, and a restore revive ended sessions and used links.
-    private static readonly string[] _secretTables =
-        ["console.signing_key", "console.data_protection_keys", "console.sessions", "console.one_time_links"];
 
     /// <summary>Returns the free space on the disk that contains a folder.</summary>
     public Func<string, long> FreeBytes { get; init; } = folder => new DriveInfo(folder).AvailableFreeSpace;
+
+    /// <exception cref="SetupException">The instance has never run, or is half restored.</exception>
+    public static SystemBackup ForInstance(InstanceDirectory instance)
+    {
+        UnfinishedRestore.RequireNone(instance);
+        return new(new InstanceFiles(instance), new EcomSystem(instance).FindPostgres(), TimeProvider.System);
+    }
 
     /// <param name="folder">The folder to create. Existing files are never overwritten.</param>
     /// <param name="secrets">A new file outside of the folder.</param>
@@ -36,14 +39,13 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
         string folder, string secrets, Action<string> report, CancellationToken cancellation)
     {
         var unfinished = folder + ".unfinished";
-        UnfinishedRestore.RequireNone(instance);
         ValidatePaths(folder, unfinished, secrets);
-        using var backupLock = await instance.LockAsync("backup", report, cancellation);
-        Directory.CreateDirectory(unfinished, OwnerOnly);
         try
         {
+            Directory.CreateDirectory(Path.GetDirectoryName(folder)!);
+            Directory.CreateDirectory(unfinished, OwnerOnly);
             var manifest = await WriteAsync(unfinished, report, cancellation);
-            BackupSecrets.From(instance).Write(secrets);
+            files.ReadSecrets().Write(secrets);
             if (Directory.Exists(folder))
             {
                 Directory.Delete(folder);
@@ -53,7 +55,7 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
             await InstanceFiles.FlushAsync([folder, secrets], cancellation);
             return manifest;
         }
-        catch (Exception failure) when (failure is NpgsqlException or IOException)
+        catch (Exception failure) when (failure is NpgsqlException or IOException or UnauthorizedAccessException)
         {
             throw new SetupException($"There is no backup: {failure.Message}", failure);
         }
@@ -84,7 +86,7 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
             throw new SetupException($"{secrets} already exists. Specify a new file with --secrets.");
         }
 
-        if (IsInside(folder, instance.Root))
+        if (IsInside(folder, files.Root))
         {
             throw new SetupException($"{folder} is inside the system's own folder and would be lost with it.");
         }
@@ -93,8 +95,6 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
         {
             throw new SetupException("The secrets file must be outside the backup, or a leak would expose both.");
         }
-
-        Directory.CreateDirectory(Path.GetDirectoryName(folder)!);
     }
 
     private static bool IsInside(string path, string folder) =>
@@ -103,60 +103,55 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
     private async Task<BackupManifest> WriteAsync(
         string folder, Action<string> report, CancellationToken cancellation)
     {
-        await using var connection = await OpenAsync(cancellation);
+        await using var database = await OpenAsync(cancellation);
+        if (!await database.ReadAsync<bool>("select pg_try_advisory_lock(hashtext('ecom backup'))"))
+        {
+            report("waiting for another backup");
+            await database.RunAsync("select pg_advisory_lock(hashtext('ecom backup'))");
+        }
 
-        // The snapshot lives as long as its transaction.
-        await using var transaction = await connection.BeginTransactionAsync(
-            System.Data.IsolationLevel.RepeatableRead, cancellation);
+        if (await new RestoreMarker(database).IsSwitchingAsync())
+        {
+            throw new SetupException("A restore is running or was interrupted. Finish it before you take a backup.");
+        }
 
-        // Retention must not drop a partition that the snapshot shows before pg_dump has locked it.
-        await ReadAsync<string>(
-            connection,
-            "lock table ingestion.events, feature_store.shop_events, console.spans in access share mode",
-            cancellation);
-        var snapshot = await ReadAsync<string>(connection, "select pg_export_snapshot()", cancellation);
-        var manifest = await DescribeAsync(connection, cancellation);
+        // The snapshot lives as long as its transaction. Retention must not drop a partition that it shows before
+        // pg_dump has locked it.
+        var partitioned = await database.ListTablesAsync("relkind = 'p'");
+        await database.RunAsync(partitioned is []
+            ? throw new SetupException("The database has no shop yet. Start the services first.")
+            : $"begin isolation level repeatable read; lock {string.Join(',', partitioned)} in access share mode");
+        var snapshot = await database.ReadAsync<string>("select pg_export_snapshot()");
+        var manifest = await DescribeAsync(database);
         RequireSpace(folder, manifest.TableBytes);
         report($"{manifest.Events:N0} events, tables of {manifest.TableBytes / 1e6:N0} MB");
-        await DumpAsync(snapshot!, folder, report, cancellation);
+        var omitted = await database.ListMarkedTablesAsync("ecom:omit-from-backup");
+        await DumpAsync(snapshot!, omitted, folder, report, cancellation);
 
         // Copy files after the tables, so that every model they refer to is already on disk.
-        report("copying models and settings");
-        InstanceFiles.Save(instance, Path.Combine(folder, BackupManifest.Files));
+        report("copying settings");
+        files.Save(Path.Combine(folder, BackupManifest.Files));
         manifest = manifest with { Contents = await MeasureAsync(folder, cancellation) };
         await manifest.WriteAsync(folder, cancellation);
         return manifest;
     }
 
-    private async Task<NpgsqlConnection> OpenAsync(CancellationToken cancellation)
+    private async Task<DatabaseSession> OpenAsync(CancellationToken cancellation)
     {
-        var settings = new NpgsqlConnectionStringBuilder(administrator)
-        {
-            Database = EcomSystem.Database,
-            Pooling = false,
-            CommandTimeout = 0,
-        };
-        var connection = new NpgsqlConnection(settings.ConnectionString);
         try
         {
-            await connection.OpenAsync(cancellation);
-            return connection;
+            return await DatabaseSession.OpenAsync(administrator, EcomSystem.Database, cancellation);
         }
-        catch (NpgsqlException failure)
+        catch (Exception failure) when (failure is NpgsqlException or SocketException)
         {
-            await connection.DisposeAsync();
+            var reason = ServerCertificate.DescribeFailure(failure) ?? failure.Message;
             throw new SetupException(
-                $"The shop's database cannot be reached: {failure.Message}\nStart the system first: ./ecom up",
-                failure);
+                $"The shop's database cannot be reached: {reason}\nStart the system, or check ECOM_POSTGRES.", failure);
         }
     }
 
-    private async Task<BackupManifest> DescribeAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    private async Task<BackupManifest> DescribeAsync(DatabaseSession database)
     {
-        const string Position = """
-            select transaction_id::text || '-' || position
-            from ingestion.events order by events.transaction_id desc, events.position desc limit 1
-            """;
         const string Tables = """
             select coalesce(sum(pg_table_size(pg_class.oid)), 0)::bigint
             from pg_class join pg_namespace on pg_namespace.oid = relnamespace
@@ -169,31 +164,29 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
             """;
 
         var migrations = new Dictionary<string, IReadOnlyList<string>>();
-        foreach (var schema in (await StoredServices.ListAsync(connection, cancellation)).Select(one => one.Schema))
+        foreach (var table in await database.ListTablesAsync("relname = 'schema_migrations'"))
         {
-            migrations[schema] = await ReadAsync<string[]>(
-                connection,
-                $"select array_agg(split_part(scriptname, '.Migrations.', 2)) from {schema}.schema_migrations",
-                cancellation) ?? [];
+            migrations[table.Split('.')[0]] = await database.ReadAsync<string[]>(
+                $"select array_agg(split_part(scriptname, '.Migrations.', 2)) from {table}") ?? [];
         }
 
         return new BackupManifest
         {
             TakenAt = clock.GetUtcNow(),
-            Events = await ReadAsync<long>(connection, "select count(*) from ingestion.events", cancellation),
-            LogPosition = await ReadAsync<string>(connection, Position, cancellation),
-            PostgresVersion = connection.PostgreSqlVersion.Major,
-            TableBytes = await ReadAsync<long>(connection, Tables, cancellation, _schemas),
+            Events = await EventLogSummary.CountAsync(database),
+            LogPosition = await EventLogSummary.ReadPositionAsync(database),
+            PostgresVersion = database.Connection.PostgreSqlVersion.Major,
+            TableBytes = await database.ReadAsync<long>(Tables, [DatabaseSession.Schemas]),
             Migrations = migrations,
-            Grantees = await ReadAsync<string[]>(connection, Grantees, cancellation) ?? [],
-            PrivacyKey = BackupSecrets.Fingerprint(instance.Secret(ServiceEnvironment.PrivacyKey)),
+            Grantees = await database.ReadAsync<string[]>(Grantees) ?? [],
+            PrivacyKey = BackupSecrets.Fingerprint(files.ReadSecrets().PrivacyKey),
         };
     }
 
     // Compressed tables need less than half of their size on the server.
     private void RequireSpace(string folder, long tableBytes)
     {
-        var models = new DirectoryInfo(Path.Combine(instance.Root, "storage"));
+        var models = new DirectoryInfo(Path.Combine(files.Root, "storage", "training"));
         var needed = (tableBytes / 2) + (models.Exists
             ? models.EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Length)
             : 0);
@@ -206,11 +199,11 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
     }
 
     private async Task DumpAsync(
-        string snapshot, string folder, Action<string> report, CancellationToken cancellation)
+        string snapshot, string[] omitted, string folder, Action<string> report, CancellationToken cancellation)
     {
         var target = Path.Combine(folder, BackupManifest.Database);
         var dump = new PostgresTools(administrator).DumpAsync(
-            EcomSystem.Database, _schemas, _secretTables, snapshot, target, cancellation);
+            EcomSystem.Database, DatabaseSession.Schemas, omitted, snapshot, target, cancellation);
         while (await Task.WhenAny(dump, Task.Delay(_reportInterval, cancellation)) != dump)
         {
             report($"tables: {GetSize(target) / 1e6:N0} MB written");
@@ -225,24 +218,12 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
 
     private static async Task<IReadOnlyList<StoredFile>> MeasureAsync(string folder, CancellationToken cancellation)
     {
-        var files = new List<StoredFile>();
+        var contents = new List<StoredFile>();
         foreach (var path in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories).Order())
         {
-            files.Add(await StoredFile.MeasureAsync(folder, Path.GetRelativePath(folder, path), cancellation));
+            contents.Add(await StoredFile.MeasureAsync(folder, Path.GetRelativePath(folder, path), cancellation));
         }
 
-        return files;
-    }
-
-    private static async Task<T?> ReadAsync<T>(
-        NpgsqlConnection connection, string sql, CancellationToken cancellation, string[]? names = null)
-    {
-        await using var command = new NpgsqlCommand(sql, connection);
-        if (names is not null)
-        {
-            command.Parameters.Add(new NpgsqlParameter<string[]> { TypedValue = names });
-        }
-
-        return await command.ExecuteScalarAsync(cancellation) is T value ? value : default;
+        return contents;
     }
 }

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Ecom.Cli.Backup;
 using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Commands;
 
@@ -29,9 +28,10 @@ internal static class BackupCommand
 
     private static async Task<int> RunAsync(string folder, string? secretsFile, CancellationToken cancellation)
     {
-        var instance = new InstanceDirectory(Repository.MainInstance);
         var secrets = secretsFile is null ? BackupSecrets.GetPath(folder) : Path.GetFullPath(secretsFile);
-        var backup = new SystemBackup(instance, new EcomSystem(instance).FindPostgres(), TimeProvider.System);
+        var backup = ContainerFiles.FromEnvironment() is { } files
+            ? new SystemBackup(files, ContainerFiles.ReadServers().Postgres, TimeProvider.System)
+            : SystemBackup.ForInstance(new InstanceDirectory(Repository.MainInstance));
         BackupManifest? manifest = null;
         await Terminal.RunAsync("copying", async report =>
             manifest = await backup.RunAsync(folder, secrets, report, cancellation));

@@ -17,7 +17,7 @@ internal static class RestoreCommand
 
     private static readonly Option<bool> _replace = new("--replace")
     {
-        Description = "Stops the system if it runs, and replaces its shop.",
+        Description = "Replaces an existing shop. A local system is stopped first.",
     };
 
     private static readonly Option<string?> _secrets = new("--secrets")
@@ -28,6 +28,11 @@ internal static class RestoreCommand
     private static readonly Option<bool> _withoutSecrets = new("--without-secrets")
     {
         Description = "Continues if the secrets file is lost; customers are then not recognised by older hashes.",
+    };
+
+    private static readonly Option<bool> _secretsOnly = new("--secrets-only")
+    {
+        Description = "Only writes the backup's secrets into the folder in ECOM_SECRETS.",
     };
 
     private static readonly Option<bool> _docker = new("--docker")
@@ -42,9 +47,9 @@ internal static class RestoreCommand
 
     public static Command Create()
     {
-        var command = new Command("restore", "Restores the shop from a backup and starts the system.")
+        var command = new Command("restore", "Restores the shop from a backup and starts a local system.")
         {
-            _folder, _check, _replace, _secrets, _withoutSecrets, _docker, _changeServers,
+            _folder, _check, _replace, _secrets, _withoutSecrets, _secretsOnly, _docker, _changeServers,
         };
         command.SetAction(RunAsync);
         return command;
@@ -63,16 +68,70 @@ internal static class RestoreCommand
             Replace = parsed.GetValue(_replace),
             Secrets = parsed.GetValue(_secrets),
             WithoutSecrets = parsed.GetValue(_withoutSecrets),
+            SecretsOnly = parsed.GetValue(_secretsOnly),
         };
-        BackupManifest? backup = null;
-        await Terminal.RunAsync("restoring", async report => backup = parsed.GetValue(_check)
-            ? await BackupManifest.ReadAsync(folder, report, cancellation)
-            : await new SystemRestore(new InstanceDirectory(Repository.MainInstance))
-                .RunAsync(folder, options, report, cancellation));
-        Terminal.Write(parsed.GetValue(_check)
-            ? $"The backup is complete: {backup!.Events:N0} events, as of {backup.TakenAt:u}"
-            : $"The shop is as it was at {backup!.TakenAt:u}, with {backup.Events:N0} events. "
-                + "To compare all services with them: ./ecom verify");
+        var result = "";
+        await Terminal.RunAsync("restoring", async report => result = await (
+            parsed.GetValue(_check) ? CheckAsync(folder, options, report, cancellation)
+            : ContainerFiles.FromEnvironment() is { } files ? RestoreAsync(files, folder, options, report, cancellation)
+            : RestoreLocalAsync(folder, options, report, cancellation)));
+        Terminal.Write(result);
         return 0;
     }
+
+    private static async Task<string> CheckAsync(
+        string folder, RestoreOptions options, Action<string> report, CancellationToken cancellation)
+    {
+        var backup = await BackupManifest.ReadAsync(folder, report, cancellation);
+        if (options.Secrets is { } path)
+        {
+            await BackupSecrets.ReadAsync(path, backup, cancellation);
+        }
+
+        return $"The backup is complete: {backup.Events:N0} events, as of {backup.TakenAt:u}";
+    }
+
+    private static async Task<string> RestoreLocalAsync(
+        string folder, RestoreOptions options, Action<string> report, CancellationToken cancellation)
+    {
+        if (options.SecretsOnly)
+        {
+            throw new SetupException("--secrets-only needs a secrets folder in ECOM_SECRETS.");
+        }
+
+        var backup = await new SystemRestore(new InstanceDirectory(Repository.MainInstance))
+            .RunAsync(folder, options, report, cancellation);
+        return $"{Describe(backup)} To compare all services with them: ./ecom verify";
+    }
+
+    private static async Task<string> RestoreAsync(
+        ContainerFiles files,
+        string folder,
+        RestoreOptions options,
+        Action<string> report,
+        CancellationToken cancellation)
+    {
+        if (options.Up.Docker || options.Up.ChangeServers)
+        {
+            throw new SetupException("--docker and --change-servers apply only to a system that ./ecom up starts.");
+        }
+
+        var restore = await DataRestore.PrepareAsync(files, folder, options, report, cancellation);
+        if (options.SecretsOnly)
+        {
+            await restore.RestoreFilesAsync(cancellation);
+            return $"{files.Root} has the backup's secrets. Update the Kubernetes Secrets, and then restore the data.";
+        }
+
+        var settings = ContainerFiles.ReadVariables(folder) is [_, ..] variables
+            ? "First give the services these settings of the backup. Without them, they may delete history or mix "
+                + $"currencies.\n  {string.Join("\n  ", variables)}\n"
+            : "";
+        await restore.RunAsync(ContainerFiles.ReadServers(), report, cancellation);
+        return $"{Describe(restore.Backup)}\n{settings}Start the services with \"docker compose up -d\", or scale them "
+            + "up in Kubernetes. Then run the command \"verify\", which waits until they have recovered.";
+    }
+
+    private static string Describe(BackupManifest backup) =>
+        $"The shop is as it was at {backup.TakenAt:u}, with {backup.Events:N0} events.";
 }

@@ -1,6 +1,3 @@
-using System.Reflection.Metadata;
-using System.Reflection.PortableExecutable;
-
 namespace Ecom.Cli.Pack;
 
 /// <summary>The package that the command was installed from; a checkout has none.</summary>
@@ -48,22 +45,6 @@ internal static class InstalledPackage
                 .Where(Directory.Exists)
                 .MaxBy(Directory.GetCreationTimeUtc)
             : null;
-    }
-
-    /// <summary>Returns the file names of all migrations in the packaged services.</summary>
-    public static IReadOnlyList<string> ReadMigrations() =>
-        [.. Directory.EnumerateFiles(_programs, "Ecom.*.dll").SelectMany(FindMigrations)];
-
-    /// <summary>Returns the file names of the migrations in an assembly without loading it.</summary>
-    public static IReadOnlyList<string> FindMigrations(string assembly)
-    {
-        using var file = new PEReader(File.OpenRead(assembly));
-        var metadata = file.GetMetadataReader();
-        return [.. metadata.ManifestResources
-            .Select(resource => metadata.GetString(metadata.GetManifestResource(resource).Name))
-            .Select(name => name.Split(".Migrations."))
-            .Where(parts => parts.Length == 2)
-            .Select(parts => parts[1])];
     }
 
     /// <summary>Throws if the command runs from a package rather than a checkout.</summary>

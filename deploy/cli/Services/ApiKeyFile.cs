@@ -103,16 +103,6 @@ internal static class ApiKeyFile
         Read(instance).ToDictionary(
             key => key.Key, key => Hash(key.Value).StartsWith(id, StringComparison.Ordinal) ? secret : key.Value));
 
-    /// <summary>Removes the entries with the given hashes from the key file.</summary>
-    public static void Remove(InstanceDirectory instance, string[] hashes)
-    {
-        var entries = instance.Load<KeyFile>(HashedFile)?.Keys?.ToList() ?? [];
-        if (entries.RemoveAll(entry => hashes.Any(hash => HasHash(entry, hash))) > 0)
-        {
-            instance.Save(HashedFile, new KeyFile(entries));
-        }
-    }
-
     private static bool HasHash(object? entry, string hash) =>
         $"{entry}".Contains(hash, StringComparison.OrdinalIgnoreCase);
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Pack;
 
@@ -71,7 +70,7 @@ internal sealed class ServiceEnvironment(
             ["Keys__Path"] = ApiKeyFile.HashedPath(instance),
             ["Shop__Path"] = Path.Combine(instance.Root, "config", "shop.json"),
             ["Keys__Own"] = clearKeys[service.Client],
-            ["Privacy__HashKey"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(instance.Secret(PrivacyKey))),
+            ["Privacy__HashKey"] = PrivacyKeyText.ToHashKey(instance.Secret(PrivacyKey)),
             ["Storage__Path"] = storage,
             ["Telemetry__ConsoleKey"] = clearKeys[ApiKeyFile.Telemetry],
             ["Telemetry__SampleRatio"] = sampleRatio?.ToString(CultureInfo.InvariantCulture) ?? string.Empty,

@@ -29,11 +29,7 @@ internal sealed class Verification(Installation installation, TimeProvider clock
         int? sample, Action<string> report, CancellationToken cancellation)
     {
         using var client = new SystemClient(installation);
-        if (await client.IsReadyAsync("analytics", cancellation))
-        {
-            await new RebuildWaiter(client, _pause).WaitAsync("analytics", report, cancellation);
-        }
-
+        await new RebuildWaiter(client, _pause).WaitForRecoveryAsync(report, cancellation);
         var truth = new ShopTruth();
         var log = new RawLog(client, truth);
         await log.CatchUpAsync(report, cancellation);

@@ -128,13 +128,14 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         }
 
         await Eventually.BeTrueAsync(() => Task.FromResult(Interlocked.Read(ref _sold) > 2_000));
-        var full = new SystemBackup(_lost, postgres, TimeProvider.System) { FreeBytes = _ => 1_000 };
+        var files = new InstanceFiles(_lost);
+        var full = new SystemBackup(files, postgres, TimeProvider.System) { FreeBytes = _ => 1_000 };
         var rejected = await Assert.ThrowsAsync<SetupException>(
             () => full.RunAsync(Backup, BackupSecrets.GetPath(Backup), Log, default));
         Assert.Contains("Make room", rejected.Message, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFileSystemEntries(_folder));
 
-        var manifest = await new SystemBackup(_lost, postgres, TimeProvider.System).RunAsync(
+        var manifest = await new SystemBackup(files, postgres, TimeProvider.System).RunAsync(
             Backup, BackupSecrets.GetPath(Backup), _ => AssertPartitionsAreHeld(postgres), default);
         await selling.CancelAsync();
         await shop;
@@ -213,7 +214,6 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         var system = new EcomSystem(_fresh);
         var servers = await system.StartServersAsync(_built, Log, default);
         await Eventually.BeTrueAsync(HasLaterProfileAsync);
-        await new KeyClient(_fresh).RevokeAsync("checkout", default);
         await using var biTool = new NpgsqlConnection(await EnableBiLoginAsync(servers.Postgres));
         using var done = new CancellationTokenSource();
         var isSwitching = false;
@@ -226,12 +226,6 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.Equal(manifest.Events, await database.CountEventsAsync(default));
         Assert.False(await HasLaterProfileAsync());
         Assert.NotNull(await biTool.ExecuteScalarAsync("select count(*) from bi_sales"));
-
-        // One key was revoked before the backup, and its successor afterwards.
-        await using var restored =
-            new NpgsqlConnection($"{servers.Postgres};Pooling=false;Database={EcomSystem.Database}");
-        await restored.OpenAsync();
-        Assert.Equal([false, false], (await StoredKeyReader.ReadAsync(restored, default)).Values);
 
         async Task<bool> HasLaterProfileAsync()
         {

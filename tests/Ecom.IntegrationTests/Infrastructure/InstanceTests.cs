@@ -134,7 +134,7 @@ public sealed class InstanceTests : IDisposable
         instance.Save("config/keys.json", new HashedKeys { Keys = [.. hashed.Except([leaked])] });
         var output = new List<string>();
 
-        _ = BackupSecrets.From(instance);
+        _ = new InstanceFiles(instance).ReadSecrets();
         var again = ApiKeyFile.Ensure(instance, output.Add);
 
         var now = instance.Load<HashedKeys>("config/keys.json")!.Keys;

@@ -118,7 +118,7 @@ public sealed class StoredKeyTests(Backends backends) : IClassFixture<Backends>,
         Assert.Equal(2999, key.ExpiresAt?.Year);
         Assert.True(Accepted.AllowOrigin("http://localhost:3000"));
 
-        ApiKeyFile.Remove(_instance, [Convert.ToHexString(key.Hash)]);
+        _instance.WritePrivate("config/keys.json", """{"keys":[]}""");
 
         await Eventually.BeTrueAsync(() => Accepted.Find(_generated["browser"]) is null);
     }

@@ -34,7 +34,7 @@ public sealed class OlderBackupTests : IAsyncLifetime
             await database.ExecuteAsync("drop owned by ecom_analytics cascade; drop role ecom_analytics");
         }
 
-        await new SystemBackup(_instance, postgres, TimeProvider.System)
+        await new SystemBackup(new InstanceFiles(_instance), postgres, TimeProvider.System)
             .RunAsync(backup, BackupSecrets.GetPath(backup), _ => { }, default);
         await new SystemRestore(_instance)
             .RunAsync(backup, new RestoreOptions { Up = up, Replace = true }, _ => { }, default);

@@ -8,11 +8,11 @@ public sealed class ThinClientTests
 {
     private static readonly Regex _privateName = CreatePattern();
 
-    // A restore works on the database while the services are stopped.
+    // A backup's manifest describes the event log as of its snapshot.
     [Fact]
     public void The_command_names_no_table_or_Redis_key_of_a_service() => Guard.Holds(
         from file in Repository.FilesBelow(Path.Combine(Repository.Root, "deploy", "cli"), "*.cs")
-        where !file.StartsWith("Backup/", StringComparison.Ordinal)
+        where file != "Backup/EventLogSummary.cs"
         from name in FindPrivateNames(Repository.Read($"deploy/cli/{file}"))
         select $"deploy/cli/{file}: \"{name}\" is private to a service. Use or add a route.");
 

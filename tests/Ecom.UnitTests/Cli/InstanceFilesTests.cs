@@ -21,12 +21,13 @@ public sealed class InstanceFilesTests : IDisposable
         var backup = Path.Combine(_folder, "backup");
         instance.WritePrivate("config/keys.json", "monday");
         var shop = instance.WritePrivate("config/shop.json", "monday");
-        InstanceFiles.Save(instance, backup);
+        new InstanceFiles(instance).Save(backup);
         instance.WritePrivate("config/keys.json", "today");
         instance.WritePrivate("config/shop.json", "today");
         var model = instance.WritePrivate("storage/training/model", "today");
 
-        InstanceFiles.Restore(backup, instance, savedInDays is { } days ? DateTimeOffset.UtcNow.AddDays(days) : null);
+        new InstanceFiles(instance)
+            .Restore(backup, null, savedInDays is { } days ? DateTimeOffset.UtcNow.AddDays(days) : null);
 
         Assert.Equal(keys, File.ReadAllText(ApiKeyFile.HashedPath(instance)));
         Assert.Equal("monday", File.ReadAllText(shop));
@@ -42,11 +43,11 @@ public sealed class InstanceFilesTests : IDisposable
         var backup = Path.Combine(_folder, "backup");
         instance.WritePrivate(
             GivenSettings.RetentionFile, """{ "Ingestion__KeepLogDays": "500", "Retention__InboxDays": "20" }""");
-        InstanceFiles.Save(instance, backup);
+        new InstanceFiles(instance).Save(backup);
         instance.WritePrivate(GivenSettings.RetentionFile, """{ "Ingestion__KeepLogDays": "0" }""");
         instance.WritePrivate(GivenSettings.ShopFile, """{ "Shop__BaseCurrency": "EUR" }""");
 
-        InstanceFiles.Restore(backup, instance, isSameShop ? DateTimeOffset.UtcNow : null);
+        new InstanceFiles(instance).Restore(backup, null, isSameShop ? DateTimeOffset.UtcNow : null);
 
         var retention = GivenSettings.LoadRetention(instance);
         Assert.Equal((logDays, "20"), (retention["Ingestion__KeepLogDays"], retention["Retention__InboxDays"]));
@@ -54,15 +55,12 @@ public sealed class InstanceFilesTests : IDisposable
     }
 
     [Fact]
-    public async Task A_shop_that_is_half_restored_is_not_backed_up()
+    public void A_shop_that_is_half_restored_is_not_backed_up()
     {
         var instance = new InstanceDirectory(Path.Combine(_folder, "instance"));
-        var backup = new SystemBackup(
-            instance, $"Host=127.0.0.1;Port={new Uri(Testing.AbsentService.Address).Port}", TimeProvider.System);
         UnfinishedRestore.Begin(instance, "monday");
 
-        var rejected = await Assert.ThrowsAsync<SetupException>(
-            () => backup.RunAsync(Path.Combine(_folder, "tuesday"), Path.Combine(_folder, "keys"), _ => { }, default));
+        var rejected = Assert.Throws<SetupException>(() => SystemBackup.ForInstance(instance));
 
         Assert.StartsWith("The restore of monday was interrupted", rejected.Message, StringComparison.Ordinal);
     }

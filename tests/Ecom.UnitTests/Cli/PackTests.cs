@@ -107,13 +107,6 @@ public sealed class PackTests : IDisposable
         Assert.Equal(Path.Combine(_folder, "packages/ecom.deep/1.1.7/torch"), InstalledPackage.FindTorch(_folder));
     }
 
-    [Fact]
-    public void A_packaged_service_names_its_migrations() => Assert.Equal(
-        Directory.EnumerateFiles(Path.Combine(Ecom.UnitTests.Repository.Root, "services", "fraud", "Migrations"))
-            .Select(Path.GetFileName).Order(StringComparer.Ordinal),
-        InstalledPackage.FindMigrations(Path.Combine(AppContext.BaseDirectory, "Ecom.Fraud.dll"))
-            .Order(StringComparer.Ordinal));
-
     private void Commit(string file)
     {
         Write(file, file);

@@ -1,0 +1,120 @@
+using System.Net.Sockets;
+using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
+using Npgsql;
+
+namespace Ecom.Cli.Backup;
+
+/// <summary>Replaces the data and secrets of a stopped installation of any kind with those of a backup.</summary>
+internal sealed class DataRestore(
+    IInstallationFiles files, string folder, BackupManifest backup, BackupSecrets? secrets, RestoreOptions options)
+{
+    public BackupManifest Backup => backup;
+
+    /// <summary>Verifies the backup and finds its secrets, without changing anything.</summary>
+    /// <exception cref="SetupException">The backup or its secrets cannot be used.</exception>
+    public static async Task<DataRestore> PrepareAsync(
+        IInstallationFiles files,
+        string folder,
+        RestoreOptions options,
+        Action<string> report,
+        CancellationToken cancellation)
+    {
+        var backup = await BackupManifest.ReadAsync(folder, report, cancellation);
+        if (options.WithoutSecrets || (IsSameShop(files, backup) && !options.SecretsOnly))
+        {
+            return new DataRestore(files, folder, backup, null, options);
+        }
+
+        if (!files.IsWritable())
+        {
+            throw new SetupException(
+                $"The backup's secrets cannot be written, because {files.Root} is read-only or incomplete. Run restore "
+                + "with --secrets-only where you keep the secrets folder, update the Kubernetes Secrets from it, and "
+                + "then restore the data. Nothing was changed.");
+        }
+
+        var path = options.Secrets ?? BackupSecrets.GetPath(folder);
+        return File.Exists(path)
+            ? new DataRestore(files, folder, backup, await BackupSecrets.ReadAsync(path, backup, cancellation), options)
+            : throw new SetupException(
+                $"The privacy key of the backup is neither here nor in {path}. Name its file: --secrets FILE. If it is "
+                + "lost: --without-secrets. Then nobody is recognised by an e-mail address, card, phone or network "
+                + "address from before, and customers who were erased may come back. Nothing was changed.");
+    }
+
+    /// <param name="servers">The installation's servers.</param>
+    /// <param name="report">Receives progress messages.</param>
+    /// <param name="cancellation">Cancels the restore.</param>
+    /// <param name="beforeSwitch">Called before the first change to the installation.</param>
+    /// <exception cref="SetupException">A service is running, a shop exists or a server fails.</exception>
+    public async Task RunAsync(
+        InfrastructureAddresses servers,
+        Action<string> report,
+        CancellationToken cancellation,
+        Action? beforeSwitch = null)
+    {
+        await StaleState.CheckAsync(servers, cancellation);
+        var database = new RestoredDatabase(servers.Postgres, files.Owners);
+        try
+        {
+            await using var restoreLock = await database.LockAsync(cancellation);
+            try
+            {
+                await LoadAsync(database, report, cancellation);
+
+                // The installation is unchanged up to this point. The remaining steps are quick.
+                beforeSwitch?.Invoke();
+                report("switching to the restored shop");
+                await database.ActivateAsync(cancellation);
+                await RestoreFilesAsync(cancellation);
+                await StaleState.DeleteAsync(servers, cancellation);
+                await database.ReleaseAsync(cancellation);
+            }
+            finally
+            {
+                await database.DropLeftoversAsync(CancellationToken.None);
+            }
+        }
+        catch (Exception failure) when (failure is NpgsqlException or SocketException)
+        {
+            throw new SetupException(
+                $"The restore failed in PostgreSQL: {ServerCertificate.DescribeFailure(failure) ?? failure.Message}",
+                failure);
+        }
+    }
+
+    /// <summary>Restores only what is outside the database.</summary>
+    public Task RestoreFilesAsync(CancellationToken cancellation)
+    {
+        var savedAt = IsSameShop(files, backup) && !options.SecretsOnly ? backup.TakenAt : (DateTimeOffset?)null;
+        files.Restore(Path.Combine(folder, BackupManifest.Files), secrets, savedAt);
+        return InstanceFiles.FlushAsync([files.Root], cancellation);
+    }
+
+    private static bool IsSameShop(IInstallationFiles files, BackupManifest backup) =>
+        BackupSecrets.Fingerprint(files.ReadSecrets().PrivacyKey) == backup.PrivacyKey;
+
+    private async Task LoadAsync(RestoredDatabase database, Action<string> report, CancellationToken cancellation)
+    {
+        await database.RequireStoppedAsync(cancellation);
+        var events = await database.CountEventsAsync(cancellation);
+        if (events is not null && !options.Replace)
+        {
+            throw new SetupException(
+                $"There is a shop on these servers already, with {events:N0} events. To put the backup in its place: "
+                + "--replace. Nothing was changed.");
+        }
+
+        report(events is null
+            ? $"restoring the shop as of {backup.TakenAt:u}"
+            : $"the shop of {events:N0} events is replaced by the backup from {backup.TakenAt:u}");
+        var hashKey = PrivacyKeyText.ToHashKey((secrets ?? files.ReadSecrets()).PrivacyKey);
+        await database.LoadAsync(folder, backup, hashKey, report, cancellation);
+        await database.RequireStoppedAsync(cancellation);
+        if (events is not null && IsSameShop(files, backup))
+        {
+            await database.KeepRowsAsync(report, cancellation);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+using Ecom.Cli.Infrastructure;
+
+namespace Ecom.Cli.Backup;
+
+/// <summary>The secrets and settings that an installation keeps outside its database.</summary>
+internal interface IInstallationFiles
+{
+    /// <summary>The folder that holds them.</summary>
+    string Root { get; }
+
+    /// <summary>The schema of each service, with its role and password.</summary>
+    IReadOnlyList<SchemaOwner> Owners { get; }
+
+    /// <summary>Whether a restore can replace them.</summary>
+    bool IsWritable();
+
+    BackupSecrets ReadSecrets();
+
+    /// <summary>Copies the files that are no secrets into a backup's folder of files.</summary>
+    void Save(string folder);
+
+    /// <summary>Replaces the files and secrets with those of a backup.</summary>
+    /// <param name="folder">The backup's folder of files.</param>
+    /// <param name="secrets">Null if they are lost, or if this shop took the backup.</param>
+    /// <param name="savedAt">
+    /// The time at which this shop took the backup; null if another shop did. Keys changed since then are kept, so that
+    /// revoked keys stay revoked.
+    /// </param>
+    void Restore(string folder, BackupSecrets? secrets, DateTimeOffset? savedAt);
+}
