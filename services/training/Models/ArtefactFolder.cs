@@ -22,6 +22,9 @@ internal sealed class ArtefactFolder(IOptions<StorageOptions> options)
 
     public string GetPath(string name) => Path.Combine(options.Value.Path, Artefacts, name);
 
+    public string[] ListFiles() =>
+        Directory.Exists(GetPath("")) ? Directory.GetFiles(GetPath(""), "*.bin", SearchOption.AllDirectories) : [];
+
     /// <summary>Creates an empty directory for one attempt at a run, and deletes those of earlier attempts.</summary>
     public string CreateWorkFolder(Guid runId, int attempt)
     {

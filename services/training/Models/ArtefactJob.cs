@@ -21,7 +21,7 @@ internal sealed partial class ArtefactJob(
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
-        foreach (var artefact in await artefacts.ListAsync(cancellation))
+        foreach (var artefact in await artefacts.FindAsync(folder.ListFiles(), cancellation))
         {
             var file = new FileInfo(folder.GetPath(artefact.Name));
             if (!file.Exists || _damaged.Contains((artefact.Name, file.LastWriteTimeUtc)))

@@ -12,6 +12,16 @@ internal sealed class ArtefactStore(NpgsqlDataSource database, ArtefactFolder fo
 {
     private const int ChunkBytes = 1 << 20;
 
+    private const string VersionsOfFiles = """
+        select model, version, artefact_file as name, artefact_sha256 as sha256,
+            exists (select from artefact_chunks c where c.model = v.model and c.version = v.version) as isstored,
+            exists (select from aliases a where a.model = v.model and a.version = v.version) as isinuse
+        from unnest(@paths) as path
+        cross join regexp_match(path, '([^/]+)/([0-9]{1,9})\.bin$') as parts
+        join versions v on model = parts[1] and version = parts[2]::int
+        order by isinuse desc, version
+        """;
+
     /// <summary>Stores a version's file in the connection's open transaction.</summary>
     public static async Task WriteAsync(
         NpgsqlConnection connection, string model, int version, Stream file, CancellationToken cancellation)
@@ -43,17 +53,9 @@ internal sealed class ArtefactStore(NpgsqlDataSource database, ArtefactFolder fo
                 cancellation),
             cancellation);
 
-    public Task<List<Artefact>> ListAsync(CancellationToken cancellation) => database.QueryAsync<Artefact>(
-        """
-        select model, version, artefact_file as name, artefact_sha256 as sha256,
-            exists (select from artefact_chunks c where (c.model, c.version, c.number) = (v.model, v.version, 0))
-                as isstored,
-            exists (select from aliases a where (a.model, a.version) = (v.model, v.version)) as isinuse
-        from versions v
-        order by isinuse desc, trained_at desc
-        """,
-        null,
-        cancellation);
+    /// <summary>Finds the versions of files whose paths end with model/version.bin.</summary>
+    public Task<List<Artefact>> FindAsync(string[] paths, CancellationToken cancellation) =>
+        database.QueryAsync<Artefact>(VersionsOfFiles, new { paths }, cancellation);
 
     /// <summary>Stores a file that only the folder has. Returns false if it is missing or corrupt.</summary>
     public async Task<bool> TryAdoptAsync(Artefact artefact, CancellationToken cancellation)
@@ -74,7 +76,10 @@ internal sealed class ArtefactStore(NpgsqlDataSource database, ArtefactFolder fo
     /// <summary>Stores the files that an older backup has next to its database.</summary>
     public async Task RecoverAsync(Restore restore, CancellationToken cancellation)
     {
-        foreach (var artefact in (await ListAsync(cancellation)).Where(artefact => !artefact.IsStored))
+        var files = await restore.Connection.QueryAsync<string>(
+            "select distinct name from restore_files", null, cancellation);
+        var artefacts = await FindAsync([.. files], cancellation);
+        foreach (var artefact in artefacts.Where(artefact => !artefact.IsStored))
         {
             await using var file = await FetchAsync(
                 artefact.Name,

@@ -1,15 +1,16 @@
 using System.Reflection;
-using Dapper;
 using Ecom.Cli.Backup;
+using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
+using Ecom.Ingestion;
 using Ecom.IntegrationTests.Infrastructure;
-using Ecom.Testing.Infrastructure;
-using Npgsql;
+using Ecom.IntegrationTests.Ingestion;
 using Xunit;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
 /// <summary>A backup is taken before an upgrade, so a restore works on tables that are not migrated yet.</summary>
-public sealed class ReleasedBackupTests(Backends backends) : IClassFixture<Backends>
+public sealed class ReleasedBackupTests(ManagedServers servers) : IClassFixture<ManagedServers>
 {
     // The last migration of each service in 931966d and in 284be759.
     private static readonly (string Schema, string Service, string[] LastMigrations)[] _released =
@@ -21,21 +22,37 @@ public sealed class ReleasedBackupTests(Backends backends) : IClassFixture<Backe
     ];
 
     [Theory]
-    [InlineData(0)]
-    [InlineData(1)]
-    public async Task A_restore_looks_for_messages_in_flight_in_the_tables_of_a_release(int release)
+    [InlineData(0, "004")]
+    [InlineData(1, "006")]
+    public async Task A_local_backup_of_a_release_is_restored_into_containers(int release, string lastShared)
     {
-        var database = (await backends.CreateEmptyDatabaseAsync("ingestion")).AdministratorConnectionString;
-        await using var connection = new NpgsqlConnection($"{database};Pooling=false");
-        await connection.OpenAsync();
+        var owners = (await servers.InstallAsync()).Owners.ToDictionary(owner => owner.Schema);
+        await servers.ReadAsync<int>("drop schema analytics");
         foreach (var (schema, service, last) in _released)
         {
-            await connection.ExecuteAsync($"create schema if not exists {schema}");
-            OldDatabase.MigrateTo(
-                last[release], schema, Assembly.Load($"Ecom.{service}"),
-                $"{database};Search Path={schema};Pooling=false");
+            var database = owners[schema].GetConnectionString(servers.Database, EcomSystem.Database);
+            OldDatabase.MigrateTo(last[release], schema, Assembly.Load($"Ecom.{service}"), database, lastShared);
         }
 
-        Assert.Equal(0, await new MessageRecovery(connection, DateTimeOffset.UtcNow).RepublishAsync(default));
+        var instance = new InstanceDirectory(servers.CreatePath());
+        var keys = ApiKeyFile.Ensure(instance);
+        instance.WritePrivate("config/shop.json", """{ "baseCurrency": "EUR" }""");
+        instance.WritePrivate(GivenSettings.RetentionFile, """{ "Ingestion__KeepLogDays": "0" }""");
+        instance.WritePrivate("storage/training/artefacts/fraud/1.bin", "model");
+        var backup = await servers.BackUpAsync(new InstanceFiles(instance));
+        var secrets = await servers.InstallAsync();
+
+        await servers.RestoreAsync(backup, secrets);
+
+        Assert.Equal(keys["admin"], secrets.Find("ECOM_KEY"));
+        Assert.Equal(instance.Secret(ServiceEnvironment.PrivacyKey), PrivacyKeyText.FromHashKey(secrets.HashKey));
+        Assert.Equal("Ingestion__KeepLogDays=0", Assert.Single(ContainerFiles.ReadVariables(backup)));
+        Assert.Equal("pending", await servers.ReadAsync<string>("select stage from analytics.restore_state"));
+        Assert.Equal("model"u8.ToArray(), await servers.ReadAsync<byte[]>(
+            "select content from training.restore_files where name = 'artefacts/fraud/1.bin'"));
+        await using var ingestion = await servers.StartAsync(
+            secrets, "ingestion", builder => builder.AddIngestion(), app => app.MapIngestion());
+        var shop = await IngestionFixture.GetAsync(ingestion, "/v1/shop", "admin");
+        Assert.Equal("EUR", shop.GetProperty("baseCurrency").GetString());
     }
 }

@@ -13,15 +13,14 @@ internal static class OldDatabase
     /// <param name="schema">Schema of the service.</param>
     /// <param name="service">The service.</param>
     /// <param name="connectionString">The database.</param>
-    public static void MigrateTo(string last, string schema, Assembly service, string connectionString)
+    /// <param name="lastShared">Number of the last migration of all services that runs.</param>
+    public static void MigrateTo(
+        string last, string schema, Assembly service, string connectionString, string lastShared = "999")
     {
         var result = DeployChanges.To
             .PostgresqlDatabase(connectionString)
-            .WithScriptsEmbeddedInAssembly(typeof(Migrator).Assembly, IsMigration)
-            .WithScriptsEmbeddedInAssembly(
-                service,
-                name => IsMigration(name)
-                    && string.CompareOrdinal(name.Split(".Migrations.")[1][..last.Length], last) <= 0)
+            .WithScriptsEmbeddedInAssembly(typeof(Migrator).Assembly, name => IsMigration(name, lastShared))
+            .WithScriptsEmbeddedInAssembly(service, name => IsMigration(name, last))
             .JournalToPostgresqlTable(schema, "schema_migrations")
             .WithVariablesDisabled()
             .Build()
@@ -29,7 +28,8 @@ internal static class OldDatabase
         Assert.True(result.Successful, result.Error?.Message);
     }
 
-    private static bool IsMigration(string resource) =>
+    private static bool IsMigration(string resource, string last) =>
         resource.Contains(".Migrations.", StringComparison.Ordinal)
-        && resource.EndsWith(".sql", StringComparison.Ordinal);
+        && resource.EndsWith(".sql", StringComparison.Ordinal)
+        && string.CompareOrdinal(resource.Split(".Migrations.")[1][..last.Length], last) <= 0;
 }

@@ -12,6 +12,7 @@ using Ecom.Ingestion.Operations;
 using Ecom.Ingestion.Orders;
 using Ecom.Ingestion.Products;
 using Ecom.Ingestion.RawLog;
+using Ecom.Ingestion.Restores;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Messaging.Failures;
 using Ecom.Storage.Jobs;
@@ -62,6 +63,15 @@ public sealed class IngestionPlanTests(Backends backends)
                case when i <= {{Many}} * 0.9 then now() - make_interval(years => (i <= 20)::int) end
         from generate_series(1, {{Many}}) i;
         """;
+
+    [Fact]
+    public async Task A_recovery_reads_only_its_page_of_the_log()
+    {
+        var last = await Database.QuerySingleAsync<long>(
+            "select max(transaction_id::text::bigint) from events", null, default);
+        var progress = new RepublishProgress { BackupAt = default, Position = last, EndPosition = last + 1 };
+        await AssertCheapAsync<RepublishStore>(store => store.ReadAsync(progress, default));
+    }
 
     [Fact]
     public async Task An_import_looks_up_only_the_keys_of_its_batch()

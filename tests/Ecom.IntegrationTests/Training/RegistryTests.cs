@@ -33,7 +33,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(("recommendation", 1, null, "gate"),
             (promoted.Model, promoted.Version, promoted.PreviousVersion, promoted.PromotedBy));
 
-        using var client = training.Service.CreateClient("read");
+        using var client = (await training.AddReplicaAsync(hasOwnFolder: true)).CreateClient("read");
         using var response = await client.GetAsync(promoted.ArtefactPath);
         var bytes = await response.Content.ReadAsByteArrayAsync();
         Assert.Equal(promoted.ArtefactSha256, Convert.ToHexStringLower(SHA256.HashData(bytes)));
@@ -176,10 +176,12 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
         await training.TrainAsync("item-knn");
         var file = training.ArtefactFile("recommendation", 1);
         var bytes = await File.ReadAllBytesAsync(file);
-        bytes[^1] ^= 1;
-        await File.WriteAllBytesAsync(file, bytes);
-
+        await File.WriteAllBytesAsync(file, bytes[..^1]);
         using var client = training.Service.CreateClient("read");
+        Assert.Equal(bytes, await client.GetByteArrayAsync("/v1/models/recommendation/versions/1/artefact"));
+
+        await File.WriteAllBytesAsync(file, bytes[..^1]);
+        await training.ExecuteAsync("update artefact_chunks set content = content || 'x'::bytea where version = 1");
         using var served = await client.GetAsync("/v1/models/recommendation/versions/1/artefact");
         Assert.Equal(HttpStatusCode.InternalServerError, served.StatusCode);
         Assert.Contains("damaged", await served.Content.ReadAsStringAsync());
@@ -191,6 +193,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(2, await training.ChampionAsync());
 
         File.Delete(file);
+        await training.ExecuteAsync("delete from artefact_chunks");
         using var missing = await client.GetAsync("/v1/models/recommendation/versions/1/artefact");
         Assert.Equal(HttpStatusCode.InternalServerError, missing.StatusCode);
     }

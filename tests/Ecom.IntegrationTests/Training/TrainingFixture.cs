@@ -39,6 +39,8 @@ internal sealed class TrainingFixture : IAsyncDisposable
     /// <summary>Gets the address of the broker that this service publishes to.</summary>
     public string Broker => _configuration["ConnectionStrings:RabbitMq"]!;
 
+    public string Postgres => _configuration["ConnectionStrings:Postgres"]!;
+
     /// <summary>Gets the last key that the feature store received.</summary>
     public string? KeySeen { get; private set; }
 
@@ -71,12 +73,18 @@ internal sealed class TrainingFixture : IAsyncDisposable
         return fixture;
     }
 
-    public async Task<ServiceHost> AddReplicaAsync()
+    public async Task<ServiceHost> AddReplicaAsync(bool hasOwnFolder = false)
     {
+        var configuration = _configuration.ToDictionary();
+        configuration["Storage:Path"] += hasOwnFolder ? $"/{Guid.NewGuid():N}" : "";
         var replica = await ServiceHost.StartAsync(
-            builder => builder.AddTraining(), app => app.MapTraining(), _configuration);
+            builder => builder.AddTraining(), app => app.MapTraining(), configuration);
         replica.Services.GetRequiredService<IBus>().ConnectConsumeObserver(_messages);
-        _replicas.Add(replica);
+        lock (_replicas)
+        {
+            _replicas.Add(replica);
+        }
+
         return replica;
     }
 

@@ -46,6 +46,10 @@ public sealed class TrainingPlanTests(Backends backends)
         """;
 
     [Fact]
+    public Task A_replica_looks_up_only_the_versions_in_its_folder() => AssertCheapAsync<ArtefactStore>(
+        async store => Assert.Single(await store.FindAsync([$"{Model}/7.bin", "notes.txt"], default)));
+
+    [Fact]
     public async Task List_queries_read_only_the_rows_they_return()
     {
         await AssertCheapAsync<RunStore>(runs => runs.ListAsync(null, null, null, Page, default));

@@ -1,0 +1,108 @@
+using System.Net.Http.Json;
+using Dapper;
+using Ecom.Cli.Backup;
+using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Setup;
+using Ecom.Console;
+using Ecom.Ingestion;
+using Ecom.Testing;
+using Npgsql;
+using Xunit;
+
+namespace Ecom.IntegrationTests.EndToEnd;
+
+/// <summary>Backs up and restores an installation that the command did not start.</summary>
+public sealed class ContainerBackupTests(ManagedServers servers) : IClassFixture<ManagedServers>
+{
+    [Fact]
+    public async Task A_stopped_shop_is_replaced_with_read_only_secrets_and_its_revoked_keys_stay_revoked()
+    {
+        var secrets = await servers.InstallAsync();
+        var (mounted, backup) = (Mount(secrets), "");
+        await (await StartIngestionAsync(secrets)).DisposeAsync();
+        await using (var console = await StartConsoleAsync(secrets))
+        {
+            using var client = console.CreateClient("admin");
+            using var created = await client.PostAsJsonAsync("/v1/keys", new { name = "a", scopes = new[] { "view" } });
+            created.EnsureSuccessStatusCode();
+            backup = await servers.BackUpAsync(new ContainerFiles(mounted));
+            await AssertFailsAsync("ecom_console", () => servers.RestoreAsync(backup, mounted, replace: true));
+        }
+
+        await AssertFailsAsync("--replace", () => servers.RestoreAsync(backup, mounted));
+        await servers.ReadAsync<int>("""
+            update console.api_keys set revoked_at = now();
+            insert into ingestion.shared_settings values ('keys', '[{}]'), ('shop', '{"name":"Newer"}')
+            """);
+        await using var biTool = await ConnectBiToolAsync();
+
+        await servers.RestoreAsync(backup, mounted, replace: true);
+
+        Assert.Equal(0, await servers.ReadAsync<int>("select count(*) from console.signing_key"));
+        await Assert.ThrowsAnyAsync<NpgsqlException>(() => biTool.ExecuteAsync("select 1"));
+
+        // A restore is repeated before any service has started.
+        await servers.RestoreAsync(backup, mounted, replace: true);
+        await (await StartConsoleAsync(secrets)).DisposeAsync();
+        await (await StartIngestionAsync(secrets)).DisposeAsync();
+        Assert.True(await servers.ReadAsync<bool>("select revoked_at is not null from console.api_keys"));
+        Assert.Equal("keys", await servers.ReadAsync<string>(
+            "select string_agg(name, ',') from ingestion.shared_settings"));
+        Assert.Equal(1, await servers.ReadAsync<int>("select count(*) from pg_database where datname ~ '^ecom'"));
+    }
+
+    [Fact]
+    public async Task A_new_installation_starts_only_with_the_secrets_of_a_finished_restore()
+    {
+        var lost = await servers.InstallAsync();
+        lost.Replace(hashKey: Convert.ToBase64String([.. Enumerable.Repeat(byte.MaxValue, 32)]));
+        await (await StartIngestionAsync(lost)).DisposeAsync();
+        var backup = await servers.BackUpAsync(new ContainerFiles(lost));
+        var secrets = await servers.InstallAsync();
+        var outdated = Mount(secrets);
+        await AssertFailsAsync("--secrets-only", () => servers.RestoreAsync(backup, outdated));
+
+        var restore = await DataRestore.PrepareAsync(
+            new ContainerFiles(secrets), backup, new RestoreOptions { SecretsOnly = true }, _ => { }, default);
+        await restore.RestoreFilesAsync(default);
+        await servers.RestoreAsync(backup, Mount(secrets));
+
+        Assert.Equal((lost.HashKey, lost.KeyFile), (secrets.HashKey, secrets.KeyFile));
+        await AssertFailsAsync("not the key of the restored shop", () => StartIngestionAsync(outdated));
+        await servers.ReadAsync<int>(string.Concat(
+            secrets.Owners.Select(owner => $"update {owner.Schema}.restore_state set stage = 'switching';")));
+        await AssertFailsAsync("interrupted", () => StartIngestionAsync(secrets));
+        await AssertFailsAsync("interrupted", () => servers.BackUpAsync(new ContainerFiles(secrets)));
+    }
+
+    private static async Task AssertFailsAsync(string reason, Func<Task> action) =>
+        Assert.Contains(reason, (await Assert.ThrowsAnyAsync<Exception>(action)).Message, StringComparison.Ordinal);
+
+    // Returns the part of the secrets that the command's pod sees.
+    private SecretsFolder Mount(SecretsFolder secrets)
+    {
+        var copy = Directory.CreateDirectory(Path.Combine(servers.CreatePath(), "cli"));
+        foreach (var file in new DirectoryInfo(Path.Combine(secrets.Root, "cli")).GetFiles())
+        {
+            file.CopyTo(Path.Combine(copy.FullName, file.Name));
+        }
+
+        return new SecretsFolder(copy.Parent!.FullName);
+    }
+
+    private async Task<NpgsqlConnection> ConnectBiToolAsync()
+    {
+        await using var administrator = new NpgsqlConnection(servers.Database);
+        await administrator.OpenAsync();
+        var password = await new BiLogin(administrator).EnableAsync(default);
+        var tool = new NpgsqlConnection($"{servers.Database};Username={BiLogin.Role};Password={password}");
+        await tool.OpenAsync();
+        return tool;
+    }
+
+    private Task<ServiceHost> StartIngestionAsync(SecretsFolder secrets) =>
+        servers.StartAsync(secrets, "ingestion", builder => builder.AddIngestion(), app => app.MapIngestion());
+
+    private Task<ServiceHost> StartConsoleAsync(SecretsFolder secrets) =>
+        servers.StartAsync(secrets, "console", builder => builder.AddConsole(), app => app.MapConsole());
+}
