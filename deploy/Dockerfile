@@ -1,32 +1,69 @@
-# One image for each service; docker-compose.yml builds them all.
+# One image for each service, and one for the command. docker-compose.yml builds them all.
 #   docker build -f deploy/Dockerfile --build-arg SERVICE=fraud -t ecom-fraud .
-FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+#   docker build -f deploy/Dockerfile --target cli --build-arg POSTGRES_VERSION=17 -t ecom-cli .
+
+# The major version of the server that the command backs up and restores.
+ARG POSTGRES_VERSION=15
+
+# The output runs on any processor, so the compiler never needs emulation.
+FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0 AS sources
+# The code checks are off, so that a new rule or advisory cannot stop the installation of a released version.
+ENV DOTNET_TieredPGO=0 PUBLISH_OPTIONS="-c Release -v q --nologo -p:RunAnalyzers=false -p:NuGetAudit=false"
 WORKDIR /src
-COPY Directory.Build.props Directory.Packages.props BannedSymbols.txt .editorconfig global.json Ecom.sln ./
-COPY deploy/services.slnf deploy/
+COPY Directory.* BannedSymbols.txt .editorconfig global.json Ecom.sln ./
 COPY shared shared
+
+FROM sources AS build-cli
+COPY deploy/cli deploy/cli
+COPY deploy/compose/redis.sh deploy/compose/bi-role.sql deploy/compose/
+COPY deploy/settings deploy/settings
+COPY deploy/helm/settings deploy/helm/settings
+RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked \
+    dotnet publish deploy/cli $PUBLISH_OPTIONS -o /out \
+    && printf '#!/bin/sh\nexec dotnet /app/ecom-cli.dll "$@"\n' > /out/ecom \
+    && chmod 755 /out/ecom
+
+FROM sources AS build-services
+COPY deploy/services.slnf deploy/
 COPY services services
-# Build all services before SERVICE is declared, so that all images share this layer.
-RUN DOTNET_TieredPGO=0 dotnet build deploy/services.slnf -c Release -v q --nologo -p:RunAnalyzers=false
+# The start script gives every image the same entry point. Only training needs the native library for deep models.
+RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked \
+    set -e; \
+    dotnet publish deploy/services.slnf $PUBLISH_OPTIONS; \
+    mkdir /out /data; \
+    for file in services/*/*.csproj; do \
+        project=$(basename "$file" .csproj); \
+        out=/out/$(basename "$(dirname "$file")"); \
+        mv "artifacts/publish/$project/release" "$out"; \
+        printf '#!/bin/sh\nexec dotnet "/app/%s.dll" "$@"\n' "$project" > "$out/start"; \
+        chmod 755 "$out/start"; \
+    done; \
+    mv artifacts/torch /out/training/torch; \
+    rm -r artifacts
 
-ARG SERVICE
-# Assemblies are named after their projects. The start script gives every image the same entry point.
-RUN dotnet publish "services/$SERVICE" -c Release --no-build --nologo -o /out \
-    && project=$(basename services/"$SERVICE"/*.csproj .csproj) \
-    && printf '#!/bin/sh\nexec dotnet "/app/%s.dll" "$@"\n' "$project" > /out/start \
-    && chmod 755 /out/start \
-    # Only the training service needs the native library for deep models.
-    && if [ "$SERVICE" = training ]; then cp -rL artifacts/torch /out/torch; fi \
-    && mkdir /data
+FROM mcr.microsoft.com/dotnet/aspnet:10.0 AS runtime
 
-FROM mcr.microsoft.com/dotnet/aspnet:10.0
+# An older pg_dump refuses a server, and a newer pg_restore can fail on it, so they come from the server's own image.
+FROM postgres:$POSTGRES_VERSION AS cli
+COPY --from=runtime /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
+COPY --from=runtime /usr/share/dotnet /usr/share/dotnet
+COPY --from=build-cli /out /app
+ENV PATH=/app:/usr/share/dotnet:$PATH HOME=/tmp SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt \
+    DOTNET_RUNNING_IN_CONTAINER=true
+WORKDIR /tmp
+USER 1654
+ENTRYPOINT ["ecom"]
+CMD ["--help"]
+
+FROM runtime AS service
 # LightGBM needs OpenMP.
 RUN apt-get update -qq \
     && apt-get install -qq -y --no-install-recommends libgomp1 \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /app
-COPY --from=build /out .
-COPY --from=build --chown=1654:1654 /data /data
+COPY --from=build-services --chown=1654:1654 /data /data
+ARG SERVICE
+COPY --from=build-services /out/$SERVICE .
 ENV ASPNETCORE_HTTP_PORTS=8080 Storage__Path=/data
 EXPOSE 8080
 USER 1654

@@ -51,22 +51,20 @@ internal sealed record ServerContainer
     public static ServerContainer Create(InstanceDirectory instance, RabbitMqServer server) => new()
     {
         Server = RabbitMqServer.Name,
-        Image = "rabbitmq:3.13-management",
+
+        // 4.2 is the last series that opens the data of 3.13, which earlier versions ran.
+        Image = "rabbitmq:4.2-management",
         Port = 5672,
         DataPath = "/var/lib/rabbitmq",
-        Environment = new()
-        {
-            ["RABBITMQ_DEFAULT_USER"] = RabbitMqServer.User,
-            ["RABBITMQ_DEFAULT_PASS"] = instance.Secret(RabbitMqServer.Name),
-            ["RABBITMQ_DEFAULT_VHOST"] = RabbitMqServer.VirtualHost,
-        },
+        Environment = new() { ["DEFINITIONS"] = BrokerDefinitions.Create(instance.Secret(RabbitMqServer.Name)) },
 
         // RabbitMQ takes these settings only from a file.
         Arguments =
         [
             "sh", "-c",
-            "echo \"$0\" >/etc/rabbitmq/conf.d/20-ecom.conf && exec docker-entrypoint.sh rabbitmq-server",
-            DeploymentFiles.ReadText("rabbitmq.conf"),
+            "echo \"$0\" >/etc/rabbitmq/conf.d/20-ecom.conf && printenv DEFINITIONS >/etc/rabbitmq/ecom.json"
+            + " && exec docker-entrypoint.sh rabbitmq-server",
+            DeploymentFiles.ReadText("rabbitmq.conf") + BrokerDefinitions.GetSettings("/etc/rabbitmq/ecom.json"),
         ],
         IsReady = server.IsReadyAsync,
     };

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Npgsql;
 
@@ -81,7 +82,8 @@ internal static partial class ComposeSecrets
             folder.Write($"{server}/password", password);
         }
 
-        folder.Write("rabbitmq/rabbitmq.conf", $"default_pass = {passwords["rabbitmq"]}\n");
+        folder.Write("rabbitmq/rabbitmq.conf", BrokerDefinitions.GetSettings("/run/secrets/definitions.json"));
+        folder.Write("rabbitmq/definitions.json", BrokerDefinitions.Create(passwords["rabbitmq"]));
         return new()
         {
             ["ECOM_POSTGRES"] = new NpgsqlConnectionStringBuilder("Host=postgres;Username=postgres")
