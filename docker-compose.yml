@@ -29,6 +29,7 @@ x-command: &command
   entrypoint: [sh, deploy/compose/command.sh]
   working_dir: /checkout
   environment:
+    ECOM_COMMAND: docker compose run --rm ecom
     ECOM_URL: "http://{service}:8080"
     ECOM_SIGN_IN_URL: http://127.0.0.1:${CONSOLE_PORT:-5108}
     ECOM_SECRETS: .local/compose

@@ -12,6 +12,7 @@ ENV DOTNET_TieredPGO=0 PUBLISH_OPTIONS="-c Release -v q --nologo -p:RunAnalyzers
 WORKDIR /src
 COPY Directory.* BannedSymbols.txt .editorconfig global.json Ecom.sln ./
 COPY shared shared
+COPY services services
 
 FROM sources AS build-cli
 COPY deploy/cli deploy/cli
@@ -25,7 +26,6 @@ RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked
 
 FROM sources AS build-services
 COPY deploy/services.slnf deploy/
-COPY services services
 # The start script gives every image the same entry point. Only training needs the native library for deep models.
 RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked \
     set -e; \

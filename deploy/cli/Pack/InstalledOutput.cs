@@ -2,9 +2,11 @@ using System.Text;
 
 namespace Ecom.Cli.Pack;
 
-/// <summary>Replaces <c>./ecom</c> with <c>ecom</c> in the output of the installed command.</summary>
+/// <summary>Replaces <c>./ecom</c> in the output with what runs the installed command.</summary>
 internal sealed class InstalledOutput(TextWriter output) : TextWriter
 {
+    private static readonly string _command = Environment.GetEnvironmentVariable("ECOM_COMMAND") ?? "ecom";
+
     public override Encoding Encoding => output.Encoding;
 
     public override void Write(char value) => output.Write(value);
@@ -16,6 +18,6 @@ internal sealed class InstalledOutput(TextWriter output) : TextWriter
     public override void Flush() => output.Flush();
 
     private static string? Rename(string? text) => text?
-        .Replace("./ecom ", "ecom ", StringComparison.Ordinal)
+        .Replace("./ecom ", $"{_command} ", StringComparison.Ordinal)
         .Replace("ecom-cli", "ecom", StringComparison.Ordinal);
 }

@@ -19,12 +19,23 @@ internal static partial class ComposeSecrets
     /// <param name="envFile">Compose's .env, in which earlier versions kept the secrets. It need not exist.</param>
     public static void Ensure(SecretsFolder folder, string envFile)
     {
-        var variables = ReadVariables(envFile);
+        try
+        {
+            Ensure(folder, ReadVariables(envFile));
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new SetupException($"{failure.Message} One user must own .env and the secrets folder.", failure);
+        }
+    }
+
+    private static void Ensure(SecretsFolder folder, Dictionary<string, string> variables)
+    {
         if (folder.KeyFile is not null && folder.Find(SecretsFolder.HashKeyName) is null
             && !variables.ContainsKey(SecretsFolder.HashKeyName))
         {
             throw new SetupException(
-                $"{folder.Root} has the API keys of an installation whose other secrets are not in {envFile}. "
+                $"{folder.Root} has the API keys of an installation whose other secrets are not in .env. "
                 + "Put that file back. To start a new shop instead, delete the folder and the volumes.");
         }
 

@@ -46,8 +46,9 @@ internal sealed class SecretsFolder(string path)
     {
         try
         {
-            return JsonSerializer.Deserialize<SortedDictionary<string, string>>(
+            var keys = JsonSerializer.Deserialize<SortedDictionary<string, string>>(
                 Read(ClearKeysName) ?? Find(ClearKeysName) ?? "{}") ?? [];
+            return keys.Values.Any(string.IsNullOrEmpty) ? throw new JsonException("A key is empty.") : keys;
         }
         catch (JsonException failure)
         {
@@ -64,7 +65,7 @@ internal sealed class SecretsFolder(string path)
         string[] names = ["ECOM_POSTGRES", "ECOM_REDIS", "ECOM_RABBITMQ"];
         var addresses = names.ToDictionary(name => name, name => read(name) is { Length: > 0 } value
             ? value
-            : Find(name) ?? throw new SetupException($"Set {name} to the address at which the services reach it."));
+            : Find(name) ?? throw new SetupException($"Set {name} to the server's address, as services see it."));
         _ = GivenAddresses.FromEnvironment(addresses.GetValueOrDefault);
 
         // A new privacy key would separate all stored customers from their future events.
@@ -93,7 +94,7 @@ internal sealed class SecretsFolder(string path)
 
         // The hashes come first, because a plain-text key without its hash counts as revoked.
         Write(KeyFileName, keyFile);
-        Write(ClearKeysName, JsonSerializer.Serialize(clear, _json));
+        Write(ClearKeysName, JsonSerializer.Serialize(new SortedDictionary<string, string>(clear), _json));
         Set(KeyFileName, keyFile);
         Set(ClearKeysName, Read(ClearKeysName)!);
         Set("ECOM_KEY", clear["admin"]);

@@ -1,5 +1,5 @@
 using Ecom.Cli.Infrastructure;
-using Ecom.IntegrationTests.Infrastructure;
+using Ecom.Cli.Setup;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Npgsql;
@@ -51,12 +51,13 @@ public sealed class BiViewTests(AnalyticsFixture analytics) : AnalyticsTest(anal
     public async Task Compose_enables_the_login_while_it_has_a_password()
     {
         var (database, password) = (Analytics.Database.AdministratorConnectionString, $"{Guid.NewGuid()}");
+        var name = new NpgsqlConnectionStringBuilder(database).Database!;
         await using var tool = Connect(password);
 
-        await ComposeRoleTests.RunScriptAsync(database, $"BI_PASSWORD={password}");
+        await DatabaseSetup.RunAsync(database, name, [], password, default);
         Assert.Equal(0, await tool.QuerySingleAsync<long>("select count(*) from bi_visits", null, default));
 
-        await ComposeRoleTests.RunScriptAsync(database, "BI_PASSWORD=");
+        await DatabaseSetup.RunAsync(database, name, [], biPassword: "", default);
         await Assert.ThrowsAsync<PostgresException>(() => tool.ExecuteAsync("select", null, default));
     }
 

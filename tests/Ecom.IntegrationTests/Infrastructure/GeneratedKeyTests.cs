@@ -1,28 +1,30 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.Cli.Setup;
 using Ecom.IntegrationTests.Hosting;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Infrastructure;
 
-/// <summary>Tests the key files that <c>./ecom up</c> and Compose's <c>secrets.sh</c> write.</summary>
+/// <summary>Tests the key files that <c>./ecom up</c> and <c>./ecom secrets</c> write.</summary>
 public sealed class GeneratedKeyTests : IDisposable
 {
     private readonly InstanceDirectory _instance = new(Directory.CreateTempSubdirectory("ecom-keys-").FullName);
 
-    private string ComposeKeys => Path.Combine(_instance.Root, ".local/compose/keys.json");
+    private SecretsFolder Secrets => new(Path.Combine(_instance.Root, ".local/compose"));
+
+    private string ComposeKeys => Path.Combine(Secrets.Root, "keys.json");
 
     public void Dispose() => Directory.Delete(_instance.Root, recursive: true);
 
     [Fact]
-    public async Task Compose_and_the_command_give_each_client_the_same_rights()
+    public void Compose_and_the_command_give_each_client_the_same_rights()
     {
         ApiKeyFile.Ensure(_instance);
-        await RunScriptAsync();
+        GenerateForCompose();
 
         Assert.Equal(Describe(ApiKeyFile.HashedPath(_instance)), Describe(ComposeKeys));
         Assert.Contains("""training ["service","ops","read"] 100000 """, Describe(ComposeKeys));
@@ -31,10 +33,10 @@ public sealed class GeneratedKeyTests : IDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task The_script_repairs_an_older_key_file_and_keeps_the_owners_changes(bool isIndented)
+    public async Task Compose_repairs_an_older_key_file_and_keeps_the_owners_changes(bool isIndented)
     {
-        await RunScriptAsync();
-        var secrets = await File.ReadAllTextAsync(Path.Combine(_instance.Root, ".env"));
+        GenerateForCompose();
+        var secrets = Secrets.ReadClearKeys();
         var keys = Read(ComposeKeys);
         JsonObject Find(string client) => keys.Single(key => (string?)key!["client"] == client)!.AsObject();
         Find("training")["scopes"] = new JsonArray("read");
@@ -46,11 +48,11 @@ public sealed class GeneratedKeyTests : IDisposable
         await File.WriteAllTextAsync(ComposeKeys, isIndented ? keys.Root.ToString() : keys.Root.ToJsonString());
         var before = Describe(ComposeKeys);
 
-        await RunScriptAsync();
+        GenerateForCompose();
 
-        Assert.Equal(["""training ["ops","service","read"] 100000 """], Describe(ComposeKeys).Except(before));
+        Assert.Equal(["""training ["read","service","ops"] 100000 """], Describe(ComposeKeys).Except(before));
         Assert.Equal(before.Length, Describe(ComposeKeys).Length);
-        Assert.Equal(secrets, await File.ReadAllTextAsync(Path.Combine(_instance.Root, ".env")));
+        Assert.Equal(secrets, Secrets.ReadClearKeys());
     }
 
     [Theory]
@@ -117,25 +119,22 @@ public sealed class GeneratedKeyTests : IDisposable
     }
 
     [Fact]
-    public async Task A_shops_own_key_named_analytics_is_left_alone_when_the_service_gets_its_key()
+    public void A_shops_own_key_named_analytics_is_left_alone_when_the_service_gets_its_key()
     {
         var hash = Convert.ToHexStringLower(SHA256.HashData("theirs"u8));
         var keys = $$"""{"keys":[{"client":"analytics","sha256":"{{hash}}","scopes":["ingest"]}]}""";
         _instance.WritePrivate("config/keys.json", keys);
         _instance.WritePrivate("secrets/keys.json", """{"analytics":"theirs"}""");
         _instance.WritePrivate(".local/compose/keys.json", keys);
-        var environment = _instance.WritePrivate(".env", "PRIVACY_HASH_KEY=old\nANALYTICS_KEY=theirs");
+        _instance.WritePrivate(".env", "PRIVACY_HASH_KEY=old\nANALYTICS_KEY=theirs");
 
         var generated = ApiKeyFile.Ensure(_instance);
-        await RunScriptAsync();
+        GenerateForCompose();
 
         Assert.All(ServiceDefinition.All, service => Assert.NotEqual("theirs", generated[service.Client]));
         Assert.All([ApiKeyFile.HashedPath(_instance), ComposeKeys], path => Assert.Equal(
             ["""analytics ["ingest"]  """, """analytics-service ["service","read","view"] 100000 """],
             Describe(path).Where(key => key.StartsWith("analytics", StringComparison.Ordinal))));
-        var compose = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docker-compose.yml"));
-        var defined = (await File.ReadAllLinesAsync(environment)).Select(line => line.Split('=')[0]);
-        Assert.Empty(Regex.Matches(compose, @"\$\{(\w+):\?").Select(used => used.Groups[1].Value).Except(defined));
     }
 
     private static JsonArray Read(string path) => JsonNode.Parse(File.ReadAllText(path))!["keys"]!.AsArray();
@@ -146,14 +145,5 @@ public sealed class GeneratedKeyTests : IDisposable
             + key["origins"]?.ToJsonString()).Order(StringComparer.Ordinal),
     ];
 
-    private async Task RunScriptAsync()
-    {
-        var deploy = Path.Combine(_instance.Root, "deploy");
-        foreach (var folder in new[] { "compose", "settings" })
-        {
-            ProgramCopy.Update(Path.Combine(Repository.Root, "deploy", folder), Path.Combine(deploy, folder));
-        }
-
-        await ExternalCommand.RunAsync(Path.Combine(deploy, "compose/secrets.sh"), [], default);
-    }
+    private void GenerateForCompose() => ComposeSecrets.Ensure(Secrets, Path.Combine(_instance.Root, ".env"));
 }

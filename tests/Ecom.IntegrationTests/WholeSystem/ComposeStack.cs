@@ -1,36 +1,40 @@
+using System.Text.Json.Nodes;
+using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.Cli.Setup;
 using Xunit;
 
 namespace Ecom.IntegrationTests.WholeSystem;
 
-/// <summary>Runs docker-compose.yml from a copy of the checkout, with its own secrets, ports and images.</summary>
+/// <summary>Runs the demo with Compose from a copy of the checkout, with its own secrets, ports and images.</summary>
 public sealed class ComposeStack : IAsyncLifetime
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("ecom-compose-").FullName;
+    private readonly InstanceDirectory _instance;
 
-    public ComposeStack() => Instance = new InstanceDirectory(Path.Combine(_folder, ".local"));
+    public ComposeStack() => _instance = new InstanceDirectory(GetPath(".local"));
 
-    /// <summary>Holds the ports and keys in the form that the command's clients read.</summary>
-    internal InstanceDirectory Instance { get; }
+    public string DemoOutput { get; private set; } = "";
+
+    internal SecretsFolder Secrets => new(GetPath(".local/compose"));
 
     public async Task InitializeAsync()
     {
         Assert.True(await DockerInfrastructure.IsAvailableAsync(default), "This test needs a running Docker engine.");
         await CopyCheckoutAsync();
-        await ExternalCommand.RunAsync(Path.Combine(_folder, "deploy/compose/secrets.sh"), [], default);
-        File.Copy(Path.Combine(Instance.Root, "compose/clear-keys.json"), ApiKeyFile.ClearPath(Instance));
-        List<string> images = ["services:"];
+        string[] commands = ["secrets", "setup", "ecom", "demo"];
+        List<string> images = ["services:", .. commands.Select(name => $"  {name}: {{ image: ecom-test-cli }}")];
         foreach (var service in ServiceDefinition.All)
         {
-            var port = await Instance.Ports.AssignAsync(service.Name, default);
+            var port = await _instance.Ports.AssignAsync(service.Name, default);
             await File.AppendAllLinesAsync(
                 Path.Combine(_folder, ".env"), [$"{service.Schema.ToUpperInvariant()}_PORT={port}"]);
             images.Add($"  {service.Name}: {{ image: ecom-test-{service.Name} }}");
         }
 
         await File.WriteAllLinesAsync(Path.Combine(_folder, "docker-compose.override.yml"), images);
-        await ComposeAsync("up", "--build", "--wait");
+        DemoOutput = await ComposeAsync("run", "--rm", "--build", "demo", "--json", "demo.json");
     }
 
     public async Task DisposeAsync()
@@ -47,8 +51,29 @@ public sealed class ComposeStack : IAsyncLifetime
 
     public Task<string> ComposeAsync(params string[] arguments) => ExternalCommand.RunAsync(
         "docker",
-        ["compose", "--project-directory", _folder, "--project-name", $"ecom-test-{Instance.Hash}", .. arguments],
+        ["compose", "--project-directory", _folder, "--project-name", $"ecom-test-{_instance.Hash}", .. arguments],
         default);
+
+    /// <summary>Runs the command in its container, and throws if it fails.</summary>
+    public Task<string> RunAsync(params string[] arguments) => ComposeAsync(["run", "--rm", "ecom", .. arguments]);
+
+    public async Task<JsonArray> InspectAsync()
+    {
+        var ids = (await ComposeAsync("ps", "--all", "--quiet")).Split();
+        return JsonNode.Parse(await ExternalCommand.RunAsync("docker", ["inspect", .. ids], default))!.AsArray();
+    }
+
+    public string GetPath(string relative) => Path.Combine(_folder, relative);
+
+    /// <summary>Connects to the published ports with the current admin key.</summary>
+    internal SystemClient Connect()
+    {
+        var variables = ServiceDefinition.All.ToDictionary(
+            service => $"ECOM_{service.Schema.ToUpperInvariant()}_URL",
+            service => $"{ServiceEnvironment.GetAddress(_instance, service)}");
+        variables["ECOM_KEY"] = Secrets.ReadClearKeys()["admin"];
+        return new SystemClient(Installation.FindRemote(variables.GetValueOrDefault)!);
+    }
 
     private async Task CopyCheckoutAsync()
     {

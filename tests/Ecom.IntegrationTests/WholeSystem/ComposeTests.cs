@@ -1,10 +1,8 @@
+using System.Net;
+using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
-using Ecom.Cli.Import;
 using Ecom.Cli.Services;
-using Ecom.Cli.Training;
-using Ecom.Import.Sending;
 using Ecom.IntegrationTests.ConsoleTasks;
-using Ecom.Simulator;
 using Ecom.Testing;
 using Xunit;
 
@@ -15,40 +13,54 @@ namespace Ecom.IntegrationTests.WholeSystem;
 public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStack>
 {
     [Fact]
-    public async Task A_shop_is_loaded_every_default_model_is_trained_and_all_services_respond()
+    public async Task The_demo_and_an_import_survive_a_Redis_crash_and_a_restore_into_empty_volumes()
     {
-        using var client = new SystemClient(stack.Instance);
-        var gateway = IngestionGateway.Connect(
-            client.Address("ingestion"), ApiKeyFile.Read(stack.Instance)["simulator"], TimeProvider.System);
-        var simulation = new SimulationRun(gateway, TimeProvider.System, stack.Instance.Root);
-        var shop = new ShopOptions { Products = 80, Customers = 600, StolenShare = 0.06 };
-
-        var history = await simulation.LoadHistoryAsync(shop, rate: 0, (_, _, _) => { }, default);
+        // This client keeps the first admin key, which must work again after the restore.
+        using var client = stack.Connect();
+        var customer = await AssertDemoWorksAsync(client);
+        var yesterday = TimeProvider.System.GetUtcNow().AddDays(-1);
+        await File.WriteAllTextAsync(stack.GetPath("orders.csv"), $"""
+            order_id,customer_id,date,product_id,name,quantity,price
+            imported-1,imported,{yesterday:yyyy-MM-dd},imported-mug,Mug,2,7.50
+            """);
+        await stack.RunAsync("import", "orders.csv", "--yes", "--no-training");
         await new Backlog(client).DrainAsync(_ => { }, default);
-        await new TrainingRuns(client, "test").RunAsync(DemoRun.Models, _ => { }, default);
-        var live = await simulation.RunOnTopAsync(new OnTopOptions(), rate: 0, (_, _, _) => { }, default);
-        await new Backlog(client).DrainAsync(_ => { }, default);
-        await new FirstDecisions(client).PrepareAsync(_ => { }, default);
-        var responses = await new DemoResults(client).CollectAsync(
-            history, live, SavedShop.Load(stack.Instance.Root)!, () => 0, default);
 
-        var runs = (await client.GetAsync("training", "/v1/runs", default)).Rows()
-            .Select(run => $"{run["trainer"]} {run["state"]}{run["error"]}").ToArray();
-        Assert.All(DemoRun.Models, model => Assert.True(
-            runs.Contains($"{model.Trainer} succeeded"), string.Join('\n', runs)));
-        Assert.True(history.AddsUp);
-        Assert.Contains(
-            responses.Features!["features"].Rows(),
-            feature => $"{feature["name"]}".StartsWith("customer_orders", StringComparison.Ordinal)
-                && (double?)feature["value"] > 0);
-        Assert.Equal("personal", (string?)responses.Recommendations!["items"]![0]!["source"]);
-        Assert.Equal(responses.Customer, (string?)responses.Profile!["customerId"]);
-        Assert.NotEmpty(responses.Segments.Rows());
-        Assert.Equal(3, responses.Forecasts.Count);
-        Assert.NotEmpty(responses.FraudAlerts);
+        await stack.ComposeAsync("kill", "redis");
+        await stack.ComposeAsync("up", "--wait", "redis");
+        await stack.RunAsync("verify");
+
+        await stack.RunAsync("backup", "backups/first");
+        var hashKey = stack.Secrets.HashKey;
+        await stack.ComposeAsync("down", "--volumes");
+        Directory.Delete(stack.Secrets.Root, recursive: true);
+        await stack.ComposeAsync("run", "--rm", "setup");
+        await stack.RunAsync("restore", "backups/first");
+        await stack.ComposeAsync("up", "--detach");
+        await stack.RunAsync("verify");
+
+        Assert.Equal(hashKey, stack.Secrets.HashKey);
+        Assert.NotNull(await client.GetAsync("profiling", "/v1/customers/imported/profile", default));
+        await Eventually.ReadAsync(
+            () => client.GetAsync("recommendation", $"/v1/recommendations?customerId={customer}", default),
+            list => (string?)list!["items"]![0]!["source"] == "personal");
         var payment = new { paymentId = "first", customerId = "new", amount = 700, currency = "GBP" };
         Assert.Equal("Allow", (string?)(await client.PostAsync("fraud", "/v1/assess", payment, default))!["decision"]);
-        await InstalledConsole.AssertWorksAsync(client);
+    }
+
+    [Fact]
+    public async Task Containers_are_read_only_have_memory_limits_and_show_no_secret()
+    {
+        var containers = await stack.InspectAsync();
+
+        Assert.All(containers, container => Assert.True((bool)container!["HostConfig"]!["ReadonlyRootfs"]!));
+        Assert.Equal(
+            ServiceDefinition.All.Count - 2,
+            containers.Count(container => (long)container!["HostConfig"]!["Memory"]! == 512 << 20));
+        var secrets = Directory.GetFiles(Path.Combine(stack.Secrets.Root, "cli"), "*_PASSWORD").Select(File.ReadAllText)
+            .Concat(stack.Secrets.ReadClearKeys().Values).Append(stack.Secrets.HashKey);
+        var text = containers.ToJsonString() + await stack.ComposeAsync("logs");
+        Assert.DoesNotContain(secrets, secret => secret.Length > 0 && text.Contains(secret, StringComparison.Ordinal));
     }
 
     [Theory]
@@ -57,7 +69,7 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
     [InlineData("training", "libtorch")]
     public async Task The_image_loads_its_native_libraries(string service, string library)
     {
-        using var client = new SystemClient(stack.Instance);
+        using var client = stack.Connect();
 
         await Eventually.ReadAsync(
             async () => (await client.TryReadHealthAsync(service, default)).Rows()
@@ -71,5 +83,34 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
         Assert.Equal("off", await stack.ComposeAsync("exec", "postgres", "psql", "-U", "postgres", "-Atc", "show jit"));
         Assert.Equal(
             "appendonly\nyes", await stack.ComposeAsync("exec", "redis", "redis-cli", "config", "get", "appendonly"));
+        Assert.Contains(
+            "delivery-limit",
+            await stack.ComposeAsync("exec", "rabbitmq", "rabbitmqctl", "list_policies", "-p", "ecom"),
+            StringComparison.Ordinal);
+    }
+
+    /// <returns>A customer with personal recommendations.</returns>
+    private async Task<string> AssertDemoWorksAsync(SystemClient client)
+    {
+        var runs = (await client.GetAsync("training", "/v1/runs", default)).Rows()
+            .Select(run => $"{run["trainer"]} {run["state"]}{run["error"]}").ToArray();
+        Assert.All(DemoRun.Models, model => Assert.True(
+            runs.Contains($"{model.Trainer} succeeded"), string.Join('\n', runs)));
+        var results = JsonNode.Parse(await File.ReadAllTextAsync(stack.GetPath("demo.json")))!;
+        Assert.Equal("personal", (string?)results["recommendations"]!["items"]![0]!["source"]);
+        Assert.Equal(3, results["forecasts"]!.AsArray().Count);
+        Assert.NotEmpty(results["fraudAlerts"]!.AsArray());
+
+        var link = Assert.Single(
+            stack.DemoOutput.Split(),
+            word => word.StartsWith($"{client.Address("console")}", StringComparison.Ordinal));
+        using var http = new HttpClient();
+        using var page = await http.GetAsync(new Uri(link));
+        Assert.Equal(HttpStatusCode.OK, page.StatusCode);
+        await InstalledConsole.AssertWorksAsync(client);
+
+        // A container that exceeds its memory limit is restarted.
+        Assert.All(await stack.InspectAsync(), container => Assert.Equal(0, (int)container!["RestartCount"]!));
+        return (string)results["customer"]!;
     }
 }

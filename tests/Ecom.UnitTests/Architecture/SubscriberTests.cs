@@ -28,19 +28,6 @@ public sealed partial class SubscriberTests
         GetQueues(message => message.Namespace == "Ecom.Contracts.Profiles"),
         Subscribers.GetQueues("profiling").Order(StringComparer.Ordinal));
 
-    [Theory]
-    [InlineData("ingestion")]
-    [InlineData("training")]
-    [InlineData("profiling")]
-    public void Compose_waits_for_the_same_queues(string service)
-    {
-        var compose = File.ReadAllText(Path.Combine(Repository.Root, "docker-compose.yml"));
-        var section = compose[compose.IndexOf($"\n  {service}:\n", StringComparison.Ordinal)..];
-        section = section[..section.IndexOf("ports:", StringComparison.Ordinal)];
-
-        Assert.Contains($"deploy/helm/settings/{service}.env", section, StringComparison.Ordinal);
-    }
-
     private static IEnumerable<string> GetQueues(Func<Type, bool> isWanted) => ServiceDefinition.All
         .SelectMany(service => System.Reflection.Assembly.Load(service.Assembly).GetTypes()
             .SelectMany(type => type.GetInterfaces())
