@@ -35,6 +35,9 @@ internal sealed class Installation
         ? Path.Combine(Local.Root, "imports")
         : CreateImportFolder(GetAddress("ingestion").AbsoluteUri, _read("ECOM_HOME"));
 
+    /// <summary>Whether the user has set a key for a remote installation.</summary>
+    public bool HasGivenKey => _read("ECOM_KEY") is not null;
+
     public static implicit operator Installation(InstanceDirectory instance) => new(instance);
 
     /// <summary>Returns the installation that the variables select, or else the local one.</summary>

@@ -4,7 +4,7 @@ using Ecom.Import.Sending;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>Asks a service for its status, which needs no key.</summary>
+/// <summary>Asks a service for its status, which needs a key only on a public port.</summary>
 internal static class ServiceProbe
 {
     private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(15);
@@ -26,12 +26,17 @@ internal static class ServiceProbe
         {
             using var http = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false });
             http.Timeout = _timeout;
+            if (installation.HasGivenKey)
+            {
+                http.DefaultRequestHeaders.Add("X-Api-Key", installation.GetKey());
+            }
+
             using var response = await http.GetAsync(new Uri(address, "health/ready?brief=true"), cancellation);
             var health = response.Content.Headers.ContentType?.MediaType == "application/json"
                 ? JsonNode.Parse(await response.Content.ReadAsByteArrayAsync(cancellation)) as JsonObject
                 : null;
             return health?["checks"] is not JsonArray
-                ? Fail(await HttpFailure.DescribeAsync(response, cancellation))
+                ? Fail(await ServiceRequests.DescribeAsync(response, installation, cancellation))
                 : (string?)health["service"] is { } other && other != service
                 ? Fail($"is the address of {other}. Check the URL and the proxy's routes.")
                 : AddNotes(status with { Ready = response.IsSuccessStatusCode, Responds = true }, health);

@@ -43,6 +43,14 @@ internal static class ServiceRequests
             // It is reported below.
         }
 
+        throw new SetupException(
+            $"{response.RequestMessage?.RequestUri} {await DescribeAsync(response, installation, cancellation)}");
+    }
+
+    /// <summary>Explains an unexpected response, as the rest of a sentence that names the URL.</summary>
+    public static async Task<string> DescribeAsync(
+        HttpResponseMessage response, Installation? installation, CancellationToken cancellation)
+    {
         var hint = HttpFailure.IsForeign(response) ? "" : (response.StatusCode, installation) switch
         {
             (HttpStatusCode.Unauthorized, { Local: not null }) =>
@@ -54,6 +62,6 @@ internal static class ServiceRequests
             _ => "",
         };
         var reason = (await HttpFailure.DescribeAsync(response, cancellation)).TrimEnd('.');
-        throw new SetupException($"{response.RequestMessage?.RequestUri} {reason}.{hint}");
+        return $"{reason}.{hint}";
     }
 }

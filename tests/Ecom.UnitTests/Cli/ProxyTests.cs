@@ -89,8 +89,26 @@ public sealed class ProxyTests
         Assert.Equal(3, requests);
     }
 
-    private static SystemClient Connect(WebApplication proxy) =>
-        new(Installation.FindRemote(name => name == "ECOM_URL" ? $"{proxy.Urls.First()}/{{service}}" : null)!, "key");
+    [Fact]
+    public async Task Status_sends_the_key_that_a_public_port_requires_and_names_failing_checks()
+    {
+        var checks = new[] { new { name = "redis", status = "Unhealthy", description = "Redis is down." } };
+        await using var proxy = await StartAsync(http => http.Request.Headers["X-Api-Key"] == "key"
+            ? Results.Json(new { checks }, statusCode: 503)
+            : Results.Unauthorized());
+        using var client = Connect(proxy);
+
+        var status = await ServiceProbe.ReadAsync(client.Installation, "fraud", default);
+
+        Assert.Equal((false, "Redis is down."), (status.Ready, status.Problem));
+    }
+
+    private static SystemClient Connect(WebApplication proxy) => new(Installation.FindRemote(name => name switch
+    {
+        "ECOM_URL" => $"{proxy.Urls.First()}/{{service}}",
+        "ECOM_KEY" => "key",
+        _ => null,
+    })!);
 
     private static async Task<WebApplication> StartAsync(
         Func<HttpContext, IResult> respond, X509Certificate2? certificate = null)
