@@ -68,7 +68,7 @@ public sealed class RemoteCommandTests(DemoShop shop) : IAsyncLifetime
             $"Order,Date,SKU,Quantity,Price\n{id},{day},{id},1,9.50\n{id}-2,{day},{id},two,9.50\n");
         await File.WriteAllTextAsync(Path.Combine(_folder, "plan.csv"), "supplier,leadTimeDays\nLamps,soon\n");
 
-        Assert.Contains(_variables["ECOM_HOME"], await RunAsync("import orders.csv --yes --no-training", exitCode: 0));
+        Assert.Contains(_variables["ECOM_HOME"], await RunAsync("import orders.csv --yes --no-training", exitCode: 1));
         Assert.Contains("0 of 1 lines", await RunAsync("plan suppliers plan.csv", exitCode: 1));
 
         Assert.Contains(id, $"{await shop.WithKey("admin").GetAsync("ingestion", $"/v1/orders/{id}")}");
