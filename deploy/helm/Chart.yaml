@@ -1,0 +1,7 @@
+apiVersion: v2
+name: ecom
+description: Analytics, recommendations, forecasts and fraud decisions for online shops
+type: application
+version: 1.2.0
+appVersion: "1.2.0"
+kubeVersion: ">=1.31.0-0"

@@ -1,0 +1,123 @@
+# See docs/operate/kubernetes.md. PostgreSQL, Redis and RabbitMQ are not part of this chart.
+
+image:
+  # Required. The images are <registry>/ecom-<service> and <registry>/ecom-cli.
+  registry: ""
+  # The default is the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # Names of Secrets.
+  pullSecrets: []
+
+# The existing Secrets are named <prefix>-<service> and <prefix>-cli. "ecom secrets" generates their files.
+secretPrefix: ecom
+
+# An existing ConfigMap with the CA certificates of your servers. Every container has its files in /ca.
+caConfigMap: ""
+
+# Runs only the command's pod, for a restore or an upgrade that needs a stop.
+stopped: false
+
+# Each service can override any of these. The command's pod and the jobs also use podLabels, podAnnotations,
+# nodeSelector, tolerations and priorityClassName.
+defaults:
+  replicas: 2
+  # Environment variables from docs/reference/settings.md. Secret ones belong into the service's Secret.
+  settings: {}
+  resources:
+    requests: { cpu: 100m, memory: 384Mi }
+    limits: { memory: 512Mi }
+  podLabels: {}
+  podAnnotations: {}
+  serviceAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
+  priorityClassName: ""
+
+services:
+  ingestion: {}
+  feature-store: {}
+  training:
+    # A run takes up to 2 GiB in a process of its own.
+    resources:
+      requests: { cpu: 500m, memory: 2Gi }
+      limits: { memory: 3Gi }
+    # LightGBM and libtorch are available only for amd64.
+    nodeSelector: { kubernetes.io/arch: amd64 }
+  recommendation: {}
+  forecasting:
+    resources:
+      requests: { memory: 512Mi }
+      limits: { memory: 2Gi }
+    nodeSelector: { kubernetes.io/arch: amd64 }
+  profiling: {}
+  fraud: {}
+  analytics: {}
+  console:
+    # A browser must stay with one replica. See also ingress.console.annotations.
+    serviceAnnotations:
+      traefik.ingress.kubernetes.io/service.sticky.cookie: "true"
+      traefik.ingress.kubernetes.io/service.sticky.cookie.secure: "true"
+      traefik.ingress.kubernetes.io/service.sticky.cookie.httponly: "true"
+
+# A pod that waits for "kubectl exec". It holds the admin key and the administrator's connection strings.
+cli:
+  enabled: true
+  # Also used for backups.
+  resources:
+    requests: { cpu: 10m, memory: 128Mi }
+    limits: { memory: 2Gi }
+
+# Each of the two Ingresses is created if it has a host. Both need a Secret with a certificate.
+ingress:
+  className: ""
+  # Required with a host. The networks of the controller's pods, and of any load balancer or CDN in front of them.
+  trustedProxies: []
+  api:
+    host: ""
+    tlsSecret: ecom-api-tls
+    # Each is served at https://<host>/<service>.
+    services: [ingestion, recommendation, fraud]
+    annotations:
+      # The services limit the size of requests for each route.
+      nginx.ingress.kubernetes.io/proxy-body-size: "0"
+      nginx.ingress.kubernetes.io/proxy-request-buffering: "off"
+  console:
+    host: ""
+    tlsSecret: ecom-console-tls
+    annotations:
+      nginx.ingress.kubernetes.io/affinity: cookie
+      nginx.ingress.kubernetes.io/affinity-mode: persistent
+
+networkPolicy:
+  enabled: true
+  # The peers that may reach the public port of the services behind an Ingress. If empty, everyone may.
+  ingressController: []
+  # The peers that may reach the internal port of all services, such as Prometheus. Ecom's own pods always may.
+  clients: []
+  # Egress rules. If there are any, pods may connect only to these destinations, DNS and each other.
+  egress: []
+
+# Scales services on the length of their queues. It needs KEDA.
+keda:
+  enabled: false
+  services: [feature-store, recommendation, profiling, fraud, analytics]
+  maxReplicas: 4
+  # The target number of waiting messages per replica, in the service's longest queue.
+  queueLength: 500
+  # An existing Secret, and those of its keys that KEDA's RabbitMQ scaler reads. Add tls and ca for a private CA.
+  secret: ecom-keda
+  secretKeys: [host]
+
+# Lets the Prometheus Operator scrape every replica. Add Prometheus to networkPolicy.clients.
+podMonitor:
+  enabled: false
+  labels: {}
+
+backup:
+  # An existing PersistentVolumeClaim. The command's pod and the backup job mount it at /backups.
+  claimName: ""
+  # A cron schedule in UTC, such as "0 3 * * *". If empty, no backups are scheduled.
+  schedule: ""
+  # The number of scheduled backups to keep. Older ones are deleted after a backup has succeeded.
+  keep: 7
