@@ -22,7 +22,7 @@ stopped: false
 # nodeSelector, tolerations and priorityClassName.
 defaults:
   replicas: 2
-  # Environment variables from docs/reference/settings.md. Secret ones belong into the service's Secret.
+  # Environment variables from docs/reference/settings.md. Secret ones belong in the service's Secret.
   settings: {}
   resources:
     requests: { cpu: 100m, memory: 384Mi }

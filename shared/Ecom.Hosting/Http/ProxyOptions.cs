@@ -15,6 +15,9 @@ public sealed class ProxyOptions
     /// <summary>The address at which clients reach the service, without a trailing slash; null if unknown.</summary>
     public string? PublicUrl { get; set; }
 
+    /// <summary>The listening port on which metrics and health details need a key; null if there is none.</summary>
+    public int? PublicPort { get; set; }
+
     private string[] Entries =>
         Trusted?.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) ?? [];
 
