@@ -22,7 +22,11 @@ public sealed class PublicPortTests
                 app.Urls.Add("http://127.0.0.1:0");
                 app.Urls.Add(open);
             },
-            new Dictionary<string, string?> { ["Proxy:PublicPort"] = $"{port}", ["Proxy:PublicUrl"] = $"{open}/fraud" });
+            new Dictionary<string, string?>
+            {
+                ["Proxy:PublicPort"] = $"{port}",
+                ["Proxy:PublicUrl"] = $"{open}/fraud",
+            });
 
         Assert.Equal(200, await GetStatusAsync($"{open}/health/live"));
         foreach (var path in new[] { "/metrics", "/fraud/METRICS/", "/health/ready" })

@@ -6,6 +6,7 @@ using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
 using Xunit;
 
 namespace Ecom.IntegrationTests.WholeSystem;
@@ -89,7 +90,8 @@ public sealed class KubernetesApi : IAsyncLifetime
         try
         {
             var job = await Eventually.ReadAsync(
-                async () => (await ListAsync("jobs")).Values.SingleOrDefault(one => one["status"]!["startTime"] is null),
+                async () => (await ListAsync("jobs")).Values
+                    .SingleOrDefault(one => one["status"]!["startTime"] is null),
                 found => found is not null || helm.IsCompleted);
             if (job is not null)
             {
@@ -115,7 +117,8 @@ public sealed class KubernetesApi : IAsyncLifetime
             conditions = conditions.Select(type => new { type, status = "True" }),
         };
         return KubectlAsync(
-            "patch", "job", job, "--subresource=status", "--type=merge", "-p", JsonSerializer.Serialize(new { status }));
+            "patch", "job", job, "--subresource=status", "--type=merge",
+            "--patch", JsonSerializer.Serialize(new { status }));
     }
 
     // The empty environment keeps the tools away from the developer's own clusters.

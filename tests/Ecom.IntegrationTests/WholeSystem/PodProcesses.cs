@@ -16,7 +16,8 @@ namespace Ecom.IntegrationTests.WholeSystem;
 /// <param name="secrets">The stored Secrets by name.</param>
 internal sealed partial class PodProcesses(InstanceDirectory instance, Dictionary<string, JsonNode> secrets)
 {
-    public static string Command { get; } = Path.Combine(Repository.Root, "artifacts/bin/Ecom.Cli/release/ecom-cli.dll");
+    public static string Command { get; } =
+        Path.Combine(Repository.Root, "artifacts/bin/Ecom.Cli/release/ecom-cli.dll");
 
     /// <summary>The loopback address for each address of a Service or an Ingress.</summary>
     public Dictionary<string, string> Addresses { get; } = [];

@@ -21,6 +21,7 @@ public sealed class ChartValuesTests
     {
         var version = Repository.Read("CHANGELOG.md").Split("\n## ")[1].Split(' ')[0];
 
-        Assert.Contains($"appVersion: \"{version}", Repository.Read("deploy/helm/Chart.yaml"), StringComparison.Ordinal);
+        Assert.Contains(
+            $"appVersion: \"{version}", Repository.Read("deploy/helm/Chart.yaml"), StringComparison.Ordinal);
     }
 }
