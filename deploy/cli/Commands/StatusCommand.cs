@@ -35,7 +35,7 @@ internal static class StatusCommand
         {
             AnsiConsole.Write(Table(processes));
             foreach (var note in processes.SelectMany(
-                process => new[] { process.Problem, process.Rebuild, process.Failing, process.Warning }.OfType<string>(),
+                one => new[] { one.Problem, one.Rebuild, one.Failing, one.Warning }.OfType<string>(),
                 (process, text) => $"{process.Name}: {text}"))
             {
                 AnsiConsole.MarkupLineInterpolated($"[yellow]{note}[/]");
