@@ -29,16 +29,16 @@ internal static class BatchSlicer
         Read(ref reader);
         while (reader.TokenType == JsonTokenType.PropertyName)
         {
-            if (reader.ValueTextEquals(arrayName))
+            if (HasName(ref reader, arrayName))
             {
                 events = SliceArray(ref reader, body, $"\"{arrayName}\"");
             }
-            else if (reader.ValueTextEquals("sentAt"))
+            else if (HasName(ref reader, "sentAt"))
             {
                 Read(ref reader);
                 sentAt = ReadTime(ref reader);
             }
-            else if (reader.ValueTextEquals("context"))
+            else if (HasName(ref reader, "context"))
             {
                 Read(ref reader);
                 context = SliceValue(ref reader, body);
@@ -86,7 +86,7 @@ internal static class BatchSlicer
         Read(ref reader);
         while (reader.TokenType == JsonTokenType.PropertyName)
         {
-            var isKey = reader.ValueTextEquals("writeKey");
+            var isKey = HasName(ref reader, "writeKey");
             Read(ref reader);
             if (isKey && reader.TokenType == JsonTokenType.String)
             {
@@ -154,6 +154,19 @@ internal static class BatchSlicer
         }
 
         return TimeText.Parse(Fields.ToText(JsonElement.ParseValue(ref reader)));
+    }
+
+    private static bool HasName(ref Utf8JsonReader reader, string name)
+    {
+        try
+        {
+            return reader.ValueTextEquals(name);
+        }
+        catch (InvalidOperationException)
+        {
+            // The field's name has a lone surrogate.
+            return false;
+        }
     }
 
     private static void Read(ref Utf8JsonReader reader)

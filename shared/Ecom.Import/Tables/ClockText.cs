@@ -48,11 +48,16 @@ public static class ClockText
             text = text[length..].Trim();
         }
 
+        if (hours >= 24 || minutes >= 60 || seconds >= 61)
+        {
+            return false;
+        }
+
         clock = new TimeSpan(hours, minutes, 0) + TimeSpan.FromMicroseconds(Math.Round(seconds * Million));
         var note = text.IndexOf('(');
         zone = (note < 0 ? text : text[..note]).Trim();
         zone = zone.Equals("Uhr", StringComparison.OrdinalIgnoreCase) ? default : zone;
-        return hours < 24 && minutes < 60 && seconds < 61;
+        return true;
     }
 
     // "+01:00", "-0500", "GMT+1".

@@ -6,6 +6,7 @@ namespace Ecom.Import.Tables;
 public sealed class JsonCells
 {
     private const int MaxDepth = 16;
+    private const int MaxCells = 5_000_000;
 
     // Scalar values are repeated in every row, and each object of a nested array gets its own row.
     private readonly Dictionary<string, string> _shared = new(StringComparer.Ordinal);
@@ -26,6 +27,12 @@ public sealed class JsonCells
         else
         {
             cells.Add(cells._shared, 0, "", item, 0);
+        }
+
+        if ((long)cells._rows.Count * cells._shared.Count > MaxCells)
+        {
+            throw new SetupException($"A record with {cells._shared.Count:N0} fields and a list of "
+                + $"{cells._rows.Count:N0} items has more than {MaxCells:N0} cells. Export fewer fields.");
         }
 
         foreach (var row in cells._rows)

@@ -76,7 +76,7 @@ public static class TableFile
             throw new SetupException($"{name} is {kind}.");
         }
 
-        if (letters.StartsWith("PK", StringComparison.Ordinal))
+        if (letters is ['P', 'K', < '\t', ..])
         {
             return OpenArchive(source, encoding, unpacked, archives);
         }

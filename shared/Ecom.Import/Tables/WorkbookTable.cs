@@ -7,6 +7,11 @@ namespace Ecom.Import.Tables;
 /// <summary>A visible sheet of an Excel workbook. Formulas are read as their stored values.</summary>
 public sealed class WorkbookTable : Table
 {
+    // The first two are Excel's limits. The library returns every empty cell before the last used one.
+    private const int MaxRows = 1_048_576;
+    private const int MaxColumns = 16_384;
+    private const long MaxCells = 2_000_000_000;
+
     private readonly ByteSource _source;
     private readonly int _sheet;
 
@@ -15,8 +20,18 @@ public sealed class WorkbookTable : Table
 
     private WorkbookTable(ByteSource source, int sheet, IExcelDataReader workbook)
     {
+        var (height, width) = (workbook.RowCount, workbook.FieldCount);
+        if (height > MaxRows || width > MaxColumns || (long)height * width > MaxCells)
+        {
+            using (workbook)
+            {
+                throw new SetupException($"{source.Name}, {workbook.Name}: the sheet spans {height:N0} rows and "
+                    + $"{width:N0} columns. Delete the unused rows and columns, or save it as CSV.");
+            }
+        }
+
         (_source, _sheet, _openReader) = (source, sheet, workbook);
-        var rows = new Reader(workbook, []);
+        var rows = new Reader(source, workbook, []);
         var head = new List<string[]>();
         while (head.Count < HeadRows && rows.Read())
         {
@@ -33,7 +48,9 @@ public sealed class WorkbookTable : Table
     /// <summary>Returns the non-empty sheets of a workbook.</summary>
     /// <param name="source">A source with a seekable stream.</param>
     /// <exception cref="SetupException">It is damaged or protected, or a formula has no value.</exception>
-    public static IReadOnlyList<Table> Sheets(ByteSource source)
+    public static IReadOnlyList<Table> Sheets(ByteSource source) => ExplainErrors(source, () => ReadSheets(source));
+
+    private static List<Table> ReadSheets(ByteSource source)
     {
         WorkbookFormulas.RequireValues(source);
         var tables = new List<Table>();
@@ -61,16 +78,17 @@ public sealed class WorkbookTable : Table
     {
         if (_openReader is not { } begun)
         {
-            return new Reader(Read(_source, _sheet), []);
+            return new Reader(_source, Read(_source, _sheet), []);
         }
 
         _openReader = null;
-        return new Reader(begun, Head);
+        return new Reader(_source, begun, Head);
     }
 
     private static IExcelDataReader Read(ByteSource source, int sheet)
     {
-        var workbook = Read(source);
+        System.Text.Encoding.RegisterProvider(System.Text.CodePagesEncodingProvider.Instance);
+        var workbook = ExcelReaderFactory.CreateReader(source.Open());
         for (var before = 0; before < sheet; before++)
         {
             workbook.NextResult();
@@ -79,12 +97,12 @@ public sealed class WorkbookTable : Table
         return workbook;
     }
 
-    private static IExcelDataReader Read(ByteSource source)
+    // The library validates little, so damage can cause many kinds of exception, and at any row.
+    private static T ExplainErrors<T>(ByteSource source, Func<T> read)
     {
-        System.Text.Encoding.RegisterProvider(System.Text.CodePagesEncodingProvider.Instance);
         try
         {
-            return ExcelReaderFactory.CreateReader(source.Open());
+            return read();
         }
         catch (ExcelDataReader.Exceptions.InvalidPasswordException locked)
         {
@@ -92,16 +110,23 @@ public sealed class WorkbookTable : Table
                 $"{source.Name}: the workbook is protected by a password. Save it without one.", locked);
         }
         catch (Exception damaged) when (
-            damaged is ExcelDataReader.Exceptions.ExcelReaderException or InvalidDataException or XmlException)
+            damaged is ExcelDataReader.Exceptions.ExcelReaderException or InvalidDataException or XmlException
+                or FormatException or OverflowException or ArgumentException or IndexOutOfRangeException
+                or InvalidOperationException or NullReferenceException or EndOfStreamException)
         {
             throw new SetupException(
                 $"{source.Name}: the workbook is incomplete or damaged ({damaged.Message}).", damaged);
         }
     }
 
-    private sealed class Reader(IExcelDataReader workbook, IReadOnlyList<string[]> head) : CellReader
+    private sealed class Reader(ByteSource source, IExcelDataReader workbook, IReadOnlyList<string[]> head)
+        : CellReader
     {
-        public override bool Read()
+        public override bool Read() => ExplainErrors(source, ReadRow);
+
+        public override void Dispose() => workbook.Dispose();
+
+        private bool ReadRow()
         {
             if (Line < head.Count)
             {
@@ -123,8 +148,6 @@ public sealed class WorkbookTable : Table
 
             return true;
         }
-
-        public override void Dispose() => workbook.Dispose();
 
         private static string? ToText(object? value) => value switch
         {

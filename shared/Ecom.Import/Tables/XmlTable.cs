@@ -8,14 +8,29 @@ namespace Ecom.Import.Tables;
 public sealed class XmlTable : Table
 {
     private const int MaxSampled = 500;
+    private const int MaxDepth = 64;
+
     private static readonly HashSet<string> _rowNames =
         new(["item", "entry", "product", "order", "row", "record"], StringComparer.OrdinalIgnoreCase);
+
+    // Ignore the DTD, because it could reference other files or expand without limit.
+    private static readonly XmlReaderSettings _settings = new()
+    {
+        DtdProcessing = DtdProcessing.Ignore,
+        XmlResolver = null,
+        IgnoreWhitespace = true,
+        IgnoreComments = true,
+    };
+
+    // Each level can become an array and an object.
+    private static readonly JsonSerializerOptions _json = new() { MaxDepth = 2 * (MaxDepth + 1) };
 
     private readonly ByteSource _source;
 
     public XmlTable(ByteSource source)
     {
         _source = source;
+        CheckDepth();
         Head =
         [
             [.. Items().Take(MaxSampled).SelectMany(item => Rows(item.Item)).SelectMany(row => row.Keys).Distinct()],
@@ -32,14 +47,7 @@ public sealed class XmlTable : Table
     private IEnumerable<(int Line, XElement Item)> Items()
     {
         using var bytes = _source.Open();
-        // Ignore the DTD, because it could reference other files or expand without limit.
-        using var xml = XmlReader.Create(bytes, new XmlReaderSettings
-        {
-            DtdProcessing = DtdProcessing.Ignore,
-            XmlResolver = null,
-            IgnoreWhitespace = true,
-            IgnoreComments = true,
-        });
+        using var xml = XmlReader.Create(bytes, _settings);
         while (Next(xml) is { } item)
         {
             yield return item;
@@ -65,19 +73,43 @@ public sealed class XmlTable : Table
         }
         catch (XmlException error)
         {
-            throw new SetupException(
-                $"{_source.Name}: this XML is not complete, the file may be cut off ({error.Message}).", error);
+            throw Incomplete(error);
         }
     }
+
+    // Loading a deeply nested element takes quadratic time, and converting it would overflow the stack.
+    private void CheckDepth()
+    {
+        try
+        {
+            using var bytes = _source.Open();
+            using var xml = XmlReader.Create(bytes, _settings);
+            while (xml.Read())
+            {
+                if (xml.Depth > MaxDepth)
+                {
+                    throw new SetupException($"{_source.Name}: this XML is nested more than {MaxDepth} levels deep.");
+                }
+            }
+        }
+        catch (XmlException error)
+        {
+            throw Incomplete(error);
+        }
+    }
+
+    private SetupException Incomplete(XmlException error) =>
+        new($"{_source.Name}: this XML is not complete, the file may be cut off ({error.Message}).", error);
 
     // Attributes and elements both become fields. Of repeated text elements the first is used, and repeated objects
     // become rows.
     private static IReadOnlyList<Dictionary<string, string>> Rows(XElement item) =>
-        JsonCells.Flatten(JsonSerializer.SerializeToElement(ToObject(item)));
+        JsonCells.Flatten(JsonSerializer.SerializeToElement(ToObject(item), _json));
 
     private static Dictionary<string, object> ToObject(XElement element)
     {
         var members = element.Attributes().Where(attribute => !attribute.IsNamespaceDeclaration)
+            .DistinctBy(attribute => attribute.Name.LocalName)
             .ToDictionary(attribute => attribute.Name.LocalName, attribute => (object)attribute.Value);
         foreach (var same in element.Elements().GroupBy(inner => inner.Name.LocalName))
         {

@@ -29,7 +29,15 @@ public sealed class JsonParser
     {
         ArgumentNullException.ThrowIfNull(limits);
         var parser = new JsonParser(limits);
-        expression = parser.Read(element, "$");
+        try
+        {
+            expression = parser.Read(element, "$");
+        }
+        catch (InvalidOperationException)
+        {
+            expression = parser.Fail("$", "The name of a field is not valid Unicode.");
+        }
+
         error = parser._error;
 
         // Parse the text form again, so that later errors have positions in a text.

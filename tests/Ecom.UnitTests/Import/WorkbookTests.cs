@@ -92,6 +92,20 @@ public sealed class WorkbookTests : IDisposable
         Assert.Throws<SetupException>(() => TableFile.Open(ByteSource.FromFile(path) with { MaxUnpackedBytes = Size }));
     }
 
+    [Theory]
+    [InlineData("<c", "incomplete or damaged")]
+    [InlineData("<c r='ZZZZ2'><v>1</v></c>", "Delete the unused rows and columns")]
+    [InlineData("</row><row r='2000000000'><c r='A2000000000'><v>1</v></c>", "Delete the unused rows and columns")]
+    [InlineData("</row><row r='1048576'><c r='WWW1048576'><v>1</v></c>", "Delete the unused rows and columns")]
+    public void A_damaged_or_endless_sheet_is_rejected_at_once(string xml, string reason)
+    {
+        var path = Write(("A", [Header, $"</t></is></c>{xml}<c t='inlineStr'><is><t>x"]));
+
+        var error = Assert.Throws<SetupException>(() => TableFile.Open(path));
+
+        Assert.Contains(reason, error.Message, StringComparison.Ordinal);
+    }
+
     // Cells are separated by bars. Each is a text, a number, "=" with a date serial, or "f:formula:value".
     private string Write(params (string Name, string[] Rows)[] sheets)
     {
