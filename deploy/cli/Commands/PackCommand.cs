@@ -47,6 +47,11 @@ internal static class PackCommand
                 $"{Path.GetFileName(package)} [grey]{new FileInfo(package).Length / BytesPerMegabyte:0.0} MB[/]");
         }
 
+        foreach (var warning in new Dependencies(Repository.Root).AuditWarnings)
+        {
+            AnsiConsole.MarkupLineInterpolated($"[yellow]{warning}[/]");
+        }
+
         if (Licence.Read(packages[0]) is null)
         {
             AnsiConsole.MarkupLine(

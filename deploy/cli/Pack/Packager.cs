@@ -27,7 +27,7 @@ internal sealed class Packager(PackOptions options, Release release, Action<stri
     // A temporary staging folder, deleted after each run.
     private readonly string _stage = Path.Combine(Repository.MainInstance, "pack");
 
-    /// <returns>Paths of the packages.</returns>
+    /// <returns>Paths of the packages, followed by that of their bill of materials.</returns>
     /// <exception cref="SetupException">A part cannot be built. The message has the errors.</exception>
     public async Task<IReadOnlyList<string>> RunAsync(CancellationToken cancellation)
     {
@@ -54,7 +54,8 @@ internal sealed class Packager(PackOptions options, Release release, Action<stri
                 parts.Add(PackAsync("deploy/deep", "Ecom.Deep", [], cancellation));
             }
 
-            return await Task.WhenAll(parts);
+            var packages = await Task.WhenAll(parts);
+            return [.. packages, await WriteSbomAsync(packages, cancellation)];
         }
         finally
         {
@@ -64,6 +65,15 @@ internal sealed class Packager(PackOptions options, Release release, Action<stri
                 Directory.Delete(_stage, recursive: true);
             }
         }
+    }
+
+    // The browser client contains no third-party code.
+    private async Task<string> WriteSbomAsync(string[] packages, CancellationToken cancellation)
+    {
+        var files = packages.Where(package => Path.GetExtension(package) == ".nupkg").SelectMany(Sbom.ListCode);
+        var path = Path.Combine(options.Folder, $"ecom-{release.Version}.cdx.json");
+        await File.WriteAllTextAsync(path, $"{Sbom.Create(Repository.Root, release.Version, files)}\n", cancellation);
+        return path;
     }
 
     private async Task<string> PackCommandAsync(CancellationToken cancellation)

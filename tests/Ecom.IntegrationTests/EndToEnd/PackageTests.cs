@@ -15,6 +15,9 @@ namespace Ecom.IntegrationTests.EndToEnd;
 [Trait("Category", "System")]
 public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
 {
+    // The command always chooses the addresses on which the services listen.
+    private const string IgnoredUrl = "http://127.0.0.2:0";
+
     // If this run is killed, the next run removes the shop's .local folder from here.
     private static readonly string _shop = Repository.OwnTestInstances;
     private static readonly string _instance = Path.Combine(_shop, ".local");
@@ -48,8 +51,9 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
         var started = Stopwatch.StartNew();
         var release = new Release($"{Release.Line}.0-test.{Guid.NewGuid():n}", new string('0', 40), Address: null);
         var options = new PackOptions { Folder = _packages, CommandOnly = true, Built = true };
-        var package = Assert.Single(await new Packager(options, release, _ => { }).RunAsync(CancellationToken.None));
-        Say($"packed {new FileInfo(package).Length >> 20} MB");
+        var packed = await new Packager(options, release, _ => { }).RunAsync(CancellationToken.None);
+        AssertSbomIsComplete(packed[0], packed[1]);
+        Say($"packed {new FileInfo(packed[0]).Length >> 20} MB");
         await ExternalCommand.RunAsync(
             "dotnet",
             ["tool", "install", "ecom", "--tool-path", _tool, "--source", _packages, "--version", release.Version],
@@ -59,6 +63,8 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.Equal(release.Version, (await EcomAsync("--version")).Trim());
         Assert.Contains("no shop in this folder", (await RunAsync("down")).Output, StringComparison.Ordinal);
         Assert.Contains("· ecom down", await EcomAsync("up"), StringComparison.Ordinal);
+        Assert.DoesNotContain(IgnoredUrl, InstanceProcesses.GetEnvironment(
+            new InstanceDirectory(_instance).Processes.Find("ingestion")!).Values);
         Say("is up");
         await EcomAsync("simulate", "--customers", "30", "--days", "14", "--json");
         Say("sent a shop");
@@ -89,6 +95,17 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
         Say("is down");
 
         void Say(string step) => output.WriteLine($"{started.Elapsed.TotalSeconds,5:0.0} s: {step}");
+    }
+
+    private static void AssertSbomIsComplete(string package, string sbom)
+    {
+        var components = JsonNode.Parse(File.ReadAllText(sbom))!["components"]!.AsArray();
+        var listed = components.SelectMany(one => one!["evidence"]!["occurrences"]!.AsArray())
+            .Select(occurrence => $"{occurrence!["location"]}");
+
+        Assert.All(Sbom.ListCode(package).Except(listed), own => Assert.Matches(@"(?i)/(ecom[^/]*|shell\.js)$", own));
+        Assert.All(components, one => Assert.True(
+            one!["licenses"]!.AsArray().Count > 0, $"Add the licence of {one["name"]} to {Sbom.AdditionsFile}."));
     }
 
     // Without further steps, features with enough data are served, and the others report what is missing.
@@ -141,7 +158,11 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
     }
 
     private static Task<CommandResult> RunAsync(params string[] arguments) => ExternalCommand.TryRunAsync(
-        new ProcessStartInfo(Path.Combine(_tool, "ecom"), arguments) { WorkingDirectory = _shop },
+        new ProcessStartInfo(Path.Combine(_tool, "ecom"), arguments)
+        {
+            WorkingDirectory = _shop,
+            Environment = { ["ASPNETCORE_URLS"] = IgnoredUrl },
+        },
         _ => { },
         CancellationToken.None);
 }
