@@ -12,6 +12,7 @@ namespace Ecom.Fraud.Reports;
 internal static class ReportEndpoints
 {
     private const int MaxDays = 366;
+    private const string ServiceNeedsView = "A key with the scope service also needs view, as that of analytics has.";
 
     public static void MapReports(this IEndpointRouteBuilder app)
     {
@@ -27,6 +28,8 @@ internal static class ReportEndpoints
         app.MapGet("/v1/payment-events", ListPaymentEvents)
             .WithName(nameof(ListPaymentEvents))
             .RequireScope(Scopes.Fraud, Scopes.Service)
+            .AddEndpointFilter(RejectOtherServicesAsync)
+            .WithDescription(ServiceNeedsView)
             .WithParameter("explain", "Adds the reasons and features of each decision.")
             .WithSummary("Lists the decisions, cases, verdicts and disputes of an order or customer, newest first.");
         reports.MapGet("/results", GetResults)
@@ -41,6 +44,12 @@ internal static class ReportEndpoints
                 + "attempt are left out.")
             .RequireScope(Scopes.Fraud, Scopes.Read, Scopes.View);
     }
+
+    private static ValueTask<object?> RejectOtherServicesAsync(
+        EndpointFilterInvocationContext context, EndpointFilterDelegate next) =>
+        context.HttpContext.User.HasScope(Scopes.Fraud) || context.HttpContext.User.HasScope(Scopes.View)
+            ? next(context)
+            : new(TypedResults.Problem(ServiceNeedsView, statusCode: StatusCodes.Status403Forbidden));
 
     private static async Task<Results<Ok<IReadOnlyList<DecisionSummary>>, ValidationProblem>> ListDecisions(
         DecisionListReader decisions,
