@@ -9,6 +9,7 @@ using Ecom.Cli.Services;
 using Ecom.Console;
 using Ecom.Console.Keys;
 using Ecom.Hosting.Keys;
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -141,15 +142,19 @@ public sealed class StoredKeyTests(Backends backends) : IClassFixture<Backends>,
     }
 
     [Fact]
-    public async Task Restoring_a_backup_without_stored_keys_removes_revoked_keys_from_the_file()
+    public async Task A_revoked_key_stays_revoked_in_a_backup_without_stored_keys()
     {
         await RunAsync("revoke checkout");
-        await using var current = await OpenAsync(_database);
-        await using var restored = await OpenAsync(await backends.CreateEmptyDatabaseAsync("console"));
+        await using var current = new DatabaseSession(await OpenAsync(_database), default);
+        _database = await backends.CreateEmptyDatabaseAsync("console");
+        await RestoredSchema.MarkAsync(_database.ConnectionString, "console", _clock.Now);
+        await using var restored = new DatabaseSession(await OpenAsync(_database), default);
 
-        await KeptKeys.CopyAsync(current, restored, _instance, default);
+        await new RestoreMarker(restored).KeepRowsAsync(current, default);
 
-        Assert.Equal("checkout", Assert.Single(ApiKeyFile.Ensure(_instance).Except(_generated)).Key);
+        await using var console = await StartConsoleAsync();
+        var keys = console.Services.GetRequiredService<ApiKeys>();
+        Assert.Equal("checkout", Assert.Single(_generated, key => keys.Find(key.Value) is null).Key);
     }
 
     [Fact]
