@@ -27,7 +27,7 @@ internal static class Composition
     {
         var assembly = typeof(Composition).Assembly;
         builder.AddServiceDefaults("feature-store");
-        builder.AddPostgres(assembly);
+        builder.AddPostgres(assembly, hasFallback: true);
         builder.AddRedis();
         builder.Services.AddOptions<FeatureStoreOptions>()
             .BindSettings(FeatureStoreOptions.Section).ValidateDataAnnotations()

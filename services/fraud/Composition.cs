@@ -45,7 +45,7 @@ internal static class Composition
     {
         builder.AddServiceDefaults("fraud");
         builder.AddPostgres(typeof(Composition).Assembly);
-        builder.AddRedis();
+        builder.AddRedis(hasFallback: !builder.Configuration.GetValue<bool>("Fraud:RequireRedis"));
         builder.AddServiceClient<MessageLog>("Ingestion");
         builder.AddServiceClient<LogLength>("Ingestion");
         builder.Services.AddOptions<FraudOptions>()
@@ -152,7 +152,7 @@ internal static class Composition
         services.AddSingleton<DecisionWriter>();
         services.AddSingleton<DecisionStore>();
         services.AddSingleton<FeatureReader>();
-        services.AddSingleton<FraudEngine>();
+        services.AddSingleton<FraudEngine>().AddSingleton<RedisFallback>();
         services.AddSingleton<VerificationReader>();
         services.AddSingleton<DecisionListReader>().AddSingleton<AssessedPaymentReader>();
         services.AddSingleton<ResultReader>().AddSingleton<StoppedPurchaseReader>();
@@ -207,6 +207,7 @@ internal static class Composition
     {
         var generations = services.GetRequiredService<Generations>();
         var throttle = services.GetRequiredService<RebuildThrottle>();
+        var circuit = services.GetRequiredService<RedisCircuitBreaker>();
         return new OnlineFeatures(
             services.GetRequiredService<IConnectionMultiplexer>(),
             services.GetRequiredService<BulkRedis>().GetDatabase,
@@ -218,7 +219,12 @@ internal static class Composition
                 throttle.RecordLiveWork();
                 return generations.Written;
             },
-            generations.RefreshIfStaleAsync,
+            cancellation =>
+            {
+                // A writer that waited for Redis would hold locks and connections that assessments need.
+                circuit.ThrowIfOpen();
+                return generations.RefreshIfStaleAsync(cancellation);
+            },
             services.GetRequiredService<TimeProvider>());
     }
 }

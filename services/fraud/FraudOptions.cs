@@ -29,6 +29,15 @@ internal sealed class FraudOptions
     /// </summary>
     public double BlockAt { get; init; } = 0.9;
 
+    /// <summary>
+    /// Whether an assessment fails with 503 while Redis is unavailable. By default it returns a degraded decision.
+    /// </summary>
+    public bool RequireRedis { get; init; }
+
+    /// <summary>How long an assessment waits for Redis before it goes on without it. The default is 1 second.</summary>
+    [Range(typeof(TimeSpan), "00:00:00.010", "00:01:00")]
+    public TimeSpan RedisTimeout { get; init; } = TimeSpan.FromSeconds(1);
+
     /// <summary>Payments that are older than this on arrival raise no alert. The default is 30 days.</summary>
     [Range(typeof(TimeSpan), "01:00:00", "365.00:00:00")]
     public TimeSpan LateAfter { get; init; } = TimeSpan.FromDays(30);

@@ -14,6 +14,9 @@ internal static class Telemetry
     public static readonly Counter<long> Decisions = _meter.CreateCounter<long>(
         "ecom.fraud.decisions", "{payment}", "Payments decided, by decision and by how they arrived first.");
 
+    public static readonly Counter<long> Degraded = _meter.CreateCounter<long>(
+        "ecom.fraud.decisions.degraded", "{payment}", "Payments decided with incomplete or no history, by cause.");
+
     public static readonly Counter<long> Alerts = _meter.CreateCounter<long>(
         "ecom.fraud.alerts", "{alert}", "Payments that raised or joined an alert, by decision.");
 

@@ -34,7 +34,7 @@ internal static class Composition
     public static void AddProfiling(this WebApplicationBuilder builder)
     {
         builder.AddServiceDefaults("profiling");
-        builder.AddPostgres(typeof(Composition).Assembly);
+        builder.AddPostgres(typeof(Composition).Assembly, hasFallback: true);
         builder.AddRedis(hasFallback: true);
         builder.AddRefillCheck("profiles");
         builder.AddServiceClient<ArtefactCache>("Training");

@@ -39,7 +39,7 @@ internal static class Composition
     public static void AddRecommendation(this WebApplicationBuilder builder)
     {
         builder.AddServiceDefaults("recommendation");
-        builder.AddPostgres(typeof(Composition).Assembly);
+        builder.AddPostgres(typeof(Composition).Assembly, hasFallback: true);
         builder.AddRedis(hasFallback: true);
         builder.AddRefillCheck("visitors");
         builder.AddServiceClient<ArtefactCache>("Training");

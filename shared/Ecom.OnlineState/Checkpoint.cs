@@ -12,6 +12,9 @@ namespace Ecom.OnlineState;
 /// <param name="IsStrict">Whether the primary refused to load truncated files when that replay began.</param>
 internal sealed record Checkpoint(long Position, string Epoch, string? RepairEpoch = null, bool IsStrict = false)
 {
+    /// <summary>The epoch of a checkpoint from which no replay may start.</summary>
+    public const string NoEpoch = "-";
+
     private const string Strict = "strict";
 
     /// <summary>Parses a stored value; returns null if there is none or it is not a checkpoint.</summary>

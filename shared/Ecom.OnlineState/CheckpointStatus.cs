@@ -11,7 +11,7 @@ public enum CheckpointState
     /// <summary>Only writes after the checkpoints may be lost. The service can replay them.</summary>
     Behind,
 
-    /// <summary>A primary has no valid checkpoint. The service must rebuild everything.</summary>
+    /// <summary>A primary has no valid checkpoint, or evicted keys. The service must rebuild everything.</summary>
     Missing,
 
     /// <summary>Cluster slots moved, which invalidates all checkpoints. The service must rebuild everything.</summary>
@@ -34,7 +34,8 @@ public sealed record CheckpointStatus(CheckpointState State, long Position = 0, 
     internal static CheckpointStatus Evaluate(
         string? dataEpoch, string redisEpoch, IReadOnlyList<Checkpoint?> checkpoints)
     {
-        if (dataEpoch is null)
+        // A checkpoint says nothing about evicted keys, which can be of any age.
+        if (dataEpoch is null || EpochId.Parse(redisEpoch).HasEvictedSince(dataEpoch))
         {
             return new(CheckpointState.Missing);
         }

@@ -80,7 +80,17 @@ public sealed class CheckpointStore(IConnectionMultiplexer redis, RedisEpoch epo
         // The first checkpoint of an epoch waits until the file cannot contain half a transaction of an earlier one.
         var isFileChecked = await LoadAsync(key, primary) is { RepairEpoch: null } previous
             && previous.Epoch == checkpoint.Epoch;
-        return (isFileChecked || await primary.TryEnsureCleanFileAsync())
-            && await primary.TrySetAsync(key + primary.Suffix, checkpoint.ToString(), _timeToLive);
+        if (!isFileChecked && !await primary.TryEnsureCleanFileAsync())
+        {
+            if (primary.ReportsPersistence)
+            {
+                return false;
+            }
+
+            // The file can never be checked, but the position still reveals a database that has gone back in time.
+            checkpoint = checkpoint with { Epoch = Checkpoint.NoEpoch };
+        }
+
+        return await primary.TrySetAsync(key + primary.Suffix, checkpoint.ToString(), _timeToLive);
     }
 }

@@ -20,19 +20,30 @@ internal sealed class GenerationDropJob(
 {
     private const int BatchSize = 1_000;
 
+    private readonly HashSet<int> _emptied = [];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        // An abandoned generation may still be written by its rebuild until a later one is active.
-        var unused = generations.Retired.Where(
-            one => one.Number < generations.Active.Number && one.AgeSeconds >= RebuildJob.Delay.TotalSeconds);
-        foreach (var retired in unused)
+        foreach (var retired in generations.Retired.Where(one => one.AgeSeconds >= RebuildJob.Delay.TotalSeconds))
         {
+            // An abandoned generation may still be written by its rebuild until a later one is active. It is emptied
+            // once before that, because the next rebuild may need its memory.
+            var isFinal = retired.Number < generations.Active.Number;
+            if (!isFinal && _emptied.Contains(retired.Number))
+            {
+                continue;
+            }
+
             foreach (var primary in await epochs.FindServersAsync())
             {
                 await DeleteAsync(primary, $"{identity.Name}:g{retired.Number}:*", cancellation);
             }
 
-            await generations.MarkDroppedAsync(retired.Number, cancellation);
+            _emptied.Add(retired.Number);
+            if (isFinal)
+            {
+                await generations.MarkDroppedAsync(retired.Number, cancellation);
+            }
         }
     }
 

@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using Ecom.Hosting.Jobs;
 using Ecom.Storage.Redis;
 using Microsoft.Extensions.Logging;
+using Npgsql;
 
 namespace Ecom.OnlineState;
 
@@ -50,7 +51,21 @@ public sealed partial class GenerationWatch(
     /// <inheritdoc />
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
-        await generations.RefreshAsync(cancellation);
+        try
+        {
+            await generations.RefreshAsync(cancellation);
+        }
+        catch (NpgsqlException)
+        {
+            // The replica keeps responding without PostgreSQL, so it must still notice a loss.
+            if (await epochs.TryReadAsync() is { } current && current != generations.Active.Epoch)
+            {
+                generations.MarkLostInMemory();
+            }
+
+            throw;
+        }
+
         if (await epochs.TryReadAsync() is not { } epoch)
         {
             return;

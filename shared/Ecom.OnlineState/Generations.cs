@@ -1,5 +1,6 @@
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
+using Ecom.Storage.Redis;
 using Npgsql;
 
 namespace Ecom.OnlineState;
@@ -61,15 +62,15 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
             ? ValueTask.CompletedTask
             : new ValueTask(RefreshAsync(cancellation));
 
-    /// <summary>Lists the twenty newest generations, newest first.</summary>
+    /// <summary>Lists the twenty newest generations and any older ones that still have keys, newest first.</summary>
     public async Task<IReadOnlyList<Generation>> ListAsync(CancellationToken cancellation)
     {
         const string Sql = """
             select generation as number, state, definitions, epoch, lost_at, done, expected, reached, verify, compared,
                 differing, created_at, changed_at, extract(epoch from now() - changed_at)::float8 as age_seconds
             from generations
+            where state <> 'dropped' or generation > (select max(generation) - 20 from generations)
             order by generation desc
-            limit 20
             """;
 
         return [.. (await database.QueryAsync<Generation>(Sql, null, cancellation)).Select(_estimate.Add)];
@@ -171,7 +172,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
 
     /// <summary>
     /// Applies the current Redis epoch. An active generation from another epoch is marked as lost, and a building one
-    /// is restarted.
+    /// is restarted. After an eviction it is abandoned instead, because its counters and message ids may disagree.
     /// </summary>
     /// <returns>True if this call was the first to detect that the active generation is lost.</returns>
     public async Task<bool> ApplyEpochAsync(string epoch, CancellationToken cancellation)
@@ -180,6 +181,13 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         const string Lose = """
             update generations set lost_at = now()
             where state = 'active' and lost_at is null and epoch is distinct from @epoch
+            """;
+        const string BuildingEpoch = """
+            select coalesce(epoch, (select epoch from generations where state = 'active'))
+            from generations where state = 'building'
+            """;
+        const string Abandon = """
+            update generations set state = 'retired', changed_at = now(), reached = null where state = 'building'
             """;
         const string Restart = """
             update generations set epoch = @epoch, changed_at = now(), done = 0, expected = null, reached = null
@@ -196,7 +204,12 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await connection.ExecuteAsync(Lock, null, cancellation);
         var lost = await connection.ExecuteAsync(Lose, new { epoch }, cancellation);
-        await connection.ExecuteAsync(Restart, new { epoch }, cancellation);
+        if (await connection.QueryAsync<string?>(BuildingEpoch, null, cancellation) is [var earlier])
+        {
+            var hasEvicted = EpochId.Parse(epoch).HasEvictedSince(earlier);
+            await connection.ExecuteAsync(hasEvicted ? Abandon : Restart, new { epoch }, cancellation);
+        }
+
         await transaction.CommitAsync(cancellation);
         await connection.CloseAsync();
         await RefreshAsync(cancellation);
@@ -260,6 +273,15 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         """,
         new { generation },
         cancellation);
+
+    /// <summary>Treats the active generation as lost on this replica until the next refresh.</summary>
+    internal void MarkLostInMemory()
+    {
+        lock (_replacing)
+        {
+            _view = Current with { Active = Active with { LostAt = Active.LostAt ?? clock.GetUtcNow() } };
+        }
+    }
 
     private async Task<int> ExecuteAsync(string sql, object? parameters, CancellationToken cancellation)
     {

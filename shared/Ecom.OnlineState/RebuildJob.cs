@@ -98,9 +98,9 @@ public abstract partial class RebuildJob(
 
         var known = await generations.ListAsync(cancellation);
         if (known.Single(generation => generation.State == "active") is { IsLost: true } lost
-            && await epochs.TryReadAsync() is { } epoch)
+            && await epochs.TryReadPrimariesAsync() is { IsShortOfMemory: false } reading)
         {
-            await RecoverAsync(lost, epoch, cancellation);
+            await RecoverAsync(lost, known[0].Definitions, reading.Epoch, cancellation);
         }
 
         if (known.SingleOrDefault(generation => generation.State == "building") is { } building
@@ -110,14 +110,14 @@ public abstract partial class RebuildJob(
         }
     }
 
-    private async Task RecoverAsync(Generation lost, string epoch, CancellationToken cancellation)
+    private async Task RecoverAsync(Generation lost, string definitions, string epoch, CancellationToken cancellation)
     {
         var startedAt = Stopwatch.GetTimestamp();
         var hasEarlierEpoch = lost.Epoch is not null && lost.Epoch != epoch;
         if (!hasEarlierEpoch || await RepairAsync(lost, epoch, cancellation) is not { } done)
         {
             // This does nothing if a generation is already building.
-            await generations.BeginAsync(lost.Definitions, epoch, verify: 0, cancellation);
+            await generations.BeginAsync(definitions, epoch, verify: 0, cancellation);
         }
         else if (await epochs.ReadAsync() == epoch && await generations.MarkRecoveredAsync(lost, epoch, cancellation))
         {

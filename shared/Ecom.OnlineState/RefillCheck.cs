@@ -12,6 +12,9 @@ public sealed class RefillCheck(string unit, TimeProvider clock) : IHealthCheck
     private readonly RebuildEstimate _estimate = new();
     private volatile Progress? _last;
 
+    /// <summary>Whether Redis has lost data that is not back yet.</summary>
+    public bool IsRunning => _last is not null;
+
     /// <summary>
     /// Reports the number of items written. A smaller number than before means that the refill has restarted.
     /// </summary>

@@ -64,6 +64,8 @@ public sealed class ServiceHost : IAsyncDisposable
             ["Keys:Own"] = GetKey(Scopes.Admin),
             ["Privacy:HashKey"] = Convert.ToBase64String(SHA256.HashData("test"u8)),
             ["Telemetry:SampleRatio"] = "1",
+            // On a busy machine, a slow Redis must not degrade decisions.
+            ["Fraud:RedisTimeout"] = "00:01:00",
             // A test that needs training sets its address.
             ["Services:Training"] = AbsentService.Address,
         });

@@ -48,11 +48,13 @@ internal static class StaleState
     private static Task<IConnection> ConnectAsync(string address, CancellationToken cancellation) =>
         BrokerAddress.Parse(address).CreateFactory().CreateConnectionAsync(cancellation);
 
-    private static async Task DeleteKeysAsync(string configuration, CancellationToken cancellation)
+    internal static async Task DeleteKeysAsync(string configuration, CancellationToken cancellation)
     {
         await using var redis = await ConnectionMultiplexer.ConnectAsync(RedisAddress.Parse(configuration));
         var database = redis.GetDatabase();
-        foreach (var server in redis.GetServers().Where(server => !server.IsReplica))
+
+        // After a failover, the client still lists the dead primary.
+        foreach (var server in redis.GetServers().Where(server => server is { IsConnected: true, IsReplica: false }))
         {
             foreach (var service in ServiceDefinition.All)
             {

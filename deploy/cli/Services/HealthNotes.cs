@@ -12,7 +12,9 @@ internal readonly record struct HealthNotes(string? Rebuild, string? Jobs, strin
 {
     public static HealthNotes From(JsonNode? health)
     {
-        return new HealthNotes(Describe("rebuild"), Describe("jobs"), Describe("currency") ?? Describe("lightgbm"));
+        var warning = Describe("currency") ?? Describe("lightgbm")
+            ?? Describe("postgres") ?? Describe("redis") ?? Describe("eviction");
+        return new HealthNotes(Describe("rebuild"), Describe("jobs"), warning);
 
         string? Describe(string name) =>
             (string?)health.Rows().FirstOrDefault(check => (string?)check["name"] == name)?["description"];

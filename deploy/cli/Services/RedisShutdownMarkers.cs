@@ -11,6 +11,21 @@ namespace Ecom.Cli.Services;
 /// <param name="configuration">StackExchange.Redis configuration of the instance's own server.</param>
 internal sealed class RedisShutdownMarkers(string configuration)
 {
+    /// <summary>Returns the server's run id and the marker at <c>KEYS[1]</c>.</summary>
+    private const string ReadScript =
+        "return { string.match(redis.call('INFO', 'server'), 'run_id:(%x+)'), redis.call('GET', KEYS[1]) }";
+
+    /// <summary>
+    /// Sets <c>KEYS[2]</c> and returns 1 if the run id is still <c>ARGV[1]</c> and the marker at <c>KEYS[1]</c> is
+    /// still <c>ARGV[2]</c>; otherwise returns 0. The remaining arguments are the value and options of <c>SET</c>.
+    /// </summary>
+    private const string SetIfUnchangedScript = """
+        local run = string.match(redis.call('INFO', 'server'), 'run_id:(%x+)')
+        if run ~= ARGV[1] or redis.call('GET', KEYS[1]) ~= ARGV[2] then return 0 end
+        redis.call('SET', KEYS[2], unpack(ARGV, 3))
+        return 1
+        """;
+
     /// <summary>Closes the markers. Call it after all services have stopped, just before the server stops.</summary>
     /// <returns>False if the server is unavailable or cannot write. Its next start then counts as data loss.</returns>
     public Task<bool> TryCloseAsync() => TryUpdateMarkersAsync((marker, run) => marker.Close(run));
@@ -47,7 +62,7 @@ internal sealed class RedisShutdownMarkers(string configuration)
     private static async Task<bool> TryUpdateAsync(
         IDatabase database, RedisKey key, Func<RedisMarker, string, RedisMarker> update)
     {
-        var found = (RedisValue[]?)await database.ScriptEvaluateAsync(RedisMarker.ReadScript, [key]);
+        var found = (RedisValue[]?)await database.ScriptEvaluateAsync(ReadScript, [key]);
         if (found is not [var run, { IsNull: false } stored])
         {
             // The service does not use Redis, or has not started yet.
@@ -58,6 +73,6 @@ internal sealed class RedisShutdownMarkers(string configuration)
         var updated = update(marker, run.ToString());
         return updated == marker
             || (bool)await database.ScriptEvaluateAsync(
-                RedisMarker.SetIfUnchangedScript, [key, key], [run, stored, updated.ToString()]);
+                SetIfUnchangedScript, [key, key], [run, stored, updated.ToString()]);
     }
 }

@@ -61,7 +61,14 @@ internal sealed record Decision
     public IReadOnlyList<string> Shadow { get; init; } = [];
 
     /// <summary>The inputs needed to evaluate the payment again.</summary>
-    public PaymentFacts Facts => new() { Vector = Vector, Opinion = Prediction, Texts = Texts, Listed = Listed };
+    public PaymentFacts Facts => new()
+    {
+        Vector = Vector,
+        Opinion = Prediction,
+        Texts = Texts,
+        Listed = Listed,
+        WithoutHistory = WithoutHistory,
+    };
 
     public required Arrival Arrival { get; init; }
 
@@ -74,9 +81,15 @@ internal sealed record Decision
     public string? TraceId { get; init; }
 
     /// <summary>
-    /// Whether part of the online state was lost at decision time, so that the vector may be missing events.
+    /// Whether the online state was incomplete or unavailable at decision time, so that the vector may lack events.
     /// </summary>
     public required bool Degraded { get; init; }
+
+    /// <summary>Whether Redis was unavailable, so that only lists and rules that need no history were used.</summary>
+    public bool WithoutHistory { get; init; }
+
+    /// <summary>Why the decision is degraded, or null if it is not.</summary>
+    public string? DegradedBecause => WithoutHistory ? "redis_unavailable" : Degraded ? "rebuilding" : null;
 
     /// <summary>The alert that contains the payment, or null if there is none.</summary>
     public Guid? AlertId { get; init; }

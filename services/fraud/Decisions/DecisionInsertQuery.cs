@@ -34,6 +34,7 @@ internal static class DecisionInsertQuery
         ("decided_at", row => Param(row.Decision.DecidedAt.UtcDateTime)),
         ("trace_id", row => Text(row.Decision.TraceId)),
         ("degraded", row => Param(row.Decision.Degraded)),
+        ("without_history", row => Param(row.Decision.WithoutHistory)),
         ("succeeded", row => Param(row.Payment.Succeeded)),
         ("texts", row => Json(row.Decision.Texts)),
         ("listed", row => Json(row.Decision.Listed)),

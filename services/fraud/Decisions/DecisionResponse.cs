@@ -66,11 +66,14 @@ internal sealed record DecisionResponse
 
     public required string? TraceId { get; init; }
 
-    /// <summary>
-    /// True if the decision was made while the online state was being rebuilt after a data loss. The features may then
-    /// be missing earlier events.
-    /// </summary>
+    /// <summary>True if the history of earlier events was incomplete or unavailable for this decision.</summary>
     public required bool Degraded { get; init; }
+
+    /// <summary>
+    /// Why the decision is degraded, or null if it is not. With <c>redis_unavailable</c>, only lists and rules that
+    /// need no history were used. With <c>rebuilding</c>, the features may lack earlier events.
+    /// </summary>
+    public string? DegradedBecause { get; init; }
 
     /// <summary>
     /// The request fields that had no effect: unknown fields, and values that differ from the first request for this
@@ -101,5 +104,6 @@ internal sealed record DecisionResponse
         Shadow = decision.Shadow,
         TraceId = decision.TraceId,
         Degraded = decision.Degraded,
+        DegradedBecause = decision.DegradedBecause,
     };
 }

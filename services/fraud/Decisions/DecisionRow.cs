@@ -15,7 +15,7 @@ internal sealed record DecisionRow
         listed::text as listed, shadow, arrival, backfill, attempted_at, decided_at,
         model_version, model_score, model_anomaly, model_decision, policy, fallback,
         challenger_version, challenger_score, challenger_decision,
-        trace_id, degraded, succeeded,
+        trace_id, degraded, without_history, succeeded,
         coalesce((
             select not attempt from uncounted where uncounted.payment_id = decisions.payment_id), true)
             as attempt_counted,
@@ -93,6 +93,8 @@ internal sealed record DecisionRow
 
     public required bool Degraded { get; init; }
 
+    public required bool WithoutHistory { get; init; }
+
     public required bool? Succeeded { get; init; }
 
     public required bool AttemptCounted { get; init; }
@@ -132,6 +134,7 @@ internal sealed record DecisionRow
         DecidedAt = DecidedAt,
         TraceId = TraceId,
         Degraded = Degraded,
+        WithoutHistory = WithoutHistory,
         Succeeded = Succeeded,
         AttemptCounted = AttemptCounted,
         OutcomeCounted = OutcomeCounted,

@@ -76,6 +76,7 @@ internal sealed class DecisionStore(NpgsqlDataSource database, ErasedIds erased,
         batch.Add(
             Merged, new NpgsqlParameter<string?[]> { TypedValue = [.. round.Select(one => one.Payment.CustomerId)] });
         batch.Add(Decided, new NpgsqlParameter<string[]> { TypedValue = [.. byId.Keys] });
+        batch.Add("select payment_id from uncounted where deferred order by payment_id limit 1");
 
         // A browser that was shared with an erased customer remains usable by other customers.
         var erasedQuery = erased.AddLookup(batch, round.Select(pending => pending.CustomerOrVisitor));
@@ -103,11 +104,14 @@ internal sealed class DecisionStore(NpgsqlDataSource database, ErasedIds erased,
         }
 
         await reader.NextResultAsync(cancellation);
+        var hasDeferred = await reader.ReadAsync(cancellation);
+        await reader.NextResultAsync(cancellation);
         var erasures = await erasedQuery.ReadAsync(reader, cancellation);
         await reader.NextResultAsync(cancellation);
         var plans = await ringQuery.ReadAsync(reader, cancellation);
         foreach (var pending in round)
         {
+            pending.IsHistoryBehind = hasDeferred && !pending.Payment.Backfill;
             pending.Ring = plans.GetValueOrDefault(pending.Payment.PaymentId);
         }
 

@@ -28,6 +28,9 @@ internal sealed record PaymentFacts
     /// <summary>The text features that were on lists at decision time.</summary>
     public IReadOnlyList<ListHit> Listed { get; init; } = [];
 
+    /// <summary>Whether Redis was unavailable, so that earlier events and the model's output are unknown.</summary>
+    public bool WithoutHistory { get; init; }
+
     /// <summary>Returns the text features of a payment.</summary>
     public static IReadOnlyDictionary<string, string> GetTexts(PaymentAttempted payment)
     {

@@ -48,6 +48,9 @@ internal sealed class PendingPayment
     /// <summary>The payment's changes to the rings, or null if it has no customer or no links.</summary>
     public RingPlan? Ring { get; set; }
 
+    /// <summary>Whether earlier payments that Redis could not count are still missing from the online state.</summary>
+    public bool IsHistoryBehind { get; set; }
+
     /// <summary>The new or previously stored decision, or null while there is none.</summary>
     public Decision? Decision { get; private set; }
 

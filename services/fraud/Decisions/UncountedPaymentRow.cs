@@ -74,6 +74,11 @@ internal sealed record UncountedPaymentRow(string PaymentId, ShopEvent Event, bo
             new NpgsqlParameter<string[]> { TypedValue = [.. payments.Select(payment => payment.PaymentId)] });
     }
 
+    /// <summary>Adds a command to a batch that leaves the payments to the count job.</summary>
+    public static void Defer(NpgsqlBatch batch, IReadOnlyList<UncountedPaymentRow> payments) => batch.Add(
+        "update uncounted set deferred = true where payment_id = any($1)",
+        new NpgsqlParameter<string[]> { TypedValue = [.. payments.Select(payment => payment.PaymentId)] });
+
     private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>>[] GetAttempts(
         IEnumerable<UncountedPaymentRow> payments) =>
     [

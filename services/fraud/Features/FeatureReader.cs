@@ -13,6 +13,7 @@ internal sealed class FeatureReader(
     OnlineFeatures online,
     Generations generations,
     RedisEpoch epochs,
+    RedisCircuitBreaker circuit,
     RingStore rings,
     CountryTable countries,
     Shop shop)
@@ -24,6 +25,7 @@ internal sealed class FeatureReader(
     public async Task<(Dictionary<EntityKey, EntityState> States, bool IsIntact)> ReadAsync(
         EntityKey[] all, CancellationToken cancellation)
     {
+        circuit.ThrowIfOpen();
         var active = generations.Active;
         var store = online.InGeneration(active.Number);
         var epoch = Task.FromResult<string?>(null);
@@ -39,4 +41,12 @@ internal sealed class FeatureReader(
     public NamedVector CreateVector(ShopEvent payment, IReadOnlyList<EntityState> states, RingPlan? ring) =>
         _events.AddTo(
             PaymentVector.Compute(payment, states, rings.GetFeatures(ring), countries, shop.TimeZone), payment, states);
+
+    /// <summary>Computes a payment's vector without Redis. Features of earlier events are missing, not zero.</summary>
+    public NamedVector CreateVectorWithoutHistory(ShopEvent payment, RingPlan? ring)
+    {
+        var vector = CreateVector(payment, [], ring);
+        var values = vector.Select(one => PaymentVector.KnownWithoutHistory.Contains(one.Key) ? one.Value : null);
+        return new NamedVector(vector.Names, [.. values.Select(value => value ?? double.NaN)]);
+    }
 }

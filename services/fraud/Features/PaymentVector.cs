@@ -43,6 +43,10 @@ internal static class PaymentVector
     /// <summary>The name list shared by all newly computed vectors.</summary>
     public static VectorNames Shape { get; } = new(Names);
 
+    /// <summary>The features that need no Redis: those of the payment itself, and those of its ring.</summary>
+    public static IReadOnlySet<string> KnownWithoutHistory { get; } =
+        PaymentRisk.OwnNames.Concat(RingFeatures.Names).ToHashSet();
+
     /// <summary>
     /// Converts a payment to a feature engine event. The result does not depend on how the payment arrived.
     /// </summary>

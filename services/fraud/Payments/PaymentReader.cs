@@ -70,8 +70,8 @@ internal sealed class PaymentReader(NpgsqlDataSource database)
     }
 
     /// <summary>
-    /// Returns payments assessed before the given time whose attempt or outcome is not recorded as counted, by id.
-    /// There are many after a Redis outage.
+    /// Returns payments whose attempt or outcome is not recorded as counted, if they were deferred or assessed before
+    /// the given time. There are many after a Redis outage.
     /// </summary>
     public async Task<IReadOnlyList<PaymentAttempted>> ReadUncountedAsync(
         DateTimeOffset before, int limit, CancellationToken cancellation)
@@ -79,7 +79,7 @@ internal sealed class PaymentReader(NpgsqlDataSource database)
         const string Sql = $"""
             select {Columns} from decisions
             where payment_id = any(array(
-                select payment_id from uncounted where since < @Before order by payment_id limit @limit))
+                select payment_id from uncounted where deferred or since < @Before order by payment_id limit @limit))
             """;
 
         var rows = await database.QueryAsync<PaymentRow>(Sql, new { Before = before.UtcDateTime, limit }, cancellation);

@@ -51,7 +51,7 @@ internal sealed class Backtest(NamedRule rule)
     /// <param name="decidedBy">The rule set that made the decision, or null if it was not stored.</param>
     public void Add(PastPayment payment, RuleSet? decidedBy)
     {
-        var matches = _condition.Matches(RuleSchema.ToSlots(payment.Facts).ViewFor(_condition));
+        var matches = RuleSchema.ToSlots(payment.Facts).Matches(_condition);
         _payments++;
         CountNotStored(payment.Facts);
         _then = _then.With(payment.FraudThen, matches);

@@ -19,7 +19,7 @@ internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vecto
 
     // The decisions in a period, each with its label at the chosen time and its current label.
     private const string Decided = $"""
-        select payment_id, attempted_at, base_amount, decision, decided_by,
+        select payment_id, attempted_at, base_amount, decision, decided_by, without_history,
             model_version, model_score, model_anomaly, model_decision,
             packed_vector, vector::text as vector, texts::text as texts, listed::text as listed,
             (select fraud from labels
@@ -108,6 +108,8 @@ internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vecto
 
         public required string Listed { get; init; }
 
+        public required bool WithoutHistory { get; init; }
+
         public required bool? FraudThen { get; init; }
 
         public required bool? FraudNow { get; init; }
@@ -126,6 +128,7 @@ internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vecto
                 Opinion = DecisionRow.ToPrediction(ModelVersion, ModelScore, ModelAnomaly, ModelDecision),
                 Texts = JsonSerializer.Deserialize<Dictionary<string, string>>(Texts)!,
                 Listed = JsonSerializer.Deserialize<List<ListHit>>(Listed)!,
+                WithoutHistory = WithoutHistory,
             },
         };
     }

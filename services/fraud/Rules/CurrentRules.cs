@@ -117,9 +117,6 @@ internal sealed record RulesSnapshot
         }
 
         var slots = RuleSchema.ToSlots(facts);
-        return
-        [
-            .. Shadows.Where(shadow => shadow.Rule.Matches(slots.ViewFor(shadow.Rule))).Select(shadow => shadow.Name),
-        ];
+        return [.. Shadows.Where(shadow => slots.Matches(shadow.Rule)).Select(shadow => shadow.Name)];
     }
 }

@@ -216,8 +216,11 @@ internal static class RuleEndpoints
     }
 
     // A separate method, because ref structs cannot be used in async methods.
-    private static Explanation Explain(CompiledRule rule, PaymentFacts facts) =>
-        rule.Explain(RuleSchema.ToSlots(facts).ViewFor(rule));
+    private static Explanation Explain(CompiledRule rule, PaymentFacts facts)
+    {
+        var slots = RuleSchema.ToSlots(facts);
+        return rule.Explain(slots.ViewFor(rule)) with { Holds = slots.Matches(rule) };
+    }
 
     private static async Task<Results<Ok<IReadOnlyList<StoredRule>>, ProblemHttpResult>> GetRuleVersions(
         string code, RuleStore store, CancellationToken cancellation)

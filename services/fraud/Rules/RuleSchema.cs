@@ -82,6 +82,13 @@ internal sealed record FactSlots(double[] Numbers, string?[] Texts, ListLookup? 
 {
     private FeatureVector View => new(Numbers, Texts, Lists);
 
+    /// <summary>Returns whether a rule matches. Without history, it must match whatever the history is.</summary>
+    public bool Matches(CompiledRule rule) => Facts.WithoutHistory
+        ? rule.Matches(
+            ViewFor(rule),
+            name => PaymentVector.KnownWithoutHistory.Contains(name) || PaymentFacts.TextNames.Contains(name))
+        : rule.Matches(ViewFor(rule));
+
     /// <summary>Returns the feature vector for a rule. A rule that counts events has its own slot layout.</summary>
     public FeatureVector ViewFor(CompiledRule rule) =>
         rule.Schema == RuleSchema.Language.Schema ? View : RuleSchema.ToSlots(Facts, rule.Schema).View;

@@ -88,7 +88,7 @@ internal sealed class RuleSet
         Span<bool> isCounted = stackalloc bool[_evidenceCount];
         foreach (var rule in _rules)
         {
-            if (!rule.Compiled.Matches(slots.ViewFor(rule.Compiled)))
+            if (!slots.Matches(rule.Compiled))
             {
                 continue;
             }

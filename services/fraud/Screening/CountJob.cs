@@ -1,3 +1,4 @@
+using Ecom.Contracts.Payments;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Payments;
 using Ecom.Storage.Jobs;
@@ -25,11 +26,17 @@ internal sealed class CountJob(
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         var before = clock.GetUtcNow() - _gracePeriod;
-        foreach (var payment in await ledger.ReadUncountedAsync(before, BatchSize, cancellation))
+        IReadOnlyList<PaymentAttempted> payments;
+        do
         {
-            await decisions.CountAsync(payment, cancellation);
-            Telemetry.CountedLater.Add(1);
+            payments = await ledger.ReadUncountedAsync(before, BatchSize, cancellation);
+            foreach (var payment in payments)
+            {
+                await decisions.CountAsync(payment, cancellation);
+                Telemetry.CountedLater.Add(1);
+            }
         }
+        while (payments.Count == BatchSize);
 
         await recent.PruneAsync(cancellation);
     }

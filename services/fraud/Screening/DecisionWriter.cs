@@ -21,6 +21,7 @@ internal sealed class DecisionWriter(
     NpgsqlDataSource database,
     DecisionStore decisions,
     OnlineFeatures online,
+    RedisFallback fallback,
     RingStore rings,
     VectorStore vectors,
     AlertWriter alerts,
@@ -123,10 +124,19 @@ internal sealed class DecisionWriter(
         await using var batch = new NpgsqlBatch(connection);
         if (counted.Count > 0)
         {
-            await online.ApplyAsync(UncountedPaymentRow.Fold(counted), cancellation);
+            var deltas = UncountedPaymentRow.Fold(counted);
+            var isCounted = await fallback.TryRunAsync(round, () => online.ApplyAsync(deltas, cancellation));
+
             // A database crash may restore these rows. They are then counted again, which has no effect.
             batch.Add($"select set_config('synchronous_commit', 'off', true), {Planner.OnePlan}");
-            UncountedPaymentRow.Record(batch, counted);
+            if (isCounted)
+            {
+                UncountedPaymentRow.Record(batch, counted);
+            }
+            else
+            {
+                UncountedPaymentRow.Defer(batch, counted);
+            }
         }
 
         LockStore.Release(batch);
@@ -192,6 +202,11 @@ internal sealed class DecisionWriter(
         Telemetry.Decisions.Add(1, tag, new("ecom.fraud.arrival", decision.Arrival.ToString().ToLowerInvariant()));
         Telemetry.Alerts.Add(raises ? 1 : 0, tag);
         Telemetry.Fallbacks.Add(decision.Fallback is null ? 0 : 1);
+        if (decision.DegradedBecause is { } cause)
+        {
+            Telemetry.Degraded.Add(1, new KeyValuePair<string, object?>("ecom.fraud.cause", cause));
+        }
+
         if (pending.Ring is { } ring)
         {
             Telemetry.Count(ring);

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Ecom.Contracts.Payments;
+using Ecom.Features;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Payments;
@@ -35,6 +36,7 @@ internal sealed class FraudEngine
     private readonly DecisionStore _store;
     private readonly DecisionWriter _writer;
     private readonly FeatureReader _features;
+    private readonly RedisFallback _fallback;
     private readonly CurrentRules _rules;
     private readonly CurrentModels _models;
     private readonly TimeProvider _clock;
@@ -45,11 +47,13 @@ internal sealed class FraudEngine
         DecisionStore store,
         DecisionWriter writer,
         FeatureReader features,
+        RedisFallback fallback,
         CurrentRules rules,
         CurrentModels models,
         TimeProvider clock)
     {
         (_store, _writer, _features, _rules, _models, _clock) = (store, writer, features, rules, models, clock);
+        _fallback = fallback;
         _fromBus = Groups();
         _byRequest = Groups();
 
@@ -65,6 +69,7 @@ internal sealed class FraudEngine
         var started = _clock.GetTimestamp();
         using var span = StartSpan(payment);
         var pending = new PendingPayment(payment, arrival);
+        await _fallback.WaitIfRequiredAsync(pending, cancellation);
         await (arrival == Arrival.Bus ? _fromBus : _byRequest).WriteAsync(pending, cancellation);
         var decision = pending.Decision!;
         span?.SetTag("ecom.fraud.decision", decision.Action.ToString().ToLowerInvariant());
@@ -99,12 +104,24 @@ internal sealed class FraudEngine
     private async Task EvaluateAsync(IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
         var entities = round.Select(pending => PaymentVector.GetEntities(pending.Event)).ToArray();
-        var (states, isIntact) = await _features.ReadAsync(
-            [.. entities.SelectMany(keys => keys).Distinct()], cancellation);
+        EntityKey[] all = [.. entities.SelectMany(keys => keys).Distinct()];
+        var (states, isIntact) = (new Dictionary<EntityKey, EntityState>(), false);
+        if (!await _fallback.TryRunAsync(
+            round, async () => (states, isIntact) = await _features.ReadAsync(all, cancellation)))
+        {
+            foreach (var pending in round)
+            {
+                var vector = _features.CreateVectorWithoutHistory(pending.Event, pending.Ring);
+                pending.Decide(Evaluate(pending, vector, isDegraded: true, withoutHistory: true));
+            }
+
+            return;
+        }
+
         foreach (var (pending, keys) in round.Zip(entities))
         {
             var vector = _features.CreateVector(pending.Event, [.. keys.Select(key => states[key])], pending.Ring);
-            pending.Decide(Evaluate(pending, vector, isDegraded: !isIntact));
+            pending.Decide(Evaluate(pending, vector, isDegraded: !isIntact || pending.IsHistoryBehind));
 
             // Widely shared entities, such as the e-mail domain, have no lock, but the next payment must see this one.
             foreach (var shared in pending.IsErased ? [] : keys.Except(PaymentVector.GetLockKeys(pending.Event)))
@@ -114,13 +131,19 @@ internal sealed class FraudEngine
         }
     }
 
-    private Decision Evaluate(PendingPayment pending, NamedVector vector, bool isDegraded)
+    private Decision Evaluate(PendingPayment pending, NamedVector vector, bool isDegraded, bool withoutHistory = false)
     {
         var payment = pending.Payment;
         var rules = _rules.Snapshot;
         var texts = PaymentFacts.GetTexts(payment);
         var now = StoredTime.Truncate(_clock.GetUtcNow());
         var serving = _models.Snapshot;
+        if (withoutHistory)
+        {
+            var reason = serving.Champion is null ? null : "Redis was unavailable.";
+            serving = serving with { Fallback = serving.Fallback ?? reason, Challenger = null };
+        }
+
         var amount = payment.Amount.BaseAmount;
         var champion = serving.Fallback is null ? serving.Champion?.Assess(vector, serving.Policy, amount) : null;
         var facts = new PaymentFacts
@@ -129,6 +152,7 @@ internal sealed class FraudEngine
             Texts = texts,
             Opinion = champion?.Prediction,
             Listed = rules.Lists.FindHits(texts, now),
+            WithoutHistory = withoutHistory,
         };
         var result = RiskCombiner.Combine(rules.Active.Evaluate(facts), champion);
         return new Decision
@@ -152,6 +176,7 @@ internal sealed class FraudEngine
             Arrival = pending.Arrival,
             Backfill = payment.Backfill,
             Degraded = isDegraded,
+            WithoutHistory = withoutHistory,
             Succeeded = payment.Succeeded,
             AttemptedAt = payment.AttemptedAt,
             DecidedAt = now,

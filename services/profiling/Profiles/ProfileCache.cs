@@ -1,4 +1,5 @@
 using Ecom.Hosting.Telemetry;
+using Ecom.OnlineState;
 using Ecom.Profiling.Predictions;
 using StackExchange.Redis;
 
@@ -8,7 +9,7 @@ namespace Ecom.Profiling.Profiles;
 /// Caches profiles in Redis. Each customer has two values, because predictions are refreshed separately for everyone.
 /// They have no time to live, because every change replaces them.
 /// </summary>
-internal sealed class ProfileCache(IConnectionMultiplexer redis)
+internal sealed class ProfileCache(IConnectionMultiplexer redis, RefillCheck refill)
 {
     public const string ProfilePrefix = "profiling:profile:";
     public const string PredictionPrefix = "profiling:prediction:";
@@ -28,7 +29,9 @@ internal sealed class ProfileCache(IConnectionMultiplexer redis)
         try
         {
             var found = await redis.GetDatabase().StringGetAsync([Key(customerId), PredictionKey(customerId)]);
-            return ProfileJson.From(found[0], found[1]);
+
+            // Redis may have evicted the predictions and kept the rest.
+            return found[1].IsNull && refill.IsRunning ? null : ProfileJson.From(found[0], found[1]);
         }
         catch (Exception error) when (error is RedisException or RedisTimeoutException or RedisCommandException)
         {

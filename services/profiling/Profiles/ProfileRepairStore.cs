@@ -32,7 +32,7 @@ internal sealed partial class ProfileRepairStore(
     /// <returns>Whether Redis restarted or lost data.</returns>
     public async Task<bool> CheckAsync(CancellationToken cancellation)
     {
-        if (await epochs.TryReadAsync() is not { } epoch
+        if (await epochs.TryReadPrimariesAsync() is not { Epoch: var epoch } reading
             || (epoch == _epoch && clock.GetElapsedTime(_savedAt) < _interval))
         {
             return false;
@@ -40,6 +40,13 @@ internal sealed partial class ProfileRepairStore(
 
         (var dataEpoch, _isRefilling) = await database.QuerySingleAsync<(string?, bool)>(
             "select redis_epoch, refill_expected is not null from audience_clock", null, cancellation);
+
+        // A restart may bring back erased customers, so it is handled even while memory is short.
+        if (reading.IsShortOfMemory && reading.HasSameRuns(dataEpoch))
+        {
+            return false;
+        }
+
         var status = await checkpoints.GetStatusAsync(Key, dataEpoch, epoch);
         var isLost = status.State != CheckpointState.Current;
         if (isLost)

@@ -35,12 +35,20 @@ internal sealed partial class RefreshJob(
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        if (await epochs.TryReadAsync() is not { } redisEpoch)
+        if (await epochs.TryReadPrimariesAsync() is not { } reading)
         {
             return;
         }
 
         await DropOldAsync(cancellation);
+
+        // A restart may bring back erased customers, so it is handled even while memory is short.
+        if (reading.IsShortOfMemory && reading.HasSameRuns(_erasedIn))
+        {
+            return;
+        }
+
+        var redisEpoch = reading.Epoch;
         var epoch = CompactList.VersionedEpoch(redisEpoch);
         var current = await generations.ReadCurrentAsync(cancellation);
         var isLost = !await repair.TryRecoverAsync(current, redisEpoch, cancellation);
@@ -54,7 +62,7 @@ internal sealed partial class RefreshJob(
 
         var requested = await generations.ReadRequestedAsync(cancellation)
             ?? (current is null ? null : await RequestIfNeededAsync(current, isLost, cancellation));
-        if (requested is not null)
+        if (requested is not null && !reading.IsShortOfMemory)
         {
             await BuildAsync(
                 requested.Epoch == epoch ? requested : await generations.StartAsync(requested, epoch, cancellation),

@@ -118,7 +118,7 @@ public sealed record FraudAlertRaised
     /// <summary>Why only rules were used although a model exists; null if there was no fallback.</summary>
     public string? Fallback { get; init; }
 
-    /// <summary>True if the online state was being rebuilt when the decision was made.</summary>
+    /// <summary>True if the online state was incomplete or unavailable when the decision was made.</summary>
     public bool Degraded { get; init; }
 
     /// <summary>The case that the alert opened or joined.</summary>

@@ -47,6 +47,9 @@ public static partial class PaymentRisk
     /// <summary>The names of the features in the order of a vector.</summary>
     public static IReadOnlyList<string> Names { get; } = [.. _columns.Select(column => column.Name)];
 
+    /// <summary>The names of the features that depend only on the payment itself.</summary>
+    public static IEnumerable<string> OwnNames => PaymentColumns().Concat(ProcessorColumns()).Select(one => one.Name);
+
     /// <summary>Positions of the fifteen features of the Fraud-Detection-Handbook, in its order.</summary>
     /// <remarks>
     /// The handbook's counts of a customer's payments include the current payment, so they are one higher than these.

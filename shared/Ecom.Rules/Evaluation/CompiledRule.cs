@@ -48,6 +48,32 @@ public sealed class CompiledRule
     public bool Matches(in FeatureVector vector) => _root.Evaluate(vector) == 1;
 
     /// <summary>
+    /// Returns whether the rule matches although some features are unknown. A condition that uses one is neither true
+    /// nor false, and neither is its negation.
+    /// </summary>
+    /// <param name="vector">The values, in the slots of the schema.</param>
+    /// <param name="isKnown">Returns whether a feature is known. A known feature may still be missing.</param>
+    public bool Matches(in FeatureVector vector, Func<string, bool> isKnown)
+    {
+        var results = new Dictionary<Expression, bool?>(ReferenceEqualityComparer.Instance);
+        foreach (var condition in _conditions)
+        {
+            results[condition.Source] =
+                GetNames(condition.Source).All(isKnown) ? condition.Node.Evaluate(vector) == 1 : null;
+        }
+
+        return Combine(Expression) == true;
+
+        bool? Combine(Expression expression) => expression switch
+        {
+            Junction junction => junction.Operands.Select(Combine)
+                .Aggregate((one, other) => junction.Operator == LogicalOperator.And ? one & other : one | other),
+            Inversion inversion => !Combine(inversion.Operand),
+            _ => results[expression],
+        };
+    }
+
+    /// <summary>
     /// Returns both sides of the rule's first true numeric comparison, for use in a reason text. It does not allocate.
     /// </summary>
     /// <param name="vector">The values, in the slots of the schema.</param>

@@ -12,7 +12,6 @@ using Ecom.Storage.Settings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Options;
 using Npgsql;
 
@@ -31,13 +30,16 @@ public static class PostgresExtensions
     /// <param name="needsWrites">
     /// If true, a read-only server makes the service unready. If false, the service continues to serve reads.
     /// </param>
+    /// <param name="hasFallback">
+    /// Whether the service can respond without PostgreSQL and therefore stays ready during an outage.
+    /// </param>
     /// <remarks>
     /// SQL needs no schema names, because the search path is the service's schema. Call this before AddMessaging so
     /// that migrations run first.
     /// </remarks>
     /// <exception cref="InvalidOperationException">When the connection string is not configured.</exception>
     public static WebApplicationBuilder AddPostgres(
-        this WebApplicationBuilder builder, Assembly migrations, bool needsWrites = false)
+        this WebApplicationBuilder builder, Assembly migrations, bool needsWrites = false, bool hasFallback = false)
     {
         DefaultTypeMap.MatchNamesWithUnderscores = true;
         var configured = builder.Configuration.GetConnectionString("Postgres")
@@ -63,11 +65,9 @@ public static class PostgresExtensions
         builder.Services.AddOptions<RetentionOptions>()
             .BindConfiguration(RetentionOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddHosted<MessageRetention>();
-        builder.Services.AddHealthChecks().Add(new HealthCheckRegistration(
-            "postgres",
-            services => new PostgresCheck(services.GetRequiredService<NpgsqlDataSource>(), needsWrites),
-            failureStatus: null,
-            tags: ["ready"]));
+        builder.Services.AddSingleton(
+            services => new PostgresCheck(services.GetRequiredService<NpgsqlDataSource>(), needsWrites, hasFallback));
+        builder.Services.AddHealthChecks().AddCheck<PostgresCheck>("postgres", tags: ["ready"]);
         return builder;
     }
 
@@ -105,23 +105,5 @@ public static class PostgresExtensions
             .ConfigureBatchEnrichmentCallback((span, _) => SqlSpans.Rename(span))
             .ConfigureCopyOperationEnrichmentCallback((span, _) => SqlSpans.Rename(span)));
         return source.Build();
-    }
-
-    private sealed class PostgresCheck(NpgsqlDataSource database, bool needsWrites) : IHealthCheck
-    {
-        public async Task<HealthCheckResult> CheckHealthAsync(
-            HealthCheckContext context, CancellationToken cancellationToken = default)
-        {
-            await using var command = database.CreateCommand("show transaction_read_only");
-            if (await command.ExecuteScalarAsync(cancellationToken) is "off")
-            {
-                return HealthCheckResult.Healthy();
-            }
-
-            // A session keeps the read-only setting it started with, so the next check needs a new one.
-            database.Clear();
-            const string Reason = "PostgreSQL is read-only.";
-            return needsWrites ? HealthCheckResult.Unhealthy(Reason) : HealthCheckResult.Degraded(Reason);
-        }
     }
 }

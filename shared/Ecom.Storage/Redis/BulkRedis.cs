@@ -30,7 +30,9 @@ public sealed class BulkRedis : IAsyncDisposable
     {
         if (_opening.IsValueCreated)
         {
-            await (await _opening.Value).DisposeAsync();
+            // With Sentinel, opening fails while there is no primary.
+            await ((Task)_opening.Value).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await (_second?.DisposeAsync() ?? ValueTask.CompletedTask);
         }
     }
 }

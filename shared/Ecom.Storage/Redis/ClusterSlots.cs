@@ -26,6 +26,13 @@ internal sealed record ClusterSlots(string Text)
 
     public bool AreMoving => Text.Contains('[', StringComparison.Ordinal);
 
+    /// <summary>Finds a node's own slots in <c>CLUSTER NODES</c>. They follow the eighth field of its line.</summary>
+    public static ClusterSlots ParseOwn(string nodes) => new(string.Join(
+        ' ',
+        nodes.Split('\n', StringSplitOptions.TrimEntries)
+            .Where(line => line.Contains(" myself,", StringComparison.Ordinal))
+            .SelectMany(line => line.Split(' ').Skip(8))));
+
     /// <summary>Whether each slot of the cluster belongs to exactly one of the nodes.</summary>
     public static bool AreComplete(IEnumerable<ClusterSlots> nodes)
     {

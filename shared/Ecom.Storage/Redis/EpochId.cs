@@ -18,6 +18,10 @@ public sealed record EpochId(string Runs, string Markers, string? SlotLayout)
         return new(parts[0], parts.ElementAtOrDefault(1) ?? "", parts.ElementAtOrDefault(2));
     }
 
+    /// <summary>Returns whether keys were evicted since an earlier epoch, or ever if that is null.</summary>
+    public bool HasEvictedSince(string? earlier) =>
+        Markers.Split('+').Except(Parse(earlier ?? "").Markers.Split('+')).Any(id => Eviction.Parse(id) is not null);
+
     public override string ToString() => SlotLayout is null ? $"{Runs}/{Markers}" : $"{Runs}/{Markers}/{SlotLayout}";
 
     private static string Join(IEnumerable<string> ids) => string.Join('+', ids.Order(StringComparer.Ordinal));

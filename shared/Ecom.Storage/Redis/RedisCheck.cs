@@ -21,7 +21,7 @@ internal sealed class RedisCheck(IConnectionMultiplexer redis, bool hasFallback)
         var isOptional = hasFallback && _hasResponded;
         try
         {
-            var latency = await redis.GetDatabase().PingAsync()
+            var latency = await redis.GetDatabase().PingAsync(CommandFlags.DemandMaster)
                 .WaitAsync(isOptional ? _timeout : Timeout.InfiniteTimeSpan, cancellationToken);
             _hasResponded = true;
             return HealthCheckResult.Healthy(data: new Dictionary<string, object>

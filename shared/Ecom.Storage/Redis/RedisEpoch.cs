@@ -3,35 +3,27 @@ using StackExchange.Redis;
 
 namespace Ecom.Storage.Redis;
 
-/// <summary>Detects Redis restarts, failovers and flushes.</summary>
+/// <summary>Detects Redis restarts, failovers, flushes and evictions.</summary>
 /// <remarks>
 /// An epoch is made of the run ids of the primaries, which change with every start of a server, and of a marker on each
 /// that lies among the service's keys, which goes with them. So it changes when a server was restarted (with an
 /// append-only file that is flushed every second, its last second may be missing), when a replica took over, and when
-/// the data were deleted; and it never comes back after a loss. In a cluster it also names how the slots are divided,
-/// and there is none while a slot has no primary that responds.
+/// keys were flushed or evicted; and it never comes back after a loss. In a cluster it also names how the slots are
+/// divided, and there is none while a slot has no primary that responds.
 /// <para>
 /// An orderly restart keeps the epoch: see <see cref="RedisMarker"/>.
 /// </para>
 /// </remarks>
-public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity identity)
+public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity identity, TimeProvider? clock = null)
 {
-    // The client allows INFO only in admin mode, so a script calls it. A node's slots follow the eighth field of its
-    // line.
-    private const string RunIdAndSlots = """
-        local server = redis.call('INFO', 'server')
-        local slots = string.find(server, '_mode:cluster', 1, true)
-            and string.match(redis.call('CLUSTER', 'NODES'), ' myself,%S+ %S+ %S+ %S+ %S+ %S+ ?([^\n]*)')
-        return { string.match(server, 'run_id:(%x+)'), slots or false }
-        """;
+    private readonly TimeProvider _clock = clock ?? TimeProvider.System;
+    private volatile EpochReading? _last;
 
-    // The last known locations of the markers, so that they can be read in the same round trip that confirms those
-    // locations.
-    private volatile string[] _suffixes = [];
+    /// <summary>The last successful reading, or null if there was none.</summary>
+    internal EpochReading? Last => _last;
 
     /// <summary>
-    /// Reads the current epoch in one round trip. On each primary it is read after all earlier commands on the same
-    /// connection.
+    /// Reads the current epoch. On each primary it is read after all earlier commands on the same connection.
     /// </summary>
     /// <exception cref="RedisException">Redis, or a primary of its cluster, cannot be reached.</exception>
     /// <exception cref="RedisTimeoutException">Redis does not respond.</exception>
@@ -40,16 +32,12 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
     /// <summary>Reads the epoch as part of a batch. This works only with a single primary and no cluster.</summary>
     /// <param name="batch">The batch. Commands that were added earlier are executed first.</param>
     /// <returns>Null if the epoch must be read separately after the batch.</returns>
-    public Task<string?> ReadAsync(IBatch batch)
+    public async Task<string?> ReadAsync(IBatch batch)
     {
         ArgumentNullException.ThrowIfNull(batch);
-        return _suffixes is [""]
-            ? ParseAsync(batch.ScriptEvaluateAsync(RedisMarker.ReadScript, [MarkerKey("")]))
-            : Task.FromResult<string?>(null);
-
-        static async Task<string?> ParseAsync(Task<RedisResult> pending) =>
-            (RedisValue[]?)await pending is [{ IsNull: false } run, { IsNull: false } marker]
-                ? EpochId.Create([(run.ToString(), RedisMarker.Parse(marker.ToString()))], slotLayout: null).ToString()
+        return _last is { Primaries: [{ Suffix: "", Server: { IsConnected: true, IsReplica: false } } primary] } last
+            && await primary.IsUnchangedAsync(batch, batch.ExecuteAsync)
+                ? last.Epoch
                 : null;
     }
 
@@ -88,12 +76,9 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
             throw new RedisException("No primary is connected.");
         }
 
-        var pending = Task.WhenAll(servers.Select(ReadNodeAsync));
-        var expected = _suffixes;
-        var early = Task.WhenAll(expected.Select(ReadMarkerAsync));
-
         // The client may know a server both by its name and by its address.
-        var nodes = (await pending).DistinctBy(node => node.Run).ToArray();
+        var nodes = (await Task.WhenAll(servers.Select(ReadNodeAsync)))
+            .DistinctBy(node => node.Info.Run ?? node.Slots?.Text ?? node.Server.EndPoint.ToString()).ToArray();
         var slots = nodes.Select(node => node.Slots).OfType<ClusterSlots>().ToArray();
         var isCluster = slots.Length > 0;
         if (isCluster && !ClusterSlots.AreComplete(slots))
@@ -101,38 +86,54 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
             throw new RedisException("Not every slot of the cluster has one connected primary.");
         }
 
-        var owners = Array.FindAll(nodes, node => node.Slots is not { IsEmpty: true });
-        var suffixes = Array.ConvertAll(owners, node => node.Slots is { } own ? $":{{{own.FindTag(redis)}}}" : "");
-        _suffixes = suffixes;
-        var markers = await (suffixes.SequenceEqual(expected) ? early : Task.WhenAll(suffixes.Select(ReadMarkerAsync)));
-        RedisPrimary[] primaries = [.. owners.Select((node, at) =>
-            new RedisPrimary(node.Server, node.Run, suffixes[at], MarkerKey(suffixes[at]), markers[at]))];
+        var owners = nodes.Where(node => node.Slots is not { IsEmpty: true });
+        var primaries = (await Task.WhenAll(owners.Select(ReadPrimaryAsync))).DistinctBy(one => one.Run).ToArray();
         var epoch = EpochId.Create(
             [.. primaries.Select(primary => (primary.Run, RedisMarker.Parse(primary.Marker)))],
             isCluster ? ClusterSlots.HashLayout(slots) : null);
         var isSettled = isCluster ? !slots.Any(own => own.AreMoving) : primaries.Length == 1;
-        return new(epoch.ToString(), primaries, isSettled);
+        var isShortOfMemory = primaries.Any(
+            primary => FindEviction(primary.Marker)?.IsOngoing(primary.Info, _clock.GetUtcNow()) == true);
+        return _last = new(epoch.ToString(), primaries, isSettled, isShortOfMemory);
     }
 
-    private static async Task<(IServer Server, string Run, ClusterSlots? Slots)> ReadNodeAsync(IServer server) =>
-        (RedisValue[]?)await server.ExecuteAsync("EVAL", RunIdAndSlots, 0) is [{ IsNull: false } run, var slots]
-            ? (server, run.ToString(), slots.IsNull ? null : new ClusterSlots(slots.ToString()))
-            : throw new RedisException("INFO server names no run_id.");
-
-    private RedisKey MarkerKey(string suffix) => RedisMarker.GetKey(identity.Name) + suffix;
-
-    private async Task<string> ReadMarkerAsync(string suffix)
+    private static async Task<Node> ReadNodeAsync(IServer server)
     {
-        var key = MarkerKey(suffix);
-        var database = redis.GetDatabase();
-        if ((string?)await database.StringGetAsync(key) is { } found)
+        var info = await RedisInfo.ReadAsync(server);
+        var isCluster = (info["redis_mode"] ?? info["server_mode"]) is { } mode
+            ? mode == "cluster"
+            : server.ServerType == ServerType.Cluster;
+        return new(server, info, isCluster ? ClusterSlots.ParseOwn(await server.ClusterNodesRawAsync() ?? "") : null);
+    }
+
+    private static Eviction? FindEviction(string? marker) =>
+        marker is null ? null : Eviction.Parse(RedisMarker.Parse(marker).Id);
+
+    private async Task<RedisPrimary> ReadPrimaryAsync(Node node)
+    {
+        var (server, info, database) = (node.Server, node.Info, redis.GetDatabase());
+        var suffix = node.Slots is { } own ? $":{{{own.FindTag(redis)}}}" : "";
+        var key = RedisMarker.GetKey(identity.Name) + suffix;
+        var run = info.Run ?? await RunToken.ReadAsync(server, key + ":run");
+        var marker = (string?)await database.StringGetAsync(key);
+
+        // Under an allkeys policy the marker itself can be evicted, which must not reset the backoff.
+        var known = FindEviction(marker ?? _last?.Primaries.FirstOrDefault(one => one.Suffix == suffix)?.Marker);
+        if (marker is null || Eviction.Detect(known, run, info, _clock.GetUtcNow()) is not null)
         {
-            return found;
+            // The count must be newer than the marker, which another replica may just have replaced.
+            info = await RedisInfo.ReadAsync(server);
         }
 
-        // If several replicas find no marker at the same time, they all use the first one written.
-        await database.StringSetAsync(key, Guid.NewGuid().ToString("N"), when: When.NotExists);
-        return (string?)await database.StringGetAsync(key)
-            ?? throw new RedisException("The marker vanished while it was read.");
+        var eviction = Eviction.Detect(known, run, info, _clock.GetUtcNow());
+        if (marker is null || eviction is not null)
+        {
+            var id = (eviction ?? known)?.CreateMarkerId() ?? Guid.NewGuid().ToString("N");
+            marker = await database.ReplaceAsync(key, marker, id);
+        }
+
+        return new(server, run, suffix, key, marker) { Info = info };
     }
+
+    private sealed record Node(IServer Server, RedisInfo Info, ClusterSlots? Slots);
 }

@@ -28,10 +28,12 @@ public static class RedisExtensions
         builder.Services.AddSingleton(services => new BulkRedis(
             services.GetRequiredService<IConnectionMultiplexer>(),
             CreateOptions(configured, $"{services.GetRequiredService<ServiceIdentity>().Name}-bulk")));
-        builder.Services.AddSingleton<RedisEpoch>();
+        builder.Services.AddSingleton<RedisEpoch>().AddSingleton<RedisCircuitBreaker>();
         builder.Services.AddSingleton(
             services => new RedisCheck(services.GetRequiredService<IConnectionMultiplexer>(), hasFallback));
-        builder.Services.AddHealthChecks().AddCheck<RedisCheck>("redis", tags: ["ready"]);
+        builder.Services.AddHealthChecks()
+            .AddCheck<RedisCheck>("redis", tags: ["ready"])
+            .AddCheck<EvictionCheck>("eviction", tags: ["ready"]);
         return builder;
     }
 

@@ -10,21 +10,6 @@ namespace Ecom;
 /// <param name="CurrentRun">The run id of the server process that continues the epoch; <c>-</c> while closed.</param>
 internal sealed record RedisMarker(string Id, string? OriginalRun = null, string? CurrentRun = null)
 {
-    /// <summary>Returns the server's run id and the marker at <c>KEYS[1]</c>.</summary>
-    public const string ReadScript =
-        "return { string.match(redis.call('INFO', 'server'), 'run_id:(%x+)'), redis.call('GET', KEYS[1]) }";
-
-    /// <summary>
-    /// Sets <c>KEYS[2]</c> and returns 1 if the run id is still <c>ARGV[1]</c> and the marker at <c>KEYS[1]</c> is
-    /// still <c>ARGV[2]</c>; otherwise returns 0. The remaining arguments are the value and options of <c>SET</c>.
-    /// </summary>
-    public const string SetIfUnchangedScript = """
-        local run = string.match(redis.call('INFO', 'server'), 'run_id:(%x+)')
-        if run ~= ARGV[1] or redis.call('GET', KEYS[1]) ~= ARGV[2] then return 0 end
-        redis.call('SET', KEYS[2], unpack(ARGV, 3))
-        return 1
-        """;
-
     private const string Closed = "-";
 
     public static string GetKey(string service) => $"{service}:marker";

@@ -31,6 +31,8 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
 
     protected static DateTimeOffset Now { get; } = TimeProvider.System.GetUtcNow();
 
+    protected virtual TimeProvider Clock => TimeProvider.System;
+
     protected TestDatabase Database { get; private set; } = null!;
 
     protected ServiceHost Store { get; private set; } = null!;
@@ -61,7 +63,11 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
     protected async Task StartAsync()
     {
         Store = await ServiceHost.StartAsync(
-            builder => builder.AddFeatureStore(),
+            builder =>
+            {
+                builder.Services.AddSingleton(Clock);
+                builder.AddFeatureStore();
+            },
             app => app.MapFeatureStore(),
             new Dictionary<string, string?>
             {

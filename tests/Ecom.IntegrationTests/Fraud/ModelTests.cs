@@ -14,6 +14,7 @@ using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
+using StackExchange.Redis;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
@@ -255,6 +256,20 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
             6);
         var outcomes = (await _client.GetFromJsonAsync<JsonElement>("/v1/models")).GetProperty("outcomes");
         Assert.Contains(outcomes.EnumerateArray(), row => row.GetProperty("version").GetInt32() == 701);
+    }
+
+    [Fact]
+    public async Task The_model_is_not_used_without_the_history()
+    {
+        await ServeAsync(851, Model());
+        var redis = fixture.First.Services.GetRequiredService<IConnectionMultiplexer>().GetDatabase();
+
+        // Redis rejects the read, because the key has the wrong type.
+        await redis.StringSetAsync("fraud:g1:{device:d-blind}", "text");
+        var decision = await fixture.First.Services.GetRequiredService<FraudEngine>().PreviewAsync(
+            FraudFixture.Payment("blind", "c-blind", "d-blind", _now), default);
+
+        Assert.Equal((null, "Redis was unavailable."), (decision.Prediction, decision.Fallback));
     }
 
     [Fact]

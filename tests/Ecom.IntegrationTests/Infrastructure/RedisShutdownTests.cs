@@ -110,7 +110,8 @@ public sealed class RedisShutdownTests(Backends backends) : IClassFixture<Backen
     // Reads the epoch both as decisions do, batched with their values, and as the monitor does.
     private static async Task<string> EpochAsync(OwnRedis redis)
     {
-        await using var connection = await ConnectionMultiplexer.ConnectAsync(redis.Configuration + Timeouts);
+        await using var connection = await ConnectionMultiplexer.ConnectAsync(
+            redis.Configuration + Timeouts + ",allowAdmin=true");
         var epochs = new RedisEpoch(connection, new ServiceIdentity("fraud"));
         var epoch = await epochs.ReadAsync();
         var batch = connection.GetDatabase().CreateBatch();

@@ -14,7 +14,7 @@ public sealed class RedisClusterTests(Backends backends) : IClassFixture<Backend
     {
         var cluster = await backends.StartOwnRedisClusterAsync();
         await using var redis = await ConnectionMultiplexer.ConnectAsync(cluster.Configuration + ",asyncTimeout=60000");
-        var cache = new ProfileCache(redis);
+        var cache = new ProfileCache(redis, new("profiles", TimeProvider.System));
         string[] customers = ["ann", "bob", "}no hash tag"];
 
         await cache.WriteAsync(Array.ConvertAll(customers, Scored));

@@ -153,6 +153,21 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
     }
 
     [Fact]
+    public async Task Evicted_profiles_are_served_from_the_database_and_rebuilt_once_there_is_memory()
+    {
+        await PublishAsync(Order("o1", "ann", Now));
+        await SettleAsync();
+
+        await _own.EvictAsync("allkeys-lru");
+
+        await ReadProfileAsync("ann", p => p.Orders == 1);
+        await Eventually.ReadAsync(
+            Service.Services.GetRequiredService<RedisEpoch>().ReadPrimariesAsync, reading => reading.IsShortOfMemory);
+        await _own.ExecuteAsync("CONFIG", "SET", "maxmemory", "0");
+        await Eventually.BeTrueAsync(async () => (bool)await _own.ExecuteAsync("EXISTS", "profiling:profile:{ann}"));
+    }
+
+    [Fact]
     public async Task All_profiles_can_be_rebuilt_on_request()
     {
         await PublishAsync(Order("o1", "ann", Now.AddDays(-9), pounds: 20));

@@ -96,6 +96,19 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     }
 
     [Fact]
+    public async Task Evicted_lists_are_degraded_and_rebuilt_once_there_is_memory()
+    {
+        await _redis.EvictAsync("allkeys-lru");
+
+        await Eventually.BeTrueAsync(() => Get<CurrentModel>().IsLost);
+        await JobCycle.WaitAsync<RefreshJob>(_host.Service);
+        Assert.Null((await Get<GenerationStore>().ReadRequestedAsync(default))?.Epoch);
+        await _redis.ExecuteAsync("CONFIG", "SET", "maxmemory", "0");
+        await Eventually.BeTrueAsync(() => !Get<CurrentModel>().IsLost);
+        await _host.QueryAsync("customerId=ann", response => response.Items is [{ Source: "personal" }, ..]);
+    }
+
+    [Fact]
     public async Task The_list_of_an_erased_customer_is_not_served_again()
     {
         await EraseAsync("bob");

@@ -13,6 +13,7 @@ public sealed class ReplicaTests(Backends backends) : IClassFixture<Backends>
     [
         "recommendation:popular", "recommendation:trending", "recommendation:segments",
         "feature-store:marker", "fraud:marker", "profiling:marker", "recommendation:marker",
+        "feature-store:marker:fence", "fraud:marker:fence", "profiling:marker:fence", "recommendation:marker:fence",
         "feature-store:g1:position", "fraud:g1:position", "profiling:position",
     ];
 

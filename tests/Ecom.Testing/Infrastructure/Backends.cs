@@ -185,11 +185,20 @@ public sealed class Backends : IAsyncLifetime
         OwnPgBouncer.StartAsync(new InstanceDirectory(OwnFolder()), database.ConnectionString);
 
     /// <summary>Starts a dedicated Redis that the class may kill, empty and restart.</summary>
-    public async Task<OwnRedis> StartOwnRedisAsync()
+    public async Task<OwnRedis> StartOwnRedisAsync(string settings = "")
     {
         var redis = new OwnRedis(OwnFolder());
+        redis.Configure(settings);
         await redis.StartAsync();
         return redis;
+    }
+
+    /// <summary>Starts a dedicated Redis with a replica and a Sentinel.</summary>
+    public async Task<OwnRedisSentinel> StartOwnRedisSentinelAsync()
+    {
+        var sentinel = new OwnRedisSentinel(OwnFolder);
+        await sentinel.StartAsync();
+        return sentinel;
     }
 
     /// <summary>Starts a dedicated Redis Cluster with three primaries.</summary>

@@ -1,4 +1,5 @@
 using Ecom.Cli.Infrastructure;
+using StackExchange.Redis;
 
 namespace Ecom.Testing.Infrastructure;
 
@@ -6,6 +7,10 @@ namespace Ecom.Testing.Infrastructure;
 /// <remarks>It keeps its address, and its append-only file unless <see cref="DeleteFiles"/> is called.</remarks>
 public sealed class OwnRedis
 {
+    /// <summary>Settings that remove the commands which managed servers often forbid.</summary>
+    public const string WithoutAdminCommands =
+        "rename-command INFO \"\"\nrename-command CONFIG \"\"\nrename-command BGREWRITEAOF \"\"";
+
     private const int Kill = 9;
     private const string Bus = "redis-bus";
 
@@ -59,18 +64,31 @@ public sealed class OwnRedis
     /// <returns>The client port and the cluster bus port.</returns>
     internal async Task<(int Port, int BusPort)> StartAsNodeAsync(string password)
     {
-        var port = await _instance.Ports.AssignAsync(RedisServer.Name, default);
         var busPort = await _instance.Ports.AssignAsync(Bus, default);
-        _instance.SetSecret(RedisServer.Name, password);
-        Configure($"""
-            cluster-enabled yes
-            cluster-port {busPort}
-            masterauth {password}
-            repl-diskless-sync-delay 0
-            """);
-        await StartAsync();
-        return (port, busPort);
+        return (await StartWithPeersAsync(password, $"cluster-enabled yes\ncluster-port {busPort}"), busPort);
     }
+
+    /// <summary>Starts the server for the first time with the password of its peers, and returns its port.</summary>
+    internal async Task<int> StartWithPeersAsync(string password, string settings)
+    {
+        var port = await _instance.Ports.AssignAsync(RedisServer.Name, default);
+        _instance.SetSecret(RedisServer.Name, password);
+        Configure($"{settings}\nmasterauth {password}\nrepl-diskless-sync-delay 0");
+        await StartAsync();
+        return port;
+    }
+
+    /// <summary>Runs a command on a connection of its own.</summary>
+    public async Task<RedisResult> ExecuteAsync(string command, params object[] arguments)
+    {
+        await using var connection = await ConnectionMultiplexer.ConnectAsync(
+            Configuration + ",allowAdmin=true,connectTimeout=60000,asyncTimeout=60000");
+        return await connection.GetDatabase().ExecuteAsync(command, arguments);
+    }
+
+    /// <summary>Evicts every key that a policy allows, and leaves the server without free memory.</summary>
+    public Task EvictAsync(string policy) => ExecuteAsync(
+        "CONFIG", "SET", "maxmemory-policy", policy, "maxmemory-eviction-tenacity", "100", "maxmemory", "1");
 
     /// <summary>Stops the server gracefully: everything is on disk.</summary>
     public Task StopAsync() => _server.StopAsync(default);

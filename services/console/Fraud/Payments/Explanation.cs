@@ -12,7 +12,8 @@ public sealed record StoredDecision(
     bool Degraded,
     IReadOnlyDictionary<string, string> Texts,
     string[] Shadow,
-    string? TraceId);
+    string? TraceId,
+    string? DegradedBecause = null);
 
 public sealed record Prediction(int Version, double Score, double? Anomaly, string Decision);
 

@@ -12,7 +12,7 @@ internal enum RecoveryCheck
     /// <summary>The killed service is ready and responds.</summary>
     Answers,
 
-    /// <summary>Feature reads and fraud decisions succeed, even if degraded.</summary>
+    /// <summary>Feature reads and fraud decisions use Redis again, even if its data is incomplete.</summary>
     Reads,
 }
 

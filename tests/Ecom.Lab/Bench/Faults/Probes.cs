@@ -19,7 +19,8 @@ internal sealed class Probes(TrialSystem trial, EventSender sender, TimeProvider
         RecoveryCheck.Features => FeatureAsync(cancellation),
         RecoveryCheck.Reads => UntilAsync(
             async () => await ReadFeaturesAsync("c-1", cancellation) is not null
-                && await AssessAsync(cancellation) is not null,
+                && await AssessAsync(cancellation) is { } decision
+                && (string?)decision["degradedBecause"] != "redis_unavailable",
             cancellation),
         _ => UntilAsync(
             async () => await trial.Client.IsReadyAsync(fault.Process, cancellation)

@@ -1,0 +1,31 @@
+using Ecom.Fraud.Decisions;
+using Ecom.Storage.Redis;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Fraud.Screening;
+
+/// <summary>
+/// Decides which payments go on without Redis. A checkout cannot wait, but a message can be retried until it gets a
+/// complete decision.
+/// </summary>
+internal sealed class RedisFallback(RedisCircuitBreaker circuit, IOptions<FraudOptions> options)
+{
+    /// <summary>Lets a payment that needs Redis wait out a short outage before it takes any lock.</summary>
+    public Task WaitIfRequiredAsync(PendingPayment pending, CancellationToken cancellation) =>
+        RequiresRedis(pending) ? circuit.WaitAsync(cancellation) : Task.CompletedTask;
+
+    /// <summary>Runs an operation on Redis. A failure is thrown only if one of the payments requires Redis.</summary>
+    /// <returns>False if the payments must go on without it.</returns>
+    public async Task<bool> TryRunAsync(IReadOnlyList<PendingPayment> round, Func<Task> operation)
+    {
+        if (!round.Any(RequiresRedis))
+        {
+            return await circuit.TryRunAsync(operation, options.Value.RedisTimeout);
+        }
+
+        await operation();
+        return true;
+    }
+
+    private bool RequiresRedis(PendingPayment pending) => pending.Arrival == Arrival.Bus || options.Value.RequireRedis;
+}

@@ -1,0 +1,48 @@
+using Ecom.Cli.Services;
+using Ecom.FeatureStore.Recovery;
+using Ecom.OnlineState;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+
+namespace Ecom.IntegrationTests.FeatureStore;
+
+public sealed class RedisEvictionTests(Backends backends) : RedisLossFixture(backends)
+{
+    private OwnRedis _redis = null!;
+
+    [Fact]
+    public async Task Evicted_features_are_degraded_and_rebuilt_once_there_is_memory()
+    {
+        await PublishAsync(40);
+        await RecordedAsync();
+        await _redis.ExecuteAsync("CONFIG", "SET", "maxmemory-policy", "volatile-lru");
+        await WarnsAsync("Redis may evict keys, because maxmemory-policy is volatile-lru. Set it to noeviction.");
+        var paused = await PausedJob.BeginAsync(Store, "rebuild");
+        (await Client.PostAsync("/v1/generations", null)).EnsureSuccessStatusCode();
+
+        await _redis.EvictAsync("volatile-lru");
+
+        await Eventually.BeTrueAsync(IsDegradedAsync);
+        await WarnsAsync("Redis has evicted keys, and the rebuild is waiting for memory. Raise maxmemory.");
+        await paused.EndAsync();
+        await JobCycle.WaitAsync<HistoryRebuild>(Store);
+        Assert.Null(Store.Services.GetRequiredService<Generations>().Building);
+
+        await _redis.ExecuteAsync("CONFIG", "SET", "maxmemory", "1gb");
+
+        // The second generation was abandoned, because it may have lost keys too.
+        Assert.Equal(3, await EqualsExpectedAsync());
+
+        Task WarnsAsync(string warning) => Eventually.ReadAsync(
+            async () => await (await Client.GetAsync("/health/ready?brief=true")).Content.ReadAsStringAsync(),
+            health => HealthNotes.Parse(health).Warning == warning);
+    }
+
+    // The rebuild's backoff never ends by itself.
+    protected override TimeProvider Clock { get; } = new SetClock(Now);
+
+    protected override async Task<string> StartRedisAsync(Backends backends) =>
+        (_redis = await backends.StartOwnRedisAsync()).Configuration;
+}
