@@ -67,7 +67,7 @@ groups:
       - alert: EcomRebuildSlow
         expr: |
           min by (namespace, job, ecom_check) (
-            ecom_health_status{ecom_check="rebuild", job!="ecom-analytics"}) < 1
+            ecom_health_status{ecom_check="rebuild", job!~"ecom-(analytics|ingestion)"}) < 1
         for: 1h
         labels: {severity: warning}
         annotations:
