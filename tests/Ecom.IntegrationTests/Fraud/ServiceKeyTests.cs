@@ -1,13 +1,11 @@
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
-using Ecom.Fraud;
-using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
+using Ecom.IntegrationTests.Hosting;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-public sealed class ServiceKeyTests(Backends backends) : IClassFixture<Backends>, IDisposable
+public sealed class ServiceKeyTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ecom-");
 
@@ -16,24 +14,15 @@ public sealed class ServiceKeyTests(Backends backends) : IClassFixture<Backends>
     {
         var instance = new InstanceDirectory(_folder.FullName);
         var keys = ApiKeyFile.Ensure(instance);
-        using var broker = await backends.BorrowVirtualHostAsync("fraud");
-        await using var fraud = await ServiceHost.StartAsync(
-            builder => builder.AddFraud(),
-            app => app.MapFraud(),
-            new Dictionary<string, string?>
-            {
-                ["Keys:Path"] = ApiKeyFile.HashedPath(instance),
-                ["ConnectionStrings:Postgres"] = (await backends.CreateDatabaseAsync("fraud")).ConnectionString,
-                ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
-                ["ConnectionStrings:RabbitMq"] = broker.Address.ToString(),
-            });
+        await using var fraud = await QueryParameterTests.StartAsync("fraud", keyFile: ApiKeyFile.HashedPath(instance));
 
+        // A key that is let in learns that the request lacks a filter.
         foreach (var (client, key) in keys)
         {
             using var http = fraud.CreateClient();
             http.DefaultRequestHeaders.Add("X-Api-Key", key);
-            using var response = await http.GetAsync("/v1/payment-events?order=1");
-            var expected = client is "analytics-service" or "fraud-team" or "admin" ? 200 : 403;
+            using var response = await http.GetAsync("/v1/payment-events");
+            var expected = client is "analytics-service" or "fraud-team" or "admin" ? 400 : 403;
             Assert.Equal((client, expected), (client, (int)response.StatusCode));
         }
     }
