@@ -15,14 +15,12 @@ public sealed class IngestionTraceTests(ConsoleFixture console, IngestionFixture
     {
         var (service, database) = await ingestion.StartIsolatedAsync(
             null,
-            ("OTEL_EXPORTER_OTLP_ENDPOINT", console.Host.Address.ToString()),
-            ("OTEL_EXPORTER_OTLP_PROTOCOL", "http/protobuf"),
-            ("OTEL_EXPORTER_OTLP_HEADERS", $"X-Api-Key={ServiceHost.GetKey(Scopes.Ingest)}"),
+            ("Services:Console", console.Host.Address.ToString()),
+            ("Telemetry:ConsoleKey", ServiceHost.GetKey(Scopes.Ingest)),
             ("OTEL_BSP_SCHEDULE_DELAY", "100"),
 
-            // The exporter receives the spans of all tests in the process, and drops them on overflow or timeout.
-            ("OTEL_BSP_MAX_QUEUE_SIZE", "50000"),
-            ("OTEL_EXPORTER_OTLP_TIMEOUT", "60000"));
+            // The exporter receives the spans of all tests in the process, and drops them on overflow.
+            ("OTEL_BSP_MAX_QUEUE_SIZE", "50000"));
         await using var closingDatabase = database;
         await using var closingService = service;
 
