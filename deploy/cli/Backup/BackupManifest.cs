@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Backup;
 

@@ -83,12 +83,21 @@ internal static class RestoreCommand
         string folder, RestoreOptions options, Action<string> report, CancellationToken cancellation)
     {
         var backup = await BackupManifest.ReadAsync(folder, report, cancellation);
-        if (options.Secrets is { } path)
+        var result = $"The backup is complete: {backup.Events:N0} events, as of {backup.TakenAt:u}";
+        try
         {
-            await BackupSecrets.ReadAsync(path, backup, cancellation);
-        }
+            if (options.Secrets is { } path)
+            {
+                await BackupSecrets.ReadAsync(path, backup, cancellation);
+            }
 
-        return $"The backup is complete: {backup.Events:N0} events, as of {backup.TakenAt:u}";
+            return result;
+        }
+        catch (SetupException failure)
+        {
+            // An installation that still has the privacy key does not need the file.
+            return $"{result}\nWarning: {failure.Message}";
+        }
     }
 
     private static async Task<string> RestoreLocalAsync(

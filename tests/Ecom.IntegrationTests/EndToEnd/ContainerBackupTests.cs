@@ -12,6 +12,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.EndToEnd;
 
 /// <summary>Backs up and restores an installation that the command did not start.</summary>
+[Trait("Category", "System")]
 public sealed class ContainerBackupTests(ManagedServers servers) : IClassFixture<ManagedServers>
 {
     [Fact]
