@@ -19,13 +19,15 @@ internal static class StaleState
     /// <exception cref="SetupException">A server does not respond or rejects the password.</exception>
     public static async Task CheckAsync(InfrastructureAddresses servers, CancellationToken cancellation)
     {
+        string? tlsFailure = null;
         try
         {
-            await using var redis = await ConnectionMultiplexer.ConnectAsync(RedisAddress.Parse(servers.Redis));
+            await using var redis = await ConnectionMultiplexer.ConnectAsync(
+                RedisAddress.Parse(servers.Redis, reason => tlsFailure = reason));
             await redis.GetDatabase().PingAsync();
             await using var broker = await ConnectAsync(servers.RabbitMq, cancellation);
         }
-        catch (Exception failure) when (ServerCertificate.DescribeFailure(failure) is { } reason)
+        catch (Exception failure) when ((tlsFailure ?? ServerCertificate.DescribeFailure(failure)) is { } reason)
         {
             throw new SetupException($"{reason} No data was changed.", failure);
         }

@@ -29,7 +29,7 @@ internal static class BiCommand
                 await connection.OpenAsync(cancellation);
                 await run(connection, cancellation);
             }
-            catch (NpgsqlException failure)
+            catch (NpgsqlException failure) when (PostgresAddress.DescribeTlsFailure(failure) is null)
             {
                 throw new SetupException($"PostgreSQL: {failure.Message}. Check ./ecom status.", failure);
             }

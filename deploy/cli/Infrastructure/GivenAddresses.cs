@@ -9,7 +9,7 @@ internal sealed record GivenAddresses
     /// <summary>StackExchange.Redis configuration; every service uses the same database.</summary>
     public string? Redis { get; init; }
 
-    /// <summary><c>amqp://user:password@host:port/vhost</c> for each node, with all permissions in that vhost.</summary>
+    /// <summary><c>amqp://user:password@host:port/vhost</c> for each node, with all permissions there.</summary>
     public string? RabbitMq { get; init; }
 
     /// <summary>The names of the servers without an address.</summary>

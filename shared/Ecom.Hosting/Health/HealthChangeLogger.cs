@@ -6,18 +6,20 @@ namespace Ecom.Hosting.Health;
 /// <summary>Logs each change of a health check's status once, regardless of how often health is requested.</summary>
 internal sealed partial class HealthChangeLogger(ILogger<HealthChangeLogger> logger) : IHealthCheckPublisher
 {
-    private readonly Dictionary<string, HealthStatus> _known = [];
+    private readonly Dictionary<string, (HealthStatus Status, bool IsCertificate)> _known = [];
 
     public Task PublishAsync(HealthReport report, CancellationToken cancellationToken)
     {
         foreach (var (name, check) in report.Entries)
         {
-            if (_known.GetValueOrDefault(name, HealthStatus.Healthy) == check.Status)
+            // A server that returns from an outage with a bad certificate keeps its status, but needs another fix.
+            var state = (check.Status, check.Description?.Contains("certificate", StringComparison.Ordinal) == true);
+            if (_known.GetValueOrDefault(name, (HealthStatus.Healthy, false)) == state)
             {
                 continue;
             }
 
-            _known[name] = check.Status;
+            _known[name] = state;
             if (check.Status == HealthStatus.Healthy)
             {
                 LogHealthy(name);

@@ -58,9 +58,16 @@ internal sealed class PostgresCheck(NpgsqlDataSource database, bool needsWrites,
     private async Task<HealthCheckResult> QueryAsync(CancellationToken cancellation)
     {
         await using var command = database.CreateCommand("show transaction_read_only");
-        if (await command.ExecuteScalarAsync(cancellation) is "off")
+        try
         {
-            return HealthCheckResult.Healthy();
+            if (await command.ExecuteScalarAsync(cancellation) is "off")
+            {
+                return HealthCheckResult.Healthy();
+            }
+        }
+        catch (NpgsqlException error) when (PostgresAddress.DescribeTlsFailure(error) is { } reason)
+        {
+            return new(hasFallback ? HealthStatus.Degraded : HealthStatus.Unhealthy, $"{reason}.", error);
         }
 
         // A session keeps the read-only setting it started with, so the next check needs a new one.

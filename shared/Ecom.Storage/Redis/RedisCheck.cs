@@ -8,7 +8,8 @@ namespace Ecom.Storage.Redis;
 /// otherwise drop all replicas together. Redis must have responded once, so that a replica with a wrong address cannot
 /// replace a working one.
 /// </summary>
-internal sealed class RedisCheck(IConnectionMultiplexer redis, bool hasFallback) : IHealthCheck
+internal sealed class RedisCheck(IConnectionMultiplexer redis, bool hasFallback, Func<string?>? getTlsFailure = null)
+    : IHealthCheck
 {
     // Load balancers often wait for only a second.
     private static readonly TimeSpan _timeout = TimeSpan.FromMilliseconds(500);
@@ -28,6 +29,10 @@ internal sealed class RedisCheck(IConnectionMultiplexer redis, bool hasFallback)
             {
                 ["latencyMs"] = latency.TotalMilliseconds,
             });
+        }
+        catch (Exception error) when (getTlsFailure?.Invoke() is { } reason)
+        {
+            return new(isOptional ? HealthStatus.Degraded : HealthStatus.Unhealthy, reason, error);
         }
         catch (Exception error) when (isOptional && error is RedisException or TimeoutException)
         {

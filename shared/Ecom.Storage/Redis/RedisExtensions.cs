@@ -23,23 +23,25 @@ public static class RedisExtensions
         var configured = builder.Configuration.GetConnectionString("Redis")
             ?? throw new InvalidOperationException("ConnectionStrings:Redis is not configured.");
 
+        string? tlsFailure = null;
         builder.Services.AddSingleton<IConnectionMultiplexer>(services => ConnectionMultiplexer.Connect(
-            CreateOptions(configured, services.GetRequiredService<ServiceIdentity>().Name)));
+            CreateOptions(configured, services.GetRequiredService<ServiceIdentity>().Name, why => tlsFailure = why)));
         builder.Services.AddSingleton(services => new BulkRedis(
             services.GetRequiredService<IConnectionMultiplexer>(),
             CreateOptions(configured, $"{services.GetRequiredService<ServiceIdentity>().Name}-bulk")));
         builder.Services.AddSingleton<RedisEpoch>().AddSingleton<RedisCircuitBreaker>();
-        builder.Services.AddSingleton(
-            services => new RedisCheck(services.GetRequiredService<IConnectionMultiplexer>(), hasFallback));
+        builder.Services.AddSingleton(services => new RedisCheck(
+            services.GetRequiredService<IConnectionMultiplexer>(), hasFallback, () => tlsFailure));
         builder.Services.AddHealthChecks()
             .AddCheck<RedisCheck>("redis", tags: ["ready"])
             .AddCheck<EvictionCheck>("eviction", tags: ["ready"]);
         return builder;
     }
 
-    private static ConfigurationOptions CreateOptions(string configured, string client)
+    private static ConfigurationOptions CreateOptions(
+        string configured, string client, Action<string?>? onVerified = null)
     {
-        var options = RedisAddress.Parse(configured);
+        var options = RedisAddress.Parse(configured, onVerified);
         options.AbortOnConnectFail = false;
 
         // By default each attempt waits for half the connection timeout, which is longer than Redis takes to restart.

@@ -76,6 +76,22 @@ public sealed class DoctorTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Theory]
+    [Trait("Category", "System")]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Redis_with_Sentinel_or_as_a_cluster_passes(bool hasSentinel)
+    {
+        var redis = hasSentinel
+            ? (await backends.StartOwnRedisSentinelAsync()).Configuration
+            : (await backends.StartOwnRedisClusterAsync()).Configuration;
+
+        var findings = await DoctorCommand.CheckAsync(new GivenAddresses { Redis = redis }, 1, default);
+
+        Assert.DoesNotContain(findings, one => one.Status == FindingStatus.Error);
+        Assert.Contains(findings, one => one is { Check: "eviction", Status: FindingStatus.Ok });
+    }
+
+    [Theory]
     [InlineData("configure")]
     [InlineData("write")]
     [InlineData("read")]

@@ -68,11 +68,10 @@ public sealed class PostgresFailoverTests(Backends backends) : IClassFixture<Bac
         var settings = await CreateSettingsAsync(primary, "fraud");
         var standby = await backends.StartCopyAsync(primary, isStandby: true);
         settings["ConnectionStrings:Postgres"] += ListHosts(standby, primary);
+        settings["Fraud:Rules:device_crowd:When"] = "amount > 1";
+        settings["Fraud:Rules:device_crowd:Action"] = "Review";
         await using var fraud = await ServiceHost.StartAsync(app => app.AddFraud(), app => app.MapFraud(), settings);
         using var client = fraud.CreateClient("admin");
-        using var rule = await client.PostAsJsonAsync(
-            "/v1/rules", new { code = "every", when = "amount > 1", action = "Review", weight = 0.5, text = "Any." });
-        rule.EnsureSuccessStatusCode();
         await AssertCommandWorksAsync(primary.ConnectionString + ListHosts(standby, primary));
         await using var source = new NpgsqlConnection(primary.ConnectionString);
         await using var target = new NpgsqlConnection(standby.ConnectionString);

@@ -1,3 +1,4 @@
+using Ecom.Cli.Backup;
 using Ecom.Cli.Commands;
 using Ecom.Cli.Doctor;
 using Ecom.Cli.Infrastructure;
@@ -55,18 +56,17 @@ public sealed class StorageTlsTests(Backends backends) : IClassFixture<Backends>
     public async Task Redis_needs_a_trusted_certificate_for_its_host()
     {
         using TestCertificate certificate = new(daysLeft: 3), other = new();
-        var server = await (await backends.StartOwnRedisAsync()).UseTlsAsync(certificate);
+        var redis = await backends.StartOwnRedisAsync();
+        var server = await redis.UseTlsAsync(certificate);
         var trusted = $"{server},cacertfile={certificate.CaFile}";
         await AssertFindingAsync(new() { Redis = trusted }, FindingStatus.Warning, "expires on");
-        await using (var service = await StartAsync("Redis", trusted))
-        {
-            using var client = service.CreateClient();
-            await Eventually.ReadAsync(() => client.GetAsync("/health/ready"), reply => reply.IsSuccessStatusCode);
-        }
+        await using var running = await StartAsync("Redis", trusted);
+        using var client = running.CreateClient();
+        await Eventually.ReadAsync(() => client.GetAsync("/health/ready"), reply => reply.IsSuccessStatusCode);
 
         (string, string)[] rejected =
         [
-            ($"{server},ssl=true", "certificate"),
+            ($"{server},ssl=true", Untrusted),
             ($"{server},cacertfile={other.CaFile}", Untrusted),
             ($"{server},cacertfile={other.CaFile}.missing", "the CA file is missing"),
             ($"{trusted},sslHost=localhost", WrongHost),
@@ -77,7 +77,13 @@ public sealed class StorageTlsTests(Backends backends) : IClassFixture<Backends>
             await using var service = await StartAsync("Redis", address);
             await AssertReportedAsync(service, reason);
             await AssertFindingAsync(new() { Redis = address }, FindingStatus.Error, reason);
+            var error = await Assert.ThrowsAsync<SetupException>(
+                () => StaleState.CheckAsync(new() { Redis = address, Postgres = "", RabbitMq = "" }, default));
+            Assert.Contains(reason, error.Message, StringComparison.Ordinal);
         }));
+
+        await redis.UseTlsAsync(other);
+        await AssertReportedAsync(running, Untrusted);
     }
 
     private static async Task AssertReportedAsync(ServiceHost service, string reason)
@@ -89,8 +95,7 @@ public sealed class StorageTlsTests(Backends backends) : IClassFixture<Backends>
                 using var response = await client.GetAsync("/health/ready");
                 return await response.Content.ReadAsStringAsync();
             },
-            health => health.Contains(reason, StringComparison.Ordinal),
-            seconds: 5);
+            health => health.Contains(reason, StringComparison.Ordinal));
         await service.Log.WaitAsync(reason);
     }
 
@@ -105,7 +110,9 @@ public sealed class StorageTlsTests(Backends backends) : IClassFixture<Backends>
         builder =>
         {
             builder.AddServiceDefaults("trial");
-            _ = server == "Redis" ? builder.AddRedis() : builder.AddPostgres(typeof(StorageTlsTests).Assembly);
+            _ = server == "Redis"
+                ? builder.AddRedis(hasFallback: true)
+                : builder.AddPostgres(typeof(StorageTlsTests).Assembly);
             builder.Services.Configure<HealthCheckPublisherOptions>(
                 logging => logging.Delay = logging.Period = TimeSpan.FromSeconds(1));
         },
