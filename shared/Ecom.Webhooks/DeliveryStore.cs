@@ -28,8 +28,8 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
         database.ExecuteScalarAsync<bool>("select exists (select from webhooks)", null, cancellation);
 
     /// <summary>
-    /// Creates a delivery of each new event for every webhook that subscribes to its kind. Run it on one replica at a
-    /// time.
+    /// Creates a delivery of each new event for every webhook that subscribes to its kind, unless it has been disabled
+    /// for the whole retention period. Run it on one replica at a time.
     /// </summary>
     public async Task FanOutAsync(CancellationToken cancellation)
     {
@@ -45,13 +45,15 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
                 select gen_random_uuid(), behind.webhook_id, event.position, @now
                 from behind, reach, {feed.Events} event
                 where event.position > behind.seen and event.position <= reach.last
+                    and (behind.disabled_at is null or behind.disabled_at >= @before)
                     and (cardinality(behind.kinds) = 0 or event.kind = any(behind.kinds)) {subjectFilter}
                 order by event.position
                 on conflict do nothing)
             update webhooks set seen = reach.last from behind, reach where webhooks.webhook_id = behind.webhook_id
             """;
 
-        await database.ExecuteAsync(sql, new { now = clock.GetUtcNow().UtcDateTime }, cancellation);
+        var now = clock.GetUtcNow().UtcDateTime;
+        await database.ExecuteAsync(sql, new { now, before = now.AddDays(-RetentionDays) }, cancellation);
     }
 
     /// <summary>Webhooks with deliveries that are due.</summary>
@@ -178,13 +180,25 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
         return replayed;
     }
 
-    /// <summary>Deletes one batch of old successful deliveries. Dead letters and their events are retained.</summary>
+    /// <summary>
+    /// Deletes one batch of old successful deliveries, and turns those of long-disabled webhooks into dead letters.
+    /// Dead letters and their events are retained.
+    /// </summary>
     /// <returns>Whether there may be more.</returns>
     public async Task<bool> PruneBatchAsync(CancellationToken cancellation)
     {
         const string Deliveries = """
             delete from webhook_deliveries where state = 'delivered' and ctid = any(array(
                 select ctid from webhook_deliveries where state = 'delivered' and finished_at < @before
+                limit @PruneBatchSize))
+            """;
+        var expired = $"""
+            update webhook_deliveries
+            set state = 'dead', finished_at = @now, last_error = 'The webhook was disabled for {RetentionDays} days.'
+            where state = 'pending' and ctid = any(array(
+                select ctid from webhook_deliveries
+                where state = 'pending'
+                    and webhook_id = any(array(select webhook_id from webhooks where disabled_at < @before))
                 limit @PruneBatchSize))
             """;
         var events = $"""
@@ -194,8 +208,10 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
                 limit @PruneBatchSize))
             """;
 
-        var arguments = new { before = clock.GetUtcNow().AddDays(-RetentionDays).UtcDateTime, PruneBatchSize };
+        var now = clock.GetUtcNow().UtcDateTime;
+        var arguments = new { now, before = now.AddDays(-RetentionDays), PruneBatchSize };
         return await database.ExecuteAsync(Deliveries, arguments, cancellation) == PruneBatchSize
+            || await database.ExecuteAsync(expired, arguments, cancellation) == PruneBatchSize
             || (!feed.KeepsEvents && await database.ExecuteAsync(events, arguments, cancellation) == PruneBatchSize);
     }
 }

@@ -48,6 +48,14 @@ internal sealed record BackupManifest
 
     public IReadOnlyList<StoredFile> Contents { get; init; } = [];
 
+    /// <summary>Returns a warning if neither the tables nor the files can hold the models; otherwise null.</summary>
+    public string? DescribeMissingModels() =>
+        Migrations.TryGetValue("training", out var applied) && !applied.Contains("007_artefact_chunks.sql")
+        && !Contents.Any(file => file.Path.StartsWith($"{Files}/{InstanceFiles.Training}/", StringComparison.Ordinal))
+            ? "The backup has no model files. Before version 1.2, Compose keeps them only in the volume \"training\", "
+                + "so keep a copy of that volume with the backup."
+            : null;
+
     public async Task WriteAsync(string folder, CancellationToken cancellation) =>
         await File.WriteAllTextAsync(
             Path.Combine(folder, FileName), JsonSerializer.Serialize(this, _json), cancellation);

@@ -59,7 +59,7 @@ internal sealed class ContainerFiles(SecretsFolder own) : IInstallationFiles
     public BackupSecrets ReadSecrets() =>
         new() { PrivacyKey = PrivacyKeyText.FromHashKey(own.HashKey), ApiKeys = own.ReadClearKeys() };
 
-    public void Save(string folder)
+    public void Save(string folder, params string[] except)
     {
         var path = Path.Combine(folder, KeyFile);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);

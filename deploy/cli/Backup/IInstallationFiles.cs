@@ -17,7 +17,9 @@ internal interface IInstallationFiles
     BackupSecrets ReadSecrets();
 
     /// <summary>Copies the files that are no secrets into a backup's folder of files.</summary>
-    void Save(string folder);
+    /// <param name="folder">The backup's folder of files.</param>
+    /// <param name="except">The files that the database has too, relative to <see cref="Root"/>.</param>
+    void Save(string folder, params string[] except);
 
     /// <summary>Replaces the files and secrets with those of a backup.</summary>
     /// <param name="folder">The backup's folder of files.</param>

@@ -8,6 +8,9 @@ namespace Ecom.Cli.Backup;
 /// </summary>
 internal sealed class InstanceFiles(InstanceDirectory instance) : IInstallationFiles
 {
+    /// <summary>The folder of the training service.</summary>
+    public const string Training = "storage/training";
+
     private static readonly string[] _folders = ["config", "storage"];
 
     public string Root => instance.Root;
@@ -22,9 +25,9 @@ internal sealed class InstanceFiles(InstanceDirectory instance) : IInstallationF
         ApiKeys = ApiKeyFile.Read(instance),
     };
 
-    public void Save(string folder)
+    public void Save(string folder, params string[] except)
     {
-        foreach (var file in _folders.SelectMany(part => ListFiles(instance.Root, part)).Where(IsIncluded))
+        foreach (var file in _folders.SelectMany(part => ListFiles(Root, part)).Where(IsIncluded).Except(except))
         {
             try
             {

@@ -104,14 +104,21 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
         await marker.AddFilesAsync(folder, backup, cancellation);
     }
 
-    /// <summary>Carries over what the services keep across a restore, such as API keys.</summary>
+    /// <summary>Carries over what the services keep across a restore, such as API keys, within one shop.</summary>
     public async Task KeepRowsAsync(Action<string> report, CancellationToken cancellation)
     {
         await using var current = await OpenAsync(Current, cancellation);
         await using var restored = await OpenAsync(Unfinished, cancellation);
         try
         {
-            await new RestoreMarker(restored).KeepRowsAsync(current, cancellation);
+            if ((await ReadCreationTimesAsync(current)).Overlaps(await ReadCreationTimesAsync(restored)))
+            {
+                await new RestoreMarker(restored).KeepRowsAsync(current, cancellation);
+            }
+            else
+            {
+                report("the backup is from another database, so the replaced one's API keys are not kept");
+            }
         }
         catch (PostgresException failure)
         {
@@ -154,6 +161,22 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
             await DisconnectAsync(server, database);
             await server.RunAsync($"drop database if exists {database}");
         }
+    }
+
+    // The time of a schema's first migration identifies a shop across upgrades and restores. The privacy key does not,
+    // because the secrets may have been replaced already.
+    private static async Task<HashSet<DateTime>> ReadCreationTimesAsync(DatabaseSession database)
+    {
+        var times = new HashSet<DateTime>();
+        foreach (var table in await database.ListTablesAsync("relname = 'schema_migrations'"))
+        {
+            if (await database.ReadAsync<DateTime?>($"select min(applied) from {table}") is { } time)
+            {
+                times.Add(time);
+            }
+        }
+
+        return times;
     }
 
     // An administrator that is not a superuser can end only the sessions of roles of which it is a member.

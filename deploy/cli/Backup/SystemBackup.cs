@@ -123,14 +123,15 @@ internal sealed class SystemBackup(IInstallationFiles files, string administrato
             : $"begin isolation level repeatable read; lock {string.Join(',', partitioned)} in access share mode");
         var snapshot = await database.ReadAsync<string>("select pg_export_snapshot()");
         var manifest = await DescribeAsync(database);
-        RequireSpace(folder, manifest.TableBytes);
+        var stored = await ReadStoredModelsAsync(database);
+        RequireSpace(folder, manifest.TableBytes, stored);
         report($"{manifest.Events:N0} events, tables of {manifest.TableBytes / 1e6:N0} MB");
         var omitted = await database.ListMarkedTablesAsync("ecom:omit-from-backup");
         await DumpAsync(snapshot!, omitted, folder, report, cancellation);
 
         // Copy files after the tables, so that every model they refer to is already on disk.
         report("copying settings");
-        files.Save(Path.Combine(folder, BackupManifest.Files));
+        files.Save(Path.Combine(folder, BackupManifest.Files), stored.Files);
         manifest = manifest with { Contents = await MeasureAsync(folder, cancellation) };
         await manifest.WriteAsync(folder, cancellation);
         return manifest;
@@ -183,12 +184,30 @@ internal sealed class SystemBackup(IInstallationFiles files, string administrato
         };
     }
 
-    // Compressed tables need less than half of their size on the server.
-    private void RequireSpace(string folder, long tableBytes)
+    // Training publishes this view from version 1.2 on.
+    private static async Task<(string[] Files, long Bytes)> ReadStoredModelsAsync(DatabaseSession database)
     {
-        var models = new DirectoryInfo(Path.Combine(files.Root, "storage", "training"));
-        var needed = (tableBytes / 2) + (models.Exists
-            ? models.EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Length)
+        const string View = "training.stored_files";
+
+        if (await database.ReadAsync<bool>($"select to_regclass('{View}') is null"))
+        {
+            return ([], 0);
+        }
+
+        var files = await database.ReadAsync<string[]>(
+            $"select array_agg('{InstanceFiles.Training}/' || name) from {View}");
+        return (files ?? [], await database.ReadAsync<long>($"select sum(bytes)::bigint from {View}"));
+    }
+
+    // Compressed tables need less than half of their size on the server. Models hardly compress, and grow by up to a
+    // fifth as compressed hexadecimal text.
+    private void RequireSpace(string folder, long tableBytes, (string[] Files, long Bytes) stored)
+    {
+        var models = new DirectoryInfo(Path.Combine(files.Root, InstanceFiles.Training));
+        var needed = ((tableBytes - stored.Bytes) / 2) + (stored.Bytes * 6 / 5) + (models.Exists
+            ? models.EnumerateFiles("*", SearchOption.AllDirectories)
+                .ExceptBy(stored.Files, file => Path.GetRelativePath(files.Root, file.FullName))
+                .Sum(file => file.Length)
             : 0);
         if (FreeBytes(folder) is var free && free < needed)
         {

@@ -39,6 +39,11 @@ internal static class BackupCommand
             $"{folder}: {manifest!.Events:N0} events, {manifest.Contents.Sum(file => file.Bytes) / 1e6:N0} MB, "
             + $"as of {manifest.TakenAt:u}");
         Terminal.Write($"{secrets}: the privacy key and the API keys. Store this file separately from the backup.");
+        if (manifest.DescribeMissingModels() is { } warning)
+        {
+            Terminal.Write($"Warning: {warning}");
+        }
+
         return 0;
     }
 }

@@ -83,7 +83,8 @@ internal static class RestoreCommand
         string folder, RestoreOptions options, Action<string> report, CancellationToken cancellation)
     {
         var backup = await BackupManifest.ReadAsync(folder, report, cancellation);
-        var result = $"The backup is complete: {backup.Events:N0} events, as of {backup.TakenAt:u}";
+        var result = $"The backup is complete: {backup.Events:N0} events, as of {backup.TakenAt:u}"
+            + (backup.DescribeMissingModels() is { } warning ? $"\nWarning: {warning}" : "");
         try
         {
             if (options.Secrets is { } path)

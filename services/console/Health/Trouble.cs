@@ -11,7 +11,7 @@ public sealed record Trouble(Tone Tone, string Title, string Advice, (string Tex
     {
         ["postgres"] = ("PostgreSQL has a problem", "Check that it is running, accepts writes and has disk space."),
         ["redis"] = ("Redis is unavailable", "Start Redis. The services then restore its data by themselves."),
-        ["eviction"] = ("Redis is set to evict keys", "After an eviction, responses are degraded until a rebuild."),
+        ["eviction"] = ("Redis may evict keys", "After an eviction, responses are degraded until a rebuild."),
         ["queues"] = ("Messages are not being consumed", "Check that RabbitMQ is running. Consumers then restart."),
         ["outbox"] = ("Messages are not being published", "Check that RabbitMQ is running and has disk space."),
         ["rebuild"] = ("A rebuild is running", "It finishes by itself."),

@@ -83,7 +83,10 @@ internal sealed record FactSlots(double[] Numbers, string?[] Texts, ListLookup? 
     private FeatureVector View => new(Numbers, Texts, Lists);
 
     /// <summary>Returns whether a rule matches. Without history, it must match whatever the history is.</summary>
-    public bool Matches(CompiledRule rule) => Facts.WithoutHistory
+    public bool Matches(CompiledRule rule) => Evaluate(rule) == true;
+
+    /// <summary>Returns whether a rule matches, or null if that depends on a history that is unavailable.</summary>
+    public bool? Evaluate(CompiledRule rule) => Facts.WithoutHistory
         ? rule.Matches(
             ViewFor(rule),
             name => PaymentVector.KnownWithoutHistory.Contains(name) || PaymentFacts.TextNames.Contains(name))

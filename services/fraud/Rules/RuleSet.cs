@@ -77,19 +77,21 @@ internal sealed class RuleSet
     /// <summary>Evaluates the rules for a payment.</summary>
     /// <remarks>
     /// Within an evidence group, only the strongest matching rule counts. A high score alone never blocks a payment:
-    /// only a blocking rule does.
+    /// only a blocking rule does. If an allow rule cannot be evaluated, a block becomes a review.
     /// </remarks>
     public RiskResult Evaluate(PaymentFacts facts)
     {
         var slots = RuleSchema.ToSlots(facts);
         var innocence = 1.0;
         var action = RuleAction.Score;
+        var mayBeCleared = false;
         var reasons = new List<FraudReason>();
         Span<bool> isCounted = stackalloc bool[_evidenceCount];
         foreach (var rule in _rules)
         {
-            if (!slots.Matches(rule.Compiled))
+            if (slots.Evaluate(rule.Compiled) is var matches and not true)
             {
+                mayBeCleared |= matches is null && rule.Action == RuleAction.Allow;
                 continue;
             }
 
@@ -104,7 +106,13 @@ internal sealed class RuleSet
         var byScore = score >= BlockAt && _content.Evidence is null ? FraudDecision.Block
             : score >= ReviewAt ? FraudDecision.Review
             : FraudDecision.Allow;
-        return new RiskResult(Decide(action, byScore), score, reasons) { IsCleared = action == RuleAction.Allow };
+        var decision = Decide(action, byScore);
+        if (decision == FraudDecision.Block && mayBeCleared)
+        {
+            decision = FraudDecision.Review;
+        }
+
+        return new RiskResult(decision, score, reasons) { IsCleared = action == RuleAction.Allow };
     }
 
     private string GetEvidenceGroup(NamedRule rule) => _content.Evidence?.GetValueOrDefault(rule.Code) ?? rule.Code;

@@ -1,4 +1,3 @@
-using Ecom.Contracts.Behaviour;
 using Ecom.Hosting.Keys;
 using Ecom.Messaging;
 using Ecom.Storage.Jobs;
@@ -13,7 +12,7 @@ namespace Ecom.Ingestion.Restores;
 /// <remarks>
 /// Consumers skip what they already have. Behaviour is most of the log, so it is sent only if a subscriber's inbox
 /// lacks it. Some consumers recognise orders, payments, products and identities without an inbox, so all recent ones
-/// are sent.
+/// are sent. They go in a first pass, which needs no other service, because those consumers forget ids after days.
 /// </remarks>
 internal sealed class RepublishJob(
     RepublishStore store,
@@ -51,7 +50,8 @@ internal sealed class RepublishJob(
         {
             var (page, last) = await store.ReadAsync(progress, cancellation);
             var since = progress.BackupAt - Restore.MaxMessageAge;
-            var ids = await Task.WhenAll(page.GroupBy(message => message.Type).SelectMany(
+            var due = page.Where(message => message.IsBehaviour == progress.IsSecondPass);
+            var ids = await Task.WhenAll(due.GroupBy(message => message.Type).SelectMany(
                 messages => messages.Chunk(MissingMessagesRequest.MaxMessages),
                 (_, messages) => SelectAsync(messages, since, cancellation)));
             await store.PublishAsync(progress, last, [.. ids.SelectMany(some => some)], cancellation);
@@ -70,13 +70,12 @@ internal sealed class RepublishJob(
         LoggedMessage[] messages, DateTimeOffset since, CancellationToken cancellation)
     {
         var recent = messages.Where(message => message.ReceivedAt > since).Select(message => message.Id);
-        var name = messages[0].Type.Name;
-        if (name is not (nameof(InteractionsRecorded) or nameof(CustomEventsRecorded)))
+        if (!messages[0].IsBehaviour)
         {
             return recent;
         }
 
-        var suffix = $"-{KebabCaseEndpointNameFormatter.Instance.SanitizeName(name)}";
+        var suffix = $"-{KebabCaseEndpointNameFormatter.Instance.SanitizeName(messages[0].Type.Name)}";
         var queues = messaging.Value.Subscribers.Where(queue => queue.EndsWith(suffix, StringComparison.Ordinal));
         var missing = await Task.WhenAll(queues.Select(async queue =>
             configuration[$"Services:{queue[..^suffix.Length].Replace("-", "", StringComparison.Ordinal)}"] is { } url

@@ -37,18 +37,29 @@ internal sealed class RepublishStore(NpgsqlDataSource database, Outbox outbox, I
     public Task RecoverAsync(Restore restore, CancellationToken cancellation) => restore.Connection.ExecuteAsync(
         """
         update restore_state
-        set stage = 'republishing', position = oldest.id::text::bigint - 1, end_position = newest.id::text::bigint
+        set stage = 'republishing', end_position = newest.id::text::bigint,
+            second_pass_position = oldest.id::text::bigint - 1,
+            position = coalesce(
+                (select transaction_id from events where received_at > greatest(@since, @recent) order by 1 limit 1),
+                newest.id)::text::bigint - 1
         from (select transaction_id as id from events where received_at > @since order by 1 limit 1) oldest,
             (select transaction_id as id from events where received_at > @since order by 1 desc limit 1) newest
         """,
-        new { since = restore.BackupAt.AddDays(-retention.Value.InboxDays) },
+        new
+        {
+            since = restore.BackupAt.AddDays(-retention.Value.InboxDays),
+            recent = restore.BackupAt - Restore.MaxMessageAge,
+        },
         cancellation,
         timeoutSeconds: 0);
 
     /// <summary>Returns null if nothing is left to republish.</summary>
     public Task<RepublishProgress?> FindAsync(CancellationToken cancellation) =>
         database.QuerySingleOrDefaultAsync<RepublishProgress>(
-            "select backup_at, position, end_position from restore_state where stage = 'republishing'",
+            """
+            select backup_at, position, end_position, second_pass_position is null as is_second_pass
+            from restore_state where stage = 'republishing'
+            """,
             null,
             cancellation);
 
@@ -76,14 +87,18 @@ internal sealed class RepublishStore(NpgsqlDataSource database, Outbox outbox, I
     public async Task PublishAsync(RepublishProgress progress, long last, Guid[] ids, CancellationToken cancellation)
     {
         const string Advance = """
-            update restore_state set position = @last, stage = case when @last = end_position then 'done' else stage end
-            where position = @Position
+            update restore_state
+            set position = case when @last < end_position or @IsSecondPass then @last else second_pass_position end,
+                second_pass_position = case when @last < end_position then second_pass_position end,
+                stage = case when @last = end_position and @IsSecondPass then 'done' else stage end
+            where stage = 'republishing' and position = @Position and (second_pass_position is null) = @IsSecondPass
             """;
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await ErasureLock.ShareAsync(connection, cancellation);
-        if (await connection.ExecuteAsync(Advance, new { progress.Position, last }, cancellation) == 1)
+        var page = new { progress.Position, progress.IsSecondPass, last };
+        if (await connection.ExecuteAsync(Advance, page, cancellation) == 1)
         {
             var rows = await connection.QueryLogAsync<(Guid Id, string Kind, string Body)>(
                 BuildQuery("sent.body", "= any(@ids)"), new { progress.Position, last, ids }, cancellation);
@@ -123,6 +138,12 @@ internal sealed record RepublishProgress
     public required long Position { get; init; }
 
     public required long EndPosition { get; init; }
+
+    /// <summary>The second pass sends behaviour, and the first everything else.</summary>
+    public bool IsSecondPass { get; init; }
 }
 
-internal sealed record LoggedMessage(Guid Id, Type Type, DateTimeOffset ReceivedAt);
+internal sealed record LoggedMessage(Guid Id, Type Type, DateTimeOffset ReceivedAt)
+{
+    public bool IsBehaviour => Type == typeof(InteractionsRecorded) || Type == typeof(CustomEventsRecorded);
+}

@@ -53,7 +53,8 @@ public sealed class CompiledRule
     /// </summary>
     /// <param name="vector">The values, in the slots of the schema.</param>
     /// <param name="isKnown">Returns whether a feature is known. A known feature may still be missing.</param>
-    public bool Matches(in FeatureVector vector, Func<string, bool> isKnown)
+    /// <returns>Null if the result depends on an unknown feature.</returns>
+    public bool? Matches(in FeatureVector vector, Func<string, bool> isKnown)
     {
         var results = new Dictionary<Expression, bool?>(ReferenceEqualityComparer.Instance);
         foreach (var condition in _conditions)
@@ -62,7 +63,7 @@ public sealed class CompiledRule
                 GetNames(condition.Source).All(isKnown) ? condition.Node.Evaluate(vector) == 1 : null;
         }
 
-        return Combine(Expression) == true;
+        return Combine(Expression);
 
         bool? Combine(Expression expression) => expression switch
         {

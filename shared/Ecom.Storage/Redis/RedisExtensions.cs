@@ -32,6 +32,7 @@ public static class RedisExtensions
         builder.Services.AddSingleton<RedisEpoch>().AddSingleton<RedisCircuitBreaker>();
         builder.Services.AddSingleton(services => new RedisCheck(
             services.GetRequiredService<IConnectionMultiplexer>(), hasFallback, () => tlsFailure));
+        builder.Services.AddOptions<RedisOptions>().BindConfiguration(RedisOptions.Section).ValidateOnStart();
         builder.Services.AddHealthChecks()
             .AddCheck<RedisCheck>("redis", tags: ["ready"])
             .AddCheck<EvictionCheck>("eviction", tags: ["ready"]);

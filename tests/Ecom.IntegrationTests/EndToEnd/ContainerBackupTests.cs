@@ -60,14 +60,17 @@ public sealed class ContainerBackupTests(ManagedServers servers) : IClassFixture
         await (await StartIngestionAsync(lost)).DisposeAsync();
         var backup = await servers.BackUpAsync(new ContainerFiles(lost));
         var secrets = await servers.InstallAsync();
+        await (await StartIngestionAsync(secrets)).DisposeAsync();
         var outdated = Mount(secrets);
         await AssertFailsAsync("--secrets-only", () => servers.RestoreAsync(backup, outdated));
 
         var restore = await DataRestore.PrepareAsync(
             new ContainerFiles(secrets), backup, new RestoreOptions { SecretsOnly = true }, _ => { }, default);
         await restore.RestoreFilesAsync(default);
-        await servers.RestoreAsync(backup, Mount(secrets));
+        await servers.RestoreAsync(backup, Mount(secrets), replace: true);
 
+        // The keys of the replaced shop must not open the restored one.
+        Assert.Equal(0, await servers.ReadAsync<int>("select count(*) from ingestion.restore_files"));
         Assert.Equal((lost.HashKey, lost.KeyFile), (secrets.HashKey, secrets.KeyFile));
         await AssertFailsAsync("not the key of the restored shop", () => StartIngestionAsync(outdated));
         await servers.ReadAsync<int>(string.Concat(

@@ -5,6 +5,7 @@ using Ecom.Cli.Services;
 using Ecom.Ingestion;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.IntegrationTests.Ingestion;
+using Ecom.IntegrationTests.Training;
 using Xunit;
 
 namespace Ecom.IntegrationTests.EndToEnd;
@@ -40,6 +41,9 @@ public sealed class ReleasedBackupTests(ManagedServers servers) : IClassFixture<
         instance.WritePrivate(GivenSettings.RetentionFile, """{ "Ingestion__KeepLogDays": "0" }""");
         instance.WritePrivate("storage/training/artefacts/fraud/1.bin", "model");
         var backup = await servers.BackUpAsync(new InstanceFiles(instance));
+        var manifest = await BackupManifest.ReadAsync(backup, _ => { }, default);
+        Assert.Null(manifest.DescribeMissingModels());
+        Assert.NotNull((manifest with { Contents = [] }).DescribeMissingModels());
         var secrets = await servers.InstallAsync();
 
         await servers.RestoreAsync(backup, secrets);
@@ -54,5 +58,35 @@ public sealed class ReleasedBackupTests(ManagedServers servers) : IClassFixture<
             secrets, "ingestion", builder => builder.AddIngestion(), app => app.MapIngestion());
         var shop = await IngestionFixture.GetAsync(ingestion, "/v1/shop", "admin");
         Assert.Equal("EUR", shop.GetProperty("baseCurrency").GetString());
+    }
+
+    [Fact]
+    public async Task A_backup_during_an_upgrade_copies_only_the_models_that_the_database_lacks()
+    {
+        var owners = (await servers.InstallAsync()).Owners.ToDictionary(owner => owner.Schema);
+        Migrate("ingestion", "Ingestion", "110");
+        Migrate("training", "Training", "008");
+        await servers.ReadAsync<int>($"""
+            set search_path = training;
+            {ArtefactTests.Versions}
+            insert into artefact_chunks values ('old', 1, 0, 'model')
+            """);
+        var instance = new InstanceDirectory(servers.CreatePath());
+        ApiKeyFile.Ensure(instance);
+        instance.WritePrivate("storage/training/artefacts/old/1.bin", "model");
+        instance.WritePrivate("storage/training/artefacts/old/2.bin", "model");
+
+        var backup = await servers.BackUpAsync(new InstanceFiles(instance));
+
+        Assert.Equal("2.bin", Path.GetFileName(
+            Assert.Single(Directory.GetFiles(backup, "*.bin", SearchOption.AllDirectories))));
+        var manifest = await BackupManifest.ReadAsync(backup, _ => { }, default);
+        Assert.Null((manifest with { Contents = [] }).DescribeMissingModels());
+
+        void Migrate(string schema, string service, string last) => OldDatabase.MigrateTo(
+            last,
+            schema,
+            Assembly.Load($"Ecom.{service}"),
+            owners[schema].GetConnectionString(servers.Database, EcomSystem.Database));
     }
 }

@@ -1,9 +1,11 @@
 using Ecom.Cli.Services;
 using Ecom.FeatureStore.Recovery;
 using Ecom.OnlineState;
+using Ecom.Storage.Redis;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
@@ -35,7 +37,14 @@ public sealed class RedisEvictionTests(Backends backends) : RedisLossFixture(bac
         // The second generation was abandoned, because it may have lost keys too.
         Assert.Equal(3, await EqualsExpectedAsync());
 
-        Task WarnsAsync(string warning) => Eventually.ReadAsync(
+        await _redis.ExecuteAsync("ACL", "SETUSER", "default", "-info");
+        await WarnsAsync(
+            "Redis does not report its maxmemory-policy. Allow INFO, or set Redis:AssumeNoEviction if it is "
+            + "noeviction.");
+        Store.Services.GetRequiredService<IOptions<RedisOptions>>().Value.AssumeNoEviction = true;
+        await WarnsAsync(null);
+
+        Task WarnsAsync(string? warning) => Eventually.ReadAsync(
             async () => await (await Client.GetAsync("/health/ready?brief=true")).Content.ReadAsStringAsync(),
             health => HealthNotes.Parse(health).Warning == warning);
     }

@@ -236,6 +236,26 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         Assert.Equal(0, await CountFailingAsync());
     }
 
+    [Fact]
+    public async Task A_webhook_that_stays_disabled_keeps_dead_letters_and_collects_no_more()
+    {
+        var (gone, _) = await SubscribeAsync("gone");
+        await SubscribeAsync("ok");
+        await AttackAsync("first");
+        await StateAsync(gone, "pending", 1);
+        await Eventually.ReadAsync(ReadAsync, webhook => webhook["disabledAt"] is not null);
+
+        _clock.Now += TimeSpan.FromDays(31);
+        await _fraud.Services.GetRequiredService<DeliveryStore>().PruneBatchAsync(default);
+        await AttackAsync("second");
+        await ReceivedAsync("ok", 2);
+
+        await StateAsync(gone, "dead", 1);
+        Assert.Equal(0, (int)(await ReadAsync())["pending"]!);
+
+        async Task<JsonNode> ReadAsync() => (await _client.GetFromJsonAsync<JsonNode>($"/v1/webhooks/{gone}"))!;
+    }
+
     private static long ParseTimestamp(Received one) => long.Parse(
         one.Signature.Split(',')[0][2..], System.Globalization.CultureInfo.InvariantCulture);
 

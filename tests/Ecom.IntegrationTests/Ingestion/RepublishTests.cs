@@ -43,12 +43,14 @@ public sealed class RepublishTests(IngestionFixture ingestion, Backends backends
         var sent = await TakeOutboxAsync(log);
         Assert.Equal(4, sent.DistinctBy(message => message.Type).Count());
         var processed = sent.First(message => message.Type.Contains("Interactions", StringComparison.Ordinal));
+        var behaviour = sent.Where(message => message.Type.Contains("Recorded", StringComparison.Ordinal)).ToArray();
         await using var subscriber = await StartSubscriberAsync(processed.Id, now);
         await RestoredSchema.MarkAsync(database.ConnectionString, "ingestion", now);
         await using (var interrupted = await StartAsync(database, AbsentService.Address))
         {
             await interrupted.Log.WaitAsync("Job republish failed");
             Assert.True(await IsRecoveringAsync(interrupted));
+            Assert.Equal(sent.Except(behaviour), await TakeOutboxAsync(log));
             await SendAsync(interrupted, "/v1/batch", Batch(View("after the restore")));
             Assert.Single(await TakeOutboxAsync(log));
         }
@@ -57,7 +59,7 @@ public sealed class RepublishTests(IngestionFixture ingestion, Backends backends
         await using var second = await StartAsync(database, subscriber.Address.AbsoluteUri);
         await Eventually.BeTrueAsync(async () => !await IsRecoveringAsync(second));
 
-        Assert.Equal(sent.Except([processed]), await TakeOutboxAsync(log));
+        Assert.Equal(behaviour.Except([processed]), await TakeOutboxAsync(log));
         Assert.Null(await first.Services.GetRequiredService<RepublishStore>().FindAsync(default));
 
         static string Viewed(int number) => View($"view-{number}");

@@ -16,7 +16,7 @@ public sealed class ArtefactTests(Backends backends) : IClassFixture<Backends>
     private static readonly byte[] _file = RandomNumberGenerator.GetBytes(5 << 19);
 
     // Three versions as an earlier release stored them. The first is the champion.
-    private static readonly string _versions = $$"""
+    internal static string Versions => $$"""
         insert into models values ('old', 3);
         insert into runs (run_id, trainer, model, reason, requested_by, options, state, queued_at)
         select gen_random_uuid(), 'als', 'old', '', '', '{}', 'succeeded', now() from generate_series(1, 3);
@@ -34,7 +34,7 @@ public sealed class ArtefactTests(Backends backends) : IClassFixture<Backends>
     public async Task Intact_files_of_an_earlier_release_are_adopted_and_only_copies_are_deleted()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
-        await training.ExecuteAsync(_versions);
+        await training.ExecuteAsync(Versions);
         var files = Enumerable.Range(1, 3).Select(version => training.ArtefactFile("old", version)).ToArray();
         Directory.CreateDirectory(Path.GetDirectoryName(files[0])!);
         await Task.WhenAll(files.Select(file => File.WriteAllBytesAsync(file, file == files[2] ? [1] : _file)));
@@ -59,7 +59,7 @@ public sealed class ArtefactTests(Backends backends) : IClassFixture<Backends>
     {
         // The missing subscriber keeps messages in the outbox.
         await using var training = await TrainingFixture.StartAsync(backends, ("Messaging:Subscribers:0", "absent"));
-        await training.ExecuteAsync(_versions);
+        await training.ExecuteAsync(Versions);
         await RestoredSchema.MarkAsync(
             training.Postgres, "training", DateTimeOffset.UtcNow,
             ("artefacts/old/1.bin", _file), ("artefacts/old/2.bin", _file), ("artefacts/old/3.bin", [1]));

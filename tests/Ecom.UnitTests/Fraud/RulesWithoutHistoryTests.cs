@@ -1,3 +1,4 @@
+using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rules;
 using Xunit;
@@ -29,5 +30,35 @@ public sealed class RulesWithoutHistoryTests
 
         Assert.True(RuleSchema.ToSlots(facts).Matches(compiled!));
         Assert.Equal(matches, RuleSchema.ToSlots(facts with { WithoutHistory = true }).Matches(compiled!));
+    }
+
+    [Theory]
+    [InlineData("card_payments_30d > 5", FraudDecision.Review)]
+    [InlineData("card_payments_30d > 5 and amount < 100", FraudDecision.Block)]
+    [InlineData("card_payments_30d > 5 or amount > 100", FraudDecision.Allow)]
+    public void A_payment_that_its_history_might_clear_is_not_blocked(string allowWhen, FraudDecision expected)
+    {
+        var rules = new RuleSet(new RuleSetContent
+        {
+            Features = "1",
+            ReviewAt = 0.5,
+            BlockAt = 0.9,
+            Rules = [Create(RuleAction.Block, "amount > 100"), Create(RuleAction.Allow, allowWhen)],
+        });
+        var facts = new PaymentFacts
+        {
+            Vector = new Dictionary<string, double?> { ["amount"] = 500 },
+            Texts = new Dictionary<string, string>(),
+            WithoutHistory = true,
+        };
+
+        Assert.Equal(expected, rules.Evaluate(facts).Decision);
+
+        static NamedRule Create(RuleAction action, string when) => new()
+        {
+            Code = $"{action}",
+            Version = 1,
+            Rule = new RuleOptions { When = when, Weight = 0, Text = "Why." }.ToDefinition() with { Action = action },
+        };
     }
 }
