@@ -68,7 +68,7 @@ public sealed class Replica
         start.Environment["ASPNETCORE_URLS"] =
             string.Join(';', ports!.Split(';').Select(port => $"http://127.0.0.1:{GetPort(port)}"));
         start.Environment["Proxy__PublicPort"] = $"{GetPort(start.Environment["Proxy__PublicPort"]!)}";
-        string[] logging = ["sh", "-c", "exec \"$@\" >>\"$0\" 2>&1 </dev/null", LogPath];
+        string[] logging = ["sh", "-c", "exec setsid \"$@\" >>\"$0\" 2>&1 </dev/null", LogPath];
         foreach (var (index, word) in logging.Index())
         {
             start.ArgumentList.Insert(index, word);
@@ -78,9 +78,9 @@ public sealed class Replica
         var process = _process = Process.Start(start)!;
         _probing = Task.Run(() => WatchAsync(process));
         await Eventually.BeTrueAsync(() => Task.FromResult(IsReady || _probing.IsCompleted), seconds: 600);
-        Assert.True(
-            IsReady && await ProbeAsync("startupProbe") && await ProbeAsync("livenessProbe"),
-            $"{Name} did not start:\n{ExternalCommand.Tail(await File.ReadAllTextAsync(LogPath))}");
+        Assert.True(IsReady, $"{Name} did not start. See {LogPath}.");
+        await Eventually.BeTrueAsync(
+            async () => await ProbeAsync("startupProbe") && await ProbeAsync("livenessProbe"));
     }
 
     /// <summary>Sends SIGTERM, and requires a clean exit within the grace period.</summary>
