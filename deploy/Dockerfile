@@ -22,7 +22,8 @@ COPY deploy/helm/settings deploy/helm/settings
 RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked \
     dotnet publish deploy/cli $PUBLISH_OPTIONS -o /out \
     && printf '#!/bin/sh\nexec dotnet /app/ecom-cli.dll "$@"\n' > /out/ecom \
-    && chmod 755 /out/ecom
+    && chmod 755 /out/ecom \
+    && chmod -R a+rX /out
 
 FROM sources AS build-services
 COPY deploy/services.slnf deploy/
@@ -39,6 +40,7 @@ RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked
         chmod 755 "$out/start"; \
     done; \
     mv artifacts/torch /out/training/torch; \
+    chmod -R a+rX /out; \
     rm -r artifacts
 
 FROM mcr.microsoft.com/dotnet/aspnet:10.0 AS runtime
@@ -46,10 +48,11 @@ FROM mcr.microsoft.com/dotnet/aspnet:10.0 AS runtime
 # An older pg_dump refuses a server, and a newer pg_restore can fail on it, so they come from the server's own image.
 FROM postgres:$POSTGRES_VERSION AS cli
 COPY --from=runtime /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
+COPY --from=runtime /usr/share/zoneinfo /usr/share/dotnet-zoneinfo
 COPY --from=runtime /usr/share/dotnet /usr/share/dotnet
 COPY --from=build-cli /out /app
 ENV PATH=/app:/usr/share/dotnet:$PATH HOME=/tmp SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt \
-    DOTNET_RUNNING_IN_CONTAINER=true
+    TZDIR=/usr/share/dotnet-zoneinfo DOTNET_RUNNING_IN_CONTAINER=true
 WORKDIR /tmp
 USER 1654
 ENTRYPOINT ["ecom"]
@@ -64,7 +67,8 @@ WORKDIR /app
 COPY --from=build-services --chown=1654:1654 /data /data
 ARG SERVICE
 COPY --from=build-services /out/$SERVICE .
-ENV ASPNETCORE_HTTP_PORTS=8080 Storage__Path=/data
+# The image has no Kerberos library, which Npgsql would otherwise try to load.
+ENV ASPNETCORE_HTTP_PORTS=8080 Storage__Path=/data PGGSSENCMODE=disable
 EXPOSE 8080
 USER 1654
 HEALTHCHECK --interval=5s --timeout=5s --start-period=10m --retries=12 \

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.Cli.Setup;
 using Npgsql;
 
 namespace Ecom.Cli.Commands;
@@ -19,6 +20,13 @@ internal static class BiCommand
         var command = new Command(name, description);
         command.SetAction(async (_, cancellation) =>
         {
+            if (Installation.GetVariable("ECOM_SECRETS") is { } folder
+                && new SecretsFolder(folder).Find(DatabaseSetup.BiPasswordName) is not null)
+            {
+                throw new SetupException(
+                    "The next start would undo this. Set or remove BI_PASSWORD in .env, and run docker compose up -d.");
+            }
+
             var server = Installation.IsRemote || !Repository.Exists
                 ? GivenAddresses.FromEnvironment(Installation.GetVariable).Postgres ?? throw new SetupException(
                     "Only PostgreSQL's administrator can manage this login. Set ECOM_POSTGRES or ECOM_SECRETS.")

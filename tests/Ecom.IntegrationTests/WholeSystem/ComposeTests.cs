@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Services;
+using Ecom.Import;
 using Ecom.IntegrationTests.ConsoleTasks;
 using Ecom.Testing;
 using Xunit;
@@ -87,6 +88,14 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
             "delivery-limit",
             await stack.ComposeAsync("exec", "rabbitmq", "rabbitmqctl", "list_policies", "-p", "ecom"),
             StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_BI_login_is_managed_only_in_the_env_file()
+    {
+        var failure = await Assert.ThrowsAsync<SetupException>(() => stack.RunAsync("bi", "enable"));
+
+        Assert.Contains("BI_PASSWORD", failure.Message, StringComparison.Ordinal);
     }
 
     /// <returns>A customer with personal recommendations.</returns>
