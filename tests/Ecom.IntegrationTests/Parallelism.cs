@@ -5,6 +5,7 @@ using Ecom.IntegrationTests.Fraud;
 using Ecom.IntegrationTests.Ingestion;
 using Ecom.IntegrationTests.Messaging;
 using Ecom.IntegrationTests.Training;
+using Ecom.IntegrationTests.WholeSystem;
 using Xunit;
 using Xunit.Abstractions;
 using Xunit.Sdk;
@@ -76,7 +77,7 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
             var collections = TestCases
                 .GroupBy(test => test.TestMethod.TestClass.TestCollection, TestCollectionComparer.Instance)
                 .OrderBy(GetRank)
-                .ToLookup(collection => collection.Key.DisplayName == nameof(DemoShop)
+                .ToLookup(collection => collection.Key.DisplayName is nameof(DemoShop) or nameof(ChartSystem)
                     || collection.Key.DisplayName.EndsWith(nameof(NewShopTests), StringComparison.Ordinal));
             var parallel = new ParallelOptions { MaxDegreeOfParallelism = MaxParallelClasses };
 
