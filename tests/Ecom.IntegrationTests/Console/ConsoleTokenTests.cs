@@ -4,7 +4,6 @@ using Ecom.Console.Sessions;
 using Ecom.Hosting;
 using Ecom.Hosting.Keys;
 using Ecom.Testing;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.IdentityModel.Tokens;
 using Xunit;

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using Ecom.Console.People;
 using Ecom.Hosting.Keys;
 using Ecom.Testing;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Options;

@@ -1,7 +1,6 @@
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Setup;
 using Ecom.Hosting.Settings;
-using Ecom.Import;
 using Microsoft.Extensions.Configuration;
 using Npgsql;
 using Xunit;

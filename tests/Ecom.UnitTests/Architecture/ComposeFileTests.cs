@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
-using Xunit;
 
 namespace Ecom.UnitTests.Architecture;
 

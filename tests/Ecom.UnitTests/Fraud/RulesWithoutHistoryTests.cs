@@ -1,7 +1,6 @@
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rules;
-using Xunit;
 
 namespace Ecom.UnitTests.Fraud;
 
