@@ -50,7 +50,11 @@ internal sealed partial class PodProcesses(InstanceDirectory instance, Dictionar
             : ServicePrograms.BuiltProgram(ServiceDefinition.All.Single(service => service.Name == image));
         var entryPoint = Path.Combine(root, "ecom");
         File.WriteAllText(entryPoint, $"#!/bin/sh\nexec dotnet '{program}' \"$@\"\n");
-        File.SetUnixFileMode(entryPoint, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        if (!OperatingSystem.IsWindows())
+        {
+            File.SetUnixFileMode(entryPoint, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        }
+
         command ??= [.. ReadWords("command").DefaultIfEmpty("ecom"), .. ReadWords("args")];
         var start = new ProcessStartInfo("/usr/bin/env", command.Select(Map))
         {
