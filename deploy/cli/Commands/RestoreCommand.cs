@@ -138,8 +138,8 @@ internal static class RestoreCommand
                 + $"currencies.\n  {string.Join("\n  ", variables)}\n"
             : "";
         await restore.RunAsync(ContainerFiles.ReadServers(), report, cancellation);
-        return $"{Describe(restore.Backup)}\n{settings}Start the services with \"docker compose up -d\", or scale them "
-            + "up in Kubernetes. Then run the command \"verify\", which waits until they have recovered.";
+        return $"{Describe(restore.Backup)}\n{settings}Start the services with \"docker compose up --wait\", or scale "
+            + "them up in Kubernetes. Then run the command \"verify\", which waits until they have recovered.";
     }
 
     private static string Describe(BackupManifest backup) =>

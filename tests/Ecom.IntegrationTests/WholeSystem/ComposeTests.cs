@@ -37,7 +37,7 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
         Directory.Delete(stack.Secrets.Root, recursive: true);
         await stack.ComposeAsync("run", "--rm", "setup");
         await stack.RunAsync("restore", "backups/first");
-        await stack.ComposeAsync("up", "--detach");
+        await stack.ComposeAsync("up", "--wait");
         await stack.RunAsync("verify");
 
         Assert.Equal(hashKey, stack.Secrets.HashKey);
