@@ -29,6 +29,13 @@ internal static class BackupCommand
     private static async Task<int> RunAsync(string folder, string? secretsFile, CancellationToken cancellation)
     {
         var secrets = secretsFile is null ? BackupSecrets.GetPath(folder) : Path.GetFullPath(secretsFile);
+        if (ComposeContainer.IsCurrent)
+        {
+            var mounts = Directory.GetLogicalDrives();
+            ComposeContainer.RequireOnHost(folder, mounts);
+            ComposeContainer.RequireOnHost(secrets, mounts);
+        }
+
         var backup = ContainerFiles.FromEnvironment() is { } files
             ? new SystemBackup(files, ContainerFiles.ReadServers().Postgres, TimeProvider.System)
             : SystemBackup.ForInstance(new InstanceDirectory(Repository.MainInstance));

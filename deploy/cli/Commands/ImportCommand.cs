@@ -20,7 +20,7 @@ internal static class ImportCommand
 
     private static readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Previews the import and sends nothing. Returns 1 if a line would be rejected.",
+        Description = "Previews the import and sends nothing. Returns 1 if the preview rejects a line.",
     };
 
     private static readonly Option<bool> _yes = new("--yes") { Description = "Skips the confirmation." };

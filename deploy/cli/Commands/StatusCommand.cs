@@ -33,7 +33,7 @@ internal static class StatusCommand
         }
         else
         {
-            AnsiConsole.Write(Table(processes));
+            AnsiConsole.Write(installation.Local is null ? RemoteTable(processes) : LocalTable(processes));
             foreach (var note in processes.SelectMany(
                 one => new[] { one.Problem, one.Rebuild, one.Failing, one.Warning }.OfType<string>(),
                 (process, text) => $"{process.Name}: {text}"))
@@ -45,7 +45,25 @@ internal static class StatusCommand
         return processes.All(process => process.Ready || process.Kind == "server") ? 0 : 1;
     }
 
-    private static Table Table(IReadOnlyList<ProcessStatus> processes)
+    private static string FormatState(ProcessStatus process) => process switch
+    {
+        { Ready: true } => "[green]ready[/]",
+        { ProcessId: not null } or { Responds: true } => "[yellow]not ready[/]",
+        _ => "[grey]down[/]",
+    };
+
+    private static Table RemoteTable(IReadOnlyList<ProcessStatus> services)
+    {
+        var table = new Table().Border(TableBorder.Rounded).AddColumns("name", "address", "state");
+        foreach (var service in services)
+        {
+            table.AddRow(Markup.Escape(service.Name), Markup.Escape(service.Address ?? "–"), FormatState(service));
+        }
+
+        return table;
+    }
+
+    private static Table LocalTable(IReadOnlyList<ProcessStatus> processes)
     {
         var table = new Table().Border(TableBorder.Rounded);
         table.AddColumns("name", "kind", "pid", "address", "state");
@@ -57,12 +75,7 @@ internal static class StatusCommand
                 process.Kind,
                 process.ProcessId is { } id ? id.ToString(CultureInfo.InvariantCulture) : "–",
                 Markup.Escape(process.Address ?? "–"),
-                process switch
-                {
-                    { Ready: true } => "[green]ready[/]",
-                    { ProcessId: not null } or { Responds: true } => "[yellow]not ready[/]",
-                    _ => "[grey]down[/]",
-                },
+                FormatState(process),
                 process.ProcessId is null ? "–" : $"{process.MemoryBytes / BytesPerMegabyte:0} MB");
         }
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Ecom.Cli.Infrastructure;
 using Npgsql;
 using Spectre.Console;
 
@@ -28,7 +29,8 @@ internal static class Terminal
         }
         catch (SetupException failure)
         {
-            AnsiConsole.MarkupLineInterpolated($"[red]{failure.Message}[/]");
+            var message = ComposeContainer.IsCurrent ? ComposeContainer.AddPathHint(failure.Message) : failure.Message;
+            AnsiConsole.MarkupLineInterpolated($"[red]{message}[/]");
             return 1;
         }
         catch (NpgsqlException failure) when (PostgresAddress.DescribeTlsFailure(failure) is { } reason)

@@ -52,15 +52,16 @@ internal static class ServiceProbe
     private static ProcessStatus AddNotes(ProcessStatus status, JsonNode health)
     {
         var notes = HealthNotes.From(health);
+        var warning = status.Ready ? notes.Warning : null;
         var problems = health["checks"].Rows()
             .Where(check => (string?)check["status"] != "Healthy")
             .Select(check => (string?)check["description"] ?? $"The check {check["name"]} fails.")
-            .Except([notes.Rebuild, notes.Jobs, notes.Warning]);
+            .Except([notes.Rebuild, notes.Jobs, warning]);
         return status with
         {
             Rebuild = notes.Rebuild,
             Failing = notes.Jobs,
-            Warning = notes.Warning,
+            Warning = warning,
             Problem = string.Join(' ', problems) is { Length: > 0 } text ? text : null,
         };
     }

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Cli.Demo;
+using Ecom.Cli.Infrastructure;
 using Ecom.Import.Sending;
 
 namespace Ecom.Cli.Services;
@@ -20,6 +21,7 @@ internal static class ServiceRequests
         catch (Exception failure) when (SystemClient.IsNoResponse(failure, cancellation))
         {
             var hint = installation is null || HttpFailure.IsTls(failure) ? ""
+                : ComposeContainer.IsCurrent ? " The service may be stopped or still starting. See docker compose ps."
                 : installation.Local is null ? " Check ECOM_URL, and see ./ecom status."
                 : " See ./ecom status and ./ecom logs, or start the system with ./ecom up.";
             throw new SetupException($"{request.RequestUri} {HttpFailure.Describe(failure)}{hint}", failure);

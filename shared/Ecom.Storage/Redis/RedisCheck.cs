@@ -14,6 +14,9 @@ internal sealed class RedisCheck(IConnectionMultiplexer redis, bool hasFallback,
     // Load balancers often wait for only a second.
     private static readonly TimeSpan _timeout = TimeSpan.FromMilliseconds(500);
 
+    // A slow Redis gets longer before a service becomes unready, but less than the five seconds that the console waits.
+    private static readonly TimeSpan _maxTimeout = TimeSpan.FromSeconds(3);
+
     private volatile bool _hasResponded;
 
     public async Task<HealthCheckResult> CheckHealthAsync(
@@ -23,7 +26,7 @@ internal sealed class RedisCheck(IConnectionMultiplexer redis, bool hasFallback,
         try
         {
             var latency = await redis.GetDatabase().PingAsync(CommandFlags.DemandMaster)
-                .WaitAsync(isOptional ? _timeout : Timeout.InfiniteTimeSpan, cancellationToken);
+                .WaitAsync(isOptional || !redis.IsConnected ? _timeout : _maxTimeout, cancellationToken);
             _hasResponded = true;
             return HealthCheckResult.Healthy(data: new Dictionary<string, object>
             {
@@ -37,6 +40,10 @@ internal sealed class RedisCheck(IConnectionMultiplexer redis, bool hasFallback,
         catch (Exception error) when (isOptional && error is RedisException or TimeoutException)
         {
             return HealthCheckResult.Degraded("Redis is down or slow; the service runs without it.", error);
+        }
+        catch (TimeoutException error)
+        {
+            return HealthCheckResult.Unhealthy("Redis is down or slow, or its address or password is wrong.", error);
         }
     }
 }
