@@ -120,9 +120,9 @@ services:
     healthcheck:
       # Check over TCP, because the temporary server of the first start listens only on a Unix socket.
       test: ["CMD", "pg_isready", "-h", "127.0.0.1", "-U", "postgres", "-d", "ecom"]
-      interval: 3s
+      interval: 10s
       timeout: 5s
-      retries: 100
+      retries: 30
 
   redis:
     <<: *container
@@ -137,9 +137,9 @@ services:
       - ./deploy/settings/redis.conf:/ecom/redis.conf:ro
     healthcheck:
       test: ["CMD-SHELL", "sh /usr/local/sbin/redis-cli ping | grep -q PONG"]
-      interval: 3s
+      interval: 10s
       timeout: 5s
-      retries: 100
+      retries: 30
 
   rabbitmq:
     <<: *container
@@ -157,9 +157,9 @@ services:
     healthcheck:
       # rabbitmq-diagnostics starts an Erlang VM for each check, and times out on a busy machine.
       test: ["CMD", "bash", "-c", "</dev/tcp/127.0.0.1/5672"]
-      interval: 3s
+      interval: 10s
       timeout: 5s
-      retries: 100
+      retries: 30
 
   ingestion:
     <<: *service
