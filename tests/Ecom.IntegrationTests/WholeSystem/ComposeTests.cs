@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Services;
-using Ecom.Import;
 using Ecom.IntegrationTests.ConsoleTasks;
 using Ecom.Testing;
 using Xunit;
