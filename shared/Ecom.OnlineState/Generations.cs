@@ -62,14 +62,20 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
             ? ValueTask.CompletedTask
             : new ValueTask(RefreshAsync(cancellation));
 
-    /// <summary>Lists the twenty newest generations and any older ones that still have keys, newest first.</summary>
+    /// <summary>Lists the twenty newest generations, the active one and recently retired ones, newest first.</summary>
     public async Task<IReadOnlyList<Generation>> ListAsync(CancellationToken cancellation)
     {
         const string Sql = """
             select generation as number, state, definitions, epoch, lost_at, done, expected, reached, verify, compared,
                 differing, created_at, changed_at, extract(epoch from now() - changed_at)::float8 as age_seconds
             from generations
-            where state <> 'dropped' or generation > (select max(generation) - 20 from generations)
+            where generation = any(array(
+                (select generation from generations order by generation desc limit 20)
+                union
+                select generation from generations where state = 'active'
+                union
+                select generation from (select * from generations order by generation desc limit 500) as recent
+                where state = 'retired'))
             order by generation desc
             """;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.IO.Compression;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Console.Otlp.Wire;
 using Ecom.Hosting.Http;
@@ -48,7 +49,7 @@ internal static class OtlpEndpoints
         .WithOwnBodyLimit()
         .RequireScope(Scopes.Telemetry, Scopes.Ingest, Scopes.Ops)
         .WithBody<Stream>(ProtobufType)
-        .WithBody<JsonObject>(JsonType, example)
+        .WithBody<JsonElement>(JsonType, example)
         .Produces<Stream>(contentType: ProtobufType)
         .AddOpenApiOperationTransformer((operation, _, _) =>
         {
