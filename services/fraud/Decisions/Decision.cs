@@ -26,6 +26,12 @@ internal sealed record Decision
 
     public required double Score { get; init; }
 
+    /// <summary>The probability, expected loss and threshold. Null in decisions from earlier releases.</summary>
+    public FraudRisk? Risk { get; init; }
+
+    /// <summary>Whether to ask for 3-D Secure. The decision then applies if that is not possible.</summary>
+    public bool StepUp { get; init; }
+
     /// <summary>The reasons, strongest first.</summary>
     public required IReadOnlyList<FraudReason> Reasons { get; init; }
 

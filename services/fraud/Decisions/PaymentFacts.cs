@@ -31,6 +31,12 @@ internal sealed record PaymentFacts
     /// <summary>Whether Redis was unavailable, so that earlier events and the model's output are unknown.</summary>
     public bool WithoutHistory { get; init; }
 
+    /// <summary>Whether the caller can ask the customer for 3-D Secure.</summary>
+    public bool CanStepUp { get; init; }
+
+    /// <summary>The codes of the reasons that the team has cleared for this customer and card.</summary>
+    public IReadOnlyList<string> ClearedReasons { get; init; } = [];
+
     /// <summary>Returns the text features of a payment.</summary>
     public static IReadOnlyDictionary<string, string> GetTexts(PaymentAttempted payment)
     {

@@ -10,4 +10,10 @@ internal sealed record RiskResult(FraudDecision Decision, double Score, IReadOnl
 {
     /// <summary>Whether an allow rule matched, which overrides everything else.</summary>
     public bool IsCleared { get; init; }
+
+    /// <summary>The probability, expected loss and threshold. Null until the costs have been applied.</summary>
+    public FraudRisk? Risk { get; init; }
+
+    /// <summary>Whether to ask for 3-D Secure. The decision then applies if that is not possible.</summary>
+    public bool StepUp { get; init; }
 }

@@ -134,4 +134,7 @@ public sealed record FraudAlertRaised
     /// The number of customers in the ring, including the payment's customer; null if there is no ring.
     /// </summary>
     public int? RingCustomers { get; init; }
+
+    /// <summary>The payment's probability of fraud and expected loss; null in messages from earlier versions.</summary>
+    public FraudRisk? Risk { get; init; }
 }

@@ -80,4 +80,13 @@ public sealed record FraudAlertUpdated
 
     /// <summary>Trace id of the request that caused the change; null if not sampled.</summary>
     public string? TraceId { get; init; }
+
+    /// <summary>The order of the payment in <see cref="PaymentId"/>; null if it is not known.</summary>
+    public string? OrderId { get; init; }
+
+    /// <summary>The risk of the payment in <see cref="PaymentId"/>; null if it is not known.</summary>
+    public FraudRisk? Risk { get; init; }
+
+    /// <summary>The payments to which the outcome applies; null if there is no outcome.</summary>
+    public IReadOnlyList<FraudPayment>? Payments { get; init; }
 }

@@ -26,4 +26,12 @@ public sealed record PaymentScored
 
     /// <summary>Why only rules were used although a model exists; null if there was no fallback.</summary>
     public string? Fallback { get; init; }
+
+    /// <summary>The payment's probability of fraud and expected loss; null in messages from earlier versions.</summary>
+    public FraudRisk? Risk { get; init; }
+
+    /// <summary>
+    /// Whether the checkout was asked for 3-D Secure. The decision then applies if it cannot authenticate the customer.
+    /// </summary>
+    public bool StepUp { get; init; }
 }

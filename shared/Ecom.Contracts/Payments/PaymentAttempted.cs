@@ -38,6 +38,21 @@ public sealed record PaymentAttempted
     /// <summary>Keyed hash of the e-mail address; null if unknown.</summary>
     public string? EmailHash { get; init; }
 
+    /// <summary>
+    /// The keyed hash of the e-mail address in normalised form, which is the same for all spellings of one mailbox;
+    /// null if unknown, and in messages from earlier versions.
+    /// </summary>
+    public string? MailboxHash { get; init; }
+
+    /// <summary>Whether the e-mail domain is on the shop's list of disposable domains; null without a list.</summary>
+    public bool? EmailIsDisposable { get; init; }
+
+    /// <summary>The keyed hash of the phone number in normalised form; null if unknown.</summary>
+    public string? PhoneHash { get; init; }
+
+    /// <summary>Whether the IP address belongs to a proxy, VPN or hosting provider; null if unknown.</summary>
+    public bool? IpIsProxy { get; init; }
+
     /// <summary>ISO 3166 billing country; null if unknown.</summary>
     public string? BillingCountry { get; init; }
 
@@ -53,6 +68,18 @@ public sealed record PaymentAttempted
     /// The keyed hash of the shipping address, using only its letters and digits; null if not provided.
     /// </summary>
     public string? ShippingAddressHash { get; init; }
+
+    /// <summary>
+    /// The keyed hash of the billing address in normalised form; null if not provided, and in messages from earlier
+    /// versions.
+    /// </summary>
+    public string? NormalizedBillingAddressHash { get; init; }
+
+    /// <summary>
+    /// The keyed hash of the shipping address in normalised form; null if not provided, and in messages from earlier
+    /// versions.
+    /// </summary>
+    public string? NormalizedShippingAddressHash { get; init; }
 
     /// <summary>
     /// The merchant or card terminal that receives the payment, 1–100 characters; null if the shop has only one.
@@ -87,6 +114,9 @@ public sealed record PaymentAttempted
 
     /// <summary>The part of the amount that buys gift cards; null if not provided.</summary>
     public Money? GiftCards { get; init; }
+
+    /// <summary>The shop's own fields by name, such as a coupon or sales channel; null if there are none.</summary>
+    public IReadOnlyDictionary<string, string>? Fields { get; init; }
 
     /// <summary>Whether the processor accepted the payment; null if not known yet.</summary>
     public bool? Succeeded { get; init; }
