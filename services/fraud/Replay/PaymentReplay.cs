@@ -86,7 +86,7 @@ internal sealed class PaymentReplay(ReplayConfig config, FeatureMemory? before =
             Texts = PaymentFacts.GetTexts(payment),
             Opinion = assessment?.Prediction,
         };
-        return RiskCombiner.Combine(config.Rules.Evaluate(facts), assessment);
+        return RiskCombiner.Decide(config.Rules, facts, config.Costs, assessment);
     }
 
     private EntityState? Find(EntityKey entity)

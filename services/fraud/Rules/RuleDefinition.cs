@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Lists;
 using Ecom.Rules.Checking;
@@ -21,6 +22,18 @@ internal sealed record RuleDefinition
 
     /// <summary>A one-sentence explanation for analysts.</summary>
     public required string Text { get; init; }
+
+    /// <summary>An expression for the log-odds that a graded rule adds. Null for a rule with a weight.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Points { get; init; }
+
+    /// <summary>The group within which only the strongest rule counts. Null if the rule stands alone.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Group { get; init; }
+
+    /// <summary>The condition and, if the rule has them, the points.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string> Expressions => Points is null ? [When] : [When, Points];
 
     /// <summary>Compiles the rule and returns the validation errors by field. Empty if the rule is valid.</summary>
     public Dictionary<string, string[]> Validate(out CompiledRule? compiled)

@@ -23,5 +23,12 @@ internal sealed record RuleOptions
     /// </summary>
     public string Text { get; set; } = "";
 
-    public RuleDefinition ToDefinition() => new() { When = When, Weight = Weight, Action = Action, Text = Text };
+    /// <summary>A numeric expression for the log-odds that the rule adds, instead of a weight.</summary>
+    public string? Points { get; set; }
+
+    /// <summary>The group within which only the strongest rule counts. By default the rule stands alone.</summary>
+    public string? Group { get; set; }
+
+    public RuleDefinition ToDefinition() =>
+        new() { When = When, Weight = Weight, Action = Action, Text = Text, Points = Points, Group = Group };
 }

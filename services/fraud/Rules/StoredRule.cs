@@ -20,6 +20,12 @@ internal sealed record StoredRule
     /// <summary>The risk that the rule adds when it matches, from 0 to 1.</summary>
     public required double Weight { get; init; }
 
+    /// <summary>The expression for the log-odds that the rule adds. Null for a rule with a weight.</summary>
+    public string? Points { get; init; }
+
+    /// <summary>The group within which only the strongest rule counts. Null if the rule stands alone.</summary>
+    public string? Group { get; init; }
+
     public required RuleAction Action { get; init; }
 
     /// <summary>The reason that is shown when the rule matches.</summary>
@@ -51,6 +57,6 @@ internal sealed record StoredRule
     {
         Code = Code,
         Version = Version,
-        Rule = new RuleDefinition { When = When, Weight = Weight, Action = Action, Text = Text },
+        Rule = new() { When = When, Weight = Weight, Action = Action, Text = Text, Points = Points, Group = Group },
     };
 }

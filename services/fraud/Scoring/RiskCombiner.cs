@@ -1,5 +1,6 @@
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Rules;
 
 namespace Ecom.Fraud.Scoring;
 
@@ -10,6 +11,19 @@ namespace Ecom.Fraud.Scoring;
 /// </remarks>
 internal static class RiskCombiner
 {
+    /// <summary>Decides a payment. The result depends only on the arguments.</summary>
+    public static RiskResult Decide(RuleSet rules, PaymentFacts facts, CostPolicy policy, Assessment? model = null)
+    {
+        var byRules = rules.Evaluate(facts);
+        var result = Combine(byRules, model);
+        var loss = (policy.LossShare * (facts.Vector.GetValueOrDefault("amount") ?? 0)) + policy.DisputeFee;
+        return result with
+        {
+            Decision = Decide(byRules, facts.Opinion),
+            Risk = new() { Probability = result.Score, ExpectedLoss = (long)(result.Score * loss), Source = "rules" },
+        };
+    }
+
     /// <param name="byRules">The result of the rules.</param>
     /// <param name="model">The model's assessment, or null if the model was not used.</param>
     public static RiskResult Combine(RiskResult byRules, Assessment? model)

@@ -154,7 +154,7 @@ internal sealed class FraudEngine
             Listed = rules.Lists.FindHits(texts, now),
             WithoutHistory = withoutHistory,
         };
-        var result = RiskCombiner.Combine(rules.Active.Evaluate(facts), champion);
+        var result = RiskCombiner.Decide(rules.Active, facts, serving.Policy, champion);
         return new Decision
         {
             PaymentId = payment.PaymentId,
@@ -167,7 +167,7 @@ internal sealed class FraudEngine
             DecidedBy = rules.Active.Version,
             Vector = vector,
             Prediction = facts.Opinion,
-            Policy = champion is null ? null : serving.Policy.Version,
+            Policy = serving.Policy.Version,
             Fallback = serving.Fallback,
             Challenger = serving.Challenger?.Assess(vector, serving.Policy, amount).Prediction,
             Texts = texts,

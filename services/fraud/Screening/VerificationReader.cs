@@ -62,12 +62,19 @@ internal sealed class VerificationReader(
             return null;
         }
 
+        // Earlier releases recorded no policy without a model, because their rules did not depend on it.
+        var policy = decision.Policy is null
+            ? models.Snapshot.Policy
+            : await policies.FindAsync(decision.Policy, cancellation);
+        if (policy is null)
+        {
+            return null;
+        }
+
         Assessment? assessment = null;
         if (decision.Prediction is { } prediction)
         {
-            var model = await models.FindAsync(prediction.Version, cancellation);
-            var policy = await policies.FindAsync(decision.Policy!, cancellation);
-            if (model is null || policy is null)
+            if (await models.FindAsync(prediction.Version, cancellation) is not { } model)
             {
                 return null;
             }
@@ -77,7 +84,7 @@ internal sealed class VerificationReader(
 
         var facts = decision.Facts with { Opinion = assessment?.Prediction };
         return IsSame(decision.Prediction, assessment?.Prediction)
-            && IsSame(decision, RiskCombiner.Combine(rules.Evaluate(facts), assessment));
+            && IsSame(decision, RiskCombiner.Decide(rules, facts, policy, assessment));
     }
 
     private static bool IsSame(ModelPrediction? one, ModelPrediction? other) =>
