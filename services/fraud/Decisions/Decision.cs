@@ -66,15 +66,26 @@ internal sealed record Decision
     /// <summary>The shadow rules that matched, as code@version. They did not affect the decision.</summary>
     public IReadOnlyList<string> Shadow { get; init; } = [];
 
-    /// <summary>The inputs needed to evaluate the payment again.</summary>
-    public PaymentFacts Facts => new()
+    /// <summary>Whether the caller could ask the customer for 3-D Secure.</summary>
+    public bool CanStepUp { get; init; }
+
+    /// <summary>The codes of the reasons that the team had cleared for this customer and card.</summary>
+    public IReadOnlyList<string> ClearedReasons { get; init; } = [];
+
+    /// <summary>What the bank reported after the first decision. The vector and texts do not include it.</summary>
+    public BankResult LateResult { get; init; } = BankResult.None;
+
+    /// <summary>The inputs needed to evaluate the payment again, including the late result.</summary>
+    public PaymentFacts Facts => LateResult.ApplyTo(new()
     {
         Vector = Vector,
         Opinion = Prediction,
         Texts = Texts,
         Listed = Listed,
         WithoutHistory = WithoutHistory,
-    };
+        CanStepUp = CanStepUp,
+        ClearedReasons = ClearedReasons,
+    });
 
     public required Arrival Arrival { get; init; }
 

@@ -27,6 +27,10 @@ internal static class DecisionInsertQuery
         ("decision", row => Text(row.Decision.Action.ToString())),
         ("score", row => Param(row.Decision.Score)),
         ("reasons", row => Json(row.Decision.Reasons, JsonSerializerOptions.Web)),
+        ("risk", row => Json(row.Decision.Risk, JsonSerializerOptions.Web)),
+        ("step_up", row => Param(row.Decision.StepUp)),
+        ("can_step_up", row => Param(row.Decision.CanStepUp)),
+        ("cleared_reasons", row => Param(row.Decision.ClearedReasons is { Count: > 0 } all ? all.ToArray() : null)),
         ("decided_by", row => Text(row.Decision.DecidedBy)),
         ("arrival", row => Text(row.Decision.Arrival.ToString())),
         ("backfill", row => Param(row.Decision.Backfill)),
@@ -80,7 +84,7 @@ internal static class DecisionInsertQuery
 
     private static NpgsqlParameter Json<T>(T value, JsonSerializerOptions? options = null) => new()
     {
-        Value = JsonSerializer.SerializeToUtf8Bytes(value, options),
+        Value = value is null ? DBNull.Value : JsonSerializer.SerializeToUtf8Bytes(value, options),
         NpgsqlDbType = NpgsqlDbType.Jsonb,
     };
 

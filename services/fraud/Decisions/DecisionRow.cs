@@ -16,6 +16,7 @@ internal sealed record DecisionRow
         model_version, model_score, model_anomaly, model_decision, policy, fallback,
         challenger_version, challenger_score, challenger_decision,
         trace_id, degraded, without_history, succeeded,
+        risk::text as risk, step_up, can_step_up, cleared_reasons, late_result::text as late_result,
         coalesce((
             select not attempt from uncounted where uncounted.payment_id = decisions.payment_id), true)
             as attempt_counted,
@@ -27,9 +28,9 @@ internal sealed record DecisionRow
 
     /// <summary>
     /// A SQL condition for payments that cannot be disputed because nothing was paid: declined by the bank, or blocked
-    /// with no outcome yet.
+    /// or stepped up with no outcome yet.
     /// </summary>
-    public const string NeverPaid = "coalesce(not succeeded, decision = 'Block')";
+    public const string NeverPaid = "coalesce(not succeeded, decision = 'Block' or step_up)";
 
     public required string PaymentId { get; init; }
 
@@ -97,6 +98,16 @@ internal sealed record DecisionRow
 
     public required bool? Succeeded { get; init; }
 
+    public required string? Risk { get; init; }
+
+    public required bool StepUp { get; init; }
+
+    public required bool CanStepUp { get; init; }
+
+    public required string[]? ClearedReasons { get; init; }
+
+    public required string? LateResult { get; init; }
+
     public required bool AttemptCounted { get; init; }
 
     public required bool OutcomeCounted { get; init; }
@@ -139,7 +150,17 @@ internal sealed record DecisionRow
         AttemptCounted = AttemptCounted,
         OutcomeCounted = OutcomeCounted,
         AlertId = AlertId,
+        Risk = Parse<FraudRisk>(Risk),
+        StepUp = StepUp,
+        CanStepUp = CanStepUp,
+        ClearedReasons = ClearedReasons ?? [],
+        LateResult = Parse<BankResult>(LateResult) ?? BankResult.None,
     };
+
+    /// <summary>Reads a JSON column that can be null.</summary>
+    public static T? Parse<T>(string? json)
+        where T : class => json is null ? null : JsonSerializer.Deserialize<T>(json, JsonSerializerOptions.Web);
+
     /// <summary>Creates a prediction from its stored columns.</summary>
     public static ModelPrediction? ToPrediction(int? version, double? score, double? anomaly, string? decision) =>
         version is null || score is null || decision is null ? null : new ModelPrediction

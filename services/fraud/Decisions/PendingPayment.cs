@@ -29,6 +29,13 @@ internal sealed class PendingPayment
 
     public Arrival Arrival { get; }
 
+    /// <summary>Whether the caller can still ask the customer for 3-D Secure.</summary>
+    public bool CanStepUp
+    {
+        get => field && Payment is { Authentication: null, Succeeded: null };
+        init;
+    }
+
     /// <summary>
     /// The trace in which the payment arrived, if it is sampled. Each payment in a batch has its own trace.
     /// </summary>

@@ -119,6 +119,8 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         ScoredAt = decision.DecidedAt,
         ModelVersion = decision.Prediction?.Version,
         Fallback = decision.Fallback,
+        Risk = decision.Risk,
+        StepUp = decision.StepUp,
     };
 
     // Without a shared key, an attack from many unrelated accounts would raise one alert per payment.

@@ -153,6 +153,7 @@ internal sealed class FraudEngine
             Opinion = champion?.Prediction,
             Listed = rules.Lists.FindHits(texts, now),
             WithoutHistory = withoutHistory,
+            CanStepUp = pending.CanStepUp,
         };
         var result = RiskCombiner.Decide(rules.Active, facts, serving.Policy, champion);
         return new Decision
@@ -163,6 +164,10 @@ internal sealed class FraudEngine
             Amount = payment.Amount,
             Action = result.Decision,
             Score = result.Score,
+            Risk = result.Risk,
+            StepUp = result.StepUp,
+            CanStepUp = facts.CanStepUp,
+            ClearedReasons = facts.ClearedReasons,
             Reasons = result.Reasons,
             DecidedBy = rules.Active.Version,
             Vector = vector,

@@ -22,8 +22,8 @@ public sealed record FraudAlertUpdated
     public int Version { get; init; } = 1;
 
     /// <summary>
-    /// The kind of change: "occurred", "escalated", "acknowledged", "assigned", "resolved", "reopened" or "merged".
-    /// Null in updates from earlier versions.
+    /// The kind of change: "occurred", "escalated", "acknowledged", "assigned", "resolved", "reopened", "merged" or
+    /// "revised". Null in updates from earlier versions.
     /// </summary>
     public string? Change { get; init; }
 
@@ -45,7 +45,7 @@ public sealed record FraudAlertUpdated
     /// <summary>The total amount at risk across the alert's payments, in the base currency.</summary>
     public Money? AmountAtRisk { get; init; }
 
-    /// <summary>The payment that joined the alert; null for other changes.</summary>
+    /// <summary>The payment that joined the alert or whose decision was revised; otherwise null.</summary>
     public string? PaymentId { get; init; }
 
     /// <summary>The reasons for the payment that joined, strongest first; null for other changes.</summary>
@@ -83,6 +83,9 @@ public sealed record FraudAlertUpdated
 
     /// <summary>The order of the payment in <see cref="PaymentId"/>; null if it is not known.</summary>
     public string? OrderId { get; init; }
+
+    /// <summary>The payment's new decision if a result from the bank revised it; otherwise null.</summary>
+    public FraudDecision? RevisedDecision { get; init; }
 
     /// <summary>The risk of the payment in <see cref="PaymentId"/>; null if it is not known.</summary>
     public FraudRisk? Risk { get; init; }
