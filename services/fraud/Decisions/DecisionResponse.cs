@@ -14,6 +14,15 @@ internal sealed record DecisionResponse
     /// <summary>The risk score, from 0 to 1.</summary>
     public required double Score { get; init; }
 
+    /// <summary>The probability, expected loss and threshold. Null in decisions from earlier releases.</summary>
+    public FraudRisk? Risk { get; init; }
+
+    /// <summary>Whether the checkout was asked for 3-D Secure and has not reported a result.</summary>
+    public bool StepUp { get; init; }
+
+    /// <summary>The codes of the reasons that the team had cleared for this customer and card.</summary>
+    public IReadOnlyList<string> ClearedReasons { get; init; } = [];
+
     /// <summary>The reasons for the decision, strongest first.</summary>
     public required IReadOnlyList<FraudReason> Reasons { get; init; }
 
@@ -87,6 +96,9 @@ internal sealed record DecisionResponse
         PaymentId = decision.PaymentId,
         Decision = decision.Action,
         Score = decision.Score,
+        Risk = decision.Risk,
+        StepUp = decision.StepUp,
+        ClearedReasons = decision.ClearedReasons,
         Reasons = ShownReasons.Select(decision.Reasons),
         DecidedBy = decision.DecidedBy,
         Model = decision.Prediction,

@@ -13,7 +13,11 @@ public sealed record StoredDecision(
     IReadOnlyDictionary<string, string> Texts,
     string[] Shadow,
     string? TraceId,
-    string? DegradedBecause = null);
+    string? DegradedBecause = null,
+    Risk? Risk = null,
+    bool StepUp = false);
+
+public sealed record Risk(double Probability, long ExpectedLoss, double? Threshold, string Source, bool LiabilityShift);
 
 public sealed record Prediction(int Version, double Score, double? Anomaly, string Decision);
 
