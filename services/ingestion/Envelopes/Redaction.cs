@@ -12,7 +12,7 @@ namespace Ecom.Ingestion.Envelopes;
 /// </remarks>
 internal static class Redaction
 {
-    public const string Mask = "***";
+    public const string Mask = PersonalValues.Mask;
 
     private static readonly HashSet<string> _plainNames =
         new(StringComparer.OrdinalIgnoreCase) { "country", "createdAt", "created_at", "purpose", "granted", "at" };
@@ -90,8 +90,33 @@ internal static class Redaction
 
             // The parts of an address can have any name, so everything nested in it is personal.
             var holdsPersonal = property.Name == "traits" || PersonalValues.IsPersonal(property.Name);
-            Write(writer, property.Value, property.Name, inPersonal || holdsPersonal, personal);
+            if (property is { Name: "fields", Value.ValueKind: JsonValueKind.Object } && !inPersonal)
+            {
+                WriteFields(writer, property.Value, personal);
+            }
+            else
+            {
+                Write(writer, property.Value, property.Name, inPersonal || holdsPersonal, personal);
+            }
         }
+    }
+
+    // The shop's own fields get the hashes that an accepted payment would have, so a replay gives the same values.
+    private static void WriteFields(Utf8JsonWriter writer, JsonElement fields, PersonalData personal)
+    {
+        writer.WriteStartObject();
+        foreach (var field in fields.EnumerateObject())
+        {
+            writer.WritePropertyName(field.Name);
+            var value = Fields.ToText(field.Value) is { } text
+                && !PersonalValues.IsHashed(field.Name, text, personal, out _)
+                && PersonalValues.Hashed(text, personal) is var hashed && hashed != text
+                    ? JsonSerializer.SerializeToElement(hashed)
+                    : field.Value;
+            Write(writer, value, field.Name, field.Name == "traits" || PersonalValues.IsPersonal(field.Name), personal);
+        }
+
+        writer.WriteEndObject();
     }
 
     private static void WriteScalar(

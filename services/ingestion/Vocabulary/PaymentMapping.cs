@@ -55,6 +55,8 @@ internal sealed class PaymentMapping(MoneyReader money, OrderLines orderLines, P
             GiftCards = lenient.IsMissing("gift_card_amount")
                 ? goods.GiftCards
                 : money.Required(lenient, "gift_card_amount", currency, positive: false),
+            Fields = PaymentFields.Read(lenient.Value("fields"), personal, (path, problem) =>
+                lenient.Fail(Reasons.PropertyNotKept, path, problem)),
             Succeeded = properties.Flag("succeeded"),
             Source = envelope.Source,
             AttemptedAt = envelope.OccurredAt,

@@ -94,10 +94,24 @@ public static class PaymentJson
             {
                 EventJson.Write(to, name, rows.First(field));
             }
+
+            WriteFields(to, rows);
         }) with
         {
             Rows = [.. rows.Select(row => new SourceRow(row.Table.Number, row.Line))],
         };
+    }
+
+    private static void WriteFields(Utf8JsonWriter to, IReadOnlyList<Record> rows)
+    {
+        var fields = rows.Select(row => row.Table).Distinct().SelectMany(table => table.Fields)
+            .Where(field => field.StartsWith(Targets.PaymentField, StringComparison.Ordinal)).Distinct()
+            .ToDictionary(field => field[Targets.PaymentField.Length..], field => rows.First(field));
+        if (fields.Count > 0)
+        {
+            to.WritePropertyName("fields");
+            JsonSerializer.Serialize(to, fields);
+        }
     }
 
     private static string GetSource(IReadOnlyList<Record> rows) =>

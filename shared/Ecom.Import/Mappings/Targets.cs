@@ -43,6 +43,9 @@ public static class Targets
     /// <summary>The prefix of fields that become customer traits.</summary>
     public const string Trait = "trait.";
 
+    /// <summary>The prefix of fields that become the shop's own fields of a payment.</summary>
+    internal const string PaymentField = "field.";
+
     /// <summary>The prefix of fields that become the options of a variant.</summary>
     public const string Option = "option.";
 
@@ -76,7 +79,7 @@ public static class Targets
     /// <summary>The id of a customer at the payment provider.</summary>
     public const string PaymentCustomer = "paymentCustomer";
 
-    private static readonly string[] _prefixes = [Attribute, Trait, Option, NameIn, StockAt];
+    private static readonly string[] _prefixes = [Attribute, Trait, Option, NameIn, StockAt, PaymentField];
 
     private static readonly string[] _texts =
     [

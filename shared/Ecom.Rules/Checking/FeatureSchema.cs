@@ -68,10 +68,13 @@ public sealed class FeatureSchema
     internal FeatureSlot? Find(Call call) => Measure.Read(call) is { } measure ? Find(measure.Feature) : null;
 
     /// <summary>Returns the feature name closest to a misspelt one, or null if none is close.</summary>
-    public string? FindNearest(string name)
+    public string? FindNearest(string name) => FindNearest(name, Features.Select(feature => feature.Name));
+
+    /// <summary>Returns the known name closest to a misspelt one, or null if none is close.</summary>
+    public static string? FindNearest(string name, IEnumerable<string> known)
     {
-        var nearest = Features
-            .Select(feature => (feature.Name, Distance: Distance(name, feature.Name)))
+        var nearest = known
+            .Select(other => (Name: other, Distance: Distance(name, other)))
             .DefaultIfEmpty((Name: "", Distance: int.MaxValue))
             .MinBy(candidate => candidate.Distance);
         return nearest.Distance <= Math.Max(2, name.Length / 4) ? nearest.Name : null;

@@ -34,6 +34,7 @@ internal sealed class Compiler(FeatureSchema schema, IReadOnlyDictionary<Express
     {
         TextLiteral literal => new TextConstantNode(literal.Value),
         FeatureReference feature => new TextFeatureNode(schema.Find(feature.Name)!.Value.Slot),
+        Call call when schema.Find(call) is { } slot => new TextFeatureNode(slot.Slot),
         Call { Function: "coalesce" } call => new CoalesceTextNode([.. call.Arguments.Select(Text)]),
         Call { Function: "if" } call => new ChoiceTextNode(
             Number(call.Arguments[0]), Text(call.Arguments[1]), Text(call.Arguments[2])),

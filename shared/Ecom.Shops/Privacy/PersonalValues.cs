@@ -1,11 +1,13 @@
 using System.Text.RegularExpressions;
-using Ecom.Shops.Privacy;
 
-namespace Ecom.Ingestion.Envelopes;
+namespace Ecom.Shops.Privacy;
 
 /// <summary>Detects personal values by their field name or their format.</summary>
-internal static partial class PersonalValues
+public static partial class PersonalValues
 {
+    /// <summary>The text that replaces a hidden value.</summary>
+    public const string Mask = "***";
+
     private const int MinCardDigits = 14;
 
     private static readonly HashSet<string> _masked = new(StringComparer.OrdinalIgnoreCase)
@@ -45,12 +47,21 @@ internal static partial class PersonalValues
     {
         if (Phone().IsMatch(text) || IsCard(text, personal))
         {
-            return Redaction.Mask;
+            return Mask;
         }
 
         return text.Contains('@', StringComparison.Ordinal)
-            ? Email().Replace(text, found => personal.Email(found.Value)?.Hash ?? Redaction.Mask)
+            ? Email().Replace(text, found => personal.Email(found.Value)?.Hash ?? Mask)
             : text;
+    }
+
+    /// <summary>Replaces e-mail addresses, card numbers and phone numbers with hashes, which can be counted.</summary>
+    public static string Hashed(string text, PersonalData personal)
+    {
+        return Phone().IsMatch(text) ? personal.Opaque(PersonalKind.Phone, text)!.Hash
+            : CardDigits().Replace(Masked(HashCard(text), personal), found => HashCard(found.Value));
+
+        string HashCard(string digits) => IsCard(digits, personal) ? personal.CardNumber(digits)!.Hash : digits;
     }
 
     // Barcodes have at most 13 digits, and no card in use has so few.
@@ -69,4 +80,8 @@ internal static partial class PersonalValues
 
     [GeneratedRegex(@"^\+[0-9][0-9 ()/.-]{6,}\z", RegexOptions.CultureInvariant)]
     private static partial Regex Phone();
+
+    // The digits after a decimal point are not a card.
+    [GeneratedRegex(@"(?<![0-9]\.?)([0-9]{14,19}|[0-9]{4}([ -][0-9]{4,6}){2,3})(?![0-9])")]
+    private static partial Regex CardDigits();
 }
