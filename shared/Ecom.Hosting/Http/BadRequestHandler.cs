@@ -43,6 +43,8 @@ public sealed partial class BadRequestHandler(IProblemDetailsService problems) :
                 : MissingFields().Match(json.Message) is { Success: true } missing
                     ? $"The body is missing {missing.Groups[1].Value.Replace("'", "", StringComparison.Ordinal)}."
                 : field is not null ? $"{field} has a value of the wrong type."
+                : json.Message.Contains("could not be converted", StringComparison.Ordinal)
+                    ? "The body is the wrong kind of JSON value, such as an array where one object is expected."
                 : $"The body is not valid JSON from line {json.LineNumber + 1} on.";
         }
 

@@ -69,6 +69,36 @@ internal static class ComposedText
         return composed.ToString();
     }
 
+    /// <summary>Removes the accents from lower-case text, and spells letters such as ß and ø in ASCII.</summary>
+    public static string RemoveAccents(string text)
+    {
+        if (Ascii.IsValid(text))
+        {
+            return text;
+        }
+
+        var codes = new List<int>(text.Length + 8);
+        foreach (var rune in text.EnumerateRunes())
+        {
+            Decompose(rune.Value, codes);
+        }
+
+        return string.Concat(codes.Select(code => code switch
+        {
+            >= FirstCombiningMark and <= '\u036F' => "",
+            'ß' or 'ẞ' => "ss",
+            'æ' => "ae",
+            'œ' => "oe",
+            'ĳ' => "ij",
+            'ø' => "o",
+            'ł' => "l",
+            'đ' => "d",
+            'ı' or 'I' => "i",
+            >= '！' and <= '～' => char.ConvertFromUtf32(code - '！' + '!'),
+            _ => char.ConvertFromUtf32(code),
+        }));
+    }
+
     private static void Decompose(int code, List<int> codes)
     {
         if (Hangul.IsSyllable(code))

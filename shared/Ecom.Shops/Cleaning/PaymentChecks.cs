@@ -58,10 +58,13 @@ public static class PaymentChecks
         text is { Length: >= MinBinDigits and <= MaxBinDigits } && text.All(char.IsAsciiDigit) ? text : null;
 
     /// <summary>Returns the first six digits of a full card number, or null if the text is not a card number.</summary>
-    public static string? ExtractBin(string? cardNumber) =>
+    public static string? ExtractBin(string? cardNumber) => ExtractLongBin(cardNumber)?[..MinBinDigits];
+
+    /// <summary>Like <see cref="ExtractBin"/>, but returns eight digits of a number that has at least 16.</summary>
+    public static string? ExtractLongBin(string? cardNumber) =>
         cardNumber is not null && cardNumber.All(character => char.IsAsciiDigit(character) || character is ' ' or '-')
         && string.Concat(cardNumber.Where(char.IsAsciiDigit)) is { Length: >= 12 and <= 19 } digits
-            ? digits[..MinBinDigits]
+            ? digits[..(digits.Length >= 16 ? MaxBinDigits : MinBinDigits)]
             : null;
 
     private static string? Find(FrozenDictionary<string, string> words, string? text) =>

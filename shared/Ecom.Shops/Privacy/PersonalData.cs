@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
+using Ecom.Shops.Cleaning;
 
 namespace Ecom.Shops.Privacy;
 
@@ -36,12 +37,31 @@ public sealed class PersonalData(byte[] key)
             return Unseal(text);
         }
 
-        var address = NormalizeEmail(text);
-        var at = address.IndexOf('@', StringComparison.Ordinal);
-        return at > 0 && at == address.LastIndexOf('@') && at < address.Length - 1 && !address.Any(char.IsWhiteSpace)
-            ? new HashedValue(Hash(PersonalKind.Email, address), address[(at + 1)..])
+        return ParseEmail(text) is { } address
+            ? new HashedValue(Hash(PersonalKind.Email, address), address[(address.LastIndexOf('@') + 1)..])
             : null;
     }
+
+    /// <summary>Returns the hash that all spellings of an e-mail address share, or null if it is invalid.</summary>
+    public string? Mailbox(string? text) => Derive(text, plain =>
+        ParseEmail(plain) is { } address ? Hash(PersonalKind.Email, Mailboxes.Normalize(address)) : null);
+
+    /// <summary>Returns the hash that all spellings of a postal address share, or null if it is empty.</summary>
+    public string? NormalizedAddress(string? text) => Derive(text, plain =>
+        PostalAddresses.Normalize(plain) is { Length: > 0 } address ? Hash(PersonalKind.Address, address) : null);
+
+    /// <summary>Returns the hash that all spellings of a phone number share, or null if it is invalid.</summary>
+    /// <param name="text">The number.</param>
+    /// <param name="country">The country of a number that has no calling code.</param>
+    public string? Phone(string? text, string? country) =>
+        Derive(text, plain => Opaque(PersonalKind.Phone, PhoneNumbers.Normalize(plain, country))?.Hash);
+
+    /// <summary>Computes a detail from a plain value, or returns the detail that was sealed with the value.</summary>
+    public string? Derive(string? text, Func<string, string?> compute) =>
+        text is null ? null
+        : !IsSealed(text) ? compute(text)
+        : Unseal(text) is not null && text.Split(':') is [_, _, _, var detail, _] ? detail
+        : null;
 
     /// <summary>
     /// Returns the hashes of an IP address and its network (/24 for IPv4, /48 for IPv6). Returns null for invalid text
@@ -115,10 +135,12 @@ public sealed class PersonalData(byte[] key)
     }
 
     /// <summary>Returns the signed token that replaces a personal value in an event stored for replay.</summary>
-    public string Seal(HashedValue value)
+    /// <param name="value">The value's hash.</param>
+    /// <param name="detail">A text without colons that <see cref="Derive"/> returns for the token.</param>
+    public string Seal(HashedValue value, string? detail = null)
     {
         ArgumentNullException.ThrowIfNull(value);
-        var content = $"{value.Hash}:{value.Derived}";
+        var content = $"{value.Hash}:{value.Derived?.Replace(':', '.')}{(detail is null ? "" : ":")}{detail}";
         return $"{SealMark}{content}:{Hash(PersonalKind.Seal, content)}";
     }
 
@@ -156,7 +178,7 @@ public sealed class PersonalData(byte[] key)
     }
 
     // Proxies send forms such as "203.0.113.7:4711" and "203.0.113.7, 10.0.0.1", with the visitor first.
-    private static IPAddress? ParseAddress(string text)
+    internal static IPAddress? ParseAddress(string text)
     {
         var first = text.Split(',')[0].Trim();
         if (!IPEndPoint.TryParse(first, out var visitor)
@@ -169,8 +191,14 @@ public sealed class PersonalData(byte[] key)
     }
 
     // Also reads "Ann Lee <ann@example.com>", as mail programs write it.
-    private static string NormalizeEmail(string text) =>
-        (text.EndsWith('>') ? text[(text.LastIndexOf('<') + 1)..^1] : text).Trim().ToLowerInvariant();
+    private static string? ParseEmail(string text)
+    {
+        var address = (text.EndsWith('>') ? text[(text.LastIndexOf('<') + 1)..^1] : text).Trim().ToLowerInvariant();
+        var at = address.IndexOf('@', StringComparison.Ordinal);
+        return at > 0 && at == address.LastIndexOf('@') && at < address.Length - 1 && !address.Any(char.IsWhiteSpace)
+            ? address
+            : null;
+    }
 
     /// <summary>Returns whether a text has the form of a result of <see cref="Seal"/>.</summary>
     public static bool IsSealed(string text) => text.StartsWith(SealMark, StringComparison.Ordinal);
@@ -178,12 +206,12 @@ public sealed class PersonalData(byte[] key)
     // A seal includes its own signature, so a sender cannot claim the hash of a value that it does not know.
     private HashedValue? Unseal(string? text)
     {
-        if (text?.Split(':') is not [_, var hash, var derived, var signature])
+        if (text?.Split(':') is not [_, var hash, var derived, .., var signature])
         {
             return null;
         }
 
-        var expected = Hash(PersonalKind.Seal, $"{hash}:{derived}");
+        var expected = Hash(PersonalKind.Seal, text[SealMark.Length..text.LastIndexOf(':')]);
         return CryptographicOperations.FixedTimeEquals(
             Encoding.UTF8.GetBytes(signature), Encoding.UTF8.GetBytes(expected))
             ? new HashedValue(hash, derived.Length == 0 ? null : derived)

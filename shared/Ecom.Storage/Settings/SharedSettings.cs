@@ -9,7 +9,7 @@ using Npgsql;
 
 namespace Ecom.Storage.Settings;
 
-/// <summary>A JSON document that one service owns and all services need.</summary>
+/// <summary>A JSON document that one service owns and other services need.</summary>
 /// <param name="Name">Names the document's row and route.</param>
 /// <param name="Owner">The service that publishes it.</param>
 /// <param name="Description">Names it in log messages.</param>
@@ -29,11 +29,28 @@ public sealed record SharedSettings(
         "the shop's settings",
         (services, json) => services.GetRequiredService<StoredShop>().Apply(json));
 
+    /// <summary>The versions of the look-up files by name. A service that uses them sets its own action.</summary>
+    public static SharedSettings Lookups { get; } =
+        new("lookups", "ingestion", "the versions of the look-up files", (_, _) => { });
+
     internal string Path => $"/v1/shared-settings/{Name}";
 
     /// <summary>Returns whether this process has yet to receive the document from its owner.</summary>
     public bool IsPending(IServiceProvider services) =>
         services.GetServices<IHostedService>().OfType<SettingsFollower>().Any(follower => follower.Pending == this);
+
+    /// <summary>Makes a service follow this document. Returns false if it lacks the owner's address.</summary>
+    public bool AddFollower(WebApplicationBuilder builder)
+    {
+        if (builder.Configuration[$"Services:{Owner}"] is not { } address)
+        {
+            return false;
+        }
+
+        builder.Services.AddSingleton<IHostedService>(
+            services => ActivatorUtilities.CreateInstance<SettingsFollower>(services, this, address));
+        return true;
+    }
 
     /// <summary>Makes a service follow each document whose owner's address it has.</summary>
     internal static void AddFollowers(WebApplicationBuilder builder)
@@ -48,16 +65,6 @@ public sealed record SharedSettings(
                 services, SettingsStore.TryRead(services.GetRequiredService<NpgsqlDataSource>(), Shop.Name))));
         }
 
-        bool Follow(SharedSettings settings)
-        {
-            if (service == settings.Owner || builder.Configuration[$"Services:{settings.Owner}"] is not { } owner)
-            {
-                return false;
-            }
-
-            builder.Services.AddSingleton<IHostedService>(
-                services => ActivatorUtilities.CreateInstance<SettingsFollower>(services, settings, owner));
-            return true;
-        }
+        bool Follow(SharedSettings settings) => service != settings.Owner && settings.AddFollower(builder);
     }
 }
