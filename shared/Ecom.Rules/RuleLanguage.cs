@@ -25,7 +25,19 @@ public sealed class RuleLanguage(FeatureSchema schema, RuleLimits? limits = null
     /// <param name="rule">The compiled rule, or null if it is invalid.</param>
     /// <param name="diagnostics">The errors in source order. Empty if there are none.</param>
     public bool TryCompile(
-        string text, [NotNullWhen(true)] out CompiledRule? rule, out IReadOnlyList<Diagnostic> diagnostics)
+        string text, [NotNullWhen(true)] out CompiledRule? rule, out IReadOnlyList<Diagnostic> diagnostics) =>
+        TryCompile(text, RuleType.Boolean, out rule, out diagnostics);
+
+    /// <summary>Parses, checks and compiles a numeric expression for <see cref="CompiledRule.Compute"/>.</summary>
+    /// <param name="text">The expression.</param>
+    /// <param name="number">The compiled expression, or null if it is invalid.</param>
+    /// <param name="diagnostics">The errors in source order. Empty if there are none.</param>
+    public bool TryCompileNumber(
+        string text, [NotNullWhen(true)] out CompiledRule? number, out IReadOnlyList<Diagnostic> diagnostics) =>
+        TryCompile(text, RuleType.Number, out number, out diagnostics);
+
+    private bool TryCompile(
+        string text, RuleType type, out CompiledRule? rule, out IReadOnlyList<Diagnostic> diagnostics)
     {
         rule = null;
         if (!Parser.TryParse(text, _limits, out var expression, out var error))
@@ -34,7 +46,7 @@ public sealed class RuleLanguage(FeatureSchema schema, RuleLimits? limits = null
             return false;
         }
 
-        return TryCompile(expression, out rule, out diagnostics);
+        return TryCompile(expression, type, out rule, out diagnostics);
     }
 
     /// <summary>Parses, checks and compiles a rule in JSON form.</summary>
@@ -53,11 +65,11 @@ public sealed class RuleLanguage(FeatureSchema schema, RuleLimits? limits = null
             return false;
         }
 
-        return TryCompile(expression, out rule, out diagnostics);
+        return TryCompile(expression, RuleType.Boolean, out rule, out diagnostics);
     }
 
     private bool TryCompile(
-        Expression expression, out CompiledRule? rule, out IReadOnlyList<Diagnostic> diagnostics)
+        Expression expression, RuleType type, out CompiledRule? rule, out IReadOnlyList<Diagnostic> diagnostics)
     {
         var cost = RuleCost.Compute(expression);
         diagnostics = [.. cost.CheckLimits(_limits, expression.Span)];
@@ -68,7 +80,7 @@ public sealed class RuleLanguage(FeatureSchema schema, RuleLimits? limits = null
         }
 
         var checker = new TypeChecker(schema);
-        checker.CheckRule(expression);
+        checker.CheckRule(expression, type);
         diagnostics = checker.Errors;
         rule = diagnostics.Count == 0 ? new CompiledRule(expression, schema, checker.Types, cost) : null;
         return rule is not null;

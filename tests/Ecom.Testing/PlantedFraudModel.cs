@@ -20,13 +20,15 @@ public static class PlantedFraudModel
     /// <param name="learntTo">The end of the training period.</param>
     /// <param name="usual">The reference amounts, or null for amounts around 5,000.</param>
     /// <param name="names">Three alternative feature names.</param>
+    /// <param name="frauds">The number of frauds that it was trained on.</param>
     public static FraudModel Create(
         float from,
         double above,
         double below,
         DateTimeOffset learntTo,
         IReadOnlyList<float>? usual = null,
-        IReadOnlyList<string>? names = null)
+        IReadOnlyList<string>? names = null,
+        int frauds = 500)
     {
         var trees = new TreeEnsemble(Names.Count, 0,
         [
@@ -44,7 +46,7 @@ public static class PlantedFraudModel
             trees,
             calibration,
             FraudReference.Create(rows, trees, calibration),
-            new TrainedOn(learntTo.AddDays(-100), learntTo, usual.Count, usual.Count / 10),
+            new TrainedOn(learntTo.AddDays(-100), learntTo, 10 * frauds, frauds),
             AnomalyModel.Fit(rows, Names.Count, [0, 1]));
     }
 

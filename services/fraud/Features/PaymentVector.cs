@@ -20,6 +20,7 @@ internal static class PaymentVector
     public const string BillingCountryDiffers = "billing_country_differs_from_card";
     public const string ShippingCountryDiffers = "shipping_country_differs_from_billing";
     public const string NewCustomer = "customer_is_new";
+    public const string Authenticated = "is_authenticated";
 
     /// <summary>The name under which rules see the model's fraud probability. It is not part of the vector.</summary>
     public const string ModelScore = "model_score";

@@ -122,7 +122,8 @@ internal sealed class Backtest(NamedRule rule)
             _changed[decidedBy] = changed = decidedBy.With(rule);
         }
 
-        return RiskCombiner.Decide(changed.Evaluate(payment.Facts), payment.Facts.Opinion);
+        return RiskCombiner.Decide(changed, payment.Facts, new CostOptions().ToPolicy(0, changed.Currency ?? "EUR"))
+            .Decision;
     }
 }
 

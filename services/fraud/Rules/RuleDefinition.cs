@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Ecom.Fraud.Api;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Lists;
 using Ecom.Rules.Checking;
@@ -49,8 +50,23 @@ internal sealed record RuleDefinition
             problems.TryAdd("when", ["It contains the character U+0000."]);
         }
 
+        if (Points is not null && CompiledCondition.CompilePoints(Points).Diagnostics is { Count: > 0 } errors)
+        {
+            problems["points"] = [.. errors.Select(error => error.ToString())];
+        }
+
+        if (Group is not null && (Points is null || !RuleCode.IsValid(Group)))
+        {
+            problems["group"] = [Points is null ? "Only a rule with points can have a group." : RuleCode.Requirement];
+        }
+
+        if (Points is not null && Weight != 0)
+        {
+            problems["weight"] = ["A rule has either points or a weight."];
+        }
+
         // A weight of zero is meaningful for a rule that has an action.
-        if (!(Weight <= 1 && (Action == RuleAction.Score ? Weight > 0 : Weight >= 0)))
+        if (Points is null && !(Weight <= 1 && (Action == RuleAction.Score ? Weight > 0 : Weight >= 0)))
         {
             problems["weight"] = ["Must be above 0 and at most 1. A rule with an action may also have 0."];
         }

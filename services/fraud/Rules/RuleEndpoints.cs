@@ -122,10 +122,19 @@ internal static class RuleEndpoints
         {
             When = condition.When,
             Weight = request.Weight,
+            Points = request.Points,
+            Group = request.Group,
             Action = request.Action,
             Text = request.Text ?? "",
         };
         var problems = ValidateDraft(request, definition, condition);
+        if (request.Points is { } points
+            && await LintAsync(CompiledCondition.CompilePoints(points), lists, shop, cancellation)
+                is { Rule: null } invalid)
+        {
+            problems["points"] = [.. invalid.Diagnostics.Select(diagnostic => diagnostic.ToString())];
+        }
+
         if (problems.Count > 0)
         {
             return TypedResults.ValidationProblem(
@@ -168,11 +177,14 @@ internal static class RuleEndpoints
         ConditionRequest request, ListStore lists, Shop shop, CancellationToken cancellation) => TypedResults.Ok(
         ValidationResponse.From(await CompileAsync(request.When, request.Expression, lists, shop, cancellation)));
 
-    // The condition of a new version must be one that payments can match.
-    private static async Task<CompiledCondition> CompileAsync(
-        string? when, JsonElement? expression, ListStore lists, Shop shop, CancellationToken cancellation)
+    private static Task<CompiledCondition> CompileAsync(
+        string? when, JsonElement? expression, ListStore lists, Shop shop, CancellationToken cancellation) =>
+        LintAsync(CompiledCondition.Compile(when, expression), lists, shop, cancellation);
+
+    // The conditions of a new version must be ones that payments can match.
+    private static async Task<CompiledCondition> LintAsync(
+        CompiledCondition condition, ListStore lists, Shop shop, CancellationToken cancellation)
     {
-        var condition = CompiledCondition.Compile(when, expression);
         if (condition.Rule is not { } rule)
         {
             return condition;

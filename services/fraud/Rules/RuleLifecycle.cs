@@ -15,6 +15,8 @@ internal static class RuleLifecycle
             State = "draft",
             When = definition.When,
             Weight = definition.Weight,
+            Points = definition.Points,
+            Group = definition.Group,
             Action = definition.Action,
             Text = definition.Text,
             Note = note,

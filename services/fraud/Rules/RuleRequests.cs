@@ -39,6 +39,13 @@ internal sealed record CompiledCondition(string When, CompiledRule? Rule, IReadO
         RuleSchema.GetLanguage(Measure.FindAll(json)).TryCompile(json, out rule, out diagnostics);
         return new CompiledCondition(rule is null ? "" : ExpressionText.Write(rule.Expression), rule, diagnostics);
     }
+
+    /// <summary>Compiles the numeric expression of a graded rule.</summary>
+    public static CompiledCondition CompilePoints(string points)
+    {
+        RuleSchema.GetLanguage(Measure.FindAll(points)).TryCompileNumber(points, out var rule, out var diagnostics);
+        return new CompiledCondition(points, rule, diagnostics);
+    }
 }
 
 /// <summary>The result of validating a condition.</summary>
@@ -149,9 +156,18 @@ internal sealed record DraftRequest
     public string? Code { get; init; }
 
     /// <summary>
-    /// The rule's contribution to the risk score, from 0 to 1. It must be above 0 for the default action, Score.
+    /// The rule's contribution to the risk score, from 0 to 1. A rule needs a weight, points or an action.
     /// </summary>
     public double Weight { get; init; }
+
+    /// <summary>
+    /// A numeric expression for the log-odds of fraud that the rule adds, instead of a weight. Negative points are
+    /// trust.
+    /// </summary>
+    public string? Points { get; init; }
+
+    /// <summary>The group of a rule with points. Within a group, only the strongest matching rule counts.</summary>
+    public string? Group { get; init; }
 
     /// <summary>An additional action when the rule matches. By default there is none and the score decides.</summary>
     public RuleAction Action { get; init; }

@@ -1,20 +1,18 @@
-using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Decisions;
-using Ecom.Fraud.Features;
-using Ecom.Rules.Checking;
-using Ecom.Rules.Evaluation;
 
 namespace Ecom.Fraud.Rules;
 
 /// <summary>An immutable set of rules. Its result depends only on the rules and the payment's facts.</summary>
 internal sealed class RuleSet
 {
+    // The log-odds of fraud before any evidence: one payment in 400.
+    private const double Prior = -6;
+
     private readonly PreparedRule[] _rules;
-    private readonly int _evidenceCount;
     private readonly RuleSetContent _content;
 
     /// <param name="content">The rules, which must be valid. See <see cref="RuleDefinition.Validate"/>.</param>
@@ -39,7 +37,6 @@ internal sealed class RuleSet
                 Action = GetAction(rule.Rule),
             }),
         ];
-        _evidenceCount = evidence.Length;
         Json = JsonSerializer.Serialize(_content);
         Version = $"rules-{Convert.ToHexStringLower(
             SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(_content)))[..12]}";
@@ -79,14 +76,55 @@ internal sealed class RuleSet
     /// Within an evidence group, only the strongest matching rule counts. A high score alone never blocks a payment:
     /// only a blocking rule does. If an allow rule cannot be evaluated, a block becomes a review.
     /// </remarks>
-    public RiskResult Evaluate(PaymentFacts facts)
+    /// <param name="facts">The payment.</param>
+    /// <param name="threshold">The probability from which a review pays. Points that reach it score 0.5.</param>
+    public RuleResult Evaluate(PaymentFacts facts, double threshold = 0.5)
     {
         var slots = RuleSchema.ToSlots(facts);
-        var innocence = 1.0;
-        var action = RuleAction.Score;
-        var mayBeCleared = false;
+        var (matches, mayBeCleared) = FindMatches(slots);
+        var (innocence, points, action) = (1.0, 0.0, RuleAction.Score);
         var reasons = new List<FraudReason>();
-        Span<bool> isCounted = stackalloc bool[_evidenceCount];
+        Span<bool> isCounted = stackalloc bool[_rules.Length];
+        foreach (var (rule, own) in matches)
+        {
+            var counts = !isCounted[rule.Evidence];
+            isCounted[rule.Evidence] = true;
+            innocence *= counts ? 1 - rule.Named.Rule.Weight : 1;
+            points += counts ? own : 0;
+            action = rule.Action > action ? rule.Action : action;
+            if (!rule.IsGraded)
+            {
+                reasons.Add(rule.CreateReason(slots));
+            }
+            else if (counts || rule.Action != RuleAction.Score)
+            {
+                reasons.Add(rule.CreateReason(slots) with { Contribution = counts ? own : 0 });
+            }
+        }
+
+        var offset = LogOdds.From(threshold);
+        var score = 1 - (innocence * (points > 0 ? 1 - LogOdds.ToProbability(Prior + points - offset) : 1));
+        var byScore = score >= BlockAt && _content.Evidence is null && points <= 0 ? FraudDecision.Block
+            : score >= ReviewAt ? FraudDecision.Review
+            : FraudDecision.Allow;
+        var decision = Decide(action, byScore);
+        return new RuleResult
+        {
+            Decision = decision == FraudDecision.Block && mayBeCleared ? FraudDecision.Review : decision,
+            Score = score,
+            Reasons = [.. reasons.OrderBy(reason => reason.Contribution < 0)],
+            Action = action,
+            Points = points,
+            Probability = LogOdds.ToProbability(innocence < 1 ? LogOdds.From(score) + offset : Prior + points),
+            Threshold = LogOdds.ToProbability(LogOdds.From(ReviewAt) + offset),
+        };
+    }
+
+    // Returns the rules with weights first, and within each kind the strongest first.
+    private (IEnumerable<(PreparedRule Rule, double Points)> Matches, bool MayBeCleared) FindMatches(FactSlots slots)
+    {
+        var found = new List<(PreparedRule Rule, double Points)>();
+        var mayBeCleared = false;
         foreach (var rule in _rules)
         {
             if (slots.Evaluate(rule.Compiled) is var matches and not true)
@@ -95,27 +133,31 @@ internal sealed class RuleSet
                 continue;
             }
 
-            // The rules are sorted, so the strongest of a group comes first.
-            innocence *= isCounted[rule.Evidence] ? 1 : 1 - rule.Named.Rule.Weight;
-            isCounted[rule.Evidence] = true;
-            action = rule.Action > action ? rule.Action : action;
-            reasons.Add(rule.CreateReason(slots));
+            var points = rule.GetPoints(slots);
+            var hasEffect = !rule.IsGraded || points != 0 || rule.Action != RuleAction.Score;
+            if (hasEffect && (points < 0 || !IsSilenced(rule, slots.Facts.ClearedReasons)))
+            {
+                found.Add((rule, points));
+            }
         }
 
-        var score = 1 - innocence;
-        var byScore = score >= BlockAt && _content.Evidence is null ? FraudDecision.Block
-            : score >= ReviewAt ? FraudDecision.Review
-            : FraudDecision.Allow;
-        var decision = Decide(action, byScore);
-        if (decision == FraudDecision.Block && mayBeCleared)
-        {
-            decision = FraudDecision.Review;
-        }
-
-        return new RiskResult(decision, score, reasons) { IsCleared = action == RuleAction.Allow };
+        return (found.OrderBy(one => one.Rule.IsGraded ? -Math.Abs(one.Points) : double.MinValue), mayBeCleared);
     }
 
-    private string GetEvidenceGroup(NamedRule rule) => _content.Evidence?.GetValueOrDefault(rule.Code) ?? rule.Code;
+    // A cleared rule takes its group with it, or the next strongest rule would report the same evidence.
+    private bool IsSilenced(PreparedRule rule, IReadOnlyList<string> cleared) =>
+        cleared.Count > 0 && rule.Action != RuleAction.Allow && rule.Named.Version > 0
+        && (cleared.Contains(rule.Named.Code)
+            || (rule.ReadsModel && cleared.Contains(ModelReasons.Prefix))
+            || (!rule.IsHardEvidence
+                && _rules.Any(other => other.Evidence == rule.Evidence && cleared.Contains(other.Named.Code))));
+
+    private string GetEvidenceGroup(NamedRule rule) => rule.Rule switch
+    {
+        { Group: { } group } => $"group:{group}",
+        { Points: null } => _content.Evidence?.GetValueOrDefault(rule.Code) ?? rule.Code,
+        _ => rule.Code,
+    };
 
     private RuleAction GetAction(RuleDefinition rule) =>
         rule.Action < RuleAction.Block && rule.Weight >= BlockAt && _content.Evidence is not null
@@ -129,78 +171,6 @@ internal sealed class RuleSet
         RuleAction.Review when byScore == FraudDecision.Allow => FraudDecision.Review,
         _ => byScore,
     };
-}
-
-/// <summary>A compiled rule of a rule set, which builds the reason to report when it matches.</summary>
-internal sealed class PreparedRule
-{
-    // The features that the reason text uses as placeholders, besides value and threshold.
-    private readonly FeatureSlot[] _placeholders;
-    private readonly string? _currency;
-    private readonly bool _mayMeasureMoney;
-
-    public PreparedRule(NamedRule rule, string? currency)
-    {
-        Named = rule;
-        Compiled = rule.Rule.Validate(out var compiled).Count == 0 && compiled is not null
-            ? compiled
-            : throw new ArgumentException($"The rule {rule.Name} is invalid.", nameof(rule));
-        _placeholders =
-        [
-            .. RuleSchema.Language.Schema.Features.Where(feature =>
-                rule.Rule.Text.Contains($"{{{feature.Name}}}", StringComparison.Ordinal)),
-        ];
-        _currency = currency;
-        _mayMeasureMoney = currency is not null && Compiled.Features.Any(ReasonFormat.IsMoney);
-    }
-
-    public NamedRule Named { get; }
-
-    /// <summary>The index of the rule's evidence group.</summary>
-    public required int Evidence { get; init; }
-
-    /// <summary>The effective action, which takes the weight into account.</summary>
-    public required RuleAction Action { get; init; }
-
-    public CompiledRule Compiled { get; }
-
-    // A rule without a numeric comparison reports 1 as both value and threshold.
-    public FraudReason CreateReason(FactSlots slots)
-    {
-        var (value, threshold) = Compiled.Measure(slots.ViewFor(Compiled)) ?? (1, 1);
-        var isMoney = _mayMeasureMoney && MeasuresMoney(slots);
-        var text = Named.Rule.Text
-            .Replace("{value}", Format(value, isMoney), StringComparison.Ordinal)
-            .Replace("{threshold}", Format(threshold, isMoney), StringComparison.Ordinal);
-        foreach (var feature in _placeholders)
-        {
-            text = text.Replace(
-                $"{{{feature.Name}}}",
-                feature.Type == RuleType.Text ? slots.Texts[feature.Slot] ?? "unknown"
-                : double.IsNaN(slots.Numbers[feature.Slot]) ? "unknown"
-                : Format(slots.Numbers[feature.Slot], _currency is not null && ReasonFormat.IsMoney(feature.Name)),
-                StringComparison.Ordinal);
-        }
-
-        // Adding 0.0 removes -0.0, which jsonb cannot store. A result must be identical when it is read back.
-        return new FraudReason
-        {
-            Code = Named.Code,
-            Text = text,
-            Value = value + 0.0,
-            Threshold = threshold + 0.0,
-        };
-    }
-
-    private string Format(double number, bool isMoney) => isMoney
-        ? ReasonFormat.Money(number, _currency!)
-        : number.ToString("0.##", CultureInfo.InvariantCulture);
-
-    // A ratio of amounts is not money.
-    private bool MeasuresMoney(FactSlots slots) => Compiled.Explain(slots.ViewFor(Compiled)).Conditions
-        .FirstOrDefault(one => one is { Holds: true, Value: not null, Threshold: not null })
-        is { Features: [var feature] } first
-        && ReasonFormat.IsMoney(feature.Name) && !first.Text.Contains('/', StringComparison.Ordinal);
 }
 
 /// <summary>The serialized content of a rule set.</summary>

@@ -13,7 +13,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
 
     private const string Columns = """
         code, version, state, expression as "when", weight, action, text, note, author, approver, created_at,
-        shadow_at, activated_at, retired_at, retired_by
+        shadow_at, activated_at, retired_at, retired_by, points, evidence_group as "group"
         """;
 
     /// <summary>Returns the versions in the given states, ordered by code and version.</summary>
@@ -142,8 +142,17 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
         },
         cancellation);
 
-    private static object ToAudit(StoredRule rule) =>
-        new { rule.Version, rule.State, Condition = rule.When, rule.Action, rule.Weight, rule.Text };
+    private static object ToAudit(StoredRule rule) => new
+    {
+        rule.Version,
+        rule.State,
+        Condition = rule.When,
+        rule.Action,
+        rule.Weight,
+        rule.Points,
+        rule.Group,
+        rule.Text,
+    };
 
     // A rule may use a feature that no longer exists. If it were activated, it would be skipped and protect nothing.
     private static string? Validate(StoredRule rule)
@@ -184,10 +193,10 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
         const string Sql = """
             insert into rules (
                 code, version, state, expression, weight, action, text, note, author, approver, created_at,
-                shadow_at, activated_at, retired_at, retired_by)
+                shadow_at, activated_at, retired_at, retired_by, points, evidence_group)
             values (
                 @Code, @Version, @State, @When, @Weight, @Action, @Text, @Note, @Author, @Approver, @CreatedAt,
-                @ShadowAt, @ActivatedAt, @RetiredAt, @RetiredBy)
+                @ShadowAt, @ActivatedAt, @RetiredAt, @RetiredBy, @Points, @Group)
             on conflict (code, version) do update
             set state = excluded.state,
                 approver = excluded.approver,
@@ -216,6 +225,8 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
                 ActivatedAt = rule.ActivatedAt?.UtcDateTime,
                 RetiredAt = rule.RetiredAt?.UtcDateTime,
                 rule.RetiredBy,
+                rule.Points,
+                rule.Group,
             },
             cancellation);
         await ChangeLogStore.RecordAsync(connection, ("rule", rule.Code, rule.Version), audit, cancellation);

@@ -53,6 +53,23 @@ internal sealed class CostOptions
     [Range(0, 1_000_000)]
     public int ReviewsPerDay { get; init; } = 200;
 
+    /// <summary>
+    /// The share of a fraud's cost that stays with the shop after 3-D Secure. The default is 0.25 rather than 0,
+    /// because the liability shift has exceptions and the fraud still counts towards the shop's fraud rate.
+    /// </summary>
+    [Range(0.0, 1.0)]
+    public double AuthenticatedLossShare { get; init; } = 0.25;
+
+    /// <summary>The share of genuine customers who give up when asked for 3-D Secure. The default is 0.1.</summary>
+    [Range(0.0, 1.0)]
+    public double StepUpAbandonment { get; init; } = 0.1;
+
+    /// <summary>
+    /// The number of frauds that a model must have been trained on to block a payment. The default is 500.
+    /// </summary>
+    [Range(0, int.MaxValue)]
+    public int MinFraudsToBlock { get; init; } = 500;
+
     public CostPolicy ToPolicy(double reviewPrice, string currency)
     {
         var euro = Currencies.MinorUnitsPerEuro(currency);
@@ -66,6 +83,9 @@ internal sealed class CostOptions
             ReviewCatches = ReviewCatches,
             DelayShare = DelayShare,
             ReviewPrice = reviewPrice,
+            AuthenticatedLossShare = AuthenticatedLossShare,
+            StepUpAbandonment = StepUpAbandonment,
+            MinFraudsToBlock = MinFraudsToBlock,
         };
     }
 }

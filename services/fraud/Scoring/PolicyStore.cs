@@ -26,11 +26,14 @@ internal sealed class PolicyStore(
     /// <summary>Returns the active policy.</summary>
     public async Task<CostPolicy> ReadCurrentAsync(CancellationToken cancellation)
     {
-        return Read(await database.QuerySingleAsync<string>(Current, null, cancellation));
+        var policy = Read(await database.QuerySingleAsync<string>(Current, null, cancellation));
+
+        // During a rolling upgrade, a replica of the previous release can still activate a policy.
+        return policy.IsLegacy ? await SetPriceAsync(policy.ReviewPrice, cancellation) : policy;
     }
 
     /// <summary>Activates a policy with the configured costs and a new review price.</summary>
-    public async Task SetPriceAsync(double price, CancellationToken cancellation)
+    public async Task<CostPolicy> SetPriceAsync(double price, CancellationToken cancellation)
     {
         const string Sql = """
             insert into policies (version, content, made_at)
@@ -43,6 +46,7 @@ internal sealed class PolicyStore(
             Sql,
             new { policy.Version, content = JsonSerializer.Serialize(policy), now = clock.GetUtcNow().UtcDateTime },
             cancellation);
+        return policy;
     }
 
     /// <returns>Null if no policy with that version was ever active.</returns>

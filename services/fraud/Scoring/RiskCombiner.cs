@@ -1,55 +1,99 @@
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
 using Ecom.Fraud.Rules;
 
 namespace Ecom.Fraud.Scoring;
 
-/// <summary>Combines the results of the rules and the model.</summary>
+/// <summary>Turns the evidence of the rules and the model into a decision.</summary>
 /// <remarks>
 /// A matching allow rule overrides everything. Otherwise the stricter decision and the higher score are used, and the
-/// reasons of the stricter side come first. A model that would allow the payment adds no reasons.
+/// reasons of the stricter side come first. The two probabilities are not added, because they rest on the same facts.
 /// </remarks>
 internal static class RiskCombiner
 {
+    private const string Authentication = "authentication";
+
     /// <summary>Decides a payment. The result depends only on the arguments.</summary>
+    /// <param name="rules">The rules.</param>
+    /// <param name="facts">The payment, with the model's prediction if there is one.</param>
+    /// <param name="policy">The costs.</param>
+    /// <param name="model">The source of the model's reasons, or null if they are not needed.</param>
     public static RiskResult Decide(RuleSet rules, PaymentFacts facts, CostPolicy policy, Assessment? model = null)
     {
-        var byRules = rules.Evaluate(facts);
-        var result = Combine(byRules, model);
-        var loss = (policy.LossShare * (facts.Vector.GetValueOrDefault("amount") ?? 0)) + policy.DisputeFee;
-        return result with
+        var amount = (long)(facts.Vector.GetValueOrDefault("amount") ?? 0);
+        var isAuthenticated = facts.Vector.GetValueOrDefault(PaymentVector.Authenticated) >= 1;
+        var byRules = rules.Evaluate(facts, policy.ReviewThreshold(amount, isAuthenticated));
+        var isCleared = byRules.Action == RuleAction.Allow;
+        var byModel = isCleared ? null : AdjustModel(facts, policy, byRules.Trust, amount, isAuthenticated);
+        var modelLeads = byModel is not null && (byModel.Decision == byRules.Decision
+            ? byModel.Score > byRules.Probability
+            : byModel.Decision > byRules.Decision);
+        var (decision, probability, threshold) = !modelLeads
+            ? (byRules.Decision, byRules.Probability, byRules.Threshold)
+            : (byModel!.Decision, byModel.Score, byModel.Decision == FraudDecision.Block
+                ? policy.BlockThreshold(amount)
+                : policy.PricedThreshold(amount, isAuthenticated));
+
+        // The customer is asked only if passing the check would release the payment.
+        var canStepUp = !isCleared && decision != FraudDecision.Block && CanStepUp(facts)
+            && (byRules.Decision == FraudDecision.Allow
+                || rules.Evaluate(Authenticate(facts), policy.ReviewThreshold(amount, isAuthenticated: true))
+                    is { Decision: FraudDecision.Allow });
+        threshold = canStepUp ? Math.Min(threshold, policy.StepUpThreshold(amount)) : threshold;
+        var stepUp = canStepUp && (decision == FraudDecision.Review || probability > threshold);
+
+        var modelStops = byModel?.Decision > FraudDecision.Allow;
+        var modelReasons = modelStops || (stepUp && modelLeads) ? model?.Reasons() ?? [] : [];
+        var reasons = byModel?.Decision > byRules.Decision
+            ? modelReasons.Concat(byRules.Reasons)
+            : byRules.Reasons.Concat(modelReasons);
+        reasons = decision != FraudDecision.Allow || stepUp || isCleared
+            ? reasons.OrderBy(reason => reason.Contribution < 0)
+            : reasons.Where(reason => reason.Contribution is null || (reason.Contribution > 0 && byRules.Points > 0));
+        var modelScore = Math.Max(byModel?.Score ?? 0, modelStops && !policy.IsLegacy ? rules.ReviewAt : 0);
+        return new RiskResult(decision, Math.Max(byRules.Score, modelScore), [.. reasons])
         {
-            Decision = Decide(byRules, facts.Opinion),
-            Risk = new() { Probability = result.Score, ExpectedLoss = (long)(result.Score * loss), Source = "rules" },
+            IsCleared = isCleared,
+            StepUp = stepUp,
+            Risk = new FraudRisk
+            {
+                Probability = probability,
+                ExpectedLoss = (long)Math.Round(probability * policy.Loss(amount, isAuthenticated)),
+                Threshold = modelLeads || byRules.Action == RuleAction.Score ? Math.Round(threshold, 6) : null,
+                Source = modelLeads ? "model" : "rules",
+                LiabilityShift = isAuthenticated,
+            },
         };
     }
 
-    /// <param name="byRules">The result of the rules.</param>
-    /// <param name="model">The model's assessment, or null if the model was not used.</param>
-    public static RiskResult Combine(RiskResult byRules, Assessment? model)
+    // Returns the prediction as it counts, or null if it does not. Trust can release a hold, but not a block.
+    private static ModelPrediction? AdjustModel(
+        PaymentFacts facts, CostPolicy policy, double trust, long amount, bool isAuthenticated)
     {
-        if (model is null || byRules.IsCleared)
+        if (facts.Opinion is not { } prediction || facts.ClearedReasons.Contains(ModelReasons.Prefix)
+            || (isAuthenticated && prediction.Decision == FraudDecision.Allow && !policy.IsLegacy))
         {
-            return byRules;
+            return null;
         }
 
-        var (prediction, score) = (model.Prediction, Math.Max(byRules.Score, model.Prediction.Score));
-        if (prediction.Decision == FraudDecision.Allow)
+        if (trust == 0 || prediction.Decision == FraudDecision.Block)
         {
-            return byRules with { Score = score };
+            return prediction;
         }
 
-        var reasons = model.Reasons();
-        return prediction.Decision > byRules.Decision
-            ? new RiskResult(prediction.Decision, score, [.. reasons, .. byRules.Reasons])
-            : byRules with { Score = score, Reasons = [.. byRules.Reasons, .. reasons] };
+        var score = LogOdds.ToProbability(LogOdds.From(prediction.Score) + trust);
+        var isReleased = policy.Decide(score, amount, isAuthenticated) == FraudDecision.Allow;
+        return prediction with { Score = score, Decision = isReleased ? FraudDecision.Allow : prediction.Decision };
     }
 
-    /// <summary>Returns only the combined decision, for a stored prediction whose reasons are not needed.</summary>
-    /// <param name="byRules">The result of the rules.</param>
-    /// <param name="prediction">The model's prediction, or null if the model was not used.</param>
-    public static FraudDecision Decide(RiskResult byRules, ModelPrediction? prediction) =>
-        prediction is null || byRules.IsCleared || prediction.Decision <= byRules.Decision
-            ? byRules.Decision
-            : prediction.Decision;
+    private static bool CanStepUp(PaymentFacts facts) =>
+        facts.CanStepUp && !facts.Texts.ContainsKey(Authentication)
+        && facts.Texts.Keys.Any(name => name.StartsWith("card", StringComparison.Ordinal));
+
+    private static PaymentFacts Authenticate(PaymentFacts facts) => facts with
+    {
+        Vector = new Dictionary<string, double?>(facts.Vector) { [PaymentVector.Authenticated] = 1 },
+        Texts = new Dictionary<string, string>(facts.Texts) { [Authentication] = "authenticated" },
+    };
 }

@@ -22,6 +22,10 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
             : model.Names.ToList().FindIndex(name => name.StartsWith($"{entity}_payments_", StringComparison.Ordinal))),
     ];
 
+    // The first share of a feature's bins is that of the training payments without a value.
+    private readonly bool _knowsAuthentication = model.Names.Zip(model.Reference.Features)
+        .Any(feature => feature.First == PaymentVector.Authenticated && feature.Second.Shares[0] < 0.95);
+
     public int Version => version;
 
     public FraudModel Model => model;
@@ -43,7 +47,7 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
                 Version = version,
                 Score = score,
                 Anomaly = model.Anomaly(row),
-                Decision = policy.Decide(score, amount),
+                Decision = Decide(score, policy, amount, vector.GetValueOrDefault(PaymentVector.Authenticated) >= 1),
             },
             this,
             row,
@@ -88,6 +92,19 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
             Threshold = Finite(typical),
             Contribution = contribution,
         };
+    }
+
+    // A model is overconfident about payments unlike its few examples, and cannot weigh a check that it has not seen.
+    private FraudDecision Decide(double score, CostPolicy policy, long amount, bool isAuthenticated)
+    {
+        var isProven = model.TrainedOn.Frauds >= policy.MinFraudsToBlock;
+        if (isAuthenticated && !policy.IsLegacy && !(isProven && _knowsAuthentication))
+        {
+            return FraudDecision.Allow;
+        }
+
+        var decision = policy.Decide(score, amount, isAuthenticated);
+        return decision == FraudDecision.Block && !isProven ? FraudDecision.Review : decision;
     }
 
     // JSON has no NaN, so a missing value is reported as 0 and the text says that it is unknown.

@@ -43,12 +43,14 @@ internal sealed class TypeChecker(FeatureSchema schema)
         return type;
     }
 
-    /// <summary>Checks an entire rule, which must be a condition.</summary>
-    public void CheckRule(Expression rule)
+    /// <summary>Checks an entire expression, which must be a condition or a number.</summary>
+    public void CheckRule(Expression rule, RuleType expected)
     {
-        if (Check(rule) is { } type and not RuleType.Boolean)
+        if (Check(rule) is { } type && type != expected)
         {
-            Fail(rule, "type", $"A rule must be a condition, this is a {TypeName(type)}: compare it with something.");
+            Fail(rule, "type", expected == RuleType.Boolean
+                ? $"A rule must be a condition, this is a {TypeName(type)}: compare it with something."
+                : $"A number is required, this is a {TypeName(type)}.");
         }
     }
 

@@ -47,6 +47,10 @@ public sealed class CompiledRule
     /// <param name="vector">The values, in the slots of the schema that the rule was compiled for.</param>
     public bool Matches(in FeatureVector vector) => _root.Evaluate(vector) == 1;
 
+    /// <summary>Returns the value of a numeric expression, or NaN if it is missing.</summary>
+    /// <param name="vector">The values, in the slots of the schema.</param>
+    public double Compute(in FeatureVector vector) => _root.Evaluate(vector);
+
     /// <summary>
     /// Returns whether the rule matches although some features are unknown. A condition that uses one is neither true
     /// nor false, and neither is its negation.

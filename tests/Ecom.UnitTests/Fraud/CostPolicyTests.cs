@@ -54,8 +54,25 @@ public sealed class CostPolicyTests
         Assert.Equal(1_150 - 300 - 115 - 450, gain, 9);
         Assert.Equal(FraudDecision.Review, (_policy with { ReviewPrice = gain - 1 }).Decide(0.1, 10_000));
         Assert.Equal(FraudDecision.Allow, (_policy with { ReviewPrice = gain + 1 }).Decide(0.1, 10_000));
-        Assert.Equal(FraudDecision.Block, (_policy with { ReviewPrice = 1e9 }).Decide(0.6, 10_000));
     }
+
+    [Theory]
+    [InlineData(0.26)]
+    [InlineData(0.6)]
+    public void An_exhausted_budget_neither_blocks_nor_allows_a_likely_fraud(double score) =>
+        Assert.Equal(FraudDecision.Review, (_policy with { ReviewPrice = 1e9 }).Decide(score, 10_000));
+
+    [Fact]
+    public void A_policy_of_an_earlier_release_decides_as_it_did() => Assert.Equal(
+        FraudDecision.Block,
+        (_policy with { ReviewPrice = 1e9, AuthenticatedLossShare = null }).Decide(0.6, 10_000, isAuthenticated: true));
+
+    [Theory]
+    [InlineData(0.25, FraudDecision.Allow)] // 719 < 300 + 72 + 375
+    [InlineData(0.27, FraudDecision.Review)] // 776 > 300 + 78 + 365
+    [InlineData(1.00, FraudDecision.Review)]
+    public void An_authenticated_payment_is_held_later_and_never_blocked(double score, FraudDecision expected) =>
+        Assert.Equal(expected, _policy.Decide(score, 10_000, isAuthenticated: true));
 
     [Fact]
     public void The_version_survives_a_round_trip_and_changes_with_any_number()

@@ -13,39 +13,6 @@ public sealed class RiskCombinerTests
     private static readonly ServedModel _model = new(3, PlantedFraudModel.Create(
         10_000, above: 0.99, below: 0.001, new DateTimeOffset(2026, 3, 1, 0, 0, 0, TimeSpan.Zero)), "GBP");
 
-    [Theory]
-    [InlineData(FraudDecision.Allow, false, FraudDecision.Block, "model:amount", "rule")]
-    [InlineData(FraudDecision.Block, false, FraudDecision.Block, "rule", "model:amount")]
-    [InlineData(FraudDecision.Allow, true, FraudDecision.Allow, "rule", null)]
-    public void The_stricter_decision_wins_and_is_listed_first_and_an_allow_rule_overrides_the_model(
-        FraudDecision byRules, bool isCleared, FraudDecision expected, string first, string? second)
-    {
-        var result = RiskCombiner.Combine(ByRules(byRules, 0.4, isCleared), Predict(Amount));
-
-        Assert.Equal(expected, result.Decision);
-        Assert.Equal(new[] { first, second }.OfType<string>(), result.Reasons.Select(reason => reason.Code));
-        Assert.Equal(isCleared ? 0.4 : 0.99, result.Score, 9);
-        Assert.Equal(expected, RiskCombiner.Decide(ByRules(byRules, 0.4, isCleared), Predict(Amount).Prediction));
-    }
-
-    [Fact]
-    public void A_model_that_allows_adds_and_removes_no_reason()
-    {
-        var result = RiskCombiner.Combine(ByRules(FraudDecision.Review, 0.6), Predict(5_000));
-
-        Assert.Equal((FraudDecision.Review, 0.6), (result.Decision, result.Score));
-        Assert.Equal("rule", Assert.Single(result.Reasons).Code);
-    }
-
-    [Fact]
-    public void Without_a_model_rules_decide()
-    {
-        var byRules = ByRules(FraudDecision.Review, 0.6);
-
-        Assert.Same(byRules, RiskCombiner.Combine(byRules, null));
-        Assert.Equal(FraudDecision.Review, RiskCombiner.Decide(byRules, null));
-    }
-
     [Fact]
     public void A_reason_says_what_is_usual_and_adds_up_to_the_log_odds()
     {
@@ -102,10 +69,4 @@ public sealed class RiskCombinerTests
 
     private static Assessment Predict(long amount) =>
         _model.Assess(new Dictionary<string, double?> { ["amount"] = amount }, _policy, amount);
-
-    private static RiskResult ByRules(FraudDecision decision, double score, bool isCleared = false) =>
-        new(decision, score, [new FraudReason { Code = "rule", Text = "A rule.", Value = 1, Threshold = 1 }])
-        {
-            IsCleared = isCleared,
-        };
 }

@@ -17,8 +17,15 @@ public sealed partial record RuleVersion(
     string? Approver,
     DateTimeOffset CreatedAt,
     DateTimeOffset? ShadowAt,
-    DateTimeOffset? ActivatedAt)
+    DateTimeOffset? ActivatedAt,
+    string? Points = null,
+    string? Group = null)
 {
+    /// <summary>The weight or the points, short enough for a table.</summary>
+    public string Strength => Points is null ? FormattableString.Invariant($"Weight {Weight}")
+        : Points.Any(char.IsLetter) ? "Points by formula"
+        : $"Points {Points}";
+
     public string Address => Links.Escape($"/fraud/rules/{Code}?version={Version}");
 
     /// <summary>The reason, with a gap in place of each value that a payment fills in.</summary>
