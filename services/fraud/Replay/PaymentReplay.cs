@@ -13,16 +13,15 @@ using Ecom.Fraud.Scoring;
 namespace Ecom.Fraud.Replay;
 
 /// <summary>Assesses payments in memory with the same features, rings, rules and model as the service.</summary>
-/// <remarks>Not thread-safe. Anonymous visitors are never identified later.</remarks>
+/// <remarks>Not thread-safe. Anonymous visitors are never identified later, and unpaid orders are skipped.</remarks>
 /// <param name="config">The rules, model and settings to use.</param>
-/// <param name="before">The shop's existing state, which is not modified, or null for none.</param>
-internal sealed class PaymentReplay(ReplayConfig config, FeatureMemory? before = null)
+/// <param name="before">A replay whose counts this one continues without changing them, or null.</param>
+internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before = null)
 {
     private readonly RingMemory _rings = new(config.Rings);
     private readonly Dictionary<string, ShopEvent> _payments = [];
-
-    /// <summary>The state built from the processed messages.</summary>
-    public FeatureMemory Memory { get; } = new(FraudFeatures.Set);
+    private readonly Dictionary<EntityKey, EntityState> _states = [];
+    private readonly Dictionary<string, bool> _isPaid = [];
 
     /// <summary>Processes a message from the ingestion log.</summary>
     /// <returns>The result for a payment that is not imported; otherwise null.</returns>
@@ -30,13 +29,16 @@ internal sealed class PaymentReplay(ReplayConfig config, FeatureMemory? before =
     {
         switch (message)
         {
+            case PaymentAttempted { Backfill: true } imported:
+                Observe(imported);
+                return null;
             case PaymentAttempted payment:
                 return Decide(payment);
             case PaymentDisputed dispute:
                 Count([PaymentVector.ToLabelEvent(
                     _payments[dispute.PaymentId], LabelStore.IsFraud(dispute), dispute.DisputedAt)]);
                 return null;
-            case OrderPlaced order:
+            case OrderPlaced order when _isPaid.GetValueOrDefault(order.OrderId, true):
                 Count(ShopEvents.From(order));
                 return null;
             case OrderChanged change:
@@ -53,53 +55,98 @@ internal sealed class PaymentReplay(ReplayConfig config, FeatureMemory? before =
         }
     }
 
-    private void Count(IEnumerable<ShopEvent> events)
+    /// <summary>Counts a payment with its own outcome, and returns its vector.</summary>
+    public NamedVector Observe(PaymentAttempted payment)
     {
-        foreach (var shopEvent in events)
-        {
-            Memory.Add(shopEvent);
-        }
+        var vector = ComputeVector(payment);
+        Count(payment, isBlocked: false);
+        return vector;
     }
 
-    private RiskResult? Decide(PaymentAttempted payment)
+    /// <summary>Assesses a payment, and evaluates it again if the bank's result arrives later.</summary>
+    /// <param name="payment">The payment as it is first seen.</param>
+    /// <param name="bank">The result that arrives later, or null if none does.</param>
+    /// <param name="afterStepUp">The result after a step-up, or null if the caller cannot step up.</param>
+    /// <returns>The last decision, with whether the first one was a step-up.</returns>
+    public RiskResult Decide(PaymentAttempted payment, BankResult? bank = null, BankResult? afterStepUp = null)
     {
-        var attempt = PaymentVector.ToEvent(payment);
-        var ring = RingPayment.From(payment, config.Rings) is { } ringPayment ? _rings.Add(ringPayment) : null;
-        var result = payment.Backfill ? null : Evaluate(payment, attempt, ring);
-
-        // A blocked payment never reaches the bank, so it has no outcome.
-        Count([result?.Decision == FraudDecision.Block ? attempt with { Succeeded = null } : attempt]);
-        _payments[payment.PaymentId] = attempt;
-        return result;
-    }
-
-    private RiskResult Evaluate(PaymentAttempted payment, ShopEvent attempt, RingPlan? ring)
-    {
-        var vector = PaymentVector.Compute(
-            attempt,
-            [.. PaymentVector.GetEntities(attempt).Select(Find).OfType<EntityState>()],
-            RingFeatures.Compute(ring, config.Rings.Window));
-        var assessment = config.Model?.Assess(vector, config.Costs, payment.Amount.BaseAmount);
+        var vector = ComputeVector(payment);
         var facts = new PaymentFacts
         {
             Vector = vector,
             Texts = PaymentFacts.GetTexts(payment),
-            Opinion = assessment?.Prediction,
+            CanStepUp = afterStepUp is not null,
         };
-        return RiskCombiner.Decide(config.Rules, facts, config.Costs, assessment);
-    }
+        var result = Evaluate(facts, payment.Amount.BaseAmount);
+        var isBlocked = result.Decision == FraudDecision.Block;
 
-    private EntityState? Find(EntityKey entity)
-    {
-        var (old, own) = (before?.Find(entity), Memory.Find(entity));
-        if (old is null || own is null)
+        // A blocked payment never reaches the bank.
+        if (!isBlocked && (result.StepUp ? afterStepUp : bank) is { } late)
         {
-            return own ?? old;
+            result = Evaluate(late.ApplyTo(facts), payment.Amount.BaseAmount) with { StepUp = result.StepUp };
+            payment = payment with
+            {
+                Succeeded = late.Succeeded,
+                Authentication = late.ThreeDsResult,
+                CodeCheck = late.CvcResult,
+                AddressCheck = late.AvsResult,
+            };
         }
 
-        var merged = new EntityState(FraudFeatures.Set, entity.Kind);
-        merged.Merge(old);
-        merged.Merge(own);
-        return merged;
+        Count(payment, isBlocked);
+        return result;
+    }
+
+    private RiskResult Evaluate(PaymentFacts facts, long amount)
+    {
+        var model = config.Model?.Assess(facts.Vector, config.Costs, amount);
+        return RiskCombiner.Decide(config.Rules, facts with { Opinion = model?.Prediction }, config.Costs, model);
+    }
+
+    private NamedVector ComputeVector(PaymentAttempted payment)
+    {
+        var attempt = PaymentVector.ToEvent(payment);
+        var ring = RingPayment.From(payment, config.Rings) is { } ringPayment ? _rings.Add(ringPayment) : null;
+        return PaymentVector.Compute(
+            attempt,
+            [.. PaymentVector.GetEntities(attempt).Select(GetState)],
+            RingFeatures.Compute(ring, config.Rings.Window));
+    }
+
+    private void Count(PaymentAttempted payment, bool isBlocked)
+    {
+        var attempt = PaymentVector.ToEvent(payment);
+        Count([attempt]);
+        _payments[payment.PaymentId] = attempt;
+        if (payment.OrderId is { } order)
+        {
+            _isPaid[order] = !isBlocked && payment.Succeeded != false;
+        }
+    }
+
+    private void Count(IEnumerable<ShopEvent> events)
+    {
+        foreach (var shopEvent in events)
+        {
+            foreach (var entity in FraudFeatures.Set.GetAffectedEntities(shopEvent))
+            {
+                GetState(entity).Add(shopEvent);
+            }
+        }
+    }
+
+    // The earlier state of an entity is copied when it is first used.
+    private EntityState GetState(EntityKey entity)
+    {
+        if (!_states.TryGetValue(entity, out var state))
+        {
+            _states[entity] = state = new EntityState(FraudFeatures.Set, entity.Kind);
+            if (before?._states.GetValueOrDefault(entity) is { } earlier)
+            {
+                state.Merge(earlier);
+            }
+        }
+
+        return state;
     }
 }

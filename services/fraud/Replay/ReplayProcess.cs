@@ -3,26 +3,28 @@ using Ecom.Algorithms.Fraud;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
-using Ecom.Features;
-using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rules;
 using Ecom.Hosting.Settings;
 using Ecom.Messaging;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Fraud.Replay;
 
 /// <summary>
-/// Runs the service as a console filter for <c>./ecom evaluate decisions</c>. It reads ingestion log messages, one per
-/// line, and writes a decision for each payment that is not imported. It uses no bus, database or web server.
+/// Runs the service as a console filter for <c>./ecom evaluate decisions</c>. It reads checkouts and messages, one per
+/// line, and writes a decision for each checkout that is not a backfill. It uses no bus, database or web server.
 /// </summary>
 /// <remarks>
-/// An empty line resets the state to what it was at the first empty line, so the shop's earlier history is sent only
-/// once.
+/// The line <c>reset</c> returns to the state at the line <c>save</c>, or to an empty shop if there was none. The
+/// shop's history is therefore sent only once.
 /// </remarks>
 internal static class ReplayProcess
 {
     /// <summary>The first command-line argument that selects this mode. The path of a model file may follow.</summary>
     public const string Command = "replay";
+
+    // No hash leaves the process, so the key need not be secret.
+    private static readonly PersonalData _personal = new(new byte[32]);
 
     public static async Task<int> RunAsync(string? modelFile)
     {
@@ -43,34 +45,50 @@ internal static class ReplayProcess
     /// <summary>Reads messages from the input and writes decisions to the output, one per line.</summary>
     public static async Task RunAsync(ReplayConfig config, TextReader input, TextWriter output)
     {
-        var (replay, before) = (new PaymentReplay(config), (FeatureMemory?)null);
+        var (replay, saved) = (new PaymentReplay(config), (PaymentReplay?)null);
         while (await input.ReadLineAsync() is { } line)
         {
-            if (line.Length == 0)
+            if (line is "save" or "reset")
             {
-                before ??= replay.Memory;
-                replay = new PaymentReplay(config, before);
+                saved = line == "save" ? replay : saved;
+                replay = new PaymentReplay(config, saved);
                 continue;
             }
 
-            var message = Read(JsonSerializer.Deserialize<LogMessage>(line, JsonSerializerOptions.Web)!);
-            if (message is not null && replay.Process(message) is { } result)
+            var message = JsonSerializer.Deserialize<LogMessage>(line, JsonSerializerOptions.Web)!;
+            if (message.Name != nameof(ReplayedCheckout))
             {
-                await output.WriteLineAsync(JsonSerializer.Serialize(
-                    ReplayedDecision.From(((PaymentAttempted)message).PaymentId, result), JsonSerializerOptions.Web));
+                replay.Process(Read(message));
+            }
+            else if (Decide(replay, message.Body.Deserialize<ReplayedCheckout>(JsonSerializerOptions.Web)!) is { } made)
+            {
+                await output.WriteLineAsync(JsonSerializer.Serialize(made, JsonSerializerOptions.Web));
             }
         }
     }
 
-    private static object? Read(LogMessage message) => message.Name switch
+    private static ReplayedDecision? Decide(PaymentReplay replay, ReplayedCheckout checkout)
     {
-        nameof(PaymentAttempted) => message.As<PaymentAttempted>(),
+        var request = checkout.Request;
+        var payment = request.ToPayment(request.Currency!, _personal, request.AttemptedAt!.Value);
+        if (checkout.Backfill)
+        {
+            replay.Observe(payment);
+            return null;
+        }
+
+        var result = replay.Decide(payment, checkout.Bank, checkout.BankAfterStepUp);
+        return ReplayedDecision.From(payment.PaymentId, result);
+    }
+
+    private static object Read(LogMessage message) => message.Name switch
+    {
         nameof(PaymentDisputed) => message.As<PaymentDisputed>(),
         nameof(OrderPlaced) => message.As<OrderPlaced>(),
         nameof(OrderChanged) => message.As<OrderChanged>(),
         nameof(OrderRefunded) => message.As<OrderRefunded>(),
         nameof(InteractionsRecorded) => message.As<InteractionsRecorded>(),
-        _ => null,
+        _ => throw new InvalidDataException($"A replay cannot read the message type {message.Type}."),
     };
 
     private static FraudModel? Read(string? file)
@@ -83,18 +101,4 @@ internal static class ReplayProcess
         using var stream = File.OpenRead(file);
         return FraudModel.Read(stream);
     }
-}
-
-/// <summary>A decision in the replay output.</summary>
-/// <param name="PaymentId">The payment.</param>
-/// <param name="Decision">Allow, Review or Block.</param>
-/// <param name="Score">The risk score, from 0 to 1.</param>
-/// <param name="Reasons">The reason codes and texts, strongest first.</param>
-internal sealed record ReplayedDecision(string PaymentId, string Decision, double Score, IReadOnlyList<string> Reasons)
-{
-    public static ReplayedDecision From(string paymentId, RiskResult result) => new(
-        paymentId,
-        result.Decision.ToString(),
-        result.Score,
-        [.. ShownReasons.Select(result.Reasons).Select(reason => $"{reason.Code}: {reason.Text}")]);
 }

@@ -1,151 +1,171 @@
 namespace Ecom.Simulator.Situations;
 
-/// <summary>Builds one variation of a situation by generating shoppers and payments over time.</summary>
+/// <summary>Draws the traits of one situation of a family, and generates its payments.</summary>
 internal sealed class Scene
 {
-    private const double UsualAmount = 45;
-
-    // All situations happen within one week. The shop's prior history ends before that week.
-    private static readonly DateTimeOffset _monday = new(2026, 5, 18, 0, 0, 0, TimeSpan.Zero);
-
-    private static readonly string[] _domains =
-        ["gmail.com", "gmail.com", "gmail.com", "outlook.com", "outlook.com", "icloud.com", "btinternet.com"];
-
     private readonly List<StagedPayment> _payments = [];
-    private readonly string _id;
+    private readonly List<Shopper> _firstPayers = [];
+    private readonly Family _family;
+    private readonly Integration _integration;
+    private readonly AccountAge _age;
+    private readonly Details _foreign;
+    private readonly Details _changes;
+    private readonly Details _shares;
+    private readonly int _rotation;
+    private readonly bool _isPrepaid;
+    private readonly bool _isDisposable;
+    private readonly double _amount;
+    private readonly DateTimeOffset _start;
+    private int _payers;
 
-    /// <param name="seed">Seed of the run.</param>
-    /// <param name="name">The name of the situation.</param>
-    /// <param name="variation">Number of the variation.</param>
-    public Scene(int seed, string name, int variation)
+    public Scene(Family family, int seed, int variation)
     {
-        Random = new RandomStream(seed, name, variation);
-        _id = Random.Hex(10);
-        Now = _monday.AddDays(Random.Int(0, 7)).AddHours(Random.Uniform(7.5, 22.5));
+        var random = new RandomStream(seed, family.Name, variation);
+        Details AddSome(Details certain, Details[] possible) =>
+            possible.Where(_ => random.Chance(1 / 3.0)).Aggregate(certain, (all, one) => all | one);
+
+        (_family, Random) = (family, random);
+        _integration = family.Integrations is null ? Integration.Draw(random) : random.Pick(family.Integrations);
+        _age = random.Pick(family.Accounts);
+        _foreign = random.Pick(family.Foreign);
+        _changes = AddSome(family.Changes, family.MayChange);
+        _shares = AddSome(family.Shares, family.MayShare);
+        _rotation = (int)Math.Round(family.Rotation.Draw(random));
+        _isPrepaid = random.Chance(family.PrepaidChance);
+        _isDisposable = random.Chance(family.DisposableMailChance);
+        _amount = family.Amount.Draw(random);
+        _start = ShopBackground.End.AddHours(random.Uniform(family.StartHour.Min, family.StartHour.Max) % 24);
     }
 
     public RandomStream Random { get; }
 
-    /// <summary>The time of the next payment attempt.</summary>
-    public DateTimeOffset Now { get; private set; }
-
-    /// <summary>All payments, in chronological order.</summary>
-    public IReadOnlyList<StagedPayment> Payments => [.. _payments.OrderBy(payment => payment.At)];
-
-    /// <summary>Creates a shopper in a country, with a unique device, card and address.</summary>
-    public Shopper NewShopper(string country = "GB")
+    public IReadOnlyList<StagedPayment> Play()
     {
-        var (id, home) = (Random.Hex(12), $"home {Random.Hex(12)}");
-        return new Shopper
+        _family.Before?.Invoke(this);
+        var count = (int)Math.Round(_family.Payments.Draw(Random));
+        var (minutes, bank) = (_family.MinutesApart.Draw(Random), Random.Pick(_family.Banks));
+        var (respells, buysGiftCards) = (Random.Chance(_family.RespellChance), Random.Chance(_family.GiftCardChance));
+        var (at, order) = (_start, $"o-{Random.Hex(14)}");
+        var integration = _integration with { Omits = _integration.Omits | _family.Lacks };
+        for (var index = 0; index < count; index++)
         {
-            CustomerId = $"c-{id}",
-            Email = $"{id}@{Random.Pick(_domains)}",
-            DeviceId = NewDevice(),
-            Ip = NewIp(),
-            IpCountry = country,
-            Card = NewCard(),
-            CardCountry = country,
-            BillingCountry = country,
-            BillingAddress = home,
-            ShippingCountry = country,
-            ShippingAddress = home,
-        };
-    }
-
-    /// <summary>Creates a shopper with several months of order history.</summary>
-    public Shopper Regular(string country = "GB")
-    {
-        var shopper = NewShopper(country);
-        for (var orders = Random.Int(4, 16); orders > 0; orders--)
-        {
-            PayBefore(shopper, Random.Uniform(3, 300));
+            var payer = respells ? NextPayer().Respell(Random) : NextPayer();
+            var amount = _family.AmountFactors[Math.Min(index, _family.AmountFactors.Length - 1)]
+                * (_family.IsOneOrder ? _amount : _family.Amount.Vary(Random, _amount, 0.3));
+            var odds = index == count - 1 ? _family.LastBank ?? bank : bank;
+            var payment = ShopBackground.Pay(Random, payer, at, odds, integration, _family.Lacks);
+            _payments.Add(payment with
+            {
+                OrderId = _family.IsOneOrder ? order : payment.OrderId,
+                Amount = (long)Math.Round(100 * amount),
+                BuysGiftCard = buysGiftCards,
+                IsEvaluated = true,
+            });
+            at = at.AddMinutes(_family.MinutesApart.Vary(Random, minutes, 0.6));
         }
 
-        return shopper;
+        return [.. _payments.OrderBy(payment => payment.At)];
     }
 
-    /// <summary>A new customer or a regular one.</summary>
-    public Shopper AnyShopper(string country = "GB") => Random.Chance(0.5) ? NewShopper(country) : Regular(country);
-
-    public string NewDevice() => $"d-{Random.Hex(12)}";
-
-    public string NewCard() => $"card-{Random.Hex(14)}";
-
-    public string NewAddress() => $"address {Random.Hex(12)}";
-
-    // A private address range.
-    public string NewIp() => $"10.{Random.Int(0, 256)}.{Random.Int(0, 256)}.{Random.Int(1, 255)}";
-
-    /// <summary>Returns a random amount, in minor units, near the given amount in major units.</summary>
-    public long AmountNear(double amount) => (long)(100 * Random.LogNormal(amount, 0.25));
-
-    /// <summary>Advances the time by a random number of minutes.</summary>
-    public void Wait(double fromMinutes, double toMinutes) =>
-        Now = Now.AddMinutes(Random.Uniform(fromMinutes, toMinutes));
-
-    /// <summary>Sets the time to a random hour of the current day within a range.</summary>
-    public void GoTo(double fromHour, double toHour) =>
-        Now = new DateTimeOffset(Now.Date, TimeSpan.Zero).AddHours(Random.Uniform(fromHour, toHour));
-
-    /// <summary>Adds a payment at the current time.</summary>
-    /// <param name="shopper">The payer.</param>
-    /// <param name="amount">Minor units.</param>
-    /// <param name="succeeds">Whether the bank would authorise the payment.</param>
-    /// <param name="isEvaluated">Whether the payment counts in the evaluation.</param>
-    public void Pay(Shopper shopper, long amount, bool succeeds = true, bool isEvaluated = true) =>
-        _payments.Add(Payment(shopper, Now, amount) with { Succeeds = succeeds, IsEvaluated = isEvaluated });
-
-    /// <summary>Adds a payment before the week of the situations.</summary>
-    /// <param name="shopper">The payer.</param>
-    /// <param name="daysBefore">The number of days before that week.</param>
-    /// <param name="succeeds">Whether the bank authorised the payment.</param>
-    /// <param name="fraudKnownBefore">Days before the week when it became known as fraud; null if it did not.</param>
-    public void PayBefore(
-        Shopper shopper, double daysBefore, bool succeeds = true, double? fraudKnownBefore = null)
+    /// <summary>Adds earlier, undisputed payments with the shared details.</summary>
+    public void AddPast(Interval payments, Interval daysAgo)
     {
-        var at = _monday.AddDays(-daysBefore);
-        _payments.Add(Payment(shopper, at, AmountNear(UsualAmount)) with
+        for (var left = Math.Round(payments.Draw(Random)); left > 0; left--)
         {
-            Succeeds = succeeds,
-            IsEvaluated = false,
-            FraudKnownAt = fraudKnownBefore is { } days ? _monday.AddDays(-days) : null,
-        });
+            var payment = PayBefore(NextPayer(withHistory: false), Random.Uniform(daysAgo.Min, daysAgo.Max));
+            _payments.Add(payment with { Amount = (long)(100 * _family.Amount.Vary(Random, _amount, 0.3)) });
+        }
     }
 
-    /// <summary>Refunds some of a shopper's orders before the week of the situations.</summary>
-    /// <param name="shopper">The shopper.</param>
-    /// <param name="share">The probability that each order is refunded.</param>
-    public void RefundOrders(Shopper shopper, double share)
+    /// <summary>In half of the situations, makes the shared place one that customers have used for months.</summary>
+    public static void MayBeKnown(Scene scene)
     {
+        if (scene.Random.Chance(0.5))
+        {
+            scene.AddPast((8, 40), (1, 120));
+        }
+    }
+
+    /// <summary>Adds an earlier payment with the shared details that has been reported as fraud.</summary>
+    public void AddFraud(Interval knownForDays)
+    {
+        var days = knownForDays.Draw(Random);
+        var payment = PayBefore(NextPayer(), days + Random.Uniform(5, 30));
+        _payments.Add(payment with { FraudKnownAt = _start.AddDays(-days) });
+    }
+
+    /// <summary>Refunds a share of the first payer's earlier orders.</summary>
+    public void AddRefunds(double share)
+    {
+        NextPayer();
         for (var at = 0; at < _payments.Count; at++)
         {
-            if (_payments[at] is { Succeeds: true } payment && payment.Shopper == shopper && Random.Chance(share))
+            if (Random.Chance(share))
             {
-                var back = payment.At.AddDays(Random.Uniform(1, 20));
-                _payments[at] = payment with { RefundedAt = back < _monday ? back : _monday };
+                _payments[at] = _payments[at] with { RefundedAt = _payments[at].At.AddDays(2) };
             }
         }
     }
 
-    /// <summary>Adds background payments by other shoppers, a few of which are declined.</summary>
-    /// <param name="payments">The number of payments within the past hour.</param>
-    public void AddBackgroundPayments(int payments)
+    /// <summary>Adds payments of unrelated customers in the minutes before the situation.</summary>
+    public void AddCrowd(Interval payments, double minutes, BankOdds odds)
     {
-        for (; payments > 0; payments--)
+        for (var left = Math.Round(payments.Draw(Random)); left > 0; left--)
         {
-            _payments.Add(Payment(NewShopper(), Now.AddMinutes(-Random.Uniform(0, 60)), AmountNear(UsualAmount)) with
-            {
-                Succeeds = !Random.Chance(0.04),
-                IsEvaluated = false,
-            });
+            var at = _start.AddMinutes(-Random.Uniform(0, minutes));
+            _payments.Add(ShopBackground.Pay(Random, Shopper.Create(Random, "GB"), at, odds, _integration));
         }
     }
 
-    private StagedPayment Payment(Shopper shopper, DateTimeOffset at, long amount) => new()
+    private Shopper NextPayer(bool withHistory = true)
     {
-        PaymentId = $"p-{_id}-{_payments.Count + 1}",
-        At = at,
-        Shopper = shopper,
-        Amount = amount,
-    };
+        var first = _firstPayers.ElementAtOrDefault(_payers++ % _rotation);
+        var country = Random.Pick(_family.Countries);
+
+        // An attacker keeps one method, whereas customers differ from each other.
+        var foreign = _family.IsAttack ? _foreign : Random.Pick(_family.Foreign);
+        var owner = CreatePerson(foreign & ~_changes, country);
+        if (first is null || !_shares.HasFlag(Details.Account))
+        {
+            var age = _age == AccountAge.Mixed ? (AccountAge)Random.Int(0, (int)AccountAge.Mixed) : _age;
+            owner = age == AccountAge.Guest ? owner with { CustomerId = null } : owner;
+
+            // Shared details that are not changes, such as a family's address, were also shared in the past.
+            owner = owner.Take(_shares & ~_changes, first ?? owner);
+            AddHistory(owner, withHistory ? age : AccountAge.New);
+        }
+
+        var payer = owner.Take(_changes, CreatePerson(foreign, country));
+        if (first is null)
+        {
+            _firstPayers.Add(payer);
+        }
+
+        return payer.Take(_shares, first ?? payer);
+    }
+
+    private Shopper CreatePerson(Details foreign, string country)
+    {
+        var person = Shopper.Create(Random, "GB", _isPrepaid);
+        person = foreign == Details.None ? person : person.Take(foreign, Shopper.Create(Random, country, _isPrepaid));
+        return _isDisposable ? person with { Email = $"{Random.Hex(10)}@mailinator.com" } : person;
+    }
+
+    private void AddHistory(Shopper owner, AccountAge age)
+    {
+        var (orders, minDays, maxDays) = age switch
+        {
+            AccountAge.Recent => (Random.Int(1, 3), 3, 30),
+            AccountAge.Regular => (Random.Int(4, 10), 3, 300),
+            AccountAge.Dormant => (Random.Int(1, 4), 180, 500),
+            _ => (0, 0, 0),
+        };
+        for (; orders > 0; orders--)
+        {
+            _payments.Add(PayBefore(owner, Random.Uniform(minDays, maxDays)));
+        }
+    }
+
+    private StagedPayment PayBefore(Shopper payer, double days) =>
+        ShopBackground.Pay(Random, payer, _start.AddDays(-days), new BankOdds(0, 0, 0.03, 0), _integration);
 }

@@ -10,7 +10,20 @@ namespace Ecom.Lab.Commands;
 /// <summary><c>./ecom evaluate</c>: measures model quality on files, using the benchmarks' protocols.</summary>
 internal static class EvaluateCommand
 {
-    public static Command Create() => new("evaluate", "Measures the quality of models on files in known formats.")
+    private const string Description = "Measures the quality of models. Without a subcommand, it runs decisions.";
+
+    public static Command Create()
+    {
+        var command = CreateGroup();
+        command.SetAction((parsed, cancellation) =>
+        {
+            AnsiConsole.MarkupLine("[grey]Evaluating fraud decisions. ./ecom evaluate --help lists the others.[/]");
+            return DecisionsCommand.Create().Parse([]).InvokeAsync(parsed.InvocationConfiguration, cancellation);
+        });
+        return command;
+    }
+
+    private static Command CreateGroup() => new("evaluate", Description)
     {
         Recommend(),
         Fraud(),

@@ -1,31 +1,33 @@
+using System.Security.Cryptography;
+using System.Text;
 using Ecom.Algorithms.Fraud;
 using Ecom.Fraud;
 using Ecom.Fraud.Replay;
 using Ecom.Lab.Evaluate.Fraud.Decisions;
+using Ecom.Simulator;
 using Ecom.Simulator.Situations;
 using Ecom.Testing;
-using Xunit.Abstractions;
 
 namespace Ecom.UnitTests.Fraud;
 
-/// <summary>Tests the decisions of the default rules on genuine customers and on attacks.</summary>
-public sealed class SituationTests(ITestOutputHelper output)
+/// <summary>Tests the generator of situations, and the decisions of the default rules on the hard cases.</summary>
+public sealed class SituationTests
 {
     private const int Seed = 77;
 
-    [Fact]
-    public async Task Rules_alone_allow_genuine_customers_and_detect_every_attack_visible_in_payments()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Default_rules_block_no_hard_customer_and_catch_every_hard_attack_by_its_fifth_payment(bool stepUp)
     {
-        var rows = await DecideAsync(variations: 20);
+        var decided = await DecideAsync(Families.Hard, stepUp);
 
-        Assert.All(rows.Where(row => !row.IsAttack), row =>
-        {
-            Assert.InRange(row.Refused, 0, 0.005);
-            Assert.InRange(row.Held, 0, 0.05);
-        });
-        Assert.All(
-            rows.Where(row => row.IsAttack),
-            row => Assert.True(row.Missed == 0, $"{row.Situation}: {row.Missed:P0} missed"));
+        Assert.Equal([false, true], decided.Select(one => one.InEmptyShop).Distinct());
+        Assert.Equal(stepUp, decided.Any(one => one.Payments.Any(payment => payment.SteppedUp)));
+        var wrong = decided.Where(one => one.Family.IsAttack
+            ? !one.IsCaughtByFifth
+            : one.Payments.Any(payment => payment.Decision == "Block")).ToArray();
+        Assert.True(wrong.Length == 0, string.Join('\n', wrong.Select(one => one.Explain())));
     }
 
     [Fact]
@@ -33,34 +35,64 @@ public sealed class SituationTests(ITestOutputHelper output)
     {
         var model = PlantedFraudModel.Create(30_000, above: 0.9, below: 0.001, TimeProvider.System.GetUtcNow());
 
-        var rows = await DecideAsync(variations: 5, model);
+        var decided = await DecideAsync(
+            [Families.All.Single(family => family.Name == "regular buys a laptop")], stepUp: false, model);
 
-        Assert.Equal(0, rows.Single(row => row.Situation == "regular buys a laptop").Allowed, 9);
-        Assert.Equal(1, rows.Single(row => row.Situation == "new customer at home").Allowed, 9);
+        Assert.Contains(decided, one => one.Payments is [{ IsStopped: true, Risk.Source: "model" }]);
+    }
+
+    [Fact]
+    public void A_decline_and_a_passed_step_up_are_not_catches()
+    {
+        var family = Families.Hard.First(one => one.IsAttack);
+        var staged = family.Play(Seed, 0)[0] with { Amount = 100, Bank = new BankResponse(true, null, null, null) };
+        var paid = new DecidedPayment("p", "Allow", SteppedUp: false, Risk: null, []) { Staged = staged };
+        var declined = paid with { Staged = staged with { Bank = staged.Bank with { Succeeded = false } } };
+        DecidedPayment StepUp(string result) => paid with
+        {
+            SteppedUp = true,
+            Staged = staged with { BankAfterStepUp = staged.Bank with { ThreeDsResult = result } },
+        };
+
+        var figures = SituationFigures.Create("attacks",
+        [
+            new(family, false, [declined, StepUp("authenticated"), paid, paid, paid, paid with { Decision = "Block" }]),
+            new(family, false, [declined, declined, paid, paid, StepUp("failed"), paid]),
+        ]);
+
+        Assert.Equal(
+            (0.5, 0.0, 300.0, 350.0), (figures.CaughtByFifth, figures.Missed, figures.Lost, figures.LostInTotal));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_hashes_of_the_names_decide_which_half_is_held_out(bool attacks)
+    {
+        var split = Families.All.Where(family => family.IsAttack == attacks).TakeLast(24).OrderBy(
+            family => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(family.Name))),
+            StringComparer.Ordinal);
+
+        Assert.Equal(Enumerable.Range(0, 24).Select(rank => rank >= 12), split.Select(family => family.IsHeldOut));
     }
 
     [Fact]
     public void A_situation_is_the_same_for_the_same_seed_and_another_for_the_next_variation()
     {
-        foreach (var situation in Situation.All)
+        foreach (var family in Families.All)
         {
-            Assert.Equal(situation.Play(Seed, 3), situation.Play(Seed, 3));
-            Assert.NotEqual(situation.Play(Seed, 3), situation.Play(Seed, 4));
+            Assert.Equal(family.Play(Seed, 3), family.Play(Seed, 3));
+            Assert.NotEqual(family.Play(Seed, 3), family.Play(Seed, 4));
         }
     }
 
-    private async Task<IReadOnlyList<SituationFigures>> DecideAsync(int variations, FraudModel? model = null)
+    private static async Task<IReadOnlyList<DecidedSituation>> DecideAsync(
+        IReadOnlyList<Family> families, bool stepUp, FraudModel? model = null)
     {
-        var trial = new SituationTrial(Seed, variations);
-        using var heard = new StringReader(string.Join('\n', trial.Lines()));
-        await using var responses = new StringWriter();
-        await ReplayProcess.RunAsync(ReplayConfig.Create(new FraudOptions(), model), heard, responses);
-        var rows = trial.Read(responses.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries));
-        foreach (var row in rows)
-        {
-            output.WriteLine($"{row.Situation}: {row.Refused:P1} refused, {row.Held:P1} held, {row.Missed:P0} missed");
-        }
-
-        return rows;
+        var trial = new SituationTrial(families, Seed, variations: 9);
+        using var input = new StringReader(string.Join('\n', trial.Lines(stepUp)));
+        await using var output = new StringWriter();
+        await ReplayProcess.RunAsync(ReplayConfig.Create(new FraudOptions(), model), input, output);
+        return trial.Read(output.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries));
     }
 }

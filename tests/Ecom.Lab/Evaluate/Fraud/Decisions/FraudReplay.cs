@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 
@@ -12,6 +13,29 @@ internal static class FraudReplay
     /// <summary>Builds it.</summary>
     public static Task BuildAsync(CancellationToken cancellation) =>
         ReleaseBuild.RunAsync(Path.Combine(Repository.Root, "services", Service), cancellation);
+
+    /// <summary>Downloads the fraud model of the running installation. Returns null if there is none.</summary>
+    public static async Task<FileInfo?> DownloadChampionAsync(CancellationToken cancellation)
+    {
+        var instance = new InstanceDirectory(Repository.MainInstance);
+        if (!File.Exists(ApiKeyFile.ClearPath(instance)))
+        {
+            return null;
+        }
+
+        using var client = new SystemClient(instance);
+        var model = await client.TryGetAsync("training", "/v1/models/fraud", cancellation);
+        if (model?["champion"] is not { } version)
+        {
+            return null;
+        }
+
+        using var http = client.Connect();
+        var address = client.Address("training", $"/v1/models/fraud/versions/{version}/artefact");
+        var path = Path.Combine(instance.Root, "evaluated-fraud-model.bin");
+        await File.WriteAllBytesAsync(path, await http.GetByteArrayAsync(address, cancellation), cancellation);
+        return new FileInfo(path);
+    }
 
     /// <summary>Runs the rules, with or without a model.</summary>
     /// <param name="lines">The input lines.</param>

@@ -1,68 +1,69 @@
-using Ecom.Simulator.Situations;
-
 namespace Ecom.Lab.Evaluate.Fraud.Decisions;
 
-/// <summary>The decision statistics over all variations of a situation.</summary>
+/// <summary>The decision statistics of several situations. Detection and losses are null for genuine ones.</summary>
 internal sealed record SituationFigures
 {
     public required string Situation { get; init; }
 
     public required bool IsAttack { get; init; }
 
-    /// <summary>The number of evaluated payments in all variations.</summary>
+    public required bool IsHeldOut { get; init; }
+
+    /// <summary>The number of evaluated payments.</summary>
     public required int Payments { get; init; }
 
+    /// <summary>The share of payments that were blocked.</summary>
     public required double Refused { get; init; }
 
     public required double Held { get; init; }
 
-    /// <summary>The share of variations in which no payment was held or blocked; null for genuine customers.</summary>
+    /// <summary>The share of payments that were stepped up, whatever the decision afterwards.</summary>
+    public required double SteppedUp { get; init; }
+
+    public double Allowed => 1 - Refused - Held;
+
+    /// <summary>The share of attacks in which one of the first five payments was stopped.</summary>
+    public double? CaughtByFifth { get; init; }
+
+    /// <summary>The share of attacks in which no payment was stopped.</summary>
     public double? Missed { get; init; }
 
-    /// <summary>
-    /// The median number of the first caught payment, over the variations that were caught; null if none was.
-    /// </summary>
+    /// <summary>The median number of the first stopped payment; null if none was stopped.</summary>
     public double? CaughtAt { get; init; }
 
     /// <summary>The mean loss before detection, or the total loss if undetected, in minor units.</summary>
     public double? Lost { get; init; }
 
-    /// <summary>Share of the payments that passed.</summary>
-    public double Allowed => 1 - Refused - Held;
+    /// <summary>The mean loss including payments that were allowed after detection, in minor units.</summary>
+    public double? LostInTotal { get; init; }
 
-    /// <summary>Aggregates the decisions of all variations.</summary>
-    /// <param name="situation">The simulated situation.</param>
-    /// <param name="variations">The payments of each variation.</param>
-    /// <param name="decisions">Allow, Review or Block by payment.</param>
-    public static SituationFigures Create(
-        Situation situation,
-        IEnumerable<IReadOnlyList<StagedPayment>> variations,
-        IReadOnlyDictionary<string, string> decisions)
+    /// <summary>Returns one row for each family.</summary>
+    public static SituationFigures[] ByFamily(IEnumerable<DecidedSituation> situations) =>
+        [.. situations.GroupBy(one => one.Family.Name).Select(family => Create(family.Key, [.. family]))];
+
+    /// <summary>Aggregates situations that are either all genuine or all attacks.</summary>
+    public static SituationFigures Create(string name, IReadOnlyList<DecidedSituation> situations)
     {
-        StagedPayment[][] scored = [.. variations.Select(all => all.Where(payment => payment.IsEvaluated).ToArray())];
-        var made = scored.SelectMany(payments => payments).Select(payment => decisions[payment.PaymentId]).ToArray();
+        var payments = situations.SelectMany(one => one.Payments).ToArray();
         var figures = new SituationFigures
         {
-            Situation = situation.Name,
-            IsAttack = situation.IsAttack,
-            Payments = made.Length,
-            Refused = made.Count(decision => decision == "Block") / (double)made.Length,
-            Held = made.Count(decision => decision == "Review") / (double)made.Length,
+            Situation = name,
+            IsAttack = situations[0].Family.IsAttack,
+            IsHeldOut = situations[0].Family.IsHeldOut,
+            Payments = payments.Length,
+            Refused = payments.Average(payment => payment.Decision == "Block" ? 1 : 0),
+            Held = payments.Average(payment => payment.Decision == "Review" ? 1 : 0),
+            SteppedUp = payments.Average(payment => payment.SteppedUp ? 1 : 0),
         };
-        if (!situation.IsAttack)
+        var caught = situations.Where(one => one.Payments.Any(payment => payment.IsStopped))
+            .Select(one => one.BeforeDetection.Count() + 1).Order().ToArray();
+        return !figures.IsAttack ? figures : figures with
         {
-            return figures;
-        }
-
-        var passed = scored.Select(payments => payments.TakeWhile(p => decisions[p.PaymentId] == "Allow").ToArray())
-            .ToArray();
-        var caught = passed.Zip(scored).Where(pair => pair.First.Length < pair.Second.Length)
-            .Select(pair => pair.First.Length + 1).Order().ToArray();
-        return figures with
-        {
-            Missed = 1 - (caught.Length / (double)scored.Length),
+            CaughtByFifth = situations.Average(one => one.IsCaughtByFifth ? 1 : 0),
+            Missed = 1 - (caught.Length / (double)situations.Count),
             CaughtAt = caught.Length == 0 ? null : caught[caught.Length / 2],
-            Lost = passed.Average(payments => payments.Where(p => p.Succeeds).Sum(p => (double)p.Amount)),
+            Lost = situations.Average(one => one.BeforeDetection.Sum(payment => payment.Paid)),
+            LostInTotal = situations.Average(one => one.Payments.Sum(payment => payment.Paid)),
         };
     }
 }

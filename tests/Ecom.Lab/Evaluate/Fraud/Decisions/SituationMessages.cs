@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Orders;
@@ -6,87 +7,48 @@ using Ecom.Simulator.Situations;
 
 namespace Ecom.Lab.Evaluate.Fraud.Decisions;
 
-/// <summary>Converts staged payments to the messages that the fraud service receives.</summary>
+/// <summary>Converts staged payments to the input of the fraud service's replay mode.</summary>
 internal static class SituationMessages
 {
     private const string Currency = "GBP";
-    private static readonly TimeSpan _checkout = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan _confirmation = TimeSpan.FromSeconds(5);
 
-    /// <summary>Contract messages in the order of time: checkouts, payments, orders, disputes.</summary>
-    public static IEnumerable<object> Create(IEnumerable<StagedPayment> payments) =>
-        payments.SelectMany(ToMessages).OrderBy(timed => timed.At).Select(timed => timed.Message);
+    /// <summary>Returns a line for each checkout, payment, order, refund and dispute, oldest first.</summary>
+    /// <param name="payments">The payments.</param>
+    /// <param name="stepUp">Whether the shop opts in to step-up, and therefore assesses before the bank.</param>
+    public static IEnumerable<string> Create(IEnumerable<StagedPayment> payments, bool stepUp) =>
+        payments.SelectMany(payment => ToMessages(payment, stepUp)).OrderBy(timed => timed.At).Select(timed =>
+            JsonSerializer.Serialize(
+                new { messageId = Guid.Empty, type = timed.Message.GetType().Name, body = timed.Message },
+                JsonSerializerOptions.Web));
 
-    private static IEnumerable<(DateTimeOffset At, object Message)> ToMessages(StagedPayment payment)
+    private static IEnumerable<(DateTimeOffset At, object Message)> ToMessages(StagedPayment payment, bool stepUp)
     {
-        var shopper = payment.Shopper;
-        if (shopper.CustomerId is not null)
-        {
-            yield return (payment.At - _checkout, ToCheckout(payment, payment.At - _checkout));
-        }
-
-        yield return (payment.At, ToPayment(payment));
-        if (payment.Succeeds && shopper.CustomerId is not null)
-        {
-            yield return (payment.At + _confirmation, ToOrder(payment, payment.At + _confirmation));
-        }
-
-        if (payment.RefundedAt is { } refunded)
-        {
-            yield return (refunded, new OrderRefunded
-            {
-                EventId = Guid.NewGuid(),
-                RefundId = $"r-{payment.PaymentId}",
-                OrderId = $"o-{payment.PaymentId}",
-                CustomerId = shopper.CustomerId,
-                Lines = [],
-                Total = ToMoney(payment.Amount),
-                RefundedAt = refunded,
-                ReceivedAt = refunded,
-                PartitionKey = shopper.CustomerId ?? payment.PaymentId,
-            });
-        }
-
+        var isLate = payment.IsEvaluated && (stepUp || payment.IsBankLate);
+        var request = payment.ToRequest(withBank: !isLate);
+        yield return (payment.At, new ReplayedCheckout(
+            request, !payment.IsEvaluated, isLate ? payment.Bank : null, stepUp ? payment.BankAfterStepUp : null));
         if (payment.FraudKnownAt is { } known)
         {
-            yield return (known, new PaymentDisputed
-            {
-                EventId = Guid.NewGuid(),
-                PaymentId = payment.PaymentId,
-                Reason = "fraudulent",
-                DisputedAt = known,
-                ReceivedAt = known,
-                PartitionKey = payment.PaymentId,
-            });
+            yield return (known, ToDispute(payment, known));
+        }
+
+        if (!payment.HasEvents)
+        {
+            yield break;
+        }
+
+        var customer = (string)request["customerId"];
+        var source = new Source { DeviceId = (string?)request.GetValueOrDefault("deviceId") };
+        var (started, placed) = (payment.At.AddMinutes(-2), payment.At.AddSeconds(5));
+        yield return (started, ToCheckout(customer, source, started));
+        yield return (placed, ToOrder(payment, customer, source, placed));
+        if (payment.RefundedAt is { } refunded)
+        {
+            yield return (refunded, ToRefund(payment, customer, refunded));
         }
     }
 
-    // Payments that are not evaluated are sent as backfill.
-    private static PaymentAttempted ToPayment(StagedPayment payment) => new()
-    {
-        EventId = Guid.NewGuid(),
-        PaymentId = payment.PaymentId,
-        OrderId = $"o-{payment.PaymentId}",
-        CustomerId = payment.Shopper.CustomerId,
-        Amount = ToMoney(payment.Amount),
-        CardHash = payment.Shopper.Card,
-        CardScheme = "visa",
-        CardCountry = payment.Shopper.CardCountry,
-        EmailHash = payment.Shopper.Email,
-        EmailDomain = payment.Shopper.Email.Split('@')[1],
-        BillingCountry = payment.Shopper.BillingCountry,
-        ShippingCountry = payment.Shopper.ShippingCountry,
-        BillingAddressHash = payment.Shopper.BillingAddress,
-        ShippingAddressHash = payment.Shopper.ShippingAddress,
-        Succeeded = payment.Succeeds,
-        Source = ToSource(payment.Shopper),
-        AttemptedAt = payment.At,
-        ReceivedAt = payment.At,
-        Backfill = !payment.IsEvaluated,
-        PartitionKey = payment.Shopper.CustomerId ?? payment.PaymentId,
-    };
-
-    private static InteractionsRecorded ToCheckout(StagedPayment payment, DateTimeOffset at) => new()
+    private static InteractionsRecorded ToCheckout(string customer, Source source, DateTimeOffset at) => new()
     {
         Interactions =
         [
@@ -94,37 +56,54 @@ internal static class SituationMessages
             {
                 EventId = Guid.NewGuid(),
                 Kind = InteractionKind.CheckoutStarted,
-                CustomerId = payment.Shopper.CustomerId,
-                Source = ToSource(payment.Shopper),
+                CustomerId = customer,
+                Source = source,
                 OccurredAt = at,
                 ReceivedAt = at,
-                PartitionKey = payment.Shopper.CustomerId!,
+                PartitionKey = customer,
             },
         ],
     };
 
-    private static OrderPlaced ToOrder(StagedPayment payment, DateTimeOffset at) => new()
+    private static OrderPlaced ToOrder(
+        StagedPayment payment, string customer, Source source, DateTimeOffset at) => new()
+        {
+            EventId = Guid.NewGuid(),
+            OrderId = payment.OrderId,
+            CustomerId = customer,
+            Lines = [],
+            Total = ToMoney(payment.Amount),
+            Source = source,
+            PlacedAt = at,
+            ReceivedAt = at,
+            PartitionKey = customer,
+        };
+
+    private static OrderRefunded ToRefund(StagedPayment payment, string customer, DateTimeOffset at) => new()
     {
         EventId = Guid.NewGuid(),
-        OrderId = $"o-{payment.PaymentId}",
-        CustomerId = payment.Shopper.CustomerId,
+        RefundId = $"r-{payment.PaymentId}",
+        OrderId = payment.OrderId,
+        CustomerId = customer,
         Lines = [],
         Total = ToMoney(payment.Amount),
-        Country = payment.Shopper.ShippingCountry,
-        Source = ToSource(payment.Shopper),
-        PlacedAt = at,
+        RefundedAt = at,
         ReceivedAt = at,
-        PartitionKey = payment.Shopper.CustomerId!,
+        PartitionKey = customer,
     };
 
-    private static Source ToSource(Shopper shopper) => new()
+    private static PaymentDisputed ToDispute(StagedPayment payment, DateTimeOffset at) => new()
     {
-        DeviceId = shopper.DeviceId,
-        IpHash = shopper.Ip,
-        IpNetworkHash = shopper.Ip[..shopper.Ip.LastIndexOf('.')],
-        IpCountry = shopper.IpCountry,
+        EventId = Guid.NewGuid(),
+        PaymentId = payment.PaymentId,
+        Reason = "fraudulent",
+        DisputedAt = at,
+        ReceivedAt = at,
+        PartitionKey = payment.PaymentId,
     };
 
     private static Money ToMoney(long amount) =>
         new() { Amount = amount, Currency = Currency, BaseAmount = amount, BaseCurrency = Currency };
+
+    private sealed record ReplayedCheckout(object Request, bool Backfill, object? Bank, object? BankAfterStepUp);
 }

@@ -3,37 +3,40 @@ using Ecom.Simulator.Situations;
 
 namespace Ecom.Lab.Evaluate.Fraud.Decisions;
 
-/// <summary>Generates the fraud service's input for all situations and aggregates its decisions.</summary>
-/// <param name="seed">The seed for people, amounts and times.</param>
-/// <param name="variations">The number of variations of each situation.</param>
-internal sealed class SituationTrial(int seed, int variations)
+/// <summary>Generates the fraud service's input for families of situations, and reads its decisions.</summary>
+/// <param name="families">The families to play.</param>
+/// <param name="seed">The seed for the traits.</param>
+/// <param name="variations">The number of situations of each family. Every third one is in an empty shop.</param>
+internal sealed class SituationTrial(IReadOnlyList<Family> families, int seed, int variations)
 {
-    private readonly (Situation Situation, IReadOnlyList<StagedPayment>[] Variations)[] _played =
-    [
-        .. Situation.All.Select(situation => (
-            situation,
-            Enumerable.Range(0, variations).Select(variation => situation.Play(seed, variation)).ToArray())),
-    ];
+    /// <summary>Returns the input of the replay mode.</summary>
+    public IEnumerable<string> Lines(bool stepUp) =>
+        Play(inEmptyShop: true).SelectMany(one => SituationMessages.Create(one.Payments, stepUp).Append("reset"))
+            .Concat(SituationMessages.Create(ShopBackground.CreateHistory(seed), stepUp).Append("save"))
+            .Concat(Play(inEmptyShop: false).SelectMany(one => SituationMessages
+                .Create(one.Payments.Concat(ShopBackground.CreateConcurrent(one.Payments)), stepUp).Append("reset")));
 
-    /// <summary>
-    /// Returns the messages in the format of ingestion's log, with an empty line after the shop's history and after
-    /// each variation.
-    /// </summary>
-    public IEnumerable<string> Lines() =>
-        _played.SelectMany(one => one.Variations).Prepend(Situation.CreateHistory(seed))
-            .SelectMany(payments => SituationMessages.Create(payments).Select(ToLine).Append(string.Empty));
-
-    /// <summary>Returns one row per situation.</summary>
+    /// <summary>Returns the decided situations.</summary>
     /// <param name="lines">One output line per evaluated payment.</param>
-    public IReadOnlyList<SituationFigures> Read(IEnumerable<string> lines)
+    public IReadOnlyList<DecidedSituation> Read(IEnumerable<string> lines)
     {
-        var decisions = lines.Select(line => JsonElement.Parse(line)).ToDictionary(
-            decided => decided.GetProperty("paymentId").GetString()!,
-            decided => decided.GetProperty("decision").GetString()!);
-        return [.. _played.Select(one => SituationFigures.Create(one.Situation, one.Variations, decisions))];
+        var decisions = lines
+            .Select(line => JsonSerializer.Deserialize<DecidedPayment>(line, JsonSerializerOptions.Web)!)
+            .ToDictionary(decided => decided.PaymentId);
+        return [.. Match(inEmptyShop: false), .. Match(inEmptyShop: true)];
+
+        IEnumerable<DecidedSituation> Match(bool inEmptyShop) => Play(inEmptyShop).Select(one => new DecidedSituation(
+            one.Family,
+            inEmptyShop,
+            [
+                .. one.Payments.Where(payment => payment.IsEvaluated)
+                    .Select(payment => decisions[payment.PaymentId] with { Staged = payment }),
+            ]));
     }
 
-    private static string ToLine(object message) => JsonSerializer.Serialize(
-        new { messageId = Guid.NewGuid(), type = message.GetType().FullName, body = message },
-        JsonSerializerOptions.Web);
+    private IEnumerable<(Family Family, IReadOnlyList<StagedPayment> Payments)> Play(bool inEmptyShop) =>
+        from family in families
+        from variation in Enumerable.Range(0, variations)
+        where variation % 3 == 2 == inEmptyShop
+        select (family, family.Play(seed, variation));
 }
