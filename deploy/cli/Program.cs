@@ -20,6 +20,7 @@ var root = new RootCommand("Ecom: analytics and decisions for online shops.")
     ShopCommand.Create(),
     KeysCommand.Create(),
     BiCommand.Create(),
+    AlertAccountCommand.Create(),
     ImportCommand.Create(),
     PlanCommand.Create(),
     SimulateCommand.Create(),

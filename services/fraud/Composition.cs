@@ -98,6 +98,7 @@ internal static class Composition
         app.MapDecisions();
         app.MapConsistency();
         app.MapAlerts();
+        app.MapAlertQueue();
         app.MapStream();
         app.MapCases();
         app.MapQueue();

@@ -20,6 +20,12 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
     private IChannel? _inspection;
     private volatile bool _isBlocked;
 
+    /// <summary>The virtual host of all queues.</summary>
+    public string VirtualHost => MessagingExtensions.GetAddress(configuration).VirtualHost;
+
+    /// <summary>The name of the user that can only consume fraud alerts.</summary>
+    public string AlertUser => MessagingExtensions.GetAddress(configuration).AlertUser;
+
     /// <summary>Reads the state of a queue.</summary>
     /// <returns>Null if it does not exist.</returns>
     /// <exception cref="BrokerUnreachableException">The broker cannot be reached.</exception>

@@ -13,6 +13,11 @@ internal sealed partial class BrokerAddress
     /// <summary>The URL of each node. All have the same scheme, user and virtual host.</summary>
     public IReadOnlyList<Uri> Nodes { get; }
 
+    public string VirtualHost => CreateFactory().VirtualHost;
+
+    /// <summary>The user that can only consume fraud alerts. Shops that share a broker get different users.</summary>
+    public string AlertUser => $"{(VirtualHost == "/" ? "default" : UnsafeInName().Replace(VirtualHost, "_"))}-alerts";
+
     /// <exception cref="FormatException">The text is invalid. The message does not repeat it.</exception>
     public static BrokerAddress Parse(string text)
     {
@@ -59,6 +64,9 @@ internal sealed partial class BrokerAddress
             : throw new FormatException(
                 "A RabbitMQ URL has the form amqp://user:password@host:5672/vhost, with special characters "
                 + "percent-encoded. Separate the URLs of a cluster with commas.");
+
+    [GeneratedRegex("[^A-Za-z0-9.-]")]
+    private static partial Regex UnsafeInName();
 
     // A password can contain a comma too.
     [GeneratedRegex(@"\s*,\s*(?=\w+://)")]

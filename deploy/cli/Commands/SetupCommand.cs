@@ -20,7 +20,25 @@ internal static class SetupCommand
             await DatabaseSetup.RunAsync(
                 administrator, EcomSystem.Database, owners, secrets.Find(DatabaseSetup.BiPasswordName), cancellation);
             Terminal.Write($"The database {EcomSystem.Database} has a role and a schema for each service.");
+            await CreateAlertAccountAsync(secrets, cancellation);
         });
         return command;
+    }
+
+    // The services do not need this account, so a failure must not keep them from starting.
+    private static async Task CreateAlertAccountAsync(SecretsFolder secrets, CancellationToken cancellation)
+    {
+        try
+        {
+            if (AlertAccountCommand.FindManagement() is { } management)
+            {
+                await secrets.AlertAccount.EnsureAsync(management, cancellation);
+                Terminal.Write($"The RabbitMQ user {secrets.AlertAccount.User} can consume fraud alerts.");
+            }
+        }
+        catch (SetupException failure)
+        {
+            Terminal.Write($"Warning: {failure.Message} To try again, run ./ecom alert-account.");
+        }
     }
 }

@@ -5,16 +5,25 @@ namespace Ecom.Cli.Infrastructure;
 /// <summary>The definitions that a RabbitMQ container imports at every start, before it accepts connections.</summary>
 internal static class BrokerDefinitions
 {
-    /// <summary>Returns the user, the virtual host and a policy, as JSON.</summary>
+    /// <summary>Returns the users, the virtual host and a policy, as JSON.</summary>
     /// <remarks>
     /// Version 1.0 created its error queues without a delivery limit. Without the policy, RabbitMQ 4 would drop their
     /// messages after they have been listed 20 times.
     /// </remarks>
-    public static string Create(string password) => $$"""
+    public static string Create(string password, string alertPassword) =>
+        Create(password, new AlertAccount("amqp://rabbitmq/ecom", alertPassword));
+
+    private static string Create(string password, AlertAccount alerts) => $$"""
         {
           "vhosts": [{"name": "ecom"}],
-          "users": [{"name": "ecom", "password": {{JsonSerializer.Serialize(password)}}, "tags": ["administrator"]}],
-          "permissions": [{"user": "ecom", "vhost": "ecom", "configure": ".*", "write": ".*", "read": ".*"}],
+          "users": [
+            {"name": "ecom", "password": {{JsonSerializer.Serialize(password)}}, "tags": ["administrator"]},
+            {"name": "{{alerts.User}}", "password": {{JsonSerializer.Serialize(alerts.Password)}}, "tags": []}
+          ],
+          "permissions": [
+            {"user": "ecom", "vhost": "ecom", "configure": ".*", "write": ".*", "read": ".*"},
+            {{JsonSerializer.Serialize(alerts.Permissions)}}
+          ],
           "policies": [{
             "vhost": "ecom", "name": "ecom-keep", "pattern": "_error$|^fraud-alerts-dead$", "apply-to": "queues",
             "priority": 0, "definition": {"delivery-limit": 2147483647}

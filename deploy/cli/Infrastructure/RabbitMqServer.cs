@@ -44,6 +44,8 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         ? new($"http://{User}:{instance.Secret(Name)}@127.0.0.1:{instance.Ports.Get(ManagementPort)}")
         : null;
 
+    public AlertAccount AlertAccount => new(Address.AbsoluteUri, instance.Secret(AlertAccount.SecretName));
+
     /// <summary>Assigns the ports of a stopped broker, and stops any leftover port mapper.</summary>
     public async Task AssignPortsAsync(CancellationToken cancellation)
     {
@@ -70,6 +72,20 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         await instance.Processes.StopAsync(Name, InstanceProcesses.Terminate, _stopTimeout, cancellation);
         await instance.Processes.StopAsync(
             PortMapper, InstanceProcesses.Terminate, TimeSpan.FromSeconds(5), cancellation);
+    }
+
+    /// <summary>Updates the running broker, unless it already accepts the alert account's password.</summary>
+    public async Task EnsureAlertAccountAsync(CancellationToken cancellation)
+    {
+        if (!await AlertAccount.CanConnectAsync(cancellation))
+        {
+            var folder = await _account.FolderAsync(instance, Name, cancellation);
+            var file = Path.Combine(folder, "definitions.json");
+            instance.WritePrivate(Path.Combine(Name, "definitions.json"), Definitions());
+            await _account.SetOwnerAsync(file, cancellation);
+            await ControlAsync(["import_definitions", file], cancellation);
+            await ControlAsync(["close_all_user_connections", AlertAccount.User, "new password"], cancellation);
+        }
     }
 
     /// <summary>Runs <c>rabbitmqctl</c> against the running broker.</summary>
@@ -179,17 +195,24 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     {
         users = new[]
         {
-            new
-            {
-                name = User,
-                password_hash = PasswordHash(instance.Secret(Name)),
-                hashing_algorithm = "rabbit_password_hashing_sha256",
-                tags = management ? "administrator" : "",
-            },
+            DefineUser(User, instance.Secret(Name), management ? "administrator" : ""),
+            DefineUser(AlertAccount.User, AlertAccount.Password, tags: ""),
         },
         vhosts = new[] { new { name = VirtualHost } },
-        permissions = new[] { new { user = User, vhost = VirtualHost, configure = ".*", write = ".*", read = ".*" } },
+        permissions = new[]
+        {
+            new { user = User, vhost = VirtualHost, configure = ".*", write = ".*", read = ".*" },
+            AlertAccount.Permissions,
+        },
     });
+
+    private static object DefineUser(string name, string password, string tags) => new
+    {
+        name,
+        password_hash = PasswordHash(password),
+        hashing_algorithm = "rabbit_password_hashing_sha256",
+        tags,
+    };
 
     private static string PasswordHash(string password)
     {

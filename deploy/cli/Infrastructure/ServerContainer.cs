@@ -56,7 +56,11 @@ internal sealed record ServerContainer
         Image = "rabbitmq:4.2-management",
         Port = 5672,
         DataPath = "/var/lib/rabbitmq",
-        Environment = new() { ["DEFINITIONS"] = BrokerDefinitions.Create(instance.Secret(RabbitMqServer.Name)) },
+        Environment = new()
+        {
+            ["DEFINITIONS"] = BrokerDefinitions.Create(
+                instance.Secret(RabbitMqServer.Name), instance.Secret(AlertAccount.SecretName)),
+        },
 
         // RabbitMQ takes these settings only from a file.
         Arguments =

@@ -53,7 +53,17 @@ internal static partial class ComposeSecrets
             .Where(variable => !imported.Contains(Fingerprint(variable), StringComparison.Ordinal)).ToDictionary());
         folder.Set(DatabaseSetup.BiPasswordName, variables.GetValueOrDefault(DatabaseSetup.BiPasswordName, ""));
         folder.Ensure(EnsureServers(folder).GetValueOrDefault, clear);
+        UpdateBrokerUsers(folder);
         folder.Set(ImportedName, string.Join('\n', variables.Select(Fingerprint)));
+    }
+
+    /// <summary>Writes the users that RabbitMQ imports at every start, if the folder belongs to Compose.</summary>
+    public static void UpdateBrokerUsers(SecretsFolder folder)
+    {
+        if (folder.Find(GetPasswordName("rabbitmq")) is { } password)
+        {
+            folder.Write("rabbitmq/definitions.json", BrokerDefinitions.Create(password, folder.AlertAccount.Password));
+        }
     }
 
     /// <returns>The plain-text API keys, with those of the variables.</returns>
@@ -94,7 +104,6 @@ internal static partial class ComposeSecrets
         }
 
         folder.Write("rabbitmq/rabbitmq.conf", BrokerDefinitions.GetSettings("/run/secrets/definitions.json"));
-        folder.Write("rabbitmq/definitions.json", BrokerDefinitions.Create(passwords["rabbitmq"]));
         return new()
         {
             ["ECOM_POSTGRES"] = new NpgsqlConnectionStringBuilder("Host=postgres;Username=postgres")
@@ -104,6 +113,7 @@ internal static partial class ComposeSecrets
             }.ConnectionString,
             ["ECOM_REDIS"] = $"redis:6379,password={passwords["redis"]}",
             ["ECOM_RABBITMQ"] = $"amqp://ecom:{Uri.EscapeDataString(passwords["rabbitmq"])}@rabbitmq:5672/ecom",
+            [AlertAccount.ManagementName] = "http://rabbitmq:15672",
         };
     }
 

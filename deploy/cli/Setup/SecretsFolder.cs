@@ -30,6 +30,9 @@ internal sealed class SecretsFolder(string path)
     /// <summary>Each service's schema, role and password.</summary>
     public IReadOnlyList<SchemaOwner> Owners => [.. ServiceDefinition.All.Select(GetOwner)];
 
+    /// <summary>The RabbitMQ user of the fraud team's consumer.</summary>
+    public AlertAccount AlertAccount => new(Get("ECOM_RABBITMQ"), Get(AlertAccount.PasswordName));
+
     /// <summary>Returns the folder that <c>ECOM_SECRETS</c> names.</summary>
     public static SecretsFolder FromEnvironment() =>
         Environment.GetEnvironmentVariable("ECOM_SECRETS") is { Length: > 0 } folder
@@ -79,6 +82,12 @@ internal sealed class SecretsFolder(string path)
             Set(name, value);
         }
 
+        if (read(AlertAccount.ManagementName) is { Length: > 0 } url)
+        {
+            Set(AlertAccount.ManagementName, Installation.ParseUrl(AlertAccount.ManagementName, url).AbsoluteUri);
+        }
+
+        Set(AlertAccount.PasswordName, Find(AlertAccount.PasswordName) ?? CreatePassword());
         Replace(clearKeys: clearKeys);
     }
 

@@ -9,7 +9,7 @@ namespace Ecom.Samples;
 /// A fraud team's consumer of the queue fraud-alerts: raw JSON and RabbitMQ.Client, nothing else. Copy it;
 /// docs/guides/fraud-consumer.md explains it.
 /// </summary>
-/// <param name="broker">amqp://user:password@host:port/vhost.</param>
+/// <param name="broker">The address that <c>ecom alert-account</c> prints.</param>
 /// <param name="handle">Handles each new alert or update.</param>
 internal sealed class AlertConsumer(Uri broker, Func<AlertMessage, CancellationToken, Task<Handling>> handle)
 {

@@ -43,6 +43,10 @@ public sealed class Backends : IAsyncLifetime
     /// <summary>Connection string of a PostgreSQL superuser.</summary>
     public string PostgresAdministrator => Addresses.Postgres;
 
+    /// <summary>The URL of RabbitMQ's management API, with an administrator's name and password.</summary>
+    public Uri BrokerManagement => Addresses.RabbitMqManagement
+        ?? throw new InvalidOperationException("The broker's management interface is off.");
+
     /// <inheritdoc />
     public async Task InitializeAsync()
     {
@@ -264,8 +268,7 @@ public sealed class Backends : IAsyncLifetime
 
     private HttpClient ManagementClient()
     {
-        var address = Addresses.RabbitMqManagement
-            ?? throw new InvalidOperationException("The broker's management interface is off.");
+        var address = BrokerManagement;
         var user = Convert.ToBase64String(Encoding.UTF8.GetBytes(Uri.UnescapeDataString(address.UserInfo)));
         return new HttpClient
         {
