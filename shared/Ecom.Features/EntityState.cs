@@ -212,8 +212,7 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
     /// <summary>
     /// Returns the state's fields as stored in Redis, without expired tiles. Equal states give equal fields.
     /// </summary>
-    public IReadOnlyDictionary<string, string> Fields() =>
-        StateCodec.Fields(this).ToDictionary(field => field.Name, field => field.Value, StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, string> Fields() => StateCodec.Fields(this);
 
     /// <summary>
     /// Drops the data that no read from the given instant on can use, as if the entity had an event at that instant.

@@ -129,7 +129,7 @@ internal sealed class PartialAggregate
     private static void Drop<T>(TileMap<T> tiles, long newestMs, Retention retention)
         where T : struct
     {
-        for (var level = TileLevel.Minute; (int)level < Tiles.LevelCount; level++)
+        for (var level = TileLevel.Minute; !tiles.IsUnused && (int)level < Tiles.LevelCount; level++)
         {
             tiles.DropBefore(level, Tiles.IndexOf(level, newestMs - retention.TilesMs[(int)level]));
         }

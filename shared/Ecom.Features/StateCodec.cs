@@ -1,22 +1,9 @@
+using System.Buffers;
 using System.Globalization;
+using System.Text.Json;
+using System.Text.Unicode;
 
 namespace Ecom.Features;
-
-/// <summary>How a delta is merged into a field of a stored state.</summary>
-internal enum FieldMerge
-{
-    /// <summary>64-bit integers are added.</summary>
-    Add,
-
-    /// <summary>The greater text, compared byte by byte, is kept.</summary>
-    Greatest,
-
-    /// <summary>The greater number is kept. Values must be below 2^53.</summary>
-    Highest,
-}
-
-/// <summary>One field of a stored state.</summary>
-internal readonly record struct StateField(string Name, FieldMerge Merge, string Value);
 
 /// <summary>Encodes states as the fields of a Redis hash.</summary>
 /// <remarks>
@@ -34,66 +21,116 @@ internal static class StateCodec
     public const string NewestField = "~newest";
     public const string LinkHead = "~link:m:";
 
-    public static IEnumerable<StateField> Fields(EntityState state)
-    {
-        state.Prune();
-        yield return new StateField(NewestField, FieldMerge.Highest, Text(state.NewestMs));
-        foreach (var (anonymous, atMs) in state.Links)
-        {
-            yield return new StateField(LinkHead + anonymous, FieldMerge.Highest, Text(atMs));
-        }
-
-        foreach (var (slot, definition) in state.Set.GetDefinitions(state.Kind).Index())
-        {
-            if (state.PartialAt(slot) is { } partial)
-            {
-                foreach (var field in Fields(definition.Name, partial))
-                {
-                    yield return field;
-                }
-            }
-        }
-    }
+    private const int MaxDigits = 20;
 
     public static string MemberField(string name, string member) => $"{name}:m:{member}";
 
     public static string LinkField(string anonymous) => LinkHead + anonymous;
 
-    private static IEnumerable<StateField> Fields(string name, PartialAggregate partial)
+    public static Dictionary<string, string> Fields(EntityState state)
     {
-        foreach (var (tile, count) in partial.Counts)
+        var buffer = new ArrayBufferWriter<byte>();
+        Encode(state, buffer);
+        return JsonElement.Parse(buffer.WrittenSpan).EnumerateArray().SkipLast(2).Chunk(2)
+            .ToDictionary(pair => pair[0].GetString()!, pair => pair[1].GetString()!);
+    }
+
+    /// <summary>Writes the names and values of a state's fields as one JSON array of strings.</summary>
+    /// <remarks>
+    /// The fields are grouped by how they are merged: first those that are added, then those that keep the greater
+    /// text, and then those that keep the greater number. The array ends with the sizes of the first two groups.
+    /// </remarks>
+    public static void Encode(EntityState state, IBufferWriter<byte> buffer)
+    {
+        state.Prune();
+        var definitions = state.Set.GetDefinitions(state.Kind);
+        using var json = new Utf8JsonWriter(buffer, new JsonWriterOptions { SkipValidation = true });
+        json.WriteStartArray();
+        var (totals, texts) = (0, 0);
+        for (var slot = 0; slot < definitions.Count; slot++)
         {
-            yield return new StateField(TileField(name, 'n', tile), FieldMerge.Add, Text(count));
+            if (state.PartialAt(slot) is { } partial)
+            {
+                totals += WriteTiles(json, definitions[slot].Name, 'n', partial.Counts);
+                totals += WriteTiles(json, definitions[slot].Name, 's', partial.Sums);
+            }
         }
 
-        foreach (var (tile, sum) in partial.Sums)
+        for (var slot = 0; slot < definitions.Count; slot++)
         {
-            yield return new StateField(TileField(name, 's', tile), FieldMerge.Add, Text(sum));
+            if (state.PartialAt(slot)?.Newest is { } newest)
+            {
+                json.WriteStringValue($"{definitions[slot].Name}:z");
+                json.WriteStringValue(newest.Encode());
+                texts++;
+            }
         }
 
-        foreach (var (tile, extreme) in partial.Extremes)
+        Write(json, NewestField, state.NewestMs);
+        foreach (var (anonymous, atMs) in state.Links)
         {
-            yield return new StateField(TileField(name, 'x', tile), FieldMerge.Highest, Text(extreme));
+            Write(json, LinkField(anonymous), atMs);
         }
 
+        for (var slot = 0; slot < definitions.Count; slot++)
+        {
+            if (state.PartialAt(slot) is { } partial)
+            {
+                WriteMaxima(json, definitions[slot].Name, partial);
+            }
+        }
+
+        json.WriteNumberValue(totals);
+        json.WriteNumberValue(texts);
+        json.WriteEndArray();
+    }
+
+    private static void WriteMaxima(Utf8JsonWriter json, string name, PartialAggregate partial)
+    {
+        WriteTiles(json, name, 'x', partial.Extremes);
         foreach (var (member, atMs) in partial.Members)
         {
-            yield return new StateField(MemberField(name, member), FieldMerge.Highest, Text(atMs));
+            Write(json, MemberField(name, member), atMs);
         }
 
         if (partial.NewestMs is { } newestMs)
         {
-            yield return new StateField($"{name}:t", FieldMerge.Highest, Text(newestMs));
-        }
-
-        if (partial.Newest is { } newest)
-        {
-            yield return new StateField($"{name}:z", FieldMerge.Greatest, newest.Encode());
+            Write(json, $"{name}:t", newestMs);
         }
     }
 
-    private static string TileField(string name, char part, Tile tile) =>
-        string.Create(CultureInfo.InvariantCulture, $"{name}:{part}:{Retention.Letters[(int)tile.Level]}{tile.Index}");
+    private static int WriteTiles(Utf8JsonWriter json, string name, char part, TileMap<long> tiles)
+    {
+        if (tiles.IsUnused)
+        {
+            return 0;
+        }
 
-    private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
+        // Names of definitions are short, and in ASCII.
+        Span<byte> field = stackalloc byte[name.Length + 4 + MaxDigits];
+        var count = 0;
+        foreach (var (tile, value) in tiles)
+        {
+            var level = Retention.Letters[(int)tile.Level];
+            Utf8.TryWrite(field, CultureInfo.InvariantCulture, $"{name}:{part}:{level}{tile.Index}", out var length);
+            json.WriteStringValue(field[..length]);
+            Write(json, value);
+            count++;
+        }
+
+        return count;
+    }
+
+    private static void Write(Utf8JsonWriter json, string name, long number)
+    {
+        json.WriteStringValue(name);
+        Write(json, number);
+    }
+
+    private static void Write(Utf8JsonWriter json, long number)
+    {
+        Span<byte> text = stackalloc byte[MaxDigits];
+        number.TryFormat(text, out var length, provider: CultureInfo.InvariantCulture);
+        json.WriteStringValue(text[..length]);
+    }
 }

@@ -13,12 +13,16 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
 {
     private readonly Level[] _levels = new Level[Tiles.LevelCount];
 
+    /// <summary>Whether no tile was ever added.</summary>
+    public bool IsUnused { get; private set; } = true;
+
     /// <summary>Returns a writable reference to a tile's value. It is valid until the map next changes.</summary>
     /// <param name="tile">The tile, which is created if it does not exist.</param>
     /// <param name="isNew">Whether the tile was created, with the default value.</param>
     public ref T GetOrAdd(Tile tile, out bool isNew)
     {
         ref var level = ref _levels[(int)tile.Level];
+        IsUnused = false;
         level.Indexes ??= new long[4];
         level.Values ??= new T[4];
         var position = level.Count == 0 || level.Indexes[level.Count - 1] < tile.Index

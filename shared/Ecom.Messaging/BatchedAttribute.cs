@@ -12,4 +12,7 @@ public sealed class BatchedAttribute : Attribute
     /// one. Use this for small messages that arrive by the thousand.
     /// </summary>
     public bool InBundles { get; set; }
+
+    /// <summary>Multiplies the number of concurrent messages, if they are small and a batch is expensive.</summary>
+    public int ConcurrencyFactor { get; set; } = 1;
 }

@@ -64,6 +64,12 @@ public sealed class MessageBatcher<T>
     /// <summary>The number of waiting messages that ends lingering immediately. The default is a full batch.</summary>
     public int FlushThreshold { get; init; }
 
+    /// <summary>
+    /// The number of waiting messages that a batch needs to start while another is written. With the default of 1, a
+    /// second writer takes the messages as they trickle in, so batches stay small even under full load.
+    /// </summary>
+    public int ConcurrencyThreshold { get; init; } = 1;
+
     /// <summary>Whether to linger after every batch, so that even a slow stream is written in batches.</summary>
     public bool AlwaysLingers { get; init; }
 
@@ -97,7 +103,7 @@ public sealed class MessageBatcher<T>
                 _resumed?.TrySetResult();
             }
 
-            begins = _writing < _concurrency;
+            begins = _writing == 0 || (_writing < _concurrency && _waiting.Count >= ConcurrencyThreshold);
             _writing += begins ? 1 : 0;
         }
 
@@ -170,7 +176,8 @@ public sealed class MessageBatcher<T>
         {
             var batch = new List<Waiting>();
             var passed = new HashSet<long>();
-            for (var node = _waiting.First; node is not null && batch.Count < _maxMessages;)
+            var first = _writing == 1 || _waiting.Count >= ConcurrencyThreshold ? _waiting.First : null;
+            for (var node = first; node is not null && batch.Count < _maxMessages;)
             {
                 var (waiting, next) = (node.Value, node.Next);
                 if (waiting.Keys.Any(key => _held.Contains(key) || passed.Contains(key)))

@@ -116,11 +116,9 @@ public static class MessagingExtensions
         var consumer = types.FirstOrDefault(type => GetQueueName(type, identity) == name);
         var batched = consumer?.GetCustomAttribute<BatchedAttribute>();
         var options = services.GetRequiredService<IOptions<MessagingOptions>>().Value;
-        endpoint.ConcurrentMessageLimit =
-            batched is null ? options.ConcurrentMessages : options.ConcurrentBatchedMessages;
-        endpoint.PrefetchCount = batched is null
-            ? options.Prefetch
-            : (ushort)Math.Max(options.ConcurrentBatchedMessages, options.Prefetch);
+        var concurrent = options.ConcurrentBatchedMessages * batched?.ConcurrencyFactor ?? options.ConcurrentMessages;
+        endpoint.ConcurrentMessageLimit = concurrent;
+        endpoint.PrefetchCount = batched is null ? options.Prefetch : Math.Max(concurrent, options.Prefetch);
         endpoint.UseMessageRetry(retry =>
         {
             retry.Ignore<UnusableMessageException>();

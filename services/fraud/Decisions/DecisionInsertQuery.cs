@@ -10,6 +10,8 @@ namespace Ecom.Fraud.Decisions;
 /// <summary>Inserts a decision together with its payment's fields.</summary>
 internal static class DecisionInsertQuery
 {
+    private const int RowsPerStatement = 8;
+
     private static readonly (string Column, Func<Row, NpgsqlParameter> Value)[] _columns =
     [
         ("payment_id", row => Text(row.Payment.PaymentId)),
@@ -54,29 +56,36 @@ internal static class DecisionInsertQuery
         ("challenger_decision", row => Text(row.Decision.Challenger?.Decision.ToString())),
     ];
 
-    private static readonly string _sql =
-        $"insert into decisions ({string.Join(", ", _columns.Select(column => column.Column))}) "
-        + $"values ({string.Join(", ", Enumerable.Range(1, _columns.Length).Select(number => $"${number}"))})";
+    private static readonly string _insertOne = CreateInsert(1);
+    private static readonly string _insertMany = CreateInsert(RowsPerStatement);
 
-    /// <summary>Adds commands to a batch that insert the decision and mark its payment as not yet counted.</summary>
-    /// <param name="batch">The batch to add to.</param>
-    /// <param name="payment">The payment.</param>
-    /// <param name="decision">The decision on the payment.</param>
-    /// <param name="vector">The decision's vector, packed by <see cref="VectorStore"/>.</param>
-    public static void Add(NpgsqlBatch batch, PaymentAttempted payment, Decision decision, byte[] vector)
+    /// <summary>Adds commands to a batch that insert decisions and mark their payments as not yet counted.</summary>
+    public static void Add(NpgsqlBatch batch, IReadOnlyList<Row> rows)
     {
         const string Uncounted = """
-            insert into uncounted (payment_id, attempt, outcome, since) values ($1, true, $2, $3)
+            insert into uncounted (payment_id, outcome, since, attempt) select *, true from unnest($1, $2, $3)
             """;
 
-        var row = new Row(payment, decision, vector);
-        batch.Add(_sql, [.. _columns.Select(column => column.Value(row))]);
+        // Each statement opens all indexes of the table, and each size of statement must be prepared.
+        foreach (var chunk in rows.Chunk(RowsPerStatement)
+            .SelectMany(chunk => chunk.Length == RowsPerStatement ? [chunk] : chunk.Chunk(1)))
+        {
+            batch.Add(
+                chunk.Length == 1 ? _insertOne : _insertMany,
+                [.. chunk.SelectMany(row => Array.ConvertAll(_columns, column => column.Value(row)))]);
+        }
+
         batch.Add(
             Uncounted,
-            Text(payment.PaymentId),
-            Param(payment.Succeeded is not null),
-            Param(decision.DecidedAt.UtcDateTime));
+            Param(rows.Select(row => row.Payment.PaymentId).ToArray()),
+            Param(rows.Select(row => row.Payment.Succeeded is not null).ToArray()),
+            Param(rows.Select(row => row.Decision.DecidedAt.UtcDateTime).ToArray()));
     }
+
+    private static string CreateInsert(int rows) =>
+        $"insert into decisions ({string.Join(", ", _columns.Select(column => column.Column))}) values "
+        + string.Join(", ", Enumerable.Range(1, rows * _columns.Length).Chunk(_columns.Length)
+            .Select(numbers => $"(${string.Join(", $", numbers)})"));
 
     private static NpgsqlParameter<T> Param<T>(T value) => new() { TypedValue = value };
 
@@ -88,5 +97,6 @@ internal static class DecisionInsertQuery
         NpgsqlDbType = NpgsqlDbType.Jsonb,
     };
 
-    private readonly record struct Row(PaymentAttempted Payment, Decision Decision, byte[] Vector);
+    /// <summary>A payment, its decision, and the vector as <see cref="VectorStore"/> packs it.</summary>
+    public readonly record struct Row(PaymentAttempted Payment, Decision Decision, byte[] Vector);
 }

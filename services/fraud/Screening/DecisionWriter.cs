@@ -147,12 +147,14 @@ internal sealed class DecisionWriter(
     private async Task AddAsync(
         NpgsqlBatch batch, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
+        var rows = new List<DecisionInsertQuery.Row>(round.Count);
         foreach (var pending in round)
         {
             var vector = await vectors.PackAsync(pending.Decision!.Vector, cancellation);
-            DecisionInsertQuery.Add(batch, pending.Payment, pending.Decision, vector);
+            rows.Add(new(pending.Payment, pending.Decision, vector));
         }
 
+        DecisionInsertQuery.Add(batch, rows);
         rings.Record(batch, round.Select(pending => pending.Ring).OfType<RingPlan>());
     }
 

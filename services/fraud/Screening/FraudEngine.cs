@@ -30,7 +30,7 @@ namespace Ecom.Fraud.Screening;
 /// </remarks>
 internal sealed class FraudEngine
 {
-    private const int MaxGroupSize = 64;
+    private const int MaxGroupSize = 128;
     private const int GroupConcurrency = 2;
 
     private readonly DecisionStore _store;
@@ -54,11 +54,14 @@ internal sealed class FraudEngine
     {
         (_store, _writer, _features, _rules, _models, _clock) = (store, writer, features, rules, models, clock);
         _fallback = fallback;
-        _fromBus = Groups();
-        _byRequest = Groups();
+        _fromBus = Groups(concurrencyThreshold: MaxGroupSize);
+        _byRequest = Groups(concurrencyThreshold: 1);
 
-        MessageBatcher<PendingPayment> Groups() =>
-            new(MaxGroupSize, DecideTogetherAsync, pending => pending.LockKeys, GroupConcurrency);
+        MessageBatcher<PendingPayment> Groups(int concurrencyThreshold) =>
+            new(MaxGroupSize, DecideTogetherAsync, pending => pending.LockKeys, GroupConcurrency)
+            {
+                ConcurrencyThreshold = concurrencyThreshold,
+            };
     }
 
     /// <summary>Returns the decision on a payment: a new one, or the one made when the payment first arrived.</summary>

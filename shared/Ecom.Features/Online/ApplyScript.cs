@@ -8,13 +8,12 @@ namespace Ecom.Features.Online;
 /// <summary>The Lua script that applies a delta to the stored state of one entity kind.</summary>
 /// <remarks>
 /// <para>
-/// KEYS are the state and the applied ids. ARGV is the number of message ids, the ids, the current time (ms), and three
-/// groups of a count followed by that many pairs: fields to increment, fields that keep the greater text, and fields
-/// that keep the greater number. The script returns 1 if all messages were new. Otherwise it changes nothing and
-/// returns the ids that were already applied.
+/// KEYS are the state and the applied ids. ARGV is the fields as <see cref="StateCodec.Encode"/> writes them, the
+/// message ids, and the current time (ms). The script returns 1 if all messages were new. Otherwise it changes nothing
+/// and returns the ids that were already applied.
 /// </para>
 /// <para>
-/// A new state is written as is. Sums never become Lua numbers, because HINCRBY is exact in 64 bits. Texts are compared
+/// A new state is written as is. Sums too large for Lua's numbers use HINCRBY, which is exact. Texts are compared
 /// byte by byte, because Lua's comparison depends on the locale. Expired fields are dropped when the hash has doubled
 /// since the last pruning, which costs constant time per added field, and readers drop any that remain. Expiry is
 /// renewed and old ids are dropped once a day. Fields are read and written a thousand at a time, because Lua can unpack
@@ -24,8 +23,9 @@ namespace Ecom.Features.Online;
 internal sealed class ApplyScript
 {
     private const string Lua = """
-        local ids = tonumber(ARGV[1])
-        local at = ids + 2
+        local ids = #ARGV - 2
+        local delta = cjson.decode(ARGV[1])
+        local size = #delta / 2 - 1
         local now = ARGV[ids + 2]
         if ids == 1 then
           if redis.call('ZADD', KEYS[2], 'NX', now, ARGV[2]) == 0 then return { ARGV[2] } end
@@ -47,22 +47,11 @@ internal sealed class ApplyScript
         local left = redis.call('PTTL', KEYS[1])
         local pruned, grown = 0, false
         if left == -2 then
-          for _ = 1, 3 do
-            local last = at + 1 + 2 * tonumber(ARGV[at + 1])
-            for first = at + 2, last, 2000 do
-              redis.call('HSET', KEYS[1], unpack(ARGV, first, math.min(first + 1999, last)))
-            end
-            at = last
+          for first = 1, 2 * size, 2000 do
+            redis.call('HSET', KEYS[1], unpack(delta, first, math.min(first + 1999, 2 * size)))
           end
-          local size = (at - ids - 5) / 2
           if size > 32 then redis.call('HSET', KEYS[1], '~size', size) end
         else
-          local adds = tonumber(ARGV[at + 1])
-          for i = at + 2, at + 2 * adds, 2 do
-            if redis.call('HINCRBY', KEYS[1], ARGV[i], ARGV[i + 1]) == tonumber(ARGV[i + 1]) then grown = true end
-          end
-          at = at + 1 + 2 * adds
-
           local function less(a, b)
             local n = math.min(#a, #b)
             for i = 1, n do
@@ -72,30 +61,36 @@ internal sealed class ApplyScript
             return #a < #b
           end
 
-          local texts = tonumber(ARGV[at + 1])
-          local numbers = tonumber(ARGV[at + 2 + 2 * texts])
-          local fields, values = { '~size' }, { false }
-          for i = at + 2, at + 2 * texts, 2 do
-            fields[#fields + 1], values[#values + 1] = ARGV[i], ARGV[i + 1]
-          end
-          at = at + 2 + 2 * texts
-          for i = at + 1, at + 2 * numbers, 2 do
-            fields[#fields + 1], values[#values + 1] = ARGV[i], ARGV[i + 1]
-          end
-          for first = 1, #fields, 1000 do
-            local last = math.min(first + 999, #fields)
-            local raised = {}
-            for i, old in ipairs(redis.call('HMGET', KEYS[1], unpack(fields, first, last))) do
-              local at = first + i - 1
-              local new = values[at]
-              if at == 1 then
-                pruned = tonumber(old or '0')
-              elseif not old or (at > texts + 1 and tonumber(old) < tonumber(new))
-                or (at <= texts + 1 and less(old, new)) then
-                raised[#raised + 1], raised[#raised + 2] = fields[at], new
+          local totals = delta[2 * size + 1]
+          local texts = totals + delta[2 * size + 2]
+          local fields = {}
+          for i = 1, size do fields[i] = delta[2 * i - 1] end
+          fields[size + 1] = '~size'
+          for first = 1, size + 1, 1000 do
+            local last = math.min(first + 999, size + 1)
+            local stored, raised, count = redis.call('HMGET', KEYS[1], unpack(fields, first, last)), {}, 0
+            for at = first, last do
+              local old, new = stored[at - first + 1], delta[2 * at]
+              if at > size then
+                pruned, new = tonumber(old or '0'), nil
+              elseif not old then
+                -- A new field is written as is.
+              elseif at > texts then
+                if tonumber(old) >= tonumber(new) then new = nil end
+              elseif at > totals then
+                if not less(old, new) then new = nil end
+              elseif #old < 16 and #new < 16 then
+                new = string.format('%d', old + new)
+              else
+                redis.call('HINCRBY', KEYS[1], fields[at], new)
+                new = nil
+              end
+              if new then
+                raised[count + 1], raised[count + 2] = fields[at], new
+                count = count + 2
               end
             end
-            if #raised > 0 and redis.call('HSET', KEYS[1], unpack(raised)) > 0 then grown = true end
+            if count > 0 and redis.call('HSET', KEYS[1], unpack(raised)) > 0 then grown = true end
           end
         end
 

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using System.Globalization;
@@ -45,7 +46,6 @@ public sealed class RedisFeatureStore(
     private const int MaxBatchSize = 2_000;
 
     private static readonly TimeSpan _expiryMargin = TimeSpan.FromDays(7);
-    private static readonly FieldMerge[] _merges = Enum.GetValues<FieldMerge>();
     private static readonly EntityKind[] _kinds = Enum.GetValues<EntityKind>();
     private static readonly ActivitySource _source = new(ActivitySourceName);
     private static readonly Meter _meter = new(ActivitySourceName);
@@ -256,8 +256,9 @@ public sealed class RedisFeatureStore(
     private async Task<int> ApplyBatchAsync(EntityDelta[] deltas, List<EntityDelta> retries)
     {
         var batch = (deltas.Length > BulkThreshold && bulk is not null ? bulk() : database).CreateBatch();
+        var buffer = new ArrayBufferWriter<byte>();
         var replies = Array.ConvertAll(deltas, delta => batch.ScriptEvaluateAsync(
-            _scripts[(int)delta.Entity.Kind].Hash, GetKeys(delta), Arguments(delta)));
+            _scripts[(int)delta.Entity.Kind].Hash, GetKeys(delta), Arguments(delta, buffer)));
         batch.Execute();
         _roundTrips.Add(1);
         await ((Task)Task.WhenAll(replies)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -321,34 +322,20 @@ public sealed class RedisFeatureStore(
         return state;
     }
 
-    private RedisValue[] Arguments(EntityDelta delta)
+    private RedisValue[] Arguments(EntityDelta delta, ArrayBufferWriter<byte>? buffer = null)
     {
-        StateField[] fields = [.. StateCodec.Fields(delta.Partial)];
+        buffer ??= new ArrayBufferWriter<byte>();
+        buffer.ResetWrittenCount();
+        StateCodec.Encode(delta.Partial, buffer);
         var ids = delta.CountedIds;
-        var arguments = new RedisValue[2 + ids.Count + _merges.Length + (2 * fields.Length)];
-        var at = 0;
-        arguments[at++] = ids.Count;
-        foreach (var id in ids)
+        var arguments = new RedisValue[ids.Count + 2];
+        arguments[0] = buffer.WrittenSpan.ToArray();
+        for (var index = 0; index < ids.Count; index++)
         {
-            arguments[at++] = id.ToByteArray();
+            arguments[index + 1] = ids[index].ToByteArray();
         }
 
-        arguments[at++] = clock.GetUtcNow().ToUnixTimeMilliseconds();
-        foreach (var merge in _merges)
-        {
-            var count = at++;
-            foreach (var field in fields)
-            {
-                if (field.Merge == merge)
-                {
-                    arguments[at++] = field.Name;
-                    arguments[at++] = field.Value;
-                }
-            }
-
-            arguments[count] = (at - count - 1) / 2;
-        }
-
+        arguments[^1] = clock.GetUtcNow().ToUnixTimeMilliseconds();
         return arguments;
     }
 }

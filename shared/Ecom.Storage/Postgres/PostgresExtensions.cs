@@ -84,7 +84,7 @@ public static class PostgresExtensions
         if (!configured.Contains("Auto Prepare", StringComparison.OrdinalIgnoreCase))
         {
             // Parsing and planning took a tenth of the server's time.
-            connection.MaxAutoPrepare = 40;
+            connection.MaxAutoPrepare = 80;
         }
 
         // Sessions hold no state: settings end with their transaction, and code that locks or listens cleans up after

@@ -88,6 +88,24 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
         Assert.True(memory.Count > 10);
     }
 
+    [Theory]
+    [InlineData(500_000, 500_000, "1000000")]
+    [InlineData(-700, 700, "0")]
+    [InlineData(999_999_999_999_999, 999_999_999_999_998, "1999999999999997")]
+    [InlineData(9_007_199_254_740_992, 1, "9007199254740993")]
+    public async Task Sums_and_texts_are_stored_exactly(long first, long second, string sum)
+    {
+        const string Product = "\"a\\b\" \0 <ü> \U0001F600";
+        var random = new Random(1);
+
+        await _store.ApplyAsync(Message(random, [Order(1) with { Amount = first }]), default);
+        await _store.ApplyAsync(Message(random, [Order(2) with { Amount = second, Product = Product }]), default);
+
+        var key = _store.GetKey(new EntityKey(EntityKind.Customer, "c1"));
+        Assert.Equal(sum, (string?)await _redis.GetDatabase().HashGetAsync(key, "customer_spend:s:d20157"));
+        Assert.True(await _redis.GetDatabase().HashExistsAsync(key, $"customer_products:m:{Product}"));
+    }
+
     [Fact]
     public async Task Interleaved_redeliveries_count_once()
     {

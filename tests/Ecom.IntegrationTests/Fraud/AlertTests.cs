@@ -67,7 +67,7 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
                 .OpenConnectionAsync();
             await using var transaction = await connection.BeginTransactionAsync();
             await using var batch = new NpgsqlBatch(connection);
-            DecisionInsertQuery.Add(batch, payment, decision, PackedVector.Pack(1, decision.Vector.Values));
+            DecisionInsertQuery.Add(batch, [new(payment, decision, PackedVector.Pack(1, decision.Vector.Values))]);
             await batch.ExecuteNonQueryAsync();
             await host.Services.GetRequiredService<AlertWriter>()
                 .RaiseAsync(connection, payment, decision, ring: null, default);

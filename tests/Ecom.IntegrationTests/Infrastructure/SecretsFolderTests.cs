@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Setup;
 using Ecom.Hosting.Settings;
@@ -34,6 +35,21 @@ public sealed class SecretsFolderTests : IDisposable
 
         bool IsIncluded(KeyValuePair<string, string> secret) =>
             secret.Value.Length > 0 && own.Contains(secret.Value, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_broker_of_an_earlier_installation_gets_a_user_that_can_only_read_alerts()
+    {
+        WriteEarlierInstallation();
+
+        RunForCompose();
+
+        var definitions = JsonElement.Parse(ReadFiles("rabbitmq")["definitions.json"]);
+        var password = definitions.GetProperty("users")[1].GetProperty("password");
+        Assert.Equal($"amqp://ecom-alerts:{password}@rabbitmq:5672/ecom", Folder.AlertAccount.Address);
+        Assert.Equal(
+            """{"user":"ecom-alerts","vhost":"ecom","configure":"^$","write":"^$","read":"^fraud-alerts$"}""",
+            definitions.GetProperty("permissions")[1].GetRawText());
     }
 
     [Fact]

@@ -24,6 +24,22 @@ public sealed class MessageBatcherTests
     }
 
     [Fact]
+    public async Task A_second_writer_takes_only_enough_messages_and_leaves_the_rest_to_the_first()
+    {
+        var groups = new MessageBatcher<int>(3, WriteAsync, concurrency: 2) { ConcurrencyThreshold = 3 };
+        var first = groups.WriteAsync(1, default);
+        await _firstIsRunning.Task;
+
+        var others = new[] { 2, 3, 4, 5 }.Select(message => groups.WriteAsync(message, default)).ToArray();
+        await Task.WhenAll(others[..3]);
+        var last = groups.WriteAsync(6, default);
+        _firstMayEnd.SetResult();
+        await Task.WhenAll(first, last);
+
+        Assert.Equal([[1], [2, 3, 4], [5, 6]], _written.OrderBy(batch => batch[0]));
+    }
+
+    [Fact]
     public async Task A_batch_never_exceeds_its_maximum_size()
     {
         var groups = new MessageBatcher<int>(2, WriteAsync);
