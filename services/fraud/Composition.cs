@@ -151,6 +151,7 @@ internal static class Composition
         services.AddHostedService<RingJob>();
         services.AddSingleton<VectorStore>();
         services.AddSingleton<DecisionWriter>();
+        services.AddSingleton<RevisionWriter>().AddSingleton<RevisedAlertWriter>().AddSingleton<WaitingResultStore>();
         services.AddSingleton<DecisionStore>();
         services.AddSingleton<FeatureReader>();
         services.AddSingleton<FraudEngine>().AddSingleton<RedisFallback>();

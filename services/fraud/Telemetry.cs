@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rings;
 
 namespace Ecom.Fraud;
@@ -62,6 +63,28 @@ internal static class Telemetry
 
     public static readonly Counter<long> ErasedEvents = _meter.CreateCounter<long>(
         "ecom.fraud.events.refused", "{event}", "Events left out because their customer was erased.");
+
+    private static readonly Counter<long> _bankResults = _meter.CreateCounter<long>(
+        "ecom.fraud.bank_results", "{result}", "Results that arrived after the first decision, by their effect.");
+
+    private static readonly Counter<long> _stepUps = _meter.CreateCounter<long>(
+        "ecom.fraud.step_ups.ended", "{payment}", "Requests for 3-D Secure that got a result.");
+
+    public static KeyValuePair<string, object?> GetTag(Decision decision) =>
+        new("ecom.fraud.decision", decision.StepUp ? "step_up" : decision.Action.ToString().ToLowerInvariant());
+
+    /// <summary>Records the metrics for a late result from the bank.</summary>
+    public static void CountRevision(Decision before, Decision after)
+    {
+        var effect = after.Revisions[^1].Conflicts.Count > 0 ? "conflict"
+            : (before.Action, before.StepUp) == (after.Action, after.StepUp) ? "unchanged" : "changed";
+        _bankResults.Add(1, GetTag(after), new("ecom.fraud.result", effect));
+        Alerts.Add(before.AlertId is null && after.AlertId is not null ? 1 : 0, GetTag(after));
+        if (before.StepUp && StepUpState.GetResult(after) is { } result)
+        {
+            _stepUps.Add(1, new KeyValuePair<string, object?>("ecom.fraud.result", result));
+        }
+    }
 
     /// <summary>Records the metrics for a payment's changes to the rings.</summary>
     public static void Count(RingPlan ring)

@@ -23,6 +23,7 @@ internal sealed class DemoStory(SystemClient client, TimeProvider clock)
         object Units(int quantity) =>
             new { order_id = OrderId, products = new[] { new { sku, quantity, price = price / 100m } } };
 
+        await DemoCheckouts.AddAsync(client, $"{product["currency"]}", cancellation);
         var alertId = await PayAsync(3 * price, $"{product["currency"]}", cancellation);
         await TrackAsync("Order Completed", Units(3), cancellation);
         if (alertId is not null)

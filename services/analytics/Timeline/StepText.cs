@@ -109,9 +109,9 @@ internal sealed class StepText(string currency, IReadOnlyDictionary<string, stri
         var count => $" and found {count} results.",
     };
 
-    private static string DescribeDecision(PaymentFacts payment) =>
-        (payment.Imported ? "was imported, and would have been " : "was ")
-        + payment.Decision switch { "Block" => "blocked", "Review" => "held for review", _ => "allowed" };
+    private static string DescribeDecision(PaymentFacts payment) => payment.StepUp ? "was sent to 3-D Secure"
+        : (payment.Imported ? "was imported, and would have been " : "was ")
+            + payment.Decision switch { "Block" => "blocked", "Review" => "held for review", _ => "allowed" };
 
     private static string[] Explain(PaymentFacts payment) => Sentences(
     [

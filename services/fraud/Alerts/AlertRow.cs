@@ -137,4 +137,5 @@ internal static class AlertChange
     public const string Resolved = "resolved";
     public const string Reopened = "reopened";
     public const string Merged = "merged";
+    public const string Revised = "revised";
 }

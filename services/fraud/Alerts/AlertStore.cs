@@ -30,7 +30,7 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
                 or alert_id = (select alert_id from alert_payments where payment_id = @Payment))
             and (@Order::text is null or alert_id = any(array(
                 select alert_id from decisions join alert_payments using (payment_id)
-                where order_id = @Order and decision <> 'Allow')))
+                where order_id = @Order)))
             and (@Reason::text is null or reason_codes @> array[@Reason])
             and (@Assignee::text is null or assignee = @Assignee)
             and (@CaseId::uuid is null or case_id = @CaseId)

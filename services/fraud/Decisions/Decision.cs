@@ -11,7 +11,7 @@ internal enum Arrival
     Request,
 }
 
-/// <summary>A stored decision. There is one per payment, and it never changes.</summary>
+/// <summary>A stored decision. There is one per payment, and only a result from the bank revises it.</summary>
 internal sealed record Decision
 {
     public required string PaymentId { get; init; }
@@ -117,4 +117,77 @@ internal sealed record Decision
     internal bool AttemptCounted { get; init; }
 
     internal bool OutcomeCounted { get; init; }
+
+    /// <summary>The first decision and each later one. Empty until a late result arrives.</summary>
+    public IReadOnlyList<DecisionRevision> Revisions { get; init; } = [];
+
+    /// <summary>Everything that the bank has reported so far.</summary>
+    public BankResult BankResult =>
+        BankResult.From(Texts).With(LateResult) with { Succeeded = Succeeded, OrderId = OrderId };
+
+    /// <summary>
+    /// Whether the team should see the payment. A late result sends no declined payment to review, because there is no
+    /// order to hold.
+    /// </summary>
+    public bool NeedsAlert => Action != FraudDecision.Allow && !StepUp && !Backfill
+        && (Action == FraudDecision.Block || Succeeded != false
+            || Revisions is [] or [{ Decision: FraudDecision.Review, StepUp: false }, ..]
+            || Revisions.Any(revision => revision.Conflicts.Contains("succeeded")));
+
+    /// <summary>Returns the decision as it was before any late result.</summary>
+    public Decision GetFirst() => Revisions is not [var first, ..] ? this : this with
+    {
+        Action = first.Decision,
+        StepUp = first.StepUp,
+        Score = first.Score,
+        Risk = first.Risk,
+        Reasons = first.Reasons,
+        Listed = [.. Listed.Where(hit => !LateResult.GetTexts().Values.Except(Texts.Values).Contains(hit.Value))],
+        AlertId = first is { Decision: not FraudDecision.Allow, StepUp: false } ? AlertId : null,
+        OrderId = first.Result.OrderId,
+        Succeeded = first.Result.Succeeded,
+        LateResult = BankResult.None,
+        Revisions = [],
+    };
+
+    /// <summary>Adds a revision with what is new in a result, without evaluating it.</summary>
+    /// <param name="result">The reported result.</param>
+    /// <param name="rejectsConflicts">Whether a field that contradicts an earlier result rejects the others.</param>
+    /// <param name="now">The current time.</param>
+    /// <returns>Null if nothing is new.</returns>
+    public Decision? Record(BankResult result, bool rejectsConflicts, DateTimeOffset now)
+    {
+        var known = BankResult;
+        var conflicts = result.FindConflicts(known);
+        var added = rejectsConflicts && conflicts.Length > 0 ? BankResult.None : result.Except(known);
+        conflicts = [.. conflicts.Except(Revisions.SelectMany(revision => revision.Conflicts))];
+        return added == BankResult.None && conflicts.Length == 0 ? null : this with
+        {
+            OrderId = OrderId ?? added.OrderId,
+            Succeeded = Succeeded ?? added.Succeeded,
+            LateResult = LateResult.With(added),
+            OutcomeCounted = OutcomeCounted && !added.EndsStepUp,
+            Revisions =
+            [
+                .. Revisions.DefaultIfEmpty(DecisionRevision.From(this, known, DecidedAt)),
+                DecisionRevision.From(this, added, now) with { Conflicts = conflicts },
+            ],
+        };
+    }
+
+    /// <summary>Sets the decision that follows from the result that was recorded last.</summary>
+    public Decision Revise(RiskResult result)
+    {
+        var revised = this with
+        {
+            Action = result.Decision,
+            StepUp = result.StepUp,
+            Score = result.Score,
+            Risk = result.Risk,
+            Reasons = result.Reasons,
+        };
+        var last = Revisions[^1];
+        last = DecisionRevision.From(revised, last.Result, last.At) with { Conflicts = last.Conflicts };
+        return revised with { Revisions = [.. Revisions.SkipLast(1), last] };
+    }
 }

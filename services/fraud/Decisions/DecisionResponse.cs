@@ -3,13 +3,10 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Decisions;
 
-/// <summary>The decision on a payment and the data it is based on.</summary>
-internal sealed record DecisionResponse
+/// <summary>The data that a decision is based on.</summary>
+internal abstract record DecisionDetails
 {
     public required string PaymentId { get; init; }
-
-    /// <summary>The action that the storefront should take: allow, review or block.</summary>
-    public required FraudDecision Decision { get; init; }
 
     /// <summary>The risk score, from 0 to 1.</summary>
     public required double Score { get; init; }
@@ -85,13 +82,25 @@ internal sealed record DecisionResponse
     public string? DegradedBecause { get; init; }
 
     /// <summary>
-    /// The request fields that had no effect: unknown fields, and values that differ from the first request for this
+    /// The request fields that had no effect: unknown fields, and values that contradict an earlier request for this
     /// payment. Absent when a stored decision is looked up.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Ignored { get; init; }
 
-    public static DecisionResponse From(Decision decision) => new()
+    /// <summary>The first decision and each later one. Empty until a late result arrives from the bank.</summary>
+    public IReadOnlyList<DecisionRevision> Revisions { get; init; } = [];
+}
+
+/// <summary>The decision on a payment and the data it is based on.</summary>
+internal sealed record DecisionResponse : DecisionDetails
+{
+    /// <summary>The current decision. During a step-up, it is the one that applies without 3-D Secure.</summary>
+    public required FraudDecision Decision { get; init; }
+
+    public static DecisionResponse From(Decision decision) => From(decision, decision.Facts);
+
+    private static DecisionResponse From(Decision decision, PaymentFacts facts) => new()
     {
         PaymentId = decision.PaymentId,
         Decision = decision.Action,
@@ -110,12 +119,13 @@ internal sealed record DecisionResponse
         Arrival = decision.Arrival,
         Backfill = decision.Backfill,
         AlertId = decision.AlertId,
-        Features = decision.Vector,
-        Texts = decision.Texts,
+        Features = facts.Vector,
+        Texts = facts.Texts,
         Listed = decision.Listed,
         Shadow = decision.Shadow,
         TraceId = decision.TraceId,
         Degraded = decision.Degraded,
         DegradedBecause = decision.DegradedBecause,
+        Revisions = [.. decision.Revisions.Select(one => one with { Reasons = ShownReasons.Select(one.Reasons) })],
     };
 }

@@ -17,10 +17,11 @@ internal sealed record DecisionRow
         challenger_version, challenger_score, challenger_decision,
         trace_id, degraded, without_history, succeeded,
         risk::text as risk, step_up, can_step_up, cleared_reasons, late_result::text as late_result,
+        revisions::text as revisions,
         coalesce((
             select not attempt from uncounted where uncounted.payment_id = decisions.payment_id), true)
             as attempt_counted,
-        succeeded is not null and coalesce((
+        coalesce((
             select not outcome from uncounted where uncounted.payment_id = decisions.payment_id), true)
             as outcome_counted,
         (select alert_id from alert_payments where alert_payments.payment_id = decisions.payment_id) as alert_id
@@ -108,6 +109,8 @@ internal sealed record DecisionRow
 
     public required string? LateResult { get; init; }
 
+    public required string? Revisions { get; init; }
+
     public required bool AttemptCounted { get; init; }
 
     public required bool OutcomeCounted { get; init; }
@@ -155,6 +158,7 @@ internal sealed record DecisionRow
         CanStepUp = CanStepUp,
         ClearedReasons = ClearedReasons ?? [],
         LateResult = Parse<BankResult>(LateResult) ?? BankResult.None,
+        Revisions = Parse<DecisionRevision[]>(Revisions) ?? [],
     };
 
     /// <summary>Reads a JSON column that can be null.</summary>

@@ -1,4 +1,5 @@
 using Dapper;
+using Ecom.Contracts.Payments;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
@@ -26,6 +27,13 @@ internal sealed class DecisionStore(NpgsqlDataSource database, ErasedIds erased,
         var clean = CleanText.Clean(paymentId);
         var row = await database.QuerySingleOrDefaultAsync<DecisionRow>(Sql, new { paymentId, clean }, cancellation);
         return row?.ToDecision(await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation));
+    }
+
+    /// <summary>Returns a payment as it first arrived, or null if it has no decision.</summary>
+    public async Task<PaymentAttempted?> FindPaymentAsync(string paymentId, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return await PaymentReader.ReadManyAsync(connection, [paymentId], cancellation) is [var found] ? found : null;
     }
 
     /// <summary>Loads what is known about a payment and releases its locks immediately.</summary>

@@ -29,6 +29,15 @@ internal sealed class PendingPayment
 
     public Arrival Arrival { get; }
 
+    /// <summary>The bank's result if it was reported without the payment, which must then have a decision.</summary>
+    public BankResult? SeparateResult { get; init; }
+
+    /// <summary>What this arrival reports from the bank.</summary>
+    public BankResult BankResult => SeparateResult ?? BankResult.From(Payment);
+
+    /// <summary>Whether the caller gets an error if its result contradicts an earlier one.</summary>
+    public bool RejectsConflicts => SeparateResult is not null && Arrival == Arrival.Request;
+
     /// <summary>Whether the caller can still ask the customer for 3-D Secure.</summary>
     public bool CanStepUp
     {

@@ -13,41 +13,24 @@ namespace Ecom.Fraud.Decisions;
 /// <param name="PaymentId">The payment.</param>
 /// <param name="Event">The payment as it first arrived, with its known outcome.</param>
 /// <param name="HasAttempt">Whether the attempt still has to be counted.</param>
-/// <param name="HasOutcome">Whether the outcome is known and still has to be counted.</param>
+/// <param name="HasOutcome">Whether the outcome or a late check still has to be counted.</param>
 internal sealed record UncountedPaymentRow(string PaymentId, ShopEvent Event, bool HasAttempt, bool HasOutcome)
 {
-    /// <summary>Determines which parts of a payment are not counted yet, and stores a newly reported outcome.</summary>
+    /// <summary>Determines which parts of a payment are not counted yet.</summary>
     /// <returns>Null if everything is counted or the decision no longer exists.</returns>
     public static async Task<UncountedPaymentRow?> PrepareAsync(
         NpgsqlConnection connection, PendingPayment pending, CancellationToken cancellation)
     {
-        const string Record = $"""
-            with known as (
-                update decisions set succeeded = @Succeeded where payment_id = @PaymentId and succeeded is null)
-            insert into uncounted (payment_id, attempt, outcome, since)
-            values (@PaymentId, false, true, @DecidedAt)
-            on conflict (payment_id) do update set outcome = true;
-            {LockStore.CommitAndKeep}
-            """;
-
         if (pending.Decision is not { } decision)
         {
             return null;
         }
 
-        var outcome = decision.Succeeded ?? pending.Payment.Succeeded;
-        var hasOutcome = outcome is not null && !decision.OutcomeCounted;
+        var outcome = decision.Succeeded;
+        var hasOutcome = (outcome is not null || decision.Revisions.Count > 0) && !decision.OutcomeCounted;
         if (decision.AttemptCounted && !hasOutcome)
         {
             return null;
-        }
-
-        if (hasOutcome && decision.Succeeded is null)
-        {
-            await connection.ExecuteAsync(
-                Record,
-                new { decision.PaymentId, Succeeded = outcome, DecidedAt = decision.DecidedAt.UtcDateTime },
-                cancellation);
         }
 
         // Count the payment as it first arrived, ignoring later differences, because a rebuild sees only that version.

@@ -81,7 +81,8 @@ internal sealed class PaymentHistoryReader(
         NpgsqlConnection connection, DateTime at, string after, DateTimeOffset? to, CancellationToken cancellation)
     {
         const string Sql = $"""
-            select payment_id, attempted_at, packed_vector, vector::text as vector, decided_by, score,
+            select payment_id, attempted_at, packed_vector, vector::text as vector, decided_by,
+                coalesce((revisions -> 0 ->> 'score')::float8, score) as score,
                 case when model_version is not null then texts::text end as texts_beside_model, listed::text as listed,
                 {DecisionRow.NeverPaid} as refused,
                 hashtextextended(coalesce(card_hash, customer_id, anonymous_id, payment_id), 0) as card,

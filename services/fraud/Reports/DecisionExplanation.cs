@@ -30,10 +30,10 @@ internal sealed record WeightedReason
     /// <summary>The reason as a sentence.</summary>
     public required string Text { get; init; }
 
-    /// <summary>The rule's weight at the time. Null for the model, or if those rules are no longer available.</summary>
+    /// <summary>The rule's weight at the time. Null if there is a contribution, or if the rule is lost.</summary>
     public required double? Weight { get; init; }
 
-    /// <summary>The feature's contribution to the model's log-odds of fraud. Null for a rule.</summary>
+    /// <summary>What a graded rule or a model's feature adds to the log-odds of fraud. Trust is negative.</summary>
     public required double? Contribution { get; init; }
 }
 

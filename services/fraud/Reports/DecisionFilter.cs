@@ -9,9 +9,13 @@ internal sealed record DecisionFilter
     [FromQuery(Name = "search")]
     public string? Search { get; init; }
 
-    /// <summary>The decision to filter by: Allow, Review or Block.</summary>
+    /// <summary>The decision to filter by: Allow, Review or Block. Step-ups without a result match none.</summary>
     [FromQuery(Name = "decision")]
     public string? Decision { get; init; }
+
+    /// <summary>The state of the step-up: pending, abandoned, completed, failed, skipped, or any for all.</summary>
+    [FromQuery(Name = "stepUp")]
+    public string? StepUp { get; init; }
 
     /// <summary>Returns only the payments that are labelled as fraud, or only those labelled as genuine.</summary>
     [FromQuery(Name = "fraud")]

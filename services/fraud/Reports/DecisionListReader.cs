@@ -9,7 +9,7 @@ using Npgsql;
 namespace Ecom.Fraud.Reports;
 
 /// <summary>Searches the decisions.</summary>
-internal sealed class DecisionListReader(NpgsqlDataSource database)
+internal sealed class DecisionListReader(NpgsqlDataSource database, TimeProvider clock)
 {
     /// <summary>Selects the effective label of the decision <c>d</c>.</summary>
     public const string Label =
@@ -27,7 +27,10 @@ internal sealed class DecisionListReader(NpgsqlDataSource database)
 
     private const string Columns = $"""
         payment_id, order_id, customer_id, amount, currency, base_amount, decision, score, attempted_at, succeeded,
-        reasons -> 0 ->> 'text' as reason, ({Label}) as fraud,
+        case when coalesce((reasons -> 0 ->> 'contribution')::float8, 0) >= 0 then reasons -> 0 ->> 'text' end
+            as reason,
+        (risk ->> 'probability')::float8 as probability, (risk ->> 'expectedLoss')::bigint as expected_loss,
+        {StepUpState.Expression} as step_up_state, ({Label}) as fraud,
         (select case_id from alert_payments p join alerts using (alert_id) where p.payment_id = d.payment_id)
         """;
 
@@ -38,7 +41,8 @@ internal sealed class DecisionListReader(NpgsqlDataSource database)
         from decisions d
         where (@Search::text is null or payment_id = @Search or order_id = @Search
             or customer_id = coalesce((select customer_id from merged_customers where merged_id = @Search), @Search))
-            and (@Decision::text is null or decision = @Decision)
+            and (@Decision::text is null or decision = @Decision and not step_up)
+            and (@StepUp::text is null or {StepUpState.WasRequested} and @StepUp in ('any', {StepUpState.Expression}))
             and (@Fraud::boolean is null or @Fraud = ({Label}))
             and (@Rule::text is null or reasons <> '[]' and @Rule = any({RuleCodes}))
             and (@Case::uuid is null or payment_id = any(array({OfCase} where case_id = @Case)))
@@ -61,7 +65,7 @@ internal sealed class DecisionListReader(NpgsqlDataSource database)
         DecisionFilter filter, string sort, int offset, int limit, CancellationToken cancellation)
     {
         var arguments = new DynamicParameters(filter);
-        arguments.AddDynamicParams(new { offset, limit });
+        arguments.AddDynamicParams(new { offset, limit, now = clock.GetUtcNow() });
 
         // With "nulls last", PostgreSQL could not read the index of times backwards.
         var (column, isDescending) = SortFields.Parse(sort);
@@ -71,5 +75,7 @@ internal sealed class DecisionListReader(NpgsqlDataSource database)
 
     public Task<DecisionSummary?> FindAsync(string paymentId, CancellationToken cancellation) =>
         database.QuerySingleOrDefaultAsync<DecisionSummary>(
-            $"select {Columns} from decisions d where payment_id = @paymentId", new { paymentId }, cancellation);
+            $"select {Columns} from decisions d where payment_id = @paymentId",
+            new { paymentId, now = clock.GetUtcNow() },
+            cancellation);
 }

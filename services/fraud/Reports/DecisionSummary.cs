@@ -26,6 +26,18 @@ internal sealed record DecisionSummary
     /// <summary>Whether the payment was allowed, held for review or blocked.</summary>
     public required FraudDecision Decision { get; init; }
 
+    /// <summary>
+    /// What became of the request for 3-D Secure: pending, abandoned (no result after an hour), completed, failed or
+    /// skipped (charged without authentication). Null if it was not requested.
+    /// </summary>
+    public required string? StepUpState { get; init; }
+
+    /// <summary>The probability of fraud, from 0 to 1. Null in decisions from earlier releases.</summary>
+    public required double? Probability { get; init; }
+
+    /// <summary>The expected loss in minor units of the base currency, or null if there is no probability.</summary>
+    public required long? ExpectedLoss { get; init; }
+
     /// <summary>The risk score, from 0 to 1.</summary>
     public required double Score { get; init; }
 

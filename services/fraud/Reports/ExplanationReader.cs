@@ -28,11 +28,13 @@ internal sealed class ExplanationReader(
                 {
                     Code = reason.Code,
                     Text = reason.Text,
-                    Weight = rules.FirstOrDefault(rule => rule.Code == reason.Code)?.Rule.Weight,
+                    Weight = reason.Contribution is null
+                        ? rules.FirstOrDefault(rule => rule.Code == reason.Code)?.Rule.Weight
+                        : null,
                     Contribution = reason.Contribution,
                 }),
             ],
-            Features = [.. Describe(decision.Vector, decision.Amount.BaseCurrency)],
+            Features = [.. Describe(decision.Facts.Vector, decision.Amount.BaseCurrency)],
             RingId = await rings.FindIdAsync(decision.CustomerId, cancellation),
         };
     }

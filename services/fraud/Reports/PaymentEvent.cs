@@ -24,6 +24,9 @@ internal sealed record PaymentEvent
     /// <summary>Allow, Review or Block.</summary>
     public required string Decision { get; init; }
 
+    /// <summary>Whether the checkout was asked for 3-D Secure and has not reported a result.</summary>
+    public required bool StepUp { get; init; }
+
     /// <summary>The risk score, from 0 to 1.</summary>
     public required double Score { get; init; }
 

@@ -1,5 +1,6 @@
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Api;
+using Ecom.Fraud.Decisions;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -65,6 +66,11 @@ internal static class ReportEndpoints
             Search = CleanText.Clean(filter.Search),
             Decision = ListFilter.Parse<FraudDecision>(filter.Decision, "decision", problems)?.ToString(),
         };
+        if (filter.StepUp is not (null or "any") && !StepUpState.All.Contains(filter.StepUp))
+        {
+            problems["stepUp"] = [$"Must be {string.Join(", ", StepUpState.All)} or any."];
+        }
+
         if (problems.Count > 0)
         {
             return TypedResults.ValidationProblem(problems);

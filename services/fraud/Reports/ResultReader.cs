@@ -1,4 +1,5 @@
 using Ecom.Fraud.Api;
+using Ecom.Fraud.Decisions;
 using Ecom.Shops;
 using Npgsql;
 
@@ -7,17 +8,25 @@ namespace Ecom.Fraud.Reports;
 /// <summary>Compares decisions with the labels of their payments.</summary>
 internal sealed class ResultReader(NpgsqlDataSource database, Shop shop, TimeProvider clock)
 {
-    private const string Counts = """
+    // A step-up without a result is neither allowed nor stopped.
+    private const string Counts = $"""
         count(*) as payments,
-        count(*) filter (where decision = 'Review') as held,
-        count(*) filter (where decision = 'Block') as blocked,
-        count(*) filter (where decision <> 'Allow' and fraud) as fraud_stopped,
-        count(*) filter (where decision <> 'Allow' and not fraud) as genuine_stopped,
-        count(*) filter (where decision = 'Allow' and fraud) as fraud_missed,
-        sum(case when decision <> 'Allow' and fraud then base_amount else 0 end)::bigint as fraud_stopped_amount,
-        sum(case when decision <> 'Allow' and not fraud then base_amount else 0 end)::bigint as genuine_stopped_amount,
-        sum(case when decision = 'Allow' and fraud then base_amount else 0 end)::bigint as fraud_missed_amount
+        count(*) filter (where action = 'Review') as held,
+        count(*) filter (where action = 'Block') as blocked,
+        count(*) filter (where action <> 'Allow' and fraud) as fraud_stopped,
+        count(*) filter (where action <> 'Allow' and not fraud) as genuine_stopped,
+        count(*) filter (where action = 'Allow' and fraud) as fraud_missed,
+        sum(case when action <> 'Allow' and fraud then base_amount else 0 end)::bigint as fraud_stopped_amount,
+        sum(case when action <> 'Allow' and not fraud then base_amount else 0 end)::bigint as genuine_stopped_amount,
+        sum(case when action = 'Allow' and fraud then base_amount else 0 end)::bigint as fraud_missed_amount,
+        count(state) as stepped_up,
+        count(*) filter (where state = '{StepUpState.Completed}') as step_ups_completed,
+        count(*) filter (where state = '{StepUpState.Failed}') as step_ups_failed,
+        count(*) filter (where state = '{StepUpState.Skipped}') as step_ups_skipped,
+        count(*) filter (where state = '{StepUpState.Abandoned}') as step_ups_abandoned
         from decisions d
+        cross join lateral (
+            select case when not step_up then decision end as action, {StepUpState.Expression} as state) as derived
         """;
 
     private const string InPeriod = $"""
@@ -55,5 +64,10 @@ internal sealed class ResultReader(NpgsqlDataSource database, Shop shop, TimePro
         GenuineStoppedAmount = days.Sum(day => day.GenuineStoppedAmount),
         FraudMissed = days.Sum(day => day.FraudMissed),
         FraudMissedAmount = days.Sum(day => day.FraudMissedAmount),
+        SteppedUp = days.Sum(day => day.SteppedUp),
+        StepUpsCompleted = days.Sum(day => day.StepUpsCompleted),
+        StepUpsFailed = days.Sum(day => day.StepUpsFailed),
+        StepUpsSkipped = days.Sum(day => day.StepUpsSkipped),
+        StepUpsAbandoned = days.Sum(day => day.StepUpsAbandoned),
     };
 }

@@ -42,6 +42,21 @@ internal abstract record ResultCounts
 
     /// <summary>The amount of the missed fraud.</summary>
     public required long FraudMissedAmount { get; init; }
+
+    /// <summary>The payments for which the checkout was asked for 3-D Secure.</summary>
+    public required long SteppedUp { get; init; }
+
+    /// <summary>The step-ups in which the customer was authenticated.</summary>
+    public required long StepUpsCompleted { get; init; }
+
+    /// <summary>The step-ups in which authentication failed, or that were declined without it.</summary>
+    public required long StepUpsFailed { get; init; }
+
+    /// <summary>The step-ups that went on without authentication.</summary>
+    public required long StepUpsSkipped { get; init; }
+
+    /// <summary>The step-ups that have no result after an hour.</summary>
+    public required long StepUpsAbandoned { get; init; }
 }
 
 /// <summary>The results of all payments of the period.</summary>

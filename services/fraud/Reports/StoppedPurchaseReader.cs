@@ -30,9 +30,9 @@ internal sealed class StoppedPurchaseReader(NpgsqlDataSource database)
                               or customer_id is null and anonymous_id = d.anonymous_id)
                          and (order_id = d.order_id or base_amount = d.base_amount
                               and attempted_at - d.attempted_at between interval '0' and {RetryGap})
-                         and decision = 'Allow' and succeeded is not false)) as went_through
+                         and decision = 'Allow' and not step_up and succeeded is not false)) as went_through
             from decisions d
-            where decision <> 'Allow' and not backfill
+            where decision <> 'Allow' and not backfill and not step_up
               and attempted_at >= @from - {Margin} and attempted_at < @to + {Margin}
             group by order_id, case when order_id is null then payment_id end
         ), marked as (

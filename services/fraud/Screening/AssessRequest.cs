@@ -144,6 +144,9 @@ internal sealed record AssessRequest
     /// <summary>Whether the payment processor accepted the payment. Null if it has not been submitted yet.</summary>
     public bool? Succeeded { get; init; }
 
+    /// <summary>Whether the checkout can ask for 3-D Secure. If true, the decision can be StepUp.</summary>
+    public bool? CanStepUp { get; init; }
+
     /// <summary>The time of the attempt, at most five minutes in the future. The default is the current time.</summary>
     public DateTimeOffset? AttemptedAt { get; init; }
 

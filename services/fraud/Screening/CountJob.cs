@@ -1,4 +1,5 @@
 using Ecom.Contracts.Payments;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Payments;
 using Ecom.Storage.Jobs;
@@ -7,11 +8,14 @@ namespace Ecom.Fraud.Screening;
 
 /// <summary>
 /// Adds payments to the online state if a crash or a Redis outage interrupted them between the decision and the count,
-/// without waiting for a redelivery. Also prunes old records of counted changes.
+/// without waiting for a redelivery. Also applies bank results that overtook their payment, and prunes old records of
+/// counted changes.
 /// </summary>
 internal sealed class CountJob(
     PaymentReader ledger,
     DecisionWriter decisions,
+    FraudEngine engine,
+    WaitingResultStore waiting,
     RecentChangeStore recent,
     TimeProvider clock,
     Leases leases,
@@ -38,6 +42,8 @@ internal sealed class CountJob(
         }
         while (payments.Count == BatchSize);
 
+        await waiting.DrainAsync(
+            (paymentId, result) => engine.ReviseAsync(paymentId, result, Arrival.Bus, cancellation), cancellation);
         await recent.PruneAsync(cancellation);
     }
 }

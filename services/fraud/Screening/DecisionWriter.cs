@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Features.Online;
 using Ecom.Fraud.Decisions;
@@ -25,13 +24,14 @@ internal sealed class DecisionWriter(
     RingStore rings,
     VectorStore vectors,
     AlertWriter alerts,
+    RevisionWriter revisions,
     Outbox outbox,
     IOptions<FraudOptions> options,
     TimeProvider clock)
 {
     /// <summary>
-    /// Locks payments, calls <paramref name="evaluate"/> for those without a stored decision, stores the new decisions
-    /// and counts the payments.
+    /// Locks payments, calls <paramref name="evaluate"/> for those without a stored decision, stores the new decisions,
+    /// revises the others and counts the payments.
     /// </summary>
     public async Task WriteOnceAsync(
         IReadOnlyList<PendingPayment> round,
@@ -42,13 +42,14 @@ internal sealed class DecisionWriter(
         try
         {
             await decisions.LockAndLoadAsync(connection, round, cancellation);
-            PendingPayment[] undecided = [.. round.Where(pending => pending.Decision is null)];
+            PendingPayment[] undecided = [.. round.Where(one => one is { Decision: null, SeparateResult: null })];
             if (undecided.Length > 0)
             {
                 await evaluate(undecided, cancellation);
                 await StoreAsync(connection, [.. undecided.Where(pending => !pending.IsErased)], cancellation);
             }
 
+            await revisions.WriteAsync(connection, round, cancellation);
             await CountAsync(connection, [.. round.Where(pending => !pending.IsErased)], cancellation);
         }
         catch
@@ -192,15 +193,13 @@ internal sealed class DecisionWriter(
         pending.Decide(pending.Decision! with { AlertId = alertId });
     }
 
-    private bool RaisesAlert(PendingPayment pending) => pending.Decision!.Action != FraudDecision.Allow
-        && !pending.Payment.Backfill
+    private bool RaisesAlert(PendingPayment pending) => pending.Decision!.NeedsAlert
         && clock.GetUtcNow() - pending.Payment.AttemptedAt <= options.Value.LateAfter;
 
     private static void RecordMetrics(PendingPayment pending, bool raises)
     {
         var decision = pending.Decision!;
-        var tag = new KeyValuePair<string, object?>(
-            "ecom.fraud.decision", decision.Action.ToString().ToLowerInvariant());
+        var tag = Telemetry.GetTag(decision);
         Telemetry.Decisions.Add(1, tag, new("ecom.fraud.arrival", decision.Arrival.ToString().ToLowerInvariant()));
         Telemetry.Alerts.Add(raises ? 1 : 0, tag);
         Telemetry.Fallbacks.Add(decision.Fallback is null ? 0 : 1);

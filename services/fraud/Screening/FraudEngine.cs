@@ -15,7 +15,7 @@ namespace Ecom.Fraud.Screening;
 /// <para>
 /// With locks on the payment and on its card, device, address and customer, it reads the online state, evaluates the
 /// payment, stores the decision, alert and messages in one transaction, and then counts the payment in Redis. A
-/// repeated payment finds the stored row.
+/// repeated payment finds the stored row, and revises it if it brings new results from the bank.
 /// </para>
 /// <para>
 /// Redis is updated after the commit, so a vector never includes its own payment. A crash in between leaves an
@@ -64,22 +64,27 @@ internal sealed class FraudEngine
             };
     }
 
-    /// <summary>Returns the decision on a payment: a new one, or the one made when the payment first arrived.</summary>
+    /// <summary>Returns the decision on a payment: a new one, or the current one if it arrived before.</summary>
     /// <remarks>A payment of an erased customer is assessed without the customer and is not stored.</remarks>
     public async Task<Decision> DecideAsync(
-        PaymentAttempted payment, Arrival arrival, CancellationToken cancellation)
+        PaymentAttempted payment, Arrival arrival, CancellationToken cancellation, bool canStepUp = false)
     {
         var started = _clock.GetTimestamp();
         using var span = StartSpan(payment);
-        var pending = new PendingPayment(payment, arrival);
-        await _fallback.WaitIfRequiredAsync(pending, cancellation);
-        await (arrival == Arrival.Bus ? _fromBus : _byRequest).WriteAsync(pending, cancellation);
-        var decision = pending.Decision!;
-        span?.SetTag("ecom.fraud.decision", decision.Action.ToString().ToLowerInvariant());
+        var pending = new PendingPayment(payment, arrival) { CanStepUp = canStepUp };
+        var decision = (await EnqueueAsync(pending, cancellation))!;
+        span?.SetTag("ecom.fraud.decision", Telemetry.GetTag(decision).Value);
         span?.SetTag("ecom.fraud.score", decision.Score);
         Telemetry.AssessDuration.Record(_clock.GetElapsedTime(started).TotalSeconds);
         return decision;
     }
+
+    /// <summary>Applies a result from the bank. Returns the current decision, or null if there is none.</summary>
+    public async Task<Decision?> ReviseAsync(
+        string paymentId, BankResult result, Arrival arrival, CancellationToken cancellation) =>
+        await _store.FindPaymentAsync(paymentId, cancellation) is { } payment
+            ? await EnqueueAsync(new PendingPayment(payment, arrival) { SeparateResult = result }, cancellation)
+            : null;
 
     /// <summary>Decides payments that share no lock. Each one sees the payments before it.</summary>
     public Task DecideTogetherAsync(IReadOnlyList<PendingPayment> round, CancellationToken cancellation) =>
@@ -92,6 +97,13 @@ internal sealed class FraudEngine
         await _store.LoadAsync(pending, cancellation);
         await EvaluateAsync([pending], cancellation);
         return pending.Decision!;
+    }
+
+    private async Task<Decision?> EnqueueAsync(PendingPayment pending, CancellationToken cancellation)
+    {
+        await _fallback.WaitIfRequiredAsync(pending, cancellation);
+        await (pending.Arrival == Arrival.Bus ? _fromBus : _byRequest).WriteAsync(pending, cancellation);
+        return pending.Decision;
     }
 
     private static Activity? StartSpan(PaymentAttempted payment)

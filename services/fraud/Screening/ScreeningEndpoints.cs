@@ -4,6 +4,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops;
+using Ecom.Shops.Cleaning;
 using Ecom.Shops.Privacy;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Json;
@@ -22,9 +23,16 @@ internal static class ScreeningEndpoints
             .WithName(nameof(Assess))
             .WithParameter("strict", "Whether to reject unknown fields instead of listing them in `ignored`.")
             .WithSummary("Assesses the fraud risk of a payment.")
-            .WithDescription("Each payment is decided once. Repeated requests return the same decision.")
+            .WithDescription("A retry returns the same decision. A repeat with new results from the bank revises it.")
             .WithBodyLimit(MaxBodyBytes)
             .Accepts<AssessRequest>("application/json")
+            .RequireScope(Scopes.Assess, Scopes.Fraud);
+        app.MapPost("/v1/decisions/{paymentId}/bank-result", ReportBankResult)
+            .WithName(nameof(ReportBankResult))
+            .WithSummary("Reports the bank's checks or authorisation of a payment, and returns the revised decision.")
+            .WithDescription("Results can come in steps, and repeating one has no effect.")
+            .WithBodyLimit(MaxBodyBytes)
+            .ProducesErrors(404, 409)
             .RequireScope(Scopes.Assess, Scopes.Fraud);
         app.MapGet("/v1/decisions/verification", GetVerification)
             .WithName(nameof(GetVerification))
@@ -35,7 +43,7 @@ internal static class ScreeningEndpoints
             .RequireScope(Scopes.Fraud, Scopes.System, Scopes.Ops);
     }
 
-    private static async Task<Results<Ok<DecisionResponse>, ValidationProblem, ProblemHttpResult>> Assess(
+    private static async Task<Results<Ok<CheckoutResponse>, ValidationProblem, ProblemHttpResult>> Assess(
         HttpRequest http,
         FraudEngine engine,
         PersonalData personal,
@@ -68,14 +76,48 @@ internal static class ScreeningEndpoints
 
         var request = body.Request!;
         var payment = request.ToPayment(baseCurrency, personal, now);
-        var decision = await engine.DecideAsync(payment, Arrival.Request, cancellation);
-        return TypedResults.Ok(DecisionResponse.From(decision) with
+        var (canStepUp, result) = (request.CanStepUp == true, BankResult.From(payment));
+        var decision = await engine.DecideAsync(payment, Arrival.Request, cancellation, canStepUp);
+        var isRetry = decision is { Arrival: Arrival.Request, Revisions: [var first, ..] } && first.Result == result;
+        return TypedResults.Ok(CheckoutResponse.From(isRetry ? decision.GetFirst() : decision, canStepUp) with
         {
-            Ignored = [.. body.Ignored, .. GetChangedFields(request, payment.CardHash, decision)],
+            Ignored =
+            [
+                .. body.Ignored,
+                .. GetChangedFields(request, payment.CardHash, decision),
+                .. result.FindConflicts(decision.BankResult),
+            ],
         });
     }
 
-    // A repeated payment id gets its first decision, even if the amount, customer or card differ.
+    private static async Task<Results<Ok<CheckoutResponse>, ValidationProblem, ProblemHttpResult>> ReportBankResult(
+        string paymentId, BankResultRequest request, FraudEngine engine, CancellationToken cancellation)
+    {
+        if (request.Validate() is { Count: > 0 } problems)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        var (id, result) = (CleanText.Clean(CleanText.ForLookup(paymentId)) ?? "", request.ToResult());
+        if (await engine.ReviseAsync(id, result, Arrival.Request, cancellation) is not { } decision)
+        {
+            return TypedResults.Problem(
+                title: "Unknown payment",
+                detail: "No payment with this id has been assessed, or its customer was erased. Send the payment with "
+                    + "its results to POST /v1/assess.",
+                statusCode: StatusCodes.Status404NotFound);
+        }
+
+        return result.FindConflicts(decision.BankResult) is [_, ..] conflicts
+            ? TypedResults.Problem(
+                title: "The result contradicts an earlier one",
+                detail: $"A different {string.Join(" and ", conflicts)} was reported before, so this result was not "
+                    + "applied. Assess each attempt to pay under its own paymentId.",
+                statusCode: StatusCodes.Status409Conflict)
+            : TypedResults.Ok(CheckoutResponse.From(decision, canStepUp: true));
+    }
+
+    // A repeated payment id keeps its first amount, customer and card.
     private static IEnumerable<string> GetChangedFields(AssessRequest request, string? card, Decision decision)
     {
         var isOtherCard = card is not null && decision.Texts.GetValueOrDefault("card") != card;

@@ -8,7 +8,7 @@ using Npgsql;
 
 namespace Ecom.Fraud.Screening;
 
-/// <summary>Evaluates stored vectors again to verify that each decision follows from its stored inputs.</summary>
+/// <summary>Evaluates stored vectors again to verify that each first decision follows from its inputs.</summary>
 internal sealed class VerificationReader(
     NpgsqlDataSource database,
     VectorStore vectors,
@@ -31,7 +31,7 @@ internal sealed class VerificationReader(
         foreach (var row in rows)
         {
             var vector = await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation);
-            items.Add(await VerifyAsync(row.ToDecision(vector), cancellation));
+            items.Add(await VerifyAsync(row.ToDecision(vector).GetFirst(), cancellation));
         }
 
         return new VerificationPage

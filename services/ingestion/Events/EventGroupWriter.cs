@@ -2,6 +2,7 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
+using Ecom.Contracts.Payments;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.DataHealth;
@@ -67,9 +68,10 @@ internal sealed class EventGroupWriter(
         var links = await WriteCustomersAsync(connection, accepted, cancellation);
         var (entries, messages) = Compose(accepted, products, links);
         await LogWriter.AppendAsync(connection, entries, cancellation);
+        var final = ResolveOutcomes(events, leaders, outcomes);
+        messages.AddRange(GetBankResults(events, final));
         await outbox.AddAsync(connection, messages, cancellation);
 
-        var final = ResolveOutcomes(events, leaders, outcomes);
         await RejectionStore.AddAsync(connection, Rejections(events, final), cancellation);
         await RejectionStore.MarkReplayedAsync(connection, events, final, cancellation);
         await OrderStore.SaveAsync(connection, orders, cancellation);
@@ -241,6 +243,28 @@ internal sealed class EventGroupWriter(
                     message,
                     ManyEventsJson.Write(property, own.Select(entry => entry.Json)),
                     chunk.Select(e => e.TraceParent).FirstOrDefault(trace => trace is not null)));
+            }
+        }
+    }
+
+    // A payment counts once, but a repeat can bring what the bank said in the meantime.
+    private static IEnumerable<OutboxMessage> GetBankResults(IReadOnlyList<ReadEvent> events, EventOutcome[] outcomes)
+    {
+        foreach (var read in events.Where((_, i) => outcomes[i].Status == OutcomeStatus.Duplicate))
+        {
+            if (read.Message is PaymentAttempted { Backfill: false } payment
+                && payment is not { Authentication: null, CodeCheck: null, AddressCheck: null, Succeeded: null })
+            {
+                var result = new BankResultReported
+                {
+                    PaymentId = payment.PaymentId,
+                    OrderId = payment.OrderId,
+                    Authentication = payment.Authentication,
+                    CodeCheck = payment.CodeCheck,
+                    AddressCheck = payment.AddressCheck,
+                    Succeeded = payment.Succeeded,
+                };
+                yield return new OutboxMessage(read.EventId, result, read.TraceParent);
             }
         }
     }

@@ -53,7 +53,7 @@ public sealed partial class RoleTests(DemoShop shop)
     private static readonly string[] _notAudited =
     [
         "SendAlias", "SendBatch", "SendCloudEvents", "SendGoogleEvents", "SendGroup", "SendIdentify", "SendPage",
-        "SendScreen", "SendTrack", "PutProduct", "PutProducts", "PostFeedback", "Assess",
+        "SendScreen", "SendTrack", "PutProduct", "PutProducts", "PostFeedback", "Assess", "ReportBankResult",
         "ReceiveLogs", "ReceiveMetrics", "ReceiveTraces", "UploadImportFile",
         "SearchCustomers", "SearchListEntries", "ReadFeatures", "EstimatePlacement", "PreviewRecommendations",
         "SimulateRule", "PostWhatIf", "PreviewPromotion", "PreviewAudience", "ExplainRule", "ValidateRule",

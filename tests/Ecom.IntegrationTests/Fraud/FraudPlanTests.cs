@@ -185,7 +185,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         DecisionFilter[] filters =
         [
             new() { Search = "o40" }, new() { Case = GetId(Many + 1) }, new() { RelatedToCase = GetId(Many + 1) },
-            new() { Ring = GetId(19) }, new() { From = _now.AddHours(-10) },
+            new() { Ring = GetId(19) }, new() { From = _now.AddHours(-10) }, new() { StepUp = "abandoned" },
         ];
         foreach (var filter in filters)
         {
@@ -310,6 +310,8 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
 
         await AssertCheapAsync<FraudEngine>(async decisions =>
             Assert.NotNull((await decisions.DecideAsync(listed, Arrival.Request, default)).AlertId));
+        await AssertCheapAsync<FraudEngine>(async engine => Assert.NotNull(await engine.ReviseAsync(
+            $"p{(2 * Many) - 5}", new() { ThreeDsResult = "authenticated" }, Arrival.Request, default)));
     }
 
     [Fact]

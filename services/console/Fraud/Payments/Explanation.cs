@@ -15,7 +15,21 @@ public sealed record StoredDecision(
     string? TraceId,
     string? DegradedBecause = null,
     Risk? Risk = null,
-    bool StepUp = false);
+    bool StepUp = false,
+    Revision[]? Revisions = null);
+
+/// <summary>A decision as it stood at first, or after a result from the bank.</summary>
+public sealed record Revision(
+    DateTimeOffset At,
+    BankResult Result,
+    string[] Conflicts,
+    string Decision,
+    bool StepUp,
+    Risk? Risk,
+    Reason[] Reasons);
+
+public sealed record BankResult(
+    string? ThreeDsResult, string? CvcResult, string? AvsResult, bool? Succeeded, string? OrderId);
 
 public sealed record Risk(double Probability, long ExpectedLoss, double? Threshold, string Source, bool LiabilityShift);
 
@@ -23,11 +37,11 @@ public sealed record Prediction(int Version, double Score, double? Anomaly, stri
 
 public sealed record FeatureSentence(string Name, string Subject, string Text);
 
-/// <summary>A rule that matched, with its weight, or a feature that raised the model's log-odds.</summary>
+/// <summary>A rule or a feature of the model, with its weight or its contribution to the log-odds.</summary>
 public sealed record Reason(string Code, string Text, double? Weight, double? Contribution)
 {
-    /// <summary>The weight of a rule, or the share of the odds that would disappear without the feature.</summary>
-    public double Strength => Weight ?? 1 - Math.Exp(-Contribution ?? 0);
+    /// <summary>The weight of a rule, or the share of the odds that the reason adds or removes.</summary>
+    public double Strength => Weight ?? 1 - Math.Exp(-Math.Abs(Contribution ?? 0));
 
     /// <summary>Names the rule, list or model behind a reason code.</summary>
     public static string NameSource(string code) => code.Split(':') switch

@@ -16,11 +16,20 @@ public sealed record Payment(
     DateTimeOffset AttemptedAt,
     bool? Succeeded,
     bool? Fraud,
-    Guid? CaseId)
+    Guid? CaseId,
+    string? StepUpState = null,
+    double? Probability = null,
+    long? ExpectedLoss = null)
 {
-    public string Status => Decision switch { "Block" => "Blocked", "Review" => "Held", _ => "Allowed" };
+    public bool IsSteppedUp => StepUpState is "pending" or "abandoned";
 
-    public Tone Tone => Decision switch { "Block" => Tone.Bad, "Review" => Tone.Warning, _ => Tone.Good };
+    public string Status => NameStatus(Decision, IsSteppedUp);
+
+    public Tone Tone => IsSteppedUp ? Tone.Info
+        : Decision switch { "Block" => Tone.Bad, "Review" => Tone.Warning, _ => Tone.Good };
 
     public string? Outcome => Fraud switch { true => "Fraud", false => "Genuine", null => null };
+
+    public static string NameStatus(string decision, bool stepUp) =>
+        stepUp ? "Stepped up" : decision switch { "Block" => "Blocked", "Review" => "Held", _ => "Allowed" };
 }

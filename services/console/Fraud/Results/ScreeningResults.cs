@@ -15,7 +15,12 @@ public sealed record ResultCounts(
     long GenuineStopped,
     long GenuineStoppedAmount,
     long FraudMissed,
-    long FraudMissedAmount)
+    long FraudMissedAmount,
+    long SteppedUp,
+    long StepUpsCompleted,
+    long StepUpsFailed,
+    long StepUpsSkipped,
+    long StepUpsAbandoned)
 {
     public long Stopped => Held + Blocked;
 

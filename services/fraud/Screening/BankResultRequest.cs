@@ -1,0 +1,55 @@
+using System.Text.Json.Serialization;
+using Ecom.Fraud.Decisions;
+using Ecom.Shops.Cleaning;
+
+namespace Ecom.Fraud.Screening;
+
+/// <summary>What the bank said about a payment. Send at least one field. Unknown fields are rejected.</summary>
+/// <example>{"threeDsResult": "authenticated", "cvcResult": "match", "avsResult": "match", "succeeded": true}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record BankResultRequest
+{
+    /// <summary>The 3-D Secure result: authenticated, attempted, failed, unavailable, or the letter code.</summary>
+    public string? ThreeDsResult { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>The result of the security code check (CVC): match, mismatch, unchecked, or the letter code.</summary>
+    public string? CvcResult { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>
+    /// The result of the billing address check (AVS): match, partial, mismatch, unchecked, or the letter code.
+    /// </summary>
+    public string? AvsResult { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>Whether the bank authorised the payment.</summary>
+    public bool? Succeeded { get; init; }
+
+    /// <summary>The shop's id of the order, if it did not exist when the payment was assessed.</summary>
+    public string? OrderId { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
+    public Dictionary<string, string[]> Validate()
+    {
+        var result = ToResult();
+        (string Field, bool IsInvalid, string Problem)[] checks =
+        [
+            ("threeDsResult", ThreeDsResult is not null && result.ThreeDsResult is null,
+                "Must be authenticated, attempted, failed or unavailable."),
+            ("cvcResult", CvcResult is not null && result.CvcResult is null, "Must be match, mismatch or unchecked."),
+            ("avsResult", AvsResult is not null && result.AvsResult is null,
+                "Must be match, partial, mismatch or unchecked."),
+            ("orderId", OrderId is { } id && (id.Length > CleanText.MaxIdLength || Placeholders.Contains(id)),
+                $"Must be an id of at most {CleanText.MaxIdLength} characters."),
+            ("$", this == new BankResultRequest(), "Send threeDsResult, cvcResult, avsResult, succeeded or orderId."),
+        ];
+        return checks.Where(one => one.IsInvalid).ToDictionary(one => one.Field, one => new[] { one.Problem });
+    }
+
+    public BankResult ToResult() => new()
+    {
+        ThreeDsResult = PaymentChecks.Authentication(ThreeDsResult),
+        CvcResult = PaymentChecks.Code(CvcResult),
+        AvsResult = PaymentChecks.Address(AvsResult),
+        Succeeded = Succeeded,
+        OrderId = OrderId,
+    };
+}

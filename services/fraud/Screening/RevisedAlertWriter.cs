@@ -1,0 +1,182 @@
+using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Alerts;
+using Ecom.Fraud.Cases;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Labels;
+using Ecom.Fraud.Payments;
+using Ecom.Fraud.Rings;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
+using Microsoft.Extensions.Options;
+using Npgsql;
+
+namespace Ecom.Fraud.Screening;
+
+/// <summary>Raises, updates, resolves or reopens the alert of a payment whose decision is being revised.</summary>
+/// <remarks>
+/// A resolved alert gets an ordinary outcome, so that every consumer releases its orders. It labels no payment and
+/// clears no customer, because nobody has reviewed it.
+/// </remarks>
+internal sealed class RevisedAlertWriter(
+    AlertWriter alerts, RingStore rings, Outbox outbox, IOptions<FraudOptions> options)
+{
+    private const string By = "bank-result";
+
+    /// <returns>The decision with its alert, or null if the team's work takes precedence over it.</returns>
+    public async Task<Decision?> TryUpdateAsync(
+        NpgsqlConnection connection, PendingPayment pending, Decision revised, CancellationToken cancellation)
+    {
+        const string Label = $"""
+            select (select fraud from labels where payment_id = @PaymentId order by {LabelStore.Newest} limit 1),
+                {Planner.UsualPlans}
+            """;
+
+        var isMilder = revised.Action < pending.Decision!.Action || !revised.NeedsAlert;
+        var isFraud = await connection.ExecuteScalarAsync<bool?>(Label, new { revised.PaymentId }, cancellation);
+        if (isFraud == true && isMilder)
+        {
+            return null;
+        }
+
+        if (revised.AlertId is null)
+        {
+            return revised with { AlertId = await RaiseAsync(connection, pending, revised, cancellation) };
+        }
+
+        var (alert, caseState) = await LockAsync(connection, revised.PaymentId, cancellation);
+        if ((alert.State != AlertState.Open && alert.ClosedBy != By)
+            || (isMilder && caseState == CaseState.Investigating))
+        {
+            return null;
+        }
+
+        await PublishAsync(connection, await UpdateAsync(connection, alert, revised, cancellation), cancellation);
+        return revised with { AlertId = alert.AlertId };
+    }
+
+    private async Task<Guid?> RaiseAsync(
+        NpgsqlConnection connection, PendingPayment pending, Decision revised, CancellationToken cancellation)
+    {
+        var now = revised.Revisions[^1].At;
+        if (!revised.NeedsAlert || pending.Payment.Backfill || now - revised.AttemptedAt > options.Value.LateAfter)
+        {
+            return null;
+        }
+
+        // The payment joined its ring when it first arrived. A repeat changes no ring.
+        var ring = pending.Ring is { RingId: not null } plan && plan.Payment.Customer == revised.CustomerId
+            && await rings.LockAsync(connection, plan, cancellation) is { Changes: false } locked ? locked : null;
+        await connection.ExecuteAsync($"select {Planner.UsualPlans}", null, cancellation);
+        var payment = await PaymentReader.ReadAsync(connection, revised.PaymentId, cancellation);
+        return await alerts.RaiseAsync(
+            connection,
+            payment with { OrderId = revised.OrderId, Amount = revised.Amount },
+            revised with { DecidedAt = now },
+            ring,
+            cancellation);
+    }
+
+    // Cases are locked before alerts. A merge can move the payment or its alert while this waits.
+    private static async Task<(AlertRow Alert, string? CaseState)> LockAsync(
+        NpgsqlConnection connection, string paymentId, CancellationToken cancellation)
+    {
+        const string OfPayment = "alert_id = (select alert_id from alert_payments where payment_id = @paymentId)";
+
+        while (true)
+        {
+            var (caseId, state) = await connection.QuerySingleOrDefaultAsync<(Guid?, string?)>(
+                $"select case_id, state from cases where case_id = (select case_id from alerts where {OfPayment}) "
+                + "for update",
+                new { paymentId },
+                cancellation);
+            var alert = await connection.QuerySingleAsync<AlertRow>(
+                $"select {AlertRow.Columns} from alerts where {OfPayment} for update", new { paymentId }, cancellation);
+            if (alert.MergedInto is null && alert.CaseId == caseId)
+            {
+                return (alert, state);
+            }
+        }
+    }
+
+    private async Task<FraudAlertUpdated> UpdateAsync(
+        NpgsqlConnection connection, AlertRow alert, Decision revised, CancellationToken cancellation)
+    {
+        const string HasOthers = """
+            select exists (
+                select from alert_payments p
+                where alert_id = @AlertId and payment_id <> @PaymentId
+                    and (select decision <> 'Allow' from decisions d where d.payment_id = p.payment_id))
+            """;
+        const string Update = $"""
+            update alerts
+            set state = @state, outcome = @outcome, closed_at = @closedAt, closed_by = @closedBy, version = version + 1,
+                decision = @decision, score = @score, severity = greatest(severity, @severity), reason_codes = @codes
+            where alert_id = @AlertId
+            returning {AlertRow.Columns}
+            """;
+
+        var isOpen = revised.NeedsAlert || (alert.State == AlertState.Open
+            && await connection.ExecuteScalarAsync<bool>(
+                HasOthers, new { alert.AlertId, revised.PaymentId }, cancellation));
+        var outcome = isOpen ? null
+            : revised.Action == FraudDecision.Allow ? Outcome.FalsePositive : Outcome.Inconclusive;
+        var strictest = new[] { revised.Action, Enum.Parse<FraudDecision>(alert.Decision) }.Max();
+        var (now, score) = (revised.Revisions[^1].At, Math.Max(alert.Score, revised.Score));
+        var reasons = ShownReasons.Select(revised.Reasons);
+        var updated = await connection.QuerySingleAsync<AlertRow>(
+            Update,
+            new
+            {
+                alert.AlertId,
+                state = outcome is null ? AlertState.Open : Outcome.ToAlertState(outcome),
+                outcome,
+                closedAt = isOpen ? (DateTime?)null : now.UtcDateTime,
+                closedBy = isOpen ? null : By,
+                decision = strictest.ToString(),
+                score,
+                severity = (short)Severity.Compute(
+                    strictest, score, alert.Occurrences, alert.BaseAmount, alert.BaseCurrency, options.Value.Alerts),
+                codes = alert.ReasonCodes.Union(revised.NeedsAlert ? reasons.Select(one => one.Code) : []).ToArray(),
+            },
+            cancellation);
+        var change = !isOpen ? AlertChange.Resolved
+            : alert.State != AlertState.Open ? AlertChange.Reopened
+            : updated.Severity > alert.Severity ? AlertChange.Escalated
+            : AlertChange.Revised;
+        return updated.ToUpdate(change, now, By) with
+        {
+            PaymentId = revised.PaymentId,
+            OrderId = revised.OrderId,
+            RevisedDecision = revised.Action,
+            Risk = revised.Risk,
+            Reasons = reasons,
+        };
+    }
+
+    private async Task PublishAsync(
+        NpgsqlConnection connection, FraudAlertUpdated update, CancellationToken cancellation)
+    {
+        // A case that a person opened, or in which the team has resolved an alert, is left to the team.
+        const string UpdateCase = """
+            update cases
+            set state = case when @isOpen then 'open' else 'closed' end, outcome = @Outcome, note = null,
+                closed_at = case when not @isOpen then @UpdatedAt end, closed_by = case when not @isOpen then @By end,
+                snoozed_until = null, snoozed_severity = null, changed_at = @UpdatedAt, version = version + 1
+            where case_id = @CaseId and case when @isOpen then state = 'closed'
+                else state = 'open' and dedup_base is not null and not exists (
+                    select from alerts
+                    where case_id = @CaseId and merged_into is null and closed_by is distinct from @By) end
+            returning case_id, version, state, outcome, assignee, changed_at as at, @By as by,
+                case when @isOpen then 'reopen' else 'close' end as change
+            """;
+
+        var isOpen = update.Outcome is null;
+        var changed = await connection.QueryAsync<CaseEvent>(
+            UpdateCase, new { isOpen, update.CaseId, update.Outcome, update.UpdatedAt, By }, cancellation);
+        var notification = AlertNotification.From(update);
+        await EventLogStore.LockAsync(connection, cancellation);
+        await EventLogStore.AddAsync(
+            connection, [notification.Event, .. changed.Select(CaseWriter.ToEvent)], cancellation);
+        await outbox.AddAsync(connection, [notification.Message], cancellation);
+    }
+}

@@ -1,0 +1,104 @@
+using System.Diagnostics;
+using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Payments;
+using Ecom.Fraud.Rules;
+using Ecom.Fraud.Scoring;
+using Ecom.Messaging;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Fraud.Screening;
+
+/// <summary>Revises stored decisions when results from the bank arrive.</summary>
+/// <remarks>
+/// It uses the rules, model and costs of the first decision, so that only the result can change the decision. Call it
+/// on the connection that holds the payments' locks.
+/// </remarks>
+internal sealed class RevisionWriter(
+    CurrentRules rules,
+    RuleSetStore ruleSets,
+    CurrentModels models,
+    PolicyStore policies,
+    RevisedAlertWriter alerts,
+    Outbox outbox,
+    TimeProvider clock)
+{
+    /// <summary>Applies the new results of repeated payments. Those that affect no alert share one commit.</summary>
+    public async Task WriteAsync(
+        NpgsqlConnection connection, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
+    {
+        var simple = new List<(PendingPayment, Decision)>();
+        foreach (var pending in round)
+        {
+            var now = StoredTime.Truncate(clock.GetUtcNow());
+            if (pending is not { IsFirst: false, Decision: { } before }
+                || before.Record(pending.BankResult, pending.RejectsConflicts, now) is not { } recorded)
+            {
+                continue;
+            }
+
+            var revised = await EvaluateAsync(recorded, cancellation);
+            if (revised.Action == before.Action && revised.NeedsAlert == before.NeedsAlert)
+            {
+                simple.Add((pending, revised));
+                continue;
+            }
+
+            // The alert belongs to the result's trace, not to the batch's.
+            Activity.Current = pending.Trace;
+            revised = await alerts.TryUpdateAsync(connection, pending, revised, cancellation)
+                ?? recorded.Revise(new(before.Action, before.Score, before.Reasons) { Risk = before.Risk });
+            await CommitAsync(connection, [(pending, revised)], cancellation);
+            outbox.WakeRelay();
+        }
+
+        if (simple.Count > 0)
+        {
+            await CommitAsync(connection, simple, cancellation);
+        }
+    }
+
+    private async Task<Decision> EvaluateAsync(Decision decision, CancellationToken cancellation)
+    {
+        var newest = decision.Revisions[^1];
+        var checks = newest.Result.GetTexts();
+        if (decision.Action == FraudDecision.Block
+            || (checks.Count == 0 && !(decision.StepUp && newest.Result.EndsStepUp)))
+        {
+            return decision;
+        }
+
+        var (current, serving) = (rules.Snapshot, models.Snapshot);
+        var ruleSet = await ruleSets.FindAsync(decision.DecidedBy, cancellation) ?? current.Active;
+        var policy = await policies.FindAsync(decision.Policy ?? "", cancellation) ?? serving.Policy;
+        var model = decision.Prediction is not { Version: var version } ? null
+            : serving.Champion?.Version == version ? serving.Champion
+            : await models.FindAsync(version, cancellation);
+        decision = decision with { Listed = [.. decision.Listed.Union(current.Lists.FindHits(checks, newest.At))] };
+        var facts = decision.Facts;
+        var assessment = model?.Assess(facts.Vector, policy, decision.Amount.BaseAmount);
+        facts = facts with
+        {
+            Opinion = assessment?.Prediction ?? facts.Opinion,
+            CanStepUp = facts.CanStepUp && decision.StepUp,
+        };
+        return decision.Revise(RiskCombiner.Decide(ruleSet, facts, policy, assessment));
+    }
+
+    private static async Task CommitAsync(
+        NpgsqlConnection connection,
+        List<(PendingPayment Pending, Decision Revised)> revisions,
+        CancellationToken cancellation)
+    {
+        await using var batch = new NpgsqlBatch(connection);
+        revisions.ForEach(one => DecisionUpdateQuery.Add(batch, one.Revised));
+        batch.Add(LockStore.CommitAndKeep);
+        await batch.ExecuteNonQueryAsync(cancellation);
+        foreach (var (pending, revised) in revisions)
+        {
+            Telemetry.CountRevision(pending.Decision!, revised);
+            pending.SetStored(revised);
+        }
+    }
+}
