@@ -1,5 +1,6 @@
 using System.Globalization;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Vocabulary;
 
