@@ -16,8 +16,11 @@ internal static class Aggregator
 
         switch (definition.Aggregation)
         {
-            case Aggregation.Distinct:
-                partial.AddMember(shopEvent.Text(definition.Of!.Value)!, shopEvent.AtMs);
+            case Aggregation.Distinct or Aggregation.FirstSeen:
+                partial.AddMember(
+                    shopEvent.Text(definition.Of!.Value)!,
+                    definition.Aggregation == Aggregation.Distinct ? shopEvent.AtMs : Mirror(shopEvent.AtMs));
+                partial.LimitMembers(definition.MaxMembers ?? int.MaxValue);
                 return false;
             case Aggregation.Last:
                 partial.UpdateLast(CreateRegister(definition, shopEvent));
@@ -30,6 +33,12 @@ internal static class Aggregator
         AddToTiles(partial, definition, levels, shopEvent);
         return !levels.IsEmpty && definition.Aggregation is Aggregation.Count or Aggregation.Sum or Aggregation.Mean;
     }
+
+    /// <summary>
+    /// Converts a first time to or from its stored form. It lies in the far future and is greater for earlier times, so
+    /// that merging and pruning, which keep the newest members, keep the earliest.
+    /// </summary>
+    public static long Mirror(long atMs) => (1L << 46) - atMs;
 
     private static void AddToTiles(
         PartialAggregate partial, FeatureDefinition definition, ReadOnlySpan<TileLevel> levels, ShopEvent shopEvent)

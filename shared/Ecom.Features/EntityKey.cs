@@ -46,8 +46,17 @@ public enum EntityKind
     /// <summary>The entire shop, which is a single entity.</summary>
     Shop,
 
-    /// <summary>An e-mail address, by its keyed hash.</summary>
+    /// <summary>A mailbox, by the keyed hash of its normalised e-mail address.</summary>
     Email,
+
+    /// <summary>A phone number, by its keyed hash.</summary>
+    Phone,
+
+    /// <summary>The cards that share their first six digits.</summary>
+    CardRange,
+
+    /// <summary>The frauds of a card. They are stored apart from the card's state, which expires.</summary>
+    StolenCard,
 }
 
 /// <summary>Identifies an entity.</summary>

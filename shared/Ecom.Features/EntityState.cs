@@ -38,8 +38,9 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
     /// <param name="readFromMs">
     /// The earliest instant that will be read. Data that no such read can use is skipped.
     /// </param>
+    /// <param name="subset">The definitions to update, or null for all.</param>
     /// <returns>True if the event changed a count or a sum.</returns>
-    public bool Add(ShopEvent shopEvent, long? readFromMs = null)
+    public bool Add(ShopEvent shopEvent, long? readFromMs = null, FeatureSet? subset = null)
     {
         ArgumentNullException.ThrowIfNull(shopEvent);
         if (kind == EntityKind.Visitor && FeatureSet.Links(kind, shopEvent))
@@ -59,7 +60,7 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
         foreach (var slot in set.GetSlots(kind, shopEvent.Kind))
         {
             var definition = set.GetDefinitions(kind)[slot];
-            if (!definition.Accepts(shopEvent))
+            if (!definition.Accepts(shopEvent) || subset?.GetDefinitions(kind).Contains(definition) == false)
             {
                 continue;
             }

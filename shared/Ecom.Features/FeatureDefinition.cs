@@ -31,6 +31,9 @@ public enum Aggregation
 
     /// <summary>Seconds from the oldest event of the window to the instant of the read.</summary>
     TimeSinceFirst,
+
+    /// <summary>The earliest distinct texts, each with its first time. They last as long as the entity does.</summary>
+    FirstSeen,
 }
 
 /// <summary>The type of a feature's value.</summary>
@@ -96,10 +99,14 @@ public sealed record FeatureDefinition
     public Tiling Tiling { get; init; }
 
     /// <summary>
-    /// One or more windows of 1 minute to 365 days, in whole minutes. See <see cref="Tiles"/> for what a window
-    /// covers.
+    /// One or more windows of 1 minute to 365 days, in whole minutes, or <see cref="Tiles.Forever"/>. See
+    /// <see cref="Tiles"/> for what a window covers.
     /// </summary>
     public required IReadOnlyList<TimeSpan> Windows { get; init; }
+
+    /// <summary>How many distinct texts are retained, if fewer than <see cref="FeatureSet.MemberCap"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int? MaxMembers { get; init; }
 
     /// <summary>The value when no event is in the window. Null, the default, means that the value is missing.</summary>
     public double? Default { get; init; }
@@ -138,7 +145,8 @@ public sealed record FeatureDefinition
     public TileLevel GetLevel(TimeSpan window) => Tiles.GetLevel(window, Tiling);
 
     private static string WindowName(TimeSpan window) =>
-        window.Ticks % TimeSpan.TicksPerDay == 0 ? $"{window.Ticks / TimeSpan.TicksPerDay}d"
+        window == Tiles.Forever ? "ever"
+        : window.Ticks % TimeSpan.TicksPerDay == 0 ? $"{window.Ticks / TimeSpan.TicksPerDay}d"
         : window.Ticks % TimeSpan.TicksPerHour == 0 ? $"{window.Ticks / TimeSpan.TicksPerHour}h"
         : $"{window.Ticks / TimeSpan.TicksPerMinute}m";
 }

@@ -20,14 +20,24 @@ public sealed class FeatureMemory(FeatureSet set)
         }
     }
 
-    internal void Add(EntityKey entity, ShopEvent shopEvent)
+    /// <summary>Adds an event to some of the definitions only, such as those of a payment's late outcome.</summary>
+    public void Add(ShopEvent shopEvent, FeatureSet subset)
+    {
+        ArgumentNullException.ThrowIfNull(subset);
+        foreach (var entity in subset.GetAffectedEntities(shopEvent))
+        {
+            Add(entity, shopEvent, subset);
+        }
+    }
+
+    internal void Add(EntityKey entity, ShopEvent shopEvent, FeatureSet? subset = null)
     {
         if (!_states.TryGetValue(entity, out var state))
         {
             _states[entity] = state = new EntityState(set, entity.Kind);
         }
 
-        state.Add(shopEvent);
+        state.Add(shopEvent, subset: subset);
     }
 
     internal void Clear() => _states.Clear();

@@ -28,6 +28,9 @@ internal static class FeatureReader
                 ? ((atMs - last) / 1000.0, null, last)
                 : default,
             Aggregation.Distinct => Distinct(partial, definition, window, atMs),
+            Aggregation.FirstSeen => partial.Members.Count == 0
+                ? default
+                : (partial.Members.Count, null, Aggregator.Mirror(partial.Members.Values.Min())),
             _ => Last(partial, definition, window, atMs),
         };
 
@@ -99,7 +102,7 @@ internal static class FeatureReader
             }
         }
 
-        var shown = Math.Min(count, FeatureSet.MemberCap);
+        var shown = Math.Min(count, definition.MaxMembers ?? FeatureSet.MemberCap);
         return newest is null ? default : (shown / (double)definition.Divisor, null, newest);
     }
 
@@ -122,7 +125,8 @@ internal static class FeatureReader
             }
         }
 
-        return Math.Min(count + (isNew ? 1 : 0), FeatureSet.MemberCap) / (double)definition.Divisor;
+        return Math.Min(count + (isNew ? 1 : 0), definition.MaxMembers ?? FeatureSet.MemberCap)
+            / (double)definition.Divisor;
     }
 
     private static (double?, string?, long?) Last(

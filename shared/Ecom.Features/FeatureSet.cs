@@ -228,7 +228,8 @@ public sealed partial class FeatureSet
             "it needs events, each once");
         Require(definition.Windows.Count > 0, "it needs a window");
         Require(
-            definition.Windows.All(window => window >= TimeSpan.FromMinutes(1) && window <= Tiles.LongestWindow
+            definition.Windows.All(window => window >= TimeSpan.FromMinutes(1)
+                && (window <= Tiles.LongestWindow || window == Tiles.Forever)
                 && window.Ticks % TimeSpan.TicksPerMinute == 0),
             "a window is 1 minute to 365 days in whole minutes");
         Require(definition.Divisor >= 1, "a divisor is at least 1");
@@ -250,7 +251,7 @@ public sealed partial class FeatureSet
     {
         Aggregation.Sum or Aggregation.Mean or Aggregation.Min or Aggregation.Max =>
             definition.Of is { } number && !IsText(number),
-        Aggregation.Distinct => definition.Of is { } text && IsText(text),
+        Aggregation.Distinct or Aggregation.FirstSeen => definition.Of is { } text && IsText(text),
         Aggregation.Last => definition.Of is { } any && IsText(any) == (definition.Type == FeatureType.Text),
         _ => definition.Of is null,
     };

@@ -99,10 +99,16 @@ internal sealed class PartialAggregate
             }
         }
 
-        if (Members.Count > FeatureSet.MemberCap)
+        LimitMembers(retention.MaxMembers);
+    }
+
+    /// <summary>Drops all but the newest members.</summary>
+    public void LimitMembers(int max)
+    {
+        if (Members.Count > max)
         {
             foreach (var (member, _) in Members.OrderByDescending(member => member.Value)
-                .ThenBy(member => member.Key, StringComparer.Ordinal).Skip(FeatureSet.MemberCap).ToArray())
+                .ThenBy(member => member.Key, StringComparer.Ordinal).Skip(max).ToArray())
             {
                 Members.Remove(member);
             }

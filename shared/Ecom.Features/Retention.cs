@@ -8,7 +8,8 @@ namespace Ecom.Features;
 /// The retention of tiles by level, in milliseconds. It is 0 for levels that the definition does not use.
 /// </param>
 /// <param name="MembersMs">The retention of a distinct count's members, in milliseconds.</param>
-internal sealed record Retention(long[] TilesMs, long MembersMs)
+/// <param name="MaxMembers">The maximum number of members.</param>
+internal sealed record Retention(long[] TilesMs, long MembersMs, int MaxMembers)
 {
     /// <summary>The letters of tile levels in stored fields.</summary>
     public const string Letters = "mhdl";
@@ -40,12 +41,13 @@ internal sealed record Retention(long[] TilesMs, long MembersMs)
             tiles[(int)level.Key] = Tiles.RetentionMs(level.Key, level.Max());
         }
 
-        return new Retention(tiles, Tiles.MemberRetentionMs(definition.Windows.Max()));
+        return new Retention(
+            tiles, Tiles.MemberRetentionMs(definition.Windows.Max()), definition.MaxMembers ?? FeatureSet.MemberCap);
     }
 
     /// <summary>
     /// Encodes each definition as <c>name m60000:7260000 s1:612000000;</c> with the letter, length and retention of its
-    /// tiles and of its members (s).
+    /// tiles and of its members (s). A lower limit on members is written as <c>#25</c>.
     /// </summary>
     public static string Encode(FeatureDefinition[] definitions, Retention[] retentions)
     {
@@ -53,6 +55,11 @@ internal sealed record Retention(long[] TilesMs, long MembersMs)
         foreach (var (definition, retention) in definitions.Zip(retentions))
         {
             text.Append(definition.Name);
+            if (definition.MaxMembers is { } max)
+            {
+                text.Append(CultureInfo.InvariantCulture, $" #{max}");
+            }
+
             foreach (var (level, retentionMs) in retention.TilesMs.Index().Where(pair => pair.Item > 0))
             {
                 text.Append(

@@ -83,97 +83,6 @@ public enum ShopEventKind
     ProductPaidFor,
 }
 
-/// <summary>The fields of a <see cref="ShopEvent"/> that definitions can name.</summary>
-public enum EventField
-{
-    /// <summary>Known customer (text).</summary>
-    Customer,
-
-    /// <summary>Anonymous id (text).</summary>
-    Anonymous,
-
-    /// <summary>Product (text).</summary>
-    Product,
-
-    /// <summary>Category path (text).</summary>
-    Category,
-
-    /// <summary>Session (text).</summary>
-    Session,
-
-    /// <summary>Device (text).</summary>
-    Device,
-
-    /// <summary>Hash of the IP address (text).</summary>
-    Ip,
-
-    /// <summary>Hash of the network (text).</summary>
-    IpNetwork,
-
-    /// <summary>Country of the IP address (text).</summary>
-    IpCountry,
-
-    /// <summary>Hash of the card (text).</summary>
-    Card,
-
-    /// <summary>Country of the card's issuer (text).</summary>
-    CardCountry,
-
-    /// <summary>Billing country (text).</summary>
-    BillingCountry,
-
-    /// <summary>Shipping country (text).</summary>
-    ShippingCountry,
-
-    /// <summary>Hash of the e-mail address (text).</summary>
-    Email,
-
-    /// <summary>Domain of the e-mail address (text).</summary>
-    EmailDomain,
-
-    /// <summary>Merchant or card terminal (text).</summary>
-    Terminal,
-
-    /// <summary>Hash of the billing address (text).</summary>
-    BillingAddress,
-
-    /// <summary>Hash of the shipping address (text).</summary>
-    ShippingAddress,
-
-    /// <summary>Whether the processor accepted the payment, as "true" or "false" (text).</summary>
-    Succeeded,
-
-    /// <summary>Money in minor units of the shop's base currency (number).</summary>
-    Amount,
-
-    /// <summary>Natural logarithm of the amount + 1, in thousandths (number).</summary>
-    LogAmount,
-
-    /// <summary>Square of <see cref="LogAmount"/> (number).</summary>
-    LogAmountSquared,
-
-    /// <summary>Units (number).</summary>
-    Quantity,
-
-    /// <summary>Rating in hundredths: 100 to 500 (number).</summary>
-    Rating,
-
-    /// <summary>Whether the amount is small, like that of a voucher, as "true" or "false" (text).</summary>
-    IsSmall,
-
-    /// <summary>The amount before discounts (number).</summary>
-    ListAmount,
-
-    /// <summary>The shop's cost (number).</summary>
-    Cost,
-
-    /// <summary>The coupon code (text).</summary>
-    Coupon,
-
-    /// <summary>The name of a custom event (text).</summary>
-    Name,
-}
-
 /// <summary>A flattened event. It is the only input of the feature engine, both online and offline.</summary>
 /// <remarks>Made from contract messages by <see cref="ShopEvents"/>, or read from the event history.</remarks>
 public sealed record ShopEvent
@@ -211,7 +120,7 @@ public sealed record ShopEvent
     /// <summary>Order, refund or payment number; null if it has none.</summary>
     public string? Reference { get; init; }
 
-    /// <summary>The id of the refunded order. Null if it was not provided or the event is not a refund.</summary>
+    /// <summary>The id of the order that is refunded or assessed, or null if there is none.</summary>
     public string? Order { get; init; }
 
     /// <summary>The category path, or null if not provided.</summary>
@@ -258,6 +167,30 @@ public sealed record ShopEvent
 
     /// <summary>Hash of the shipping address; null if unknown.</summary>
     public string? ShippingAddress { get; init; }
+
+    /// <summary>Hash of the normalised e-mail address; null if unknown.</summary>
+    public string? Mailbox { get; init; }
+
+    /// <summary>Hash of the phone number; null if unknown.</summary>
+    public string? Phone { get; init; }
+
+    /// <summary>Hash of the normalised billing address; null if unknown.</summary>
+    public string? NormalizedBillingAddress { get; init; }
+
+    /// <summary>Hash of the normalised shipping address; null if unknown.</summary>
+    public string? NormalizedShippingAddress { get; init; }
+
+    /// <summary>Whether the e-mail domain is disposable; null if unknown.</summary>
+    public bool? EmailIsDisposable { get; init; }
+
+    /// <summary>Whether the IP address belongs to a proxy; null if unknown.</summary>
+    public bool? IpIsProxy { get; init; }
+
+    /// <summary>Whether the buyer was new when the payment was assessed; null if unknown.</summary>
+    public bool? IsNewBuyer { get; init; }
+
+    /// <summary>Whether the first decision blocked the payment; null if it has not been assessed.</summary>
+    public bool? IsBlocked { get; init; }
 
     /// <summary>First digits of the card's number; null if unknown.</summary>
     public string? CardBin { get; init; }
@@ -357,6 +290,20 @@ public sealed record ShopEvent
         EventField.Succeeded => ToText(Succeeded),
         EventField.Coupon => Coupon,
         EventField.Name => Name,
+        EventField.Mailbox => Mailbox ?? Email,
+        EventField.Phone => Phone,
+        EventField.Address =>
+            NormalizedShippingAddress ?? ShippingAddress ?? NormalizedBillingAddress ?? BillingAddress,
+        EventField.CardRange => CardBin is { Length: > 6 } ? CardBin[..6] : CardBin,
+        EventField.Buyer => Customer ?? Mailbox ?? Email ?? Anonymous ?? Card,
+        EventField.Purchase => Order ?? Reference,
+        EventField.Payment => Reference,
+        EventField.CheckFailed =>
+            ToText(CodeCheck == "mismatch" || AddressCheck == "mismatch" || Authentication == "failed"),
+        EventField.Authentication => Authentication,
+        EventField.HasGiftCards => ToText(GiftCards > 0),
+        EventField.IsNewBuyer => ToText(IsNewBuyer),
+        EventField.IsBlocked => ToText(IsBlocked == true),
         EventField.IsSmall => Amount is { } amount ? ToText(amount <= SmallAmount) : null,
         _ => null,
     };
@@ -385,13 +332,15 @@ public sealed record ShopEvent
         EntityKind.Device => Device,
         EntityKind.Ip => Ip,
         EntityKind.IpNetwork => IpNetwork,
-        EntityKind.Card => Card,
+        EntityKind.Card or EntityKind.StolenCard => Card,
         EntityKind.Category => Category,
         EntityKind.Terminal => Terminal,
         EntityKind.EmailDomain => EmailDomain,
-        EntityKind.Address => ShippingAddress ?? BillingAddress,
+        EntityKind.Address => Text(EventField.Address),
         EntityKind.Shop => Shop,
-        EntityKind.Email => Email,
+        EntityKind.Email => Text(EventField.Mailbox),
+        EntityKind.Phone => Phone,
+        EntityKind.CardRange => Text(EventField.CardRange),
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 

@@ -53,6 +53,9 @@ public static class Tiles
     /// <summary>The longest window that a definition may have.</summary>
     public static readonly TimeSpan LongestWindow = TimeSpan.FromDays(365);
 
+    /// <summary>The window of rare events that must never be forgotten: a hundred years.</summary>
+    public static readonly TimeSpan Forever = TimeSpan.FromDays(36_500);
+
     private static readonly long[] _lengths =
     [
         TimeSpan.MillisecondsPerMinute, TimeSpan.MillisecondsPerHour, TimeSpan.MillisecondsPerDay,

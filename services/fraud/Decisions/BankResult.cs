@@ -65,6 +65,9 @@ internal sealed record BankResult
         var vector = NamedVector.From(facts.Vector);
         var values = vector.Values.ToArray();
         Set("is_authenticated", ThreeDsResult, "authenticated");
+        Set("authentication_failed", ThreeDsResult, "failed");
+        Set("authentication_attempted", ThreeDsResult, "attempted");
+        Set("address_check_partial", AvsResult, "partial");
         Set("code_check_failed", CvcResult, "mismatch");
         Set("address_check_failed", AvsResult, "mismatch");
         return facts with

@@ -32,6 +32,9 @@ internal sealed record Decision
     /// <summary>Whether to ask for 3-D Secure. The decision then applies if that is not possible.</summary>
     public bool StepUp { get; init; }
 
+    /// <summary>Whether it is this decision, and not the bank, that keeps the payment from being paid.</summary>
+    public bool StopsPayment => Action == FraudDecision.Block && !StepUp && !Backfill && Succeeded != false;
+
     /// <summary>The reasons, strongest first.</summary>
     public required IReadOnlyList<FraudReason> Reasons { get; init; }
 

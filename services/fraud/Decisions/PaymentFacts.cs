@@ -14,6 +14,7 @@ internal sealed record PaymentFacts
         "card", "card_scheme", "card_country", "customer", "device", "ip", "ip_network", "ip_country", "email",
         "email_domain", "billing_country", "shipping_country", "currency", "billing_address", "shipping_address",
         "terminal", "card_bin", "card_funding", "address_check", "code_check", "authentication",
+        "mailbox", "phone", "normalized_billing_address", "normalized_shipping_address",
     ];
 
     /// <summary>The numeric features by name. An absent or null value is missing.</summary>
@@ -47,6 +48,8 @@ internal sealed record PaymentFacts
             payment.EmailDomain, payment.BillingCountry, payment.ShippingCountry, payment.Amount.Currency,
             payment.BillingAddressHash, payment.ShippingAddressHash, payment.TerminalId,
             payment.CardBin, payment.CardFunding, payment.AddressCheck, payment.CodeCheck, payment.Authentication,
+            payment.MailboxHash, payment.PhoneHash, payment.NormalizedBillingAddressHash,
+            payment.NormalizedShippingAddressHash,
         ];
         return TextNames.Zip(values).Where(pair => pair.Second is not null)
             .ToDictionary(pair => pair.First, pair => pair.Second!);

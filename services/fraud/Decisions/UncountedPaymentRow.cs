@@ -35,14 +35,15 @@ internal sealed record UncountedPaymentRow(string PaymentId, ShopEvent Event, bo
 
         // Count the payment as it first arrived, ignoring later differences, because a rebuild sees only that version.
         var first = pending.IsFirst
-            ? pending.Event
-            : PaymentVector.ToEvent(await PaymentReader.ReadAsync(connection, decision.PaymentId, cancellation));
+            ? PaymentVector.ToCounted(pending.Event, decision.Vector, decision.StopsPayment)
+            : PaymentVector.ToCounted(
+                (await PaymentReader.ReadRowsAsync(connection, [decision.PaymentId], cancellation))[0]);
         return new UncountedPaymentRow(
             decision.PaymentId, first with { Succeeded = outcome }, !decision.AttemptCounted, hasOutcome);
     }
 
     /// <summary>
-    /// Returns the combined feature deltas of the payments. An outcome adds something only if it is a decline.
+    /// Returns the combined feature deltas of the payments. An outcome adds only declines and late checks.
     /// </summary>
     public static IReadOnlyList<EntityDelta> Fold(IReadOnlyList<UncountedPaymentRow> payments) =>
         [.. FraudFeatures.Attempts.Fold(GetAttempts(payments)), .. FraudFeatures.Outcomes.Fold(GetOutcomes(payments))];
@@ -74,6 +75,11 @@ internal sealed record UncountedPaymentRow(string PaymentId, ShopEvent Event, bo
     [
         .. payments.Where(payment => payment is { HasOutcome: true, Event.Succeeded: false })
             .Select(payment => Message(PaymentIds.Outcome(payment.PaymentId), payment.Event)),
+
+        // Checks are a message of their own, because they can follow a decline that has been counted.
+        .. payments.Where(payment => !payment.HasAttempt
+                && (payment.Event.Authentication is not null || payment.Event.Text(EventField.CheckFailed) == "true"))
+            .Select(payment => Message(PaymentIds.Checks(payment.PaymentId), payment.Event with { Succeeded = null })),
     ];
 
     private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>> Message(Guid id, ShopEvent payment) =>

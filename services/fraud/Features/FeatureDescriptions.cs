@@ -166,6 +166,10 @@ internal static partial class FeatureDescriptions
         ["currency"] = (null, "Currency of the payment, such as GBP."),
         ["billing_address"] = (null, "Billing address, as a hash: use it with a list of addresses."),
         ["shipping_address"] = (null, "Shipping address, as a hash: use it with a list of addresses."),
+        ["mailbox"] = (null, "The normalised e-mail address, as a hash. All spellings of a mailbox have the same."),
+        ["phone"] = (null, "The phone number, as a hash: use it with a list of phone numbers."),
+        ["normalized_billing_address"] = (null, "The normalised billing address, as a hash."),
+        ["normalized_shipping_address"] = (null, "The normalised shipping address, as a hash."),
         ["terminal"] = (null, "Merchant or card terminal."),
         ["card_bin"] = (null, "First six to eight digits of the card's number, which name its bank."),
         ["card_funding"] = (null, "Funding type of the card: credit, debit or prepaid."),
@@ -179,6 +183,11 @@ internal static partial class FeatureDescriptions
     /// <param name="currency">The shop's base currency.</param>
     public static (string? Unit, string Text) Describe(string name, string currency)
     {
+        if (SignalDescriptions.Find(name) is { } signal)
+        {
+            return (signal.Unit, $"{signal.Text}.");
+        }
+
         if (_others.TryGetValue(name, out var other))
         {
             return other;
@@ -212,6 +221,11 @@ internal static partial class FeatureDescriptions
     /// <param name="currency">The shop's base currency.</param>
     public static string Sentence(string name, double value, double usual, string currency)
     {
+        if (SignalDescriptions.Find(name) is { } signal)
+        {
+            return SignalDescriptions.Sentence(signal, value);
+        }
+
         var plain = name.Replace(WithThis, "", StringComparison.Ordinal);
         if (_flags.TryGetValue(name, out var fact))
         {

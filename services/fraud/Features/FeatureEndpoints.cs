@@ -18,8 +18,9 @@ internal static class FeatureEndpoints
             .WithName(nameof(GetFeatures))
             .WithSummary("Returns the current features of an entity.")
             .WithDescription(
-                "The entity is customer, card, device, ip, address, ipNetwork, emailDomain or terminal. Cards and "
-                + "addresses are identified by their hash.")
+                "The entity is customer, card, device, ip, address, ipNetwork, email, phone, cardRange, stolenCard, "
+                + "emailDomain or terminal. Cards and phones are identified by their hash, and postal and e-mail "
+                + "addresses by their normalised hash.")
             .RequireScope(Scopes.Fraud);
 
     internal static string Unknown(string entity, IEnumerable<string> known) =>

@@ -27,7 +27,8 @@ internal sealed class FeatureWriter
     public FeatureWriter(NpgsqlDataSource database, OnlineFeatures online, ErasedIds erased)
     {
         (_database, _online, _erased) = (database, online, erased);
-        Set = new FeatureSet(online.Set.Definitions.Except(FraudFeatures.Outcomes.Definitions));
+        Set = new FeatureSet(online.Set.Definitions.Except(
+            FraudFeatures.Outcomes.Definitions.Except(FraudFeatures.Attempts.Definitions)));
         _groups = new MessageBatcher<ReceivedMessage>(MaxBatchSize, RecordAsync, linger: _batchDelay);
     }
 
@@ -137,7 +138,8 @@ internal sealed class FeatureWriter
     public static IEnumerable<(string Customer, EntityKey Entity)> GetSightings(ShopEvent shopEvent) =>
         shopEvent.Customer is not { } customer
             ? []
-            : new[] { EntityKind.Card, EntityKind.Device, EntityKind.Ip, EntityKind.IpNetwork, EntityKind.Address }
+            : CountTable.Identifiers.Select(identifier => identifier.Kind)
+                .Where(kind => kind is not (EntityKind.Customer or EntityKind.Shop))
                 .Where(kind => shopEvent.EntityId(kind) is not null)
                 .Select(kind => (customer, new EntityKey(kind, shopEvent.EntityId(kind)!)));
 }

@@ -11,7 +11,8 @@ namespace Ecom.Fraud.Features;
 /// Computes the numeric features of a payment. They are the input of rules and models and are stored with the decision.
 /// </summary>
 /// <remarks>
-/// A missing value matches no rule. See <see cref="PaymentRisk"/> and <see cref="RingFeatures"/> for the definitions.
+/// A missing value matches no rule. See <see cref="PaymentRisk"/>, <see cref="RingFeatures"/> and
+/// <see cref="PaymentSignals"/> for the definitions.
 /// </remarks>
 internal static class PaymentVector
 {
@@ -35,18 +36,26 @@ internal static class PaymentVector
     [
         EntityKind.Card, EntityKind.Device, EntityKind.Ip, EntityKind.Customer, EntityKind.Visitor,
         EntityKind.IpNetwork, EntityKind.Address, EntityKind.EmailDomain, EntityKind.Terminal, EntityKind.Shop,
-        EntityKind.Email,
+        EntityKind.Email, EntityKind.Phone, EntityKind.CardRange, EntityKind.StolenCard,
     ];
 
     /// <summary>The names of all features, in vector order.</summary>
-    public static IReadOnlyList<string> Names { get; } = [.. PaymentRisk.Names, .. RingFeatures.Names];
+    public static IReadOnlyList<string> Names { get; } =
+        [.. PaymentRisk.Names, .. RingFeatures.Names, .. PaymentSignals.Names];
+
+    /// <summary>The features that models are trained on. Of the count table, they get only the scores.</summary>
+    public static IReadOnlyList<string> ModelNames { get; } =
+    [
+        .. PaymentRisk.Names, .. RingFeatures.Names,
+        .. PaymentSignals.All.Where(signal => !signal.IsDetail).Select(signal => signal.Name),
+    ];
 
     /// <summary>The name list shared by all newly computed vectors.</summary>
     public static VectorNames Shape { get; } = new(Names);
 
     /// <summary>The features that need no Redis: those of the payment itself, and those of its ring.</summary>
     public static IReadOnlySet<string> KnownWithoutHistory { get; } =
-        PaymentRisk.OwnNames.Concat(RingFeatures.Names).ToHashSet();
+        PaymentRisk.OwnNames.Concat(RingFeatures.Names).Concat(PaymentSignals.OwnNames).ToHashSet();
 
     /// <summary>
     /// Converts a payment to a feature engine event. The result does not depend on how the payment arrived.
@@ -59,9 +68,32 @@ internal static class PaymentVector
             EventId = PaymentIds.Attempt(payment.PaymentId),
             Source = payment.Source with { IsBot = false },
         })[0];
-        var small = SmallAmount * Currencies.MinorUnitsPerEuro(payment.Amount.BaseCurrency);
-        return small == attempt.SmallAmount ? attempt : attempt with { SmallAmount = small };
+
+        // The feature store neither uses nor stores these.
+        return attempt with
+        {
+            SmallAmount = SmallAmount * Currencies.MinorUnitsPerEuro(payment.Amount.BaseCurrency),
+            Order = payment.OrderId,
+            Mailbox = payment.MailboxHash,
+            Phone = payment.PhoneHash,
+            NormalizedBillingAddress = payment.NormalizedBillingAddressHash,
+            NormalizedShippingAddress = payment.NormalizedShippingAddressHash,
+            EmailIsDisposable = payment.EmailIsDisposable,
+            IpIsProxy = payment.IpIsProxy,
+        };
     }
+
+    /// <summary>Returns the event of a stored payment as it is counted.</summary>
+    public static ShopEvent ToCounted(PaymentRow row) =>
+        ToEvent(row.ToPayment()) with { IsNewBuyer = row.NewBuyer, IsBlocked = row.Blocked };
+
+    /// <summary>Returns the event of a payment as it is counted, with what its assessment found.</summary>
+    public static ShopEvent ToCounted(ShopEvent attempt, IReadOnlyDictionary<string, double?> vector, bool isBlocked) =>
+        attempt with { IsNewBuyer = IsNewBuyer(vector), IsBlocked = isBlocked };
+
+    /// <summary>Returns whether the buyer was new, or null if the history was unavailable.</summary>
+    public static bool? IsNewBuyer(IReadOnlyDictionary<string, double?> vector) =>
+        vector.GetValueOrDefault(PaymentSignals.NewBuyer) is { } isNew ? isNew > 0 : null;
 
     /// <summary>
     /// Returns the feature engine event for a label, with the payment's entities and the time at which the label became
@@ -75,23 +107,26 @@ internal static class PaymentVector
     };
 
     /// <summary>Returns the entities whose state is needed to assess a payment.</summary>
+    /// <remarks>Payments that were stored without normalised hashes are counted under their exact ones.</remarks>
     public static IReadOnlyList<EntityKey> GetEntities(ShopEvent payment) =>
     [
         .. _kinds.Select(kind => (Kind: kind, Id: payment.EntityId(kind)))
+            .Append((Kind: EntityKind.Email, Id: payment.Email))
+            .Append((Kind: EntityKind.Address, Id: payment.ShippingAddress ?? payment.BillingAddress))
             .Where(entity => entity.Id is not null)
-            .Select(entity => new EntityKey(entity.Kind, entity.Id!)),
+            .Select(entity => new EntityKey(entity.Kind, entity.Id!))
+            .Distinct(),
     ];
 
     /// <summary>Returns the entities that no other payment may change while this one is assessed.</summary>
     /// <remarks>
-    /// Entities that most payments share (network, e-mail domain, terminal and shop) are not locked, because that would
-    /// serialize the whole shop. Concurrent batches may therefore miss each other in these counts. The e-mail address
-    /// is not locked either, because only frauds are counted for it.
+    /// Entities that most payments share (network, card range, e-mail domain, terminal and shop) are not locked,
+    /// because that would serialize the whole shop. Concurrent batches may therefore miss each other in these counts.
     /// </remarks>
     public static IEnumerable<EntityKey> GetLockKeys(ShopEvent payment) => GetEntities(payment).Where(
         entity => entity.Kind is not (
             EntityKind.IpNetwork or EntityKind.EmailDomain or EntityKind.Terminal or EntityKind.Shop
-            or EntityKind.Email));
+            or EntityKind.CardRange or EntityKind.StolenCard));
 
     /// <summary>Computes the vector of a payment.</summary>
     /// <param name="payment">The payment.</param>
@@ -99,13 +134,16 @@ internal static class PaymentVector
     /// <param name="ring">The values of <see cref="RingFeatures"/>.</param>
     /// <param name="countries">The coordinates of countries, or null if none are configured.</param>
     /// <param name="zone">The shop's time zone, or null for UTC.</param>
+    /// <param name="baselines">What is usual in the shop, or null for a shop without history.</param>
     public static NamedVector Compute(
         ShopEvent payment,
         IReadOnlyList<EntityState> before,
         IReadOnlyList<double> ring,
         CountryTable? countries = null,
-        TimeZoneInfo? zone = null)
+        TimeZoneInfo? zone = null,
+        Baselines? baselines = null)
     {
+        before = MergeSpellings(before);
         var values = new double[Names.Count];
         PaymentRisk.Fill(payment, before, values.AsSpan(0, PaymentRisk.Names.Count), countries, zone);
         for (var index = 0; index < ring.Count; index++)
@@ -113,6 +151,31 @@ internal static class PaymentVector
             values[PaymentRisk.Names.Count + index] = ring[index];
         }
 
+        PaymentSignals.Fill(
+            payment, before, values.AsSpan(^PaymentSignals.Names.Count), baselines ?? Baselines.Prior, zone);
         return new NamedVector(Shape, values);
+    }
+
+    // Joins the states of a normalised and an exact hash. A payment is counted under only one of them.
+    private static List<EntityState> MergeSpellings(IReadOnlyList<EntityState> states)
+    {
+        var merged = new List<EntityState>(states.Count);
+        foreach (var state in states)
+        {
+            var at = merged.FindIndex(other => other.Kind == state.Kind);
+            if (at < 0)
+            {
+                merged.Add(state);
+            }
+            else if (state.NewestAt is not null)
+            {
+                var both = new EntityState(state.Set, state.Kind);
+                both.Merge(merged[at]);
+                both.Merge(state);
+                merged[at] = both;
+            }
+        }
+
+        return merged;
     }
 }

@@ -1,4 +1,3 @@
-using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Features.Payments;
@@ -66,7 +65,7 @@ internal sealed class LabelFeatureWriter(NpgsqlDataSource database, OnlineFeatur
         var changes = SelectChanges(rows);
         var payments = await PaymentReader.ReadManyAsync(
             connection, [.. changes.Select(row => row.PaymentId).Distinct()], cancellation);
-        var counted = ToMessages(payments, changes);
+        var counted = ToMessages(payments.Select(PaymentVector.ToEvent), changes);
         await using var batch = new NpgsqlBatch(connection);
         RecentChangeStore.Record(batch, counted);
         if (batch.BatchCommands.Count > 0)
@@ -90,7 +89,7 @@ internal sealed class LabelFeatureWriter(NpgsqlDataSource database, OnlineFeatur
 
     /// <summary>Returns the feature deltas of the payments' counted labels, for a rebuild.</summary>
     public static async Task<IReadOnlyList<EntityDelta>> GetDeltasAsync(
-        NpgsqlConnection connection, IReadOnlyList<PaymentAttempted> payments, CancellationToken cancellation)
+        NpgsqlConnection connection, IReadOnlyList<ShopEvent> payments, CancellationToken cancellation)
     {
         const string Sql = """
             select position, payment_id, fraud, known_at, 0 as earlier
@@ -100,7 +99,7 @@ internal sealed class LabelFeatureWriter(NpgsqlDataSource database, OnlineFeatur
             """;
 
         var rows = await connection.QueryAsync<LabelRow>(
-            Sql, new { ids = payments.Select(payment => payment.PaymentId).ToArray() }, cancellation);
+            Sql, new { ids = payments.Select(payment => payment.Reference).ToArray() }, cancellation);
         return FraudFeatures.Set.Fold(ToMessages(payments, SelectChanges(rows)));
     }
 
@@ -145,9 +144,9 @@ internal sealed class LabelFeatureWriter(NpgsqlDataSource database, OnlineFeatur
 
     /// <summary>Returns the events of each label, keyed by the id of its first event.</summary>
     private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>>[] ToMessages(
-        IEnumerable<PaymentAttempted> payments, IEnumerable<LabelRow> labels)
+        IEnumerable<ShopEvent> payments, IEnumerable<LabelRow> labels)
     {
-        var events = payments.ToDictionary(payment => payment.PaymentId, PaymentVector.ToEvent);
+        var events = payments.ToDictionary(payment => payment.Reference!);
         return
         [
             .. labels.Select(label => ToEvents(events[label.PaymentId], label))

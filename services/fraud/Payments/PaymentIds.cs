@@ -15,6 +15,9 @@ internal static class PaymentIds
     /// <summary>Returns the deduplication id of a payment's outcome.</summary>
     public static Guid Outcome(string paymentId) => Create("outcome", paymentId);
 
+    /// <summary>Returns the message id of the bank's late checks of a payment.</summary>
+    public static Guid Checks(string paymentId) => Create("checks", paymentId);
+
     /// <summary>Returns the deduplication id of a payment's label, regardless of its source.</summary>
     public static Guid Label(string paymentId, bool fraud) => Create(fraud ? "fraud" : "genuine", paymentId);
 

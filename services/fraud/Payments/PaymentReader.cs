@@ -9,9 +9,13 @@ namespace Ecom.Fraud.Payments;
 /// <summary>Reconstructs payments from their stored decisions, with the fields that the online state needs.</summary>
 internal sealed class PaymentReader(NpgsqlDataSource database)
 {
-    private const string Columns = """
+    public const string Columns = """
         payment_id, customer_id, anonymous_id, card_hash, device_id, ip_hash, base_amount, base_currency,
-        attempted_at, succeeded, texts::text as texts
+        attempted_at, succeeded, texts::text as texts, new_buyer, gift_cards,
+        coalesce(was_blocked, decision = 'Block' and not backfill) as blocked,
+        case when late_result ->> 'orderId' is null then order_id end as first_order_id,
+        late_result ->> 'threeDsResult' as late_authentication, late_result ->> 'cvcResult' as late_code_check,
+        late_result ->> 'avsResult' as late_address_check
         """;
 
     public async Task<long> CountAsync(CancellationToken cancellation)
@@ -31,12 +35,16 @@ internal sealed class PaymentReader(NpgsqlDataSource database)
 
     /// <summary>Reads those of the given payments that have a decision.</summary>
     public static async Task<IReadOnlyList<PaymentAttempted>> ReadManyAsync(
+        NpgsqlConnection connection, string[] paymentIds, CancellationToken cancellation) =>
+        (await ReadRowsAsync(connection, paymentIds, cancellation)).ConvertAll(row => row.ToPayment());
+
+    /// <summary>Reads the rows of those of the given payments that have a decision.</summary>
+    public static Task<List<PaymentRow>> ReadRowsAsync(
         NpgsqlConnection connection, string[] paymentIds, CancellationToken cancellation)
     {
         const string Sql = $"select {Columns} from decisions where payment_id = any(@paymentIds)";
 
-        var rows = await connection.QueryAsync<PaymentRow>(Sql, new { paymentIds }, cancellation);
-        return [.. rows.Select(row => row.ToPayment())];
+        return connection.QueryAsync<PaymentRow>(Sql, new { paymentIds }, cancellation);
     }
 
     /// <summary>
@@ -121,6 +129,21 @@ internal sealed record PaymentRow
 
     public required string Texts { get; init; }
 
+    public bool? NewBuyer { get; init; }
+
+    public bool Blocked { get; init; }
+
+    public long? GiftCards { get; init; }
+
+    /// <summary>The order that the payment was counted with. One that was reported later is left out.</summary>
+    public string? FirstOrderId { get; init; }
+
+    public string? LateAuthentication { get; init; }
+
+    public string? LateCodeCheck { get; init; }
+
+    public string? LateAddressCheck { get; init; }
+
     public PaymentAttempted ToPayment()
     {
         var texts = JsonSerializer.Deserialize<Dictionary<string, string>>(Texts)!;
@@ -128,6 +151,7 @@ internal sealed record PaymentRow
         {
             EventId = Guid.Empty,
             PaymentId = PaymentId,
+            OrderId = FirstOrderId,
             CustomerId = CustomerId,
             AnonymousId = AnonymousId,
             CardHash = CardHash,
@@ -138,19 +162,18 @@ internal sealed record PaymentRow
             ShippingCountry = texts.GetValueOrDefault("shipping_country"),
             BillingAddressHash = texts.GetValueOrDefault("billing_address"),
             ShippingAddressHash = texts.GetValueOrDefault("shipping_address"),
+            MailboxHash = texts.GetValueOrDefault("mailbox"),
+            PhoneHash = texts.GetValueOrDefault("phone"),
+            NormalizedBillingAddressHash = texts.GetValueOrDefault("normalized_billing_address"),
+            NormalizedShippingAddressHash = texts.GetValueOrDefault("normalized_shipping_address"),
             TerminalId = texts.GetValueOrDefault("terminal"),
             CardBin = texts.GetValueOrDefault("card_bin"),
             CardFunding = texts.GetValueOrDefault("card_funding"),
-            AddressCheck = texts.GetValueOrDefault("address_check"),
-            CodeCheck = texts.GetValueOrDefault("code_check"),
-            Authentication = texts.GetValueOrDefault("authentication"),
-            Amount = new Money
-            {
-                Amount = BaseAmount,
-                Currency = BaseCurrency,
-                BaseAmount = BaseAmount,
-                BaseCurrency = BaseCurrency,
-            },
+            AddressCheck = LateAddressCheck ?? texts.GetValueOrDefault("address_check"),
+            CodeCheck = LateCodeCheck ?? texts.GetValueOrDefault("code_check"),
+            Authentication = LateAuthentication ?? texts.GetValueOrDefault("authentication"),
+            Amount = ToMoney(BaseAmount),
+            GiftCards = GiftCards is { } giftCards ? ToMoney(giftCards) : null,
             Succeeded = Succeeded,
             Source = new Source
             {
@@ -164,4 +187,7 @@ internal sealed record PaymentRow
             PartitionKey = CustomerId ?? AnonymousId ?? PaymentId,
         };
     }
+
+    private Money ToMoney(long amount) =>
+        new() { Amount = amount, Currency = BaseCurrency, BaseAmount = amount, BaseCurrency = BaseCurrency };
 }

@@ -93,19 +93,13 @@ internal sealed class ErasureStore(
             [
                 new EntityKey(EntityKind.Customer, message.CustomerId),
                 .. anonymous.Select(id => new EntityKey(EntityKind.Visitor, id)),
-                .. paid.Select(payment => payment.EmailHash).OfType<string>().Distinct()
-                    .Select(email => new EntityKey(EntityKind.Email, email)),
             ],
             cancellation);
         await online.RemoveMemberAsync(
-            [
-                .. seen.Select(row => new EntityKey(Enum.Parse<EntityKind>(row.Kind), row.Entity))
-                    .Concat(paid.SelectMany(payment => FeatureWriter.GetSightings(PaymentVector.ToEvent(payment)))
-                        .Select(sighting => sighting.Entity))
-                    .Distinct(),
-            ],
+            [.. seen.Select(row => new EntityKey(Enum.Parse<EntityKind>(row.Kind), row.Entity))],
             message.CustomerId,
             cancellation);
+        await RemoveIdentifiersAsync([.. paid.Select(PaymentVector.ToEvent)], cancellation);
         foreach (var browser in shared)
         {
             await RecountAsync(connection, browser, message.CustomerId, cancellation);
@@ -114,13 +108,35 @@ internal sealed class ErasureStore(
         await transaction.CommitAsync(cancellation);
     }
 
+    // Mailboxes and phones are personal. The other entities may be shared, so they only lose what names the buyer.
+    private async Task RemoveIdentifiersAsync(ShopEvent[] payments, CancellationToken cancellation)
+    {
+        EventField[] personal = [EventField.Buyer, EventField.Purchase, EventField.Payment, EventField.Address];
+        var holders =
+            from payment in payments
+            from member in personal.Select(payment.Text).OfType<string>()
+            from entity in PaymentVector.GetEntities(payment)
+            group entity by member;
+        foreach (var holder in holders)
+        {
+            await online.RemoveMemberAsync([.. holder.Distinct()], holder.Key, cancellation);
+        }
+
+        await online.RemoveAsync(
+            [
+                .. payments.SelectMany(PaymentVector.GetEntities).Distinct()
+                    .Where(entity => entity.Kind is EntityKind.Email or EntityKind.Phone),
+            ],
+            cancellation);
+    }
+
     // Recounts the remaining guest payments of a shared browser. Its other events are restored by the next rebuild.
     private async Task RecountAsync(
         NpgsqlConnection connection, string browser, string erasedCustomer, CancellationToken cancellation)
     {
         var visitor = new EntityKey(EntityKind.Visitor, browser);
         var ids = await connection.QueryAsync<string>(GuestPayments, new { AnonymousId = browser }, cancellation);
-        var payments = await PaymentReader.ReadManyAsync(connection, [.. ids], cancellation);
+        var payments = await PaymentReader.ReadRowsAsync(connection, [.. ids], cancellation);
         var deltas = await GenerationWriter.FoldAsync(connection, payments, cancellation);
         await online.ResetAsync(visitor, cancellation);
         await online.RemoveMemberAsync([visitor], erasedCustomer, cancellation);

@@ -36,11 +36,11 @@ internal sealed class MergeStore(
 
         await MoveRingAsync(connection, merge, cancellation);
         await ReloadListsAsync(connection, merge, cancellation);
-        var payments = await PaymentReader.ReadManyAsync(
+        var payments = await PaymentReader.ReadRowsAsync(
             connection, [.. await connection.QueryAsync<string>(Payments, merge, cancellation)], cancellation);
         var seen = (await connection.QueryAsync<(string Kind, string Entity)>(Sightings, merge, cancellation))
             .Select(row => new EntityKey(Enum.Parse<EntityKind>(row.Kind), row.Entity))
-            .Union(payments.SelectMany(payment => FeatureWriter.GetSightings(PaymentVector.ToEvent(payment)))
+            .Union(payments.SelectMany(payment => FeatureWriter.GetSightings(PaymentVector.ToCounted(payment)))
                 .Select(sighting => sighting.Entity));
         await online.MergeCustomerAsync(merge.Source, merge.Target, [.. seen], cancellation);
 

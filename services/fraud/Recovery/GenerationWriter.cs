@@ -1,4 +1,3 @@
-using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Fraud.Decisions;
@@ -32,19 +31,21 @@ internal sealed class GenerationWriter(NpgsqlDataSource database, OnlineFeatures
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await LockStore.ShareErasureAsync(connection, cancellation);
-        var payments = await PaymentReader.ReadManyAsync(connection, paymentIds, cancellation);
+        var payments = await PaymentReader.ReadRowsAsync(connection, paymentIds, cancellation);
         await store.ApplyAsync(await FoldAsync(connection, payments, cancellation), cancellation);
         return payments.Count;
     }
 
     /// <summary>Computes the feature deltas of stored payments: attempts, outcomes and labels.</summary>
     public static async Task<IReadOnlyList<EntityDelta>> FoldAsync(
-        NpgsqlConnection connection, IReadOnlyList<PaymentAttempted> payments, CancellationToken cancellation)
+        NpgsqlConnection connection, IReadOnlyList<PaymentRow> payments, CancellationToken cancellation)
     {
         var counted = payments.Select(payment => new UncountedPaymentRow(
-            payment.PaymentId, PaymentVector.ToEvent(payment), HasAttempt: true, payment.Succeeded is not null));
-        var labels = await LabelFeatureWriter.GetDeltasAsync(connection, payments, cancellation);
-        return [.. UncountedPaymentRow.Fold([.. counted]), .. labels];
+            payment.PaymentId, PaymentVector.ToCounted(payment), HasAttempt: true, payment.Succeeded is not null))
+            .ToArray();
+        var labels = await LabelFeatureWriter.GetDeltasAsync(
+            connection, [.. counted.Select(payment => payment.Event)], cancellation);
+        return [.. UncountedPaymentRow.Fold(counted), .. labels];
     }
 
     /// <summary>Compares the entities of two generations while writers are locked out.</summary>

@@ -24,7 +24,7 @@ internal sealed class PaymentHistoryReader(
     NpgsqlDataSource database, VectorStore vectors, RuleSetStore sets, IOptions<FraudOptions> options)
 {
     private const int PageSize = 1_000;
-    private static readonly string[] _names = [.. PaymentVector.Names];
+    private static readonly string[] _names = [.. PaymentVector.ModelNames];
 
     /// <summary>
     /// Returns a header and then the payments with <c>from ≤ time &lt; to</c>, oldest first, from one consistent

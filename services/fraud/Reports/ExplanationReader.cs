@@ -44,13 +44,15 @@ internal sealed class ExplanationReader(
         IReadOnlyDictionary<string, double?> features, string currency) =>
         from feature in features
         where feature.Value is not null && feature.Key != "amount"
+            && SignalDescriptions.IsWorthShowing(feature.Key, feature.Value.Value)
             && !features.ContainsKey(feature.Key + FeatureDescriptions.WithThis)
-        let text = FeatureDescriptions.Sentence(feature.Key, feature.Value!.Value, double.NaN, currency)
+        let text = SignalDescriptions.Explain(feature.Key, features)
+            ?? FeatureDescriptions.Sentence(feature.Key, feature.Value!.Value, double.NaN, currency)
         select new FeatureSentence
         {
             Name = feature.Key,
             Value = feature.Value!.Value,
-            Subject = FeatureDescriptions.FindEntity(feature.Key)
+            Subject = SignalDescriptions.FindSubject(feature.Key) ?? FeatureDescriptions.FindEntity(feature.Key)
                 ?? (feature.Key.Split('_')[0] is ("ring" or "shop") and var subject ? subject : "payment"),
             Text = feature.Key.EndsWith(FeatureDescriptions.WithThis, StringComparison.Ordinal)
                 ? $"{text.TrimEnd('.')}, including this payment."

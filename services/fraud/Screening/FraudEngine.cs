@@ -141,7 +141,7 @@ internal sealed class FraudEngine
             // Widely shared entities, such as the e-mail domain, have no lock, but the next payment must see this one.
             foreach (var shared in pending.IsErased ? [] : keys.Except(PaymentVector.GetLockKeys(pending.Event)))
             {
-                states[shared].Add(pending.Event);
+                states[shared].Add(PaymentVector.ToCounted(pending.Event, vector, pending.Decision!.StopsPayment));
             }
         }
     }

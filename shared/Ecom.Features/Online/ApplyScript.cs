@@ -98,7 +98,7 @@ internal sealed class ApplyScript
           local newest = tonumber(redis.call('HGET', KEYS[1], '~newest'))
           local oldest = {}
           for name, parts in string.gmatch(spec, '([^ ;]+)([^;]*);') do
-            oldest[name] = {}
+            oldest[name] = { cap = tonumber(string.match(parts, '#(%d+)') or cap) }
             for level, length, retention in string.gmatch(parts, ' (%l)(%d+):(%d+)') do
               oldest[name][level] = math.floor((newest - retention) / length)
             end
@@ -123,7 +123,8 @@ internal sealed class ApplyScript
               if first and tonumber(index) < first then gone[#gone + 1] = field end
             end
           end
-          for _, list in pairs(members) do
+          for name, list in pairs(members) do
+            local cap = oldest[name].cap
             if #list > cap then
               table.sort(list, function(a, b) return a[1] > b[1] end)
               local limit = list[cap][1]

@@ -196,7 +196,7 @@ public sealed class RedisFeatureStore(
             [
                 StateCodec.LinkField(member),
                 .. set.GetDefinitions(entity.Kind)
-                    .Where(definition => definition.Aggregation == Aggregation.Distinct)
+                    .Where(definition => definition.Aggregation is Aggregation.Distinct or Aggregation.FirstSeen)
                     .Select(definition => (RedisValue)StateCodec.MemberField(definition.Name, member)),
             ])));
     }
@@ -214,7 +214,8 @@ public sealed class RedisFeatureStore(
         await Task.WhenAll(state.AnonymousIds
             .Select(id => RenameAsync(new EntityKey(EntityKind.Visitor, id), StateCodec.LinkField))
             .Concat(seenAt.SelectMany(entity => set.GetDefinitions(entity.Kind)
-                .Where(definition => definition is { Aggregation: Aggregation.Distinct, Of: EventField.Customer })
+                .Where(definition => definition.Aggregation is Aggregation.Distinct or Aggregation.FirstSeen
+                    && definition.Of is EventField.Customer or EventField.Buyer)
                 .Select(definition => RenameAsync(entity, id => StateCodec.MemberField(definition.Name, id))))));
         if (state.NewestAt is null)
         {

@@ -9,8 +9,7 @@ namespace Ecom.Features.Payments;
 /// </summary>
 /// <remarks>
 /// A label is a separate event, <see cref="PaymentDisputed"/> or <see cref="PaymentCleared"/>, at the time it arrived.
-/// Label windows therefore use arrival time, and no label counts before it was known. E-mail domains, terminals and the
-/// shop have no distinct counts, because they would have too many members.
+/// Label windows therefore use arrival time, and no label counts before it was known.
 /// </remarks>
 public static class FraudFeatures
 {
@@ -45,14 +44,22 @@ public static class FraudFeatures
         Small(Failures("shop_small_failures", EntityKind.Shop, Minutes(10))),
     ];
 
-    /// <summary>All definitions that are stored and read.</summary>
-    public static FeatureSet Set { get; } = new([.. _attempts, .. _outcomes]);
+    /// <summary>The definitions that <see cref="PaymentRisk"/> reads. <see cref="Set"/> begins with them.</summary>
+    public static FeatureSet Basic { get; } = new([.. _attempts, .. _outcomes]);
+
+    /// <summary>All definitions that are stored and read. Those of one name are stored once.</summary>
+    public static FeatureSet Set { get; } = new(Basic.Definitions.Concat(SignalDefinitions.Create())
+        .GroupBy(definition => definition.Name)
+        .Select(same => same.First() with { Windows = [.. same.SelectMany(one => one.Windows).Distinct().Order()] }));
 
     /// <summary>The definitions that are updated by payment attempts, labels and all other events.</summary>
-    public static FeatureSet Attempts { get; } = new(_attempts);
+    public static FeatureSet Attempts { get; } =
+        new(Set.Definitions.Where(one => !Filters(one, EventField.Succeeded)));
 
     /// <summary>The definitions that are updated by a payment's outcome.</summary>
-    public static FeatureSet Outcomes { get; } = new(_outcomes);
+    /// <remarks>The bank's checks can come with the attempt too. As distinct counts, they count once.</remarks>
+    public static FeatureSet Outcomes { get; } = new(Set.Definitions.Where(
+        one => Filters(one, EventField.Succeeded, EventField.CheckFailed, EventField.Authentication)));
 
     /// <summary>Returns all definitions, followed by counts of the shop's custom events.</summary>
     public static FeatureSet With(IReadOnlyCollection<string> events)
@@ -62,6 +69,9 @@ public static class FraudFeatures
             ? Set
             : new FeatureSet([.. Set.Definitions, .. CountedEvents.CreateDefinitions(events)]);
     }
+
+    private static bool Filters(FeatureDefinition definition, params EventField[] fields) =>
+        definition.Filter.Any(condition => fields.Contains(condition.Field));
 
     private static IEnumerable<FeatureDefinition> CustomerFeatures() =>
     [
@@ -164,8 +174,6 @@ public static class FraudFeatures
         Frauds("device_frauds", EntityKind.Device, Days(30)),
         Frauds("ip_frauds", EntityKind.Ip, Days(30)),
         Frauds("address_frauds", EntityKind.Address, Days(30)),
-        // Only labels update this. A fraudster who returns with a new account, card and device often keeps the e-mail
-        // address.
         Frauds("email_frauds", EntityKind.Email, Days(30)),
         Frauds("email_domain_frauds", EntityKind.EmailDomain, Days(7), Days(30)),
         Labels("email_domain_labels", EntityKind.EmailDomain, Days(30)),
@@ -229,7 +237,7 @@ public static class FraudFeatures
             Default = null,
         };
 
-    private static FeatureDefinition Define(
+    internal static FeatureDefinition Define(
         string name, EntityKind entity, ShopEventKind[] events, Aggregation aggregation, EventField? of,
         string description, params TimeSpan[] windows) => new()
         {

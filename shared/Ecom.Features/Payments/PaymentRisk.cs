@@ -111,7 +111,7 @@ public static partial class PaymentRisk
     private static IEnumerable<Column> StoredColumns()
     {
         foreach (var feature in Enum.GetValues<EntityKind>().Where(kind => kind != EntityKind.Visitor)
-            .SelectMany(FraudFeatures.Set.GetFeatures))
+            .SelectMany(FraudFeatures.Basic.GetFeatures))
         {
             if (!_intermediate.Contains(feature.Name))
             {
@@ -135,7 +135,7 @@ public static partial class PaymentRisk
     private static double Ratio(double part, double total, double otherwise) => total > 0 ? part / total : otherwise;
 
     private static Feature Named(EntityKind kind, string name) =>
-        FraudFeatures.Set.GetFeatures(kind).Single(feature => feature.Name == name);
+        FraudFeatures.Basic.GetFeatures(kind).Single(feature => feature.Name == name);
 
     private readonly struct Context(
         ShopEvent payment, IReadOnlyList<EntityState> before, CountryTable? countries, TimeZoneInfo zone)

@@ -23,7 +23,9 @@ public static partial class PaymentRisk
             Differ(context.Payment.ShippingCountry, context.Payment.BillingCountry)) with
         { Kind = EntityKind.Address };
         yield return Plain("shipping_address_differs_from_billing", (in context) =>
-            Differ(context.Payment.ShippingAddress, context.Payment.BillingAddress)) with
+            Differ(
+                context.Payment.NormalizedShippingAddress ?? context.Payment.ShippingAddress,
+                context.Payment.NormalizedBillingAddress ?? context.Payment.BillingAddress)) with
         { Kind = EntityKind.Address };
     }
 
@@ -43,9 +45,9 @@ public static partial class PaymentRisk
         yield return Card("goods_units", (in context) => context.Payment.Quantity ?? double.NaN);
     }
 
-    private static string? Known(string? check) => check == "unchecked" ? null : check;
+    internal static string? Known(string? check) => check == "unchecked" ? null : check;
 
-    private static double Is(string? text, string wanted) => text is null ? double.NaN : text == wanted ? 1 : 0;
+    internal static double Is(string? text, string wanted) => text is null ? double.NaN : text == wanted ? 1 : 0;
 
     // The columns that compare the amount with the customer's past payments.
     private static IEnumerable<Column> HabitColumns()
@@ -151,10 +153,10 @@ public static partial class PaymentRisk
             var amount = Customer($"customer_amount_{window}");
             yield return ForCustomer($"customer_mean_amount_{window}_with_this", (in context) =>
                 (context.Read(amount) + context.Amount) / (context.Read(payments) + 1));
-            yield return FraudShare(EntityKind.Terminal, "terminal", window);
+            yield return TerminalFraudShare(window);
         }
 
-        yield return FraudShare(EntityKind.EmailDomain, "email_domain", "30d");
+        yield return DomainFraudShare();
         var fraud = Named(EntityKind.Terminal, "terminal_since_fraud_365d");
         var cleared = Named(EntityKind.Terminal, "terminal_since_cleared_365d");
         yield return new Column("terminal_fraud_before_cleared", EntityKind.Terminal, (in context) =>
@@ -162,11 +164,24 @@ public static partial class PaymentRisk
         { UsesLabels = true };
     }
 
-    private static Column FraudShare(EntityKind kind, string entity, string window)
+    // Genuine payments get their labels months after frauds do, so the labels alone would overstate the share.
+    private static Column DomainFraudShare()
     {
-        var labels = Named(kind, $"{entity}_labels_{window}");
-        var frauds = Named(kind, $"{entity}_frauds_{window}");
-        return new Column($"{entity}_fraud_share_{window}", kind, (in context) =>
+        var payments = Named(EntityKind.EmailDomain, "email_domain_payments_30d");
+        var labels = Named(EntityKind.EmailDomain, "email_domain_labels_30d");
+        var frauds = Named(EntityKind.EmailDomain, "email_domain_frauds_30d");
+        return new Column("email_domain_fraud_share_30d", EntityKind.EmailDomain, (in context) =>
+            context.Read(frauds) / Math.Max(1, Math.Max(context.Read(payments), context.Read(labels))))
+        {
+            UsesLabels = true,
+        };
+    }
+
+    private static Column TerminalFraudShare(string window)
+    {
+        var labels = Named(EntityKind.Terminal, $"terminal_labels_{window}");
+        var frauds = Named(EntityKind.Terminal, $"terminal_frauds_{window}");
+        return new Column($"terminal_fraud_share_{window}", EntityKind.Terminal, (in context) =>
             context.Read(labels) is var known && double.IsNaN(known) ? known : Ratio(context.Read(frauds), known, 0))
         {
             UsesLabels = true,

@@ -85,7 +85,7 @@ internal sealed class PaymentMatrix
         TransactionFile file, Action<string> report, CancellationToken cancellation)
     {
         var values = new float[(long)file.Count * Width];
-        var memory = new FeatureMemory(FraudFeatures.Set);
+        var memory = new FeatureMemory(FraudFeatures.Basic);
         var vector = new double[PaymentRisk.Names.Count];
         var labelled = 0;
         for (var at = 0; at < file.Count; at++)

@@ -1,0 +1,48 @@
+using Ecom.Features.Payments;
+
+namespace Ecom.Fraud.Features;
+
+/// <summary>Describes the values of <see cref="PaymentSignals"/> in sentences.</summary>
+internal static class SignalDescriptions
+{
+    private static readonly Dictionary<string, Signal> _signals = PaymentSignals.All.ToDictionary(one => one.Name);
+    private static readonly Dictionary<string, CountRow> _rows = CountTable.Rows.ToDictionary(one => one.UnusualName);
+
+    public static Signal? Find(string name) => _signals.GetValueOrDefault(name);
+
+    /// <summary>Returns the heading under which an explanation lists a feature, or null if it has none.</summary>
+    public static string? FindSubject(string name) => Find(name)?.Identifier?.Name switch
+    {
+        "mailbox" => "email",
+        "phone" => "customer",
+        "card_range" => "card",
+        var other => other,
+    };
+
+    /// <summary>Returns whether an explanation lists a value. Ordinary counts would hide the rest.</summary>
+    public static bool IsWorthShowing(string name, double value) =>
+        Find(name) is not { } signal || (!signal.IsDetail && (_rows.ContainsKey(name) ? value >= 1 : value > 0));
+
+    /// <summary>Returns the count behind a score as a sentence, or null for a score of 0 and other features.</summary>
+    public static string? Explain(string name, IReadOnlyDictionary<string, double?> vector)
+    {
+        if (!_rows.TryGetValue(name, out var row) || vector.GetValueOrDefault(row.WindowName) is not { } seconds)
+        {
+            return null;
+        }
+
+        var (at, window) = row.Identifier.Windows.Index().MinBy(one => Math.Abs(one.Item.TotalSeconds - seconds));
+        var count = vector.GetValueOrDefault(row.CountNames[at]) ?? double.NaN;
+        var limit = vector.GetValueOrDefault(row.LimitName) ?? double.NaN;
+        return $"{ReasonFormat.Number(count)} {(count == 1 ? row.Counted.One : row.Counted.Many)} "
+            + $"{row.Identifier.Phrase} within {PaymentSignals.DescribeWindow(window)}; "
+            + $"in this shop more than {ReasonFormat.Number(limit)} is rare.";
+    }
+
+    public static string Sentence(Signal signal, double value) => (signal.Unit, value) switch
+    {
+        (PaymentSignals.Flag, >= 0.5) => $"{signal.Text}.",
+        (PaymentSignals.Flag, < 0.5) => $"{signal.Text}: no.",
+        _ => $"{signal.Text}: {ReasonFormat.Number(value)}.",
+    };
+}

@@ -1,0 +1,97 @@
+namespace Ecom.Features.Payments;
+
+/// <summary>Defines the state that <see cref="PaymentSignals"/> reads.</summary>
+internal static class SignalDefinitions
+{
+    /// <summary>How many of an identifier's first buyers are remembered.</summary>
+    public const int MaxFirstBuyers = 20;
+
+    /// <summary>The age from which an undisputed payment earns trust.</summary>
+    public static readonly TimeSpan SettledAfter = TimeSpan.FromDays(14);
+
+    public static IEnumerable<FeatureDefinition> Create() =>
+    [
+        .. CountTable.Rows.Select(row => row.Definition),
+        .. CountTable.Identifiers.SelectMany(one => one.IsWide ? DefineTraffic(one) : DefineTrust(one)),
+        .. CountTable.Identifiers.Where(one => one.Kind is not (EntityKind.CardRange or EntityKind.Shop))
+            .SelectMany(DefineReputation),
+    ];
+
+    public static FeatureDefinition Define(Identifier identifier, Counted counted, params TimeSpan[] windows) =>
+        Define(identifier, counted.Name, $"How many {counted.Many}.", counted.Of, windows) with
+        {
+            Filter = counted.Filter is null ? [] : [counted.Filter],
+        };
+
+    private static IEnumerable<FeatureDefinition> DefineTraffic(Identifier identifier)
+    {
+        TimeSpan[] windows = [.. identifier.Windows];
+        yield return Define(identifier, CountTable.Payments, [.. windows, identifier.Memory]);
+        yield return Define(identifier, "declined_cards", "Different cards declined.", EventField.Card, windows) with
+        {
+            Filter = [CountTable.Failures.Filter!],
+        };
+        yield return Define(identifier, "returning_failures", "Declines of returning buyers.", null, windows) with
+        {
+            Filter = [CountTable.Failures.Filter!, new(EventField.IsNewBuyer, "false")],
+        };
+        if (identifier.Kind == EntityKind.Shop)
+        {
+            yield return Define(identifier, CountTable.GiftPayments, identifier.Memory);
+        }
+    }
+
+    private static IEnumerable<FeatureDefinition> DefineTrust(Identifier identifier)
+    {
+        TimeSpan[] windows = [SettledAfter, identifier.Memory];
+        yield return Define(identifier, CountTable.Payments, windows);
+        yield return Define(identifier, CountTable.Failures, windows);
+        yield return Define(identifier, "blocked", "Blocked payments.", null, windows) with
+        {
+            Filter = [new(EventField.IsBlocked, "true")],
+        };
+        yield return Define(
+            identifier, "authenticated", "Authenticated purchases.", EventField.Purchase, identifier.Windows[^1]) with
+        {
+            Filter = [new(EventField.Authentication, "authenticated")],
+        };
+        if (identifier.Kind == EntityKind.Customer)
+        {
+            yield return Define(identifier, "orders", "Orders.", null, windows) with
+            {
+                Events = [ShopEventKind.OrderPlaced],
+            };
+        }
+    }
+
+    private static IEnumerable<FeatureDefinition> DefineReputation(Identifier identifier)
+    {
+        // Day tiles give the age of the last fraud, and unlike its time they can be taken back.
+        var frauds = Define(identifier, "known_frauds", "Frauds that became known.", null, identifier.Memory) with
+        {
+            Events = [ShopEventKind.PaymentDisputed],
+            Tiling = Tiling.Plain,
+        };
+        yield return identifier.Kind == EntityKind.Card
+            ? frauds with { Entity = EntityKind.StolenCard, Windows = [Tiles.Forever] }
+            : frauds;
+        if (identifier.Kind != EntityKind.Customer)
+        {
+            yield return Define(identifier, "first_buyers", "First buyers.", EventField.Buyer, identifier.Memory) with
+            {
+                Aggregation = Aggregation.FirstSeen,
+                Filter = [new(EventField.IsBlocked, "false")],
+                MaxMembers = MaxFirstBuyers,
+            };
+        }
+    }
+
+    private static FeatureDefinition Define(
+        Identifier identifier, string name, string description, EventField? of, params TimeSpan[] windows) =>
+        FraudFeatures.Define(
+            $"{identifier.Name}_{name}", identifier.Kind, [ShopEventKind.PaymentAttempted],
+            of is null ? Aggregation.Count : Aggregation.Distinct, of, description, windows) with
+        {
+            MaxMembers = of is null ? null : identifier.MaxMembers,
+        };
+}
