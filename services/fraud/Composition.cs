@@ -64,6 +64,7 @@ internal static class Composition
             services.GetRequiredService<Shop>().Description.Events));
         builder.AddOnlineState(services => services.GetRequiredService<FeatureSet>().Version);
         AddRules(builder.Services);
+        builder.Services.AddSingleton<BaselineStore>().AddHostedService<BaselineJob>().AddHosted<CurrentBaselines>();
         builder.AddServiceClient<ArtefactCache>("Training");
         builder.AddServiceClient<TrainingModels>("Training");
         AddModels(builder.Services);
@@ -114,6 +115,7 @@ internal static class Composition
         app.MapHistory();
         app.MapGenerations("decisions and the event log");
         app.MapFeatures();
+        app.MapBaselines();
     }
 
     private static void AddRules(IServiceCollection services)

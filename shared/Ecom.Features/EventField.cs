@@ -123,6 +123,9 @@ public enum EventField
     /// <summary>Whether the buyer was new, as "true" or "false" (text).</summary>
     IsNewBuyer,
 
+    /// <summary>Whether the buyer had used the device or address before, as "true" or "false" (text).</summary>
+    IsFamiliar,
+
     /// <summary>Whether the payment was blocked, as "true" or "false" (text).</summary>
     IsBlocked,
 }

@@ -189,6 +189,9 @@ public sealed record ShopEvent
     /// <summary>Whether the buyer was new when the payment was assessed; null if unknown.</summary>
     public bool? IsNewBuyer { get; init; }
 
+    /// <summary>Whether the buyer had used the device or address two or more days before; null if unknown.</summary>
+    public bool? IsFamiliar { get; init; }
+
     /// <summary>Whether the first decision blocked the payment; null if it has not been assessed.</summary>
     public bool? IsBlocked { get; init; }
 
@@ -303,6 +306,7 @@ public sealed record ShopEvent
         EventField.Authentication => Authentication,
         EventField.HasGiftCards => ToText(GiftCards > 0),
         EventField.IsNewBuyer => ToText(IsNewBuyer),
+        EventField.IsFamiliar => ToText(IsFamiliar),
         EventField.IsBlocked => ToText(IsBlocked == true),
         EventField.IsSmall => Amount is { } amount ? ToText(amount <= SmallAmount) : null,
         _ => null,

@@ -43,6 +43,7 @@ internal static class DecisionInsertQuery
         ("without_history", row => Param(row.Decision.WithoutHistory)),
         ("succeeded", row => Param(row.Payment.Succeeded)),
         ("new_buyer", row => Param(PaymentVector.IsNewBuyer(row.Decision.Vector))),
+        ("familiar", row => Param(PaymentVector.IsFamiliar(row.Decision.Vector))),
         ("was_blocked", row => Param(row.Decision.StopsPayment)),
         ("gift_cards", row => Param(row.Payment.GiftCards?.BaseAmount)),
         ("texts", row => Json(row.Decision.Texts)),

@@ -16,6 +16,7 @@ internal sealed class FeatureReader(
     RedisCircuitBreaker circuit,
     RingStore rings,
     CountryTable countries,
+    CurrentBaselines baselines,
     Shop shop)
 {
     private readonly EventCounts _events = new(online.Set);
@@ -40,7 +41,9 @@ internal sealed class FeatureReader(
     /// <summary>Computes a payment's vector from the states of its entities before the payment.</summary>
     public NamedVector CreateVector(ShopEvent payment, IReadOnlyList<EntityState> states, RingPlan? ring) =>
         _events.AddTo(
-            PaymentVector.Compute(payment, states, rings.GetFeatures(ring), countries, shop.TimeZone), payment, states);
+            PaymentVector.Compute(payment, states, rings.GetFeatures(ring), countries, shop.TimeZone, baselines.Value),
+            payment,
+            states);
 
     /// <summary>Computes a payment's vector without Redis. Features of earlier events are missing, not zero.</summary>
     public NamedVector CreateVectorWithoutHistory(ShopEvent payment, RingPlan? ring)

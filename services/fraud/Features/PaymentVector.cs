@@ -85,11 +85,15 @@ internal static class PaymentVector
 
     /// <summary>Returns the event of a stored payment as it is counted.</summary>
     public static ShopEvent ToCounted(PaymentRow row) =>
-        ToEvent(row.ToPayment()) with { IsNewBuyer = row.NewBuyer, IsBlocked = row.Blocked };
+        ToEvent(row.ToPayment()) with { IsNewBuyer = row.NewBuyer, IsFamiliar = row.Familiar, IsBlocked = row.Blocked };
 
     /// <summary>Returns the event of a payment as it is counted, with what its assessment found.</summary>
     public static ShopEvent ToCounted(ShopEvent attempt, IReadOnlyDictionary<string, double?> vector, bool isBlocked) =>
-        attempt with { IsNewBuyer = IsNewBuyer(vector), IsBlocked = isBlocked };
+        attempt with { IsNewBuyer = IsNewBuyer(vector), IsFamiliar = IsFamiliar(vector), IsBlocked = isBlocked };
+
+    /// <summary>Returns whether the buyer had used the device or the address two or more days before.</summary>
+    public static bool IsFamiliar(IReadOnlyDictionary<string, double?> vector) =>
+        vector.GetValueOrDefault("device_known_days") >= 2 || vector.GetValueOrDefault("address_known_days") >= 2;
 
     /// <summary>Returns whether the buyer was new, or null if the history was unavailable.</summary>
     public static bool? IsNewBuyer(IReadOnlyDictionary<string, double?> vector) =>

@@ -9,9 +9,9 @@ namespace Ecom.Fraud.Payments;
 /// <summary>Reconstructs payments from their stored decisions, with the fields that the online state needs.</summary>
 internal sealed class PaymentReader(NpgsqlDataSource database)
 {
-    public const string Columns = """
+    private const string Columns = """
         payment_id, customer_id, anonymous_id, card_hash, device_id, ip_hash, base_amount, base_currency,
-        attempted_at, succeeded, texts::text as texts, new_buyer, gift_cards,
+        attempted_at, succeeded, texts::text as texts, new_buyer, familiar, gift_cards,
         coalesce(was_blocked, decision = 'Block' and not backfill) as blocked,
         case when late_result ->> 'orderId' is null then order_id end as first_order_id,
         late_result ->> 'threeDsResult' as late_authentication, late_result ->> 'cvcResult' as late_code_check,
@@ -130,6 +130,8 @@ internal sealed record PaymentRow
     public required string Texts { get; init; }
 
     public bool? NewBuyer { get; init; }
+
+    public bool? Familiar { get; init; }
 
     public bool Blocked { get; init; }
 

@@ -83,6 +83,21 @@ internal sealed class IdentifierHistory
         _payment.AtMs - (long)Identifier.Windows[^1].TotalMilliseconds,
         _payment.AtMs - (long)SignalDefinitions.SettledAfter.TotalMilliseconds).Count() ?? 0;
 
+    /// <summary>Returns the share of the recent purchases that a feature counts, or NaN if there are none.</summary>
+    public double GetShare(string name)
+    {
+        if (_state is null)
+        {
+            return double.NaN;
+        }
+
+        // Only the newest purchases are retained, so the part may reach further back than the whole.
+        var part = _state.PartialAt(_features[name][0].Slot)?.Members;
+        var from = _payment.AtMs - (long)Identifier.Windows[^1].TotalMilliseconds;
+        return _state.Seen(_features["purchases"][0], from, _payment.AtMs)
+            .Average(purchase => (double?)(part?.ContainsKey(purchase.Key) == true ? 1 : 0)) ?? double.NaN;
+    }
+
     private static EntityKind GetFraudKind(Identifier identifier) =>
         identifier.Kind == EntityKind.Card ? EntityKind.StolenCard : identifier.Kind;
 

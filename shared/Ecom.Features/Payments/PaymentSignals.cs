@@ -182,9 +182,14 @@ public static class PaymentSignals
         yield return Create("settled_payments", "number", $"Undisputed payments {phrase} over {days} days ago",
             own => own.Settled);
         yield return Create("authenticated_share", Share, $"Share of recent purchases {phrase} that passed 3-D Secure",
-            own => own.Count("purchases", identifier.Windows[^1]) is > 0 and var purchases
-                ? Math.Min(1, own.Count("authenticated", identifier.Windows[^1]) / purchases)
-                : double.NaN);
+            own => own.GetShare("authenticated"));
+        if (kind is not (EntityKind.Customer or EntityKind.Email))
+        {
+            yield return Create("familiar_share", Share,
+                $"Share of recent purchases {phrase} by buyers with their usual device or address",
+                own => own.GetShare("familiar"));
+        }
+
         if (kind == EntityKind.Customer)
         {
             yield return new(new("customer_age_days", "days", "Days since this account was first seen", identifier),

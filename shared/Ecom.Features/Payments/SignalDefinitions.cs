@@ -62,6 +62,14 @@ internal static class SignalDefinitions
                 Events = [ShopEventKind.OrderPlaced],
             };
         }
+        else if (identifier.Kind != EntityKind.Email)
+        {
+            yield return Define(
+                identifier, "familiar", "Purchases by regulars.", EventField.Purchase, identifier.Windows[^1]) with
+            {
+                Filter = [new(EventField.IsFamiliar, "true")],
+            };
+        }
     }
 
     private static IEnumerable<FeatureDefinition> DefineReputation(Identifier identifier)
