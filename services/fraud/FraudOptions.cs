@@ -16,8 +16,8 @@ internal sealed class FraudOptions
 
     /// <summary>
     /// The rules by code, applied at startup. They override or extend the default rules:
-    /// <c>Fraud:Rules:device_ring:When</c> changes a condition, and <c>Fraud:Rules:device_ring:Enabled</c> turns a rule
-    /// off. A rule that the fraud team has activated or retired is not changed.
+    /// <c>Fraud:Rules:order_at_night:Points</c> changes points, and <c>Fraud:Rules:order_at_night:Enabled</c> turns a
+    /// rule off. A rule that the fraud team has activated or retired is not changed.
     /// </summary>
     public Dictionary<string, RuleOptions> Rules { get; init; } = DefaultRules.Create();
 
@@ -76,7 +76,7 @@ internal sealed class FraudOptions
     [ValidateObjectMembers]
     public CaseOptions Cases { get; init; } = new();
 
-    /// <summary>The costs of wrong model decisions.</summary>
+    /// <summary>The costs of wrong decisions.</summary>
     [ValidateObjectMembers]
     public CostOptions Costs { get; init; } = new();
 

@@ -28,8 +28,9 @@ internal static class ReplayProcess
 
     public static async Task<int> RunAsync(string? modelFile)
     {
-        var options = new ConfigurationBuilder().AddEnvironmentVariables().Build()
-            .GetSettings<FraudOptions>(FraudOptions.Section).Get<FraudOptions>() ?? new FraudOptions();
+        var (options, settings) = (new FraudOptions(), new ConfigurationBuilder().AddEnvironmentVariables().Build());
+        DefaultRules.Prepare(options, settings);
+        settings.GetSettings<FraudOptions>(FraudOptions.Section).Bind(options);
         if (new FraudOptionsValidator().Validate(null, options) is { Failed: true } invalid)
         {
             await Console.Error.WriteLineAsync(invalid.FailureMessage);

@@ -11,6 +11,7 @@ namespace Ecom.Fraud.Rules;
 internal sealed class PreparedRule
 {
     private const double MaxPoints = 20;
+    private const string Unusual = "{unusual}";
 
     private readonly CompiledRule? _points;
 
@@ -71,6 +72,11 @@ internal sealed class PreparedRule
         var text = Named.Rule.Text
             .Replace("{value}", Format(value, isMoney), StringComparison.Ordinal)
             .Replace("{threshold}", Format(threshold, isMoney), StringComparison.Ordinal);
+        if (text.Contains(Unusual, StringComparison.Ordinal))
+        {
+            text = text.Replace(Unusual, DescribeUnusual(slots.Facts.Vector), StringComparison.Ordinal).TrimEnd();
+        }
+
         foreach (var feature in _placeholders)
         {
             text = text.Replace(
@@ -90,6 +96,12 @@ internal sealed class PreparedRule
             Threshold = threshold + 0.0,
         };
     }
+
+    // Describes the most unusual of the counts that the condition reads.
+    private string? DescribeUnusual(IReadOnlyDictionary<string, double?> vector) => Compiled.Features
+        .OrderByDescending(name => vector.GetValueOrDefault(name))
+        .Select(name => SignalDescriptions.Explain(name, vector))
+        .FirstOrDefault(sentence => sentence is not null);
 
     private string Format(double number, bool isMoney) => isMoney
         ? ReasonFormat.Money(number, _currency!)

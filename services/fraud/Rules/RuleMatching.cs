@@ -33,7 +33,8 @@ internal static partial class RuleMatching
     public static IReadOnlyList<string> Validate(string text) =>
     [
         .. Braces().Matches(text).Select(match => match.Groups["name"].Value)
-            .Where(name => name is not ("value" or "threshold") && RuleSchema.Language.Schema.Find(name) is null)
+            .Where(name => name is not ("value" or "threshold" or "unusual")
+                && RuleSchema.Language.Schema.Find(name) is null)
             .Select(name => $"There is no {{{name}}}." + (RuleSchema.Language.Schema.FindNearest(name) is { } nearest
                 ? $" Did you mean {{{nearest}}}?"
                 : "")),
@@ -96,7 +97,8 @@ internal static partial class RuleMatching
 
     private static IEnumerable<Diagnostic> CheckList(
         FeatureReference feature, string list, SourceSpan span, IReadOnlyDictionary<string, string> lists) =>
-        !lists.TryGetValue(list, out var entity) ? [NoList(list, span)]
+        !lists.TryGetValue(list, out var entity) && !GradedRules.Lists.TryGetValue(list, out entity)
+            ? [NoList(list, span)]
         : GetValueKind(entity) == GetValueKind(feature.Name) ? []
         : [Diagnostic.At(span, Code, $"The list {list} holds values of the kind {entity}, not {feature.Name}.")];
 

@@ -1,6 +1,7 @@
 using Ecom.Contracts;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud;
+using Ecom.Fraud.Rules;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -16,8 +17,12 @@ public class FraudFixture : IAsyncLifetime
     private readonly TeamQueue _team = new();
     private PooledVirtualHost _broker = null!;
 
+    /// <summary>Gets settings that enable only the weighted rules, whose scores do not depend on other tests.</summary>
+    public static IReadOnlyDictionary<string, string?> Weighted { get; } = DefaultRules.Create()
+        .ToDictionary(rule => $"Fraud:Rules:{rule.Key}:Enabled", string? (rule) => $"{rule.Value.Points is null}");
+
     /// <summary>Gets rules under which a few customers on one device raise an alert, at any time of day.</summary>
-    public static IReadOnlyDictionary<string, string?> StrictRules { get; } = new Dictionary<string, string?>
+    public static IReadOnlyDictionary<string, string?> StrictRules { get; } = new Dictionary<string, string?>(Weighted)
     {
         ["Fraud:Rules:device_cards_1h:When"] = "device_cards_1h_with_this >= 4",
         ["Fraud:Rules:device_ring:When"] = "device_customers_7d_with_this >= 3",
@@ -104,7 +109,7 @@ public sealed class RingFixture : FraudFixture
     /// <summary>The amount from which a payment raises a customer alert.</summary>
     internal const long AlertAmount = 40_000;
 
-    protected override Dictionary<string, string?> Settings { get; } = new()
+    protected override Dictionary<string, string?> Settings { get; } = new(Weighted)
     {
         ["Fraud:Rules:dear:When"] = $"amount >= {AlertAmount}",
         ["Fraud:Rules:dear:Weight"] = "0.6",

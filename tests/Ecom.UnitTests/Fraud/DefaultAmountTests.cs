@@ -34,7 +34,7 @@ public sealed class DefaultAmountTests
         Assert.Equal(FraudDecision.Allow, replay.Process(Payment("cheap", currency, cheap))!.Decision);
         var held = replay.Process(Payment("dear", currency, large))!;
         Assert.Equal(FraudDecision.Review, held.Decision);
-        Assert.Equal(["dear_at_night"], held.Reasons.Select(reason => reason.Code));
+        Assert.Equal(["order_at_night"], held.Reasons.Select(reason => reason.Code));
     }
 
     [Theory]

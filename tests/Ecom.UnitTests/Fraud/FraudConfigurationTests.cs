@@ -14,7 +14,13 @@ public sealed class FraudConfigurationTests
         var options = Read("Fraud:Rules:device_ring:When", "device_customers_7d_with_this >= 4");
 
         Assert.Equal("device_customers_7d_with_this >= 4", options.Rules["device_ring"].When);
+        Assert.True(options.Rules["device_ring"].Enabled);
+        Assert.False(options.Rules["device_crowd"].Enabled);
     }
+
+    [Fact]
+    public void Disabling_a_weighted_rule_disables_its_successor() =>
+        Assert.False(Read("Fraud:Rules:refund_abuse:Enabled", "false").Rules["customer_refunds"].Enabled);
 
     [Theory]
     [InlineData("Fraud:Rules:device_ring:Threshold", "Threshold")]

@@ -78,9 +78,9 @@ public sealed class RuleSetTests
     [InlineData("ring_growth",
         "5 new customers of a day share devices, cards or an internet connection, and pay with few cards or, this "
         + "time, from abroad.")]
-    public void A_default_rule_names_the_values_that_differ(string code, string text)
+    public void A_weighted_rule_names_the_values_that_differ(string code, string text)
     {
-        var result = ByDefault().Evaluate(new PaymentFacts
+        var result = Weighted().Evaluate(new PaymentFacts
         {
             Vector = new Dictionary<string, double?>
             {
@@ -112,7 +112,7 @@ public sealed class RuleSetTests
     public void Shipping_to_another_country_counts_as_elsewhere_without_street_addresses(
         string code, double amount, double isNew, double isCardAbroad)
     {
-        RuleResult EvaluateCountry(double isOtherCountry) => ByDefault().Evaluate(Facts(
+        RuleResult EvaluateCountry(double isOtherCountry) => Weighted().Evaluate(Facts(
             ("amount", amount), ("customer_is_new", isNew), ("card_payments_30d", 0),
             ("customer_payments_365d", isNew == 1 ? 0 : 5), ("amount_over_customer_habit", isNew == 1 ? null : 4),
             ("device_is_new_to_customer", 1), ("card_country_differs_from_ip", isCardAbroad),
@@ -198,16 +198,17 @@ public sealed class RuleSetTests
     }
 
     [Theory]
-    [InlineData("card_frauds_30d", 1, FraudDecision.Review)]
-    [InlineData("customer_frauds_30d", 1, FraudDecision.Review)]
-    [InlineData("email_frauds_30d", 1, FraudDecision.Review)]
-    [InlineData("card_frauds_30d", 2, FraudDecision.Block)]
-    [InlineData("customer_frauds_30d", 3, FraudDecision.Review)]
+    [InlineData("card_known_frauds", 1, FraudDecision.Review)]
+    [InlineData("customer_known_frauds", 1, FraudDecision.Review)]
+    [InlineData("mailbox_known_frauds", 1, FraudDecision.Review)]
+    [InlineData("card_known_frauds", 2, FraudDecision.Block)]
+    [InlineData("customer_known_frauds", 3, FraudDecision.Review)]
     [InlineData("device_customers_7d_with_this", 12, FraudDecision.Allow)]
     [InlineData("ip_customers_1d_with_this", 40, FraudDecision.Allow)]
     public void By_default_known_frauds_decide_and_widely_shared_entities_do_not(
         string feature, double value, FraudDecision expected) =>
-        Assert.Equal(expected, ByDefault().Evaluate(Facts((feature, value))).Decision);
+        Assert.Equal(expected, ByDefault().Evaluate(
+            Facts((feature, value), ("customer_fraud_age_days", 32), ("mailbox_fraud_age_days", 32))).Decision);
 
     [Fact]
     public void A_stored_set_of_an_earlier_release_evaluates_as_it_did()
@@ -280,6 +281,9 @@ public sealed class RuleSetTests
     }
 
     private static RuleSet ByDefault() => ReplayConfig.Create(new FraudOptions(), null).Rules;
+
+    private static RuleSet Weighted() =>
+        ReplayConfig.Create(new FraudOptions { Rules = WeightedRules.Create() }, null).Rules;
 
     private static RuleSet Rules(params (string Code, RuleDefinition Rule)[] rules) => new(Content(rules));
 

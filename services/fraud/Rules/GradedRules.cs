@@ -1,0 +1,255 @@
+using Ecom.Fraud.Decisions;
+
+namespace Ecom.Fraud.Rules;
+
+/// <summary>The default rules. Their points are log-odds, and about 4 hold a payment of ordinary size.</summary>
+/// <remarks>
+/// A rule's code starts with the identifier by which its alerts are grouped. Rules that describe the same fact share a
+/// group. No rule names an amount, because the cost policy weighs it.
+/// </remarks>
+internal static class GradedRules
+{
+    private const string Size = "amount_over_shop_median";
+    private const string Authenticated = "is_authenticated >= 1";
+    private const string NewBuyer = "buyer_is_new >= 1";
+    private const string GiftCards = "gift_card_share >= 0.5";
+    private const string Abroad = "card_country_differs_from_ip >= 1";
+    private const string OwnCard = "card_known_days >= 2";
+    private const string OwnDevice = "device_known_days >= 2";
+    private const string OwnAddress = "address_known_days >= 2";
+
+    // Many shops send only the billing and shipping countries.
+    private const string ShippingDiffers =
+        "coalesce(shipping_address_differs_from_billing, shipping_country_differs_from_billing)";
+
+    private const string Elsewhere = $"{ShippingDiffers} >= 1";
+
+    // A thief gains only if the goods reach someone other than the cardholder.
+    private const string Diverted = $"({Elsewhere} or {GiftCards})";
+    private const string ToCardholder = $"(address_check == \"match\" and {ShippingDiffers} == 0 and not {GiftCards})";
+
+    private const string TrustedAddress = "shipping_address in list(\"trusted_addresses\")";
+    private const string TrustedDevice = "device in list(\"trusted_devices\")";
+    private const string TrustedIp = "ip in list(\"trusted_ips\")";
+
+    // When the banks decline returning customers too, declines say little.
+    private const string NoOutage = "max(0, 1 - 2 * coalesce(shop_outage, 0))";
+
+    /// <summary>The kind of each list that the rules read. A shop creates those that it needs.</summary>
+    public static IReadOnlyDictionary<string, string> Lists { get; } = new Dictionary<string, string>
+    {
+        ["trusted_addresses"] = "shipping_address",
+        ["trusted_devices"] = "device",
+        ["trusted_ips"] = "ip",
+    };
+
+    public static IEnumerable<KeyValuePair<string, RuleOptions>> Create() =>
+        [.. KnownFrauds(), .. BankChecks(), .. Sharing(), .. Declines(), .. Orders(), .. Trust()];
+
+    // A misused account or device returns to its owner, so its evidence fades. A stolen card stays stolen.
+    private static Dictionary<string, RuleOptions> KnownFrauds() => new()
+    {
+        ["card_stolen"] = Rule("fraud", "card_known_frauds >= 2", "13", "Known frauds with this card: {value}.") with
+        {
+            Action = RuleAction.Block,
+        },
+        ["card_fraud_history"] = Rule("fraud", "card_known_frauds >= 1", "11", "Known frauds with this card: {value}."),
+        ["customer_fraud_history"] = FraudHistory("customer", "with this account"),
+        ["mailbox_fraud_history"] = FraudHistory("mailbox", "with this mailbox"),
+        ["phone_fraud_history"] = FraudHistory("phone", "with this phone number"),
+        ["device_fraud_history"] = FraudHistory("device", "on this device", TrustedDevice),
+        ["address_fraud_history"] = FraudHistory("address", "with delivery to this address", TrustedAddress),
+    };
+
+    private static Dictionary<string, RuleOptions> BankChecks() => new()
+    {
+        ["bank_authentication_failed"] = Rule(null, "authentication_failed >= 1", $"if({OwnCard}, 8, 5.5)",
+            "The buyer failed 3-D Secure."),
+        ["bank_code_mismatch"] = Rule(null, "code_check_failed >= 1", $"if({Authenticated} or {OwnCard}, 2, 5.5)",
+            "The bank says that the card's security code is wrong."),
+        ["bank_address_mismatch"] = Rule(null, "address_check_failed >= 1",
+            $"if({Authenticated} or {OwnCard}, 1, if(code_check == \"match\" and not {Diverted}, 3.1, 5.5))",
+            "The bank has another billing address for this card."),
+    };
+
+    // An account, mailbox or phone belongs to one person. Families, offices and stores share everything else.
+    private static Dictionary<string, RuleOptions> Sharing() => new()
+    {
+        ["customer_many_cards"] = Count("sharing", "customer_cards_unusual", "12", "Many cards for one customer.",
+            $"not {TrustedDevice}"),
+        ["mailbox_many_cards"] = Count("sharing", $"max({CardsOrBuyers("mailbox")}, 0.7 * mailbox_spellings_unusual)",
+            "12.5", "A reused mailbox.", $"not {TrustedDevice}"),
+        ["phone_many_cards"] = Count("sharing", CardsOrBuyers("phone"), $"if({Authenticated}, 3, 10)",
+            "A reused phone number.", $"not {TrustedDevice}", Strangers("phone")),
+        ["device_many_cards"] = Count(
+            "sharing",
+            $"{CardsOrBuyers("device")} - {Household("device")}",
+            $"if({Authenticated}, if({Diverted}, 6, 2), if({ToCardholder} and device_payments_10m < 3, 2, 11))",
+            "A shared device.",
+            $"not {TrustedDevice}",
+            Strangers("device")),
+        ["address_many_cards"] = Count(
+            "sharing",
+            $"1.15 * {CardsOrBuyers("address")} - if({Elsewhere}, 0, 1)",
+            $"if({ToCardholder}, 1.5, if({Authenticated}, 3.5, 9))",
+            "A shared delivery address.",
+            $"not {TrustedAddress}",
+            Strangers("address")),
+        ["card_many_buyers"] = Count(
+            "sharing",
+            $"max(0.9 * card_buyers_unusual, card_devices_unusual) - {Household("card")}",
+            $"if({Authenticated} or {ToCardholder}, 2, 9)",
+            "A shared card.",
+            factor: Strangers("card")),
+        ["ip_many_cards"] = Count(
+            "sharing",
+            $"1.4 * {CardsOrBuyers("ip")}",
+            $"if({Size} < 0.15 or ip_payments_1m >= 3, 6, if({Diverted}, 3.5, 1))",
+            "A shared IP address.",
+            $"not ({TrustedIp} or {TrustedDevice})",
+            Strangers("ip")),
+        ["network_many_cards"] = Crowd("network", "Many cards from one network."),
+        ["bin_many_cards"] = Crowd("card_range", "Many cards of one range."),
+        ["shop_many_gift_cards"] = Count("sharing", "shop_gift_payments_unusual", "2", "A run on gift cards.",
+            $"{GiftCards} and card_payments_30d <= 0"),
+        ["card_many_orders"] = Count(
+            "sharing",
+            "card_purchases_unusual",
+            $"if({Authenticated} or {ToCardholder}, 1, 0.7 * card_purchases_unusual + log(max(0.5, {Size})))",
+            "Many orders with one card.",
+            $"not (card_failures_1h >= 2 or {OwnDevice})"),
+    };
+
+    private static Dictionary<string, RuleOptions> Declines() => new()
+    {
+        ["device_card_testing"] = Rule(
+            "declines",
+            "device_failures_1h >= 5 and device_cards_1h_with_this >= 6"
+            + " and device_failures_1h * 2 >= device_payments_1h"
+            + " and (device_payments_10m >= 5 or device_buyers_1h_with_this <= 2)"
+            + $" and not ({Authenticated} or {OwnCard} or {TrustedDevice} or device_familiar_share >= 0.2)",
+            "10",
+            "Cards are being tested: {value} payments on this device were declined within an hour.") with
+        {
+            Action = RuleAction.Block,
+        },
+        ["card_declines"] = Declined("card", "A card that keeps failing."),
+        ["customer_declines"] = Declined("customer", "A customer whose payments keep failing."),
+        ["mailbox_declines"] = Declined("mailbox", "A mailbox whose payments keep failing."),
+        ["device_declines"] = Declined("device", "A device whose payments keep failing."),
+        ["network_declines"] = Count("declines", "1.1 * network_failures_unusual", $"if({Authenticated}, 2, 8)",
+            "Possible card testing from one network.", NewBuyer, NoOutage),
+        ["bin_declines"] = Count("declines", "1.1 * card_range_failures_unusual", $"if({Authenticated}, 2, 8)",
+            "Possible card testing in one range.", NewBuyer, NoOutage),
+        ["shop_declines"] = Count(
+            "declines",
+            "1.5 * shop_failures_unusual",
+            $"if(not {Authenticated} and ({Size} < 0.4 or shop_failures_10m >= 0.75 * shop_payments_10m), 6, 2)",
+            "Possible card testing across the shop.",
+            NewBuyer,
+            NoOutage),
+    };
+
+    // Each of these is common among genuine customers, so it takes several, or a large order, to hold a payment.
+    private static Dictionary<string, RuleOptions> Orders() => new()
+    {
+        ["customer_takeover"] = Rule(
+            "goods",
+            $"buyer_is_new <= 0 and coalesce(device_known_days, ip_known_days) < 2"
+            + $" and not ({TrustedDevice} or {TrustedAddress})"
+            + $" and ({GiftCards} or ({Elsewhere} and not {OwnAddress}))",
+            $"min(4, 1.8 + 1.3 * log(max(1, coalesce(amount_over_customer_habit, {Size}))))",
+            "A returning customer on a new device or connection orders gift cards, or goods to a new address."),
+        ["order_sent_elsewhere"] = Rule(
+            "goods",
+            $"{Elsewhere} and ({NewBuyer} or card_known_days < 1) and not {TrustedAddress}",
+            $"min(3.2, 0.9 + log(max(1, {Size})))",
+            "The buyer or card is new, and goods for {amount} do not go to the billing address."),
+        ["order_gift_cards"] = Rule("goods", $"{GiftCards} and not {OwnCard}",
+            $"min(3.5, 2.2 + 0.5 * log(max(1, {Size})))", "Gift cards are bought with a card that is new here."),
+        ["order_at_night"] = Rule("goods",
+            $"{Size} >= 3 and hour_of_day >= 1 and hour_of_day <= 5 and {NewBuyer}",
+            $"min(3.3, 2.2 * log({Size}))", "A new buyer spends {amount} at night."),
+        ["order_from_abroad"] = Rule("location", Abroad, $"if({Authenticated}, 0.5, 1.8)",
+            "The card is from {card_country}, but the IP address is in {ip_country}."),
+        ["order_through_proxy"] = Rule("location", $"ip_is_proxy >= 1 and not {TrustedIp}", "1.5",
+            "The IP address belongs to a proxy, VPN or hosting provider."),
+        ["customer_travel"] = Rule("location", "customer_travel_kmh_1d >= 1000 and customer_travel_km_1d >= 1500", "2",
+            "The customer would have had to travel {customer_travel_km_1d} km at {value} km/h."),
+        ["order_prepaid_card"] = Rule(null, $"card_is_prepaid >= 1 and not {OwnCard}", $"if({GiftCards}, 2, 0.8)",
+            "The card is prepaid."),
+        ["order_disposable_email"] = Rule(null, "email_is_disposable >= 1", "1.8",
+            "The e-mail address is at {email_domain}, which is a disposable domain."),
+
+        // Clothing customers commonly return half of what they buy.
+        ["customer_refunds"] = Rule(null, "customer_refunds_365d >= 3 and customer_refund_share_365d >= 0.9", "9",
+            "The customer returned nearly everything, in {value} refunds within a year."),
+    };
+
+    private static Dictionary<string, RuleOptions> Trust() => new()
+    {
+        ["trust_authenticated"] = Rule("verified", Authenticated, "-2", "The buyer passed 3-D Secure."),
+        ["trust_billing_address"] = Rule(
+            "verified",
+            $"{ToCardholder} and not (code_check_failed >= 1 or authentication_failed >= 1)",
+            "-1",
+            "The goods go to the billing address, which the bank has confirmed."),
+        ["trust_returning_customer"] = Rule(
+            null,
+            $"{OwnDevice} or (({OwnAddress} or {OwnCard}) and not {Diverted})",
+            $"-min(if({OwnCard}, 2.5, 1), 1 + 0.7 * log(1 + coalesce(customer_settled_payments, 0)))",
+            "The customer has paid with this device, card or address before, without a fraud."),
+        ["trust_known_place"] = Rule(
+            "verified",
+            $"({TrustedAddress} or {TrustedDevice} or {TrustedIp} or address_established_buyers >= 5)"
+            + " and not (code_check_failed >= 1 or address_check_failed >= 1 or authentication_failed >= 1)",
+            "-1.5",
+            "The address or device is known as that of a store, office or campus."),
+    };
+
+    // One fraud says little about a device or address that many people use.
+    private static RuleOptions FraudHistory(string identifier, string where, string? trusted = null) => Rule(
+        "fraud",
+        $"{identifier}_known_frauds >= 1" + (trusted is null ? "" : $" and not {trusted}"),
+        $"max(4.5, 9 - {identifier}_fraud_age_days / 45)" + (trusted is null ? "" : $" * {Strangers(identifier)}"),
+        $"Known frauds {where}: {{value}}.");
+
+    private static RuleOptions Declined(string identifier, string text) => Count(
+        "declines",
+        $"max({identifier}_failures_unusual, 0.8 * {identifier}_failed_checks_unusual)",
+        $"if({Authenticated}, 2, 7)",
+        text,
+        $"not {TrustedDevice}",
+        NoOutage);
+
+    // Volume alone is what a campaign brings, so it counts only beside something that a thief would do.
+    private static RuleOptions Crowd(string identifier, string text) => Count(
+        "sharing",
+        $"1.2 * {identifier}_cards_unusual",
+        $"if({Size} < 0.1, 5.8, 2)",
+        text,
+        $"({Diverted} or ({Size} < 0.1 and {NewBuyer}))"
+        + $" and not ({Authenticated} or {OwnDevice} or {TrustedIp} or {TrustedDevice})");
+
+    private static string CardsOrBuyers(string identifier) =>
+        $"max({identifier}_cards_unusual, 0.75 * {identifier}_buyers_unusual)";
+
+    private static string Household(string identifier) =>
+        $"if({identifier}_addresses_30d_with_this == 1 and not {Diverted}, 1.2, 0)";
+
+    // What returning customers use too, such as a parcel locker or a store's tablet, is public.
+    private static string Strangers(string identifier) =>
+        $"max(0.1, 1 - 4 * coalesce({identifier}_familiar_share, 0))";
+
+    // The points grow with how unusual a count is, from where chance stops explaining it.
+    private static RuleOptions Count(
+        string group, string unusual, string maxPoints, string text, string? condition = null, string? factor = null) =>
+        Rule(
+            group,
+            $"{unusual} >= 1.75" + (condition is null ? "" : $" and {condition}"),
+            $"min({maxPoints}, 3 * ({unusual} - 1.25))" + (factor is null ? "" : $" * {factor}"),
+            $"{text} {{unusual}}");
+
+    private static RuleOptions Rule(string? group, string when, string points, string text) =>
+        new() { When = when, Points = points, Group = group, Text = text };
+}
