@@ -6,6 +6,7 @@ using Ecom.Features.Payments;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Api;
 using Ecom.Fraud.Cases;
+using Ecom.Fraud.Clearances;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Imports;
@@ -104,6 +105,9 @@ internal static class Composition
         app.MapStream();
         app.MapCases();
         app.MapQueue();
+        app.MapBlocks();
+        app.MapClearances();
+        app.MapIdentifiers();
         app.MapReports();
         app.MapRings();
         app.MapWebhooks();
@@ -203,6 +207,8 @@ internal static class Composition
         services.AddSingleton<AlertStore>();
         services.AddSingleton<CaseStore>();
         services.AddSingleton<QueueReader>();
+        services.AddSingleton<CaseLinkStore>().AddSingleton<BlockSuggestionReader>();
+        services.AddSingleton<ClearanceStore>();
         services.AddSingleton<StreamSlots>();
         services.AddHosted<EventFeed>();
         services.AddHostedService<AlertRelayJob>();

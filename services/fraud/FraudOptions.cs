@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Cases;
+using Ecom.Fraud.Clearances;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
@@ -75,6 +76,10 @@ internal sealed class FraudOptions
     /// <summary>The deadlines for closing cases.</summary>
     [ValidateObjectMembers]
     public CaseOptions Cases { get; init; } = new();
+
+    /// <summary>The limits of clearances.</summary>
+    [ValidateObjectMembers]
+    public ClearanceOptions Clearances { get; init; } = new();
 
     /// <summary>The costs of wrong decisions.</summary>
     [ValidateObjectMembers]

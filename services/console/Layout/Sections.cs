@@ -32,6 +32,7 @@ internal static class Sections
             new("Rings", "/fraud/rings", Access.Fraud),
             new("Rules", "/fraud/rules", Access.Fraud),
             new("Lists", "/fraud/lists", Access.Fraud),
+            new("Clearances", "/fraud/clearances", Access.Fraud),
             new("Results", "/fraud/results", Access.Fraud),
             new("Alert delivery", "/fraud/delivery", Access.Fraud)),
 

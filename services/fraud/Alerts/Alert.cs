@@ -31,6 +31,12 @@ internal sealed record Alert
     /// <summary>The highest score of its payments, in [0, 1].</summary>
     public required double Score { get; init; }
 
+    /// <summary>The risk of the payment with the highest expected loss. Null in alerts from earlier releases.</summary>
+    public required FraudRisk? Risk { get; init; }
+
+    /// <summary>The expected loss if the shop takes all its payments, in minor units of the base currency.</summary>
+    public required long ExpectedLoss { get; init; }
+
     /// <summary>The number of payments in the alert.</summary>
     public required int Occurrences { get; init; }
 
@@ -78,6 +84,9 @@ internal sealed record AlertPayment
 {
     public required string PaymentId { get; init; }
 
+    /// <summary>The payment's order, or null if it is not known.</summary>
+    public required string? OrderId { get; init; }
+
     /// <summary>The amount in minor units of the base currency.</summary>
     public required long BaseAmount { get; init; }
 
@@ -102,6 +111,11 @@ internal sealed record AlertFilter
 
     /// <summary>The id of any of the alert's payments.</summary>
     public string? Payment { get; init; }
+
+    /// <summary>Hashes or device ids, separated by commas, of which any payment has one.</summary>
+    public string? Identifier { get; init; }
+
+    public bool? Assigned { get; init; }
 
     public string? Reason { get; init; }
 

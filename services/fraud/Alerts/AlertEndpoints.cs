@@ -1,5 +1,6 @@
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Api;
+using Ecom.Fraud.Payments;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -25,6 +26,8 @@ internal static class AlertEndpoints
         var alerts = app.MapGroup("/v1/alerts").RequireScope(Scopes.Fraud);
         alerts.MapGet("", GetAlerts)
             .WithName(nameof(GetAlerts))
+            .WithParameter("identifier", IdentifierQuery.Description)
+            .WithParameter("assigned", "Returns only the alerts that have an assignee, or only those that have none.")
             .WithParameter("state", "The state to filter by: open, confirmed, dismissed or closed.")
             .WithParameter("severity", "The severity to filter by: Low, Medium, High or Critical.")
             .WithParameter("decision", "The decision to filter by: Allow, Review or Block.")
@@ -79,6 +82,8 @@ internal static class AlertEndpoints
         string? payment = null,
         string? reason = null,
         string? assignee = null,
+        bool? assigned = null,
+        string? identifier = null,
         Guid? @case = null,
         DateTimeOffset? since = null,
         DateTimeOffset? until = null,
@@ -101,6 +106,8 @@ internal static class AlertEndpoints
             Payment = CleanText.ForLookup(payment),
             Reason = reason,
             Assignee = assignee,
+            Assigned = assigned,
+            Identifier = identifier,
             CaseId = @case,
             Since = since,
             Until = until,
@@ -200,7 +207,7 @@ internal static class AlertEndpoints
     private static Task<Changed> ResolveAlert(
         Guid alertId, ResolveRequest body, AlertStore alerts, HttpContext http, CancellationToken cancellation) =>
         body.Outcome is { } outcome && Outcome.All.Contains(outcome)
-            ? ResolveAsync(alertId, outcome, body.Note, body.Version, alerts, http, cancellation)
+            ? ResolveAsync(alertId, new(outcome, body.Note, body.ClearForDays), body.Version, alerts, http, cancellation)
             : Invalid("outcome", $"Required: one of {string.Join(", ", Outcome.All)}.");
 
     private static Task<Changed> CloseAlert(
@@ -208,8 +215,7 @@ internal static class AlertEndpoints
         body.Fraud is { } fraud
             ? ResolveAsync(
                 alertId,
-                fraud ? Outcome.ConfirmedFraud : Outcome.FalsePositive,
-                body.Note,
+                new(fraud ? Outcome.ConfirmedFraud : Outcome.FalsePositive, body.Note),
                 null,
                 alerts,
                 http,
@@ -218,14 +224,18 @@ internal static class AlertEndpoints
 
     private static async Task<Changed> ResolveAsync(
         Guid alertId,
-        string outcome,
-        string? note,
+        Verdict verdict,
         int? version,
         AlertStore alerts,
         HttpContext http,
         CancellationToken cancellation)
     {
-        if (note is { Length: > MaxNoteLength })
+        if (!verdict.HasValidDays)
+        {
+            return ChangeResponses.Invalid("clearForDays", Verdict.DaysRequirement);
+        }
+
+        if (verdict.Note is { Length: > MaxNoteLength })
         {
             return ChangeResponses.Invalid("note", $"At most {MaxNoteLength} characters.");
         }
@@ -235,7 +245,7 @@ internal static class AlertEndpoints
             return ChangeResponses.InvalidVersion();
         }
 
-        var change = await alerts.ResolveAsync(alertId, outcome, note, expected, GetClientName(http), cancellation);
+        var change = await alerts.ResolveAsync(alertId, verdict, expected, GetClientName(http), cancellation);
         return change.ToResponse(expected, alert => alert.Version, Resource, http.Response);
     }
 

@@ -17,10 +17,8 @@ internal static class AlertKey
     // All model reasons share one code, whichever feature contributed most.
     private const string Model = "model";
 
-    private static readonly EntityKind[] _kinds =
-        [EntityKind.Customer, EntityKind.Card, EntityKind.Device, EntityKind.Ip];
-
-    private static readonly EntityKind[] _sharedKinds = [EntityKind.IpNetwork, EntityKind.Address, EntityKind.Shop];
+    private static readonly string[] _kinds = ["customer", "card", "device", "ip"];
+    private static readonly string[] _sharedKinds = ["ipnetwork", "address", "shop"];
 
     /// <summary>Returns the entity and leading reason of a payment, such as "device:d-7|device_ring".</summary>
     /// <remarks>Falls back to another entity if that one is missing, and to the payment id if there is none.</remarks>
@@ -30,12 +28,12 @@ internal static class AlertKey
         var code = reasons.Count == 0 ? NoReason
             : reasons[0].Code.StartsWith(ModelReasons.Prefix, StringComparison.Ordinal) ? Model
             : reasons[0].Code;
-        var preferred = entities.TryGetValue(code, out var configured) ? configured : GetKind(code);
-        foreach (var kind in _kinds.Prepend(preferred))
+        var preferred = code is NoReason or Model ? FindConfigured(code, entities) : FindKind(reasons[0], entities);
+        foreach (var kind in _kinds.Prepend(preferred ?? _kinds[0]))
         {
             if (GetId(payment, kind) is { } id)
             {
-                return $"{kind.ToString().ToLowerInvariant()}:{id}|{code}";
+                return $"{kind}:{id}|{code}";
             }
         }
 
@@ -60,22 +58,39 @@ internal static class AlertKey
     public static string Create(string dedupBase, DateTimeOffset windowStart) => string.Create(
         CultureInfo.InvariantCulture, $"{dedupBase}|{windowStart.ToUniversalTime():yyyy-MM-ddTHH:mm:ss.FFFZ}");
 
-    private static EntityKind GetKind(string code)
-    {
-        var word = code.Split('_')[0];
-        return _kinds.FirstOrDefault(
-            kind => kind.ToString().Equals(word, StringComparison.OrdinalIgnoreCase), EntityKind.Customer);
-    }
+    /// <summary>Returns the kind of entity that a reason is about, or null if its code names none.</summary>
+    public static string? FindKind(FraudReason reason, IReadOnlyDictionary<string, EntityKind> entities) =>
+        FindConfigured(reason.Code, entities)
+        ?? reason.Code.Replace(ModelReasons.Prefix, "", StringComparison.Ordinal).Split('_') switch
+        {
+            ["card", "bin", ..] => "bin",
+            ["address", "check", ..] or ["email", "domain", ..] => null,
+            [("customer" or "card" or "device" or "ip" or "email" or "phone" or "address" or "bin") and var kind, ..] =>
+                kind,
+            ["mailbox", ..] => "email",
+            ["network", ..] => "ipnetwork",
 
-    private static string? GetId(PaymentAttempted payment, EntityKind kind) => kind switch
+            // A rule without points needs a setting to be shop-wide, because teams also start their own codes so.
+            ["shop", ..] when reason.Contribution is not null => "shop",
+            _ => null,
+        };
+
+    public static string? GetId(PaymentAttempted payment, string kind) => kind switch
     {
-        EntityKind.Customer => payment.CustomerId ?? payment.AnonymousId,
-        EntityKind.Card => payment.CardHash,
-        EntityKind.Device => payment.Source.DeviceId,
-        EntityKind.Ip => payment.Source.IpHash,
-        EntityKind.IpNetwork => payment.Source.IpNetworkHash,
-        EntityKind.Address => payment.ShippingAddressHash ?? payment.BillingAddressHash,
-        EntityKind.Shop => ShopEvent.Shop,
+        "customer" => payment.CustomerId ?? payment.AnonymousId,
+        "card" => payment.CardHash,
+        "email" => payment.MailboxHash ?? payment.EmailHash,
+        "phone" => payment.PhoneHash,
+        "device" => payment.Source.DeviceId,
+        "ip" => payment.Source.IpHash,
+        "ipnetwork" => payment.Source.IpNetworkHash,
+        "bin" => payment.CardBin is { Length: > 6 } digits ? digits[..6] : payment.CardBin,
+        "address" => payment.NormalizedShippingAddressHash ?? payment.ShippingAddressHash
+            ?? payment.NormalizedBillingAddressHash ?? payment.BillingAddressHash,
+        "shop" => ShopEvent.Shop,
         _ => null,
     };
+
+    private static string? FindConfigured(string code, IReadOnlyDictionary<string, EntityKind> entities) =>
+        entities.TryGetValue(code, out var kind) ? kind.ToString().ToLowerInvariant() : null;
 }

@@ -30,8 +30,8 @@ internal sealed class AlertOptions
         };
 
     /// <summary>
-    /// The number of open alerts with the same leading model reason within <see cref="DedupWindow"/> after which
-    /// further payments with that reason share one alert. The default is 20.
+    /// The number of unrelated flagged payments with one reason within <see cref="DedupWindow"/> after which
+    /// further payments with that reason share one alert and case. The default is 20.
     /// </summary>
     [Range(2, 1_000_000)]
     public int SurgeAlerts { get; init; } = 20;

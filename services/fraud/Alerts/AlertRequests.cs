@@ -30,6 +30,12 @@ internal sealed record ResolveRequest
     [Required]
     public string? Outcome { get; init; }
 
+    /// <summary>
+    /// For the outcome false_positive: the number of days, up to 365, for which the customers are cleared. With 0, they
+    /// are not cleared. The default is the setting Fraud:Clearances:Days.
+    /// </summary>
+    public int? ClearForDays { get; init; }
+
     /// <summary>A comment of at most 2,000 characters.</summary>
     public string? Note { get; init; }
 

@@ -8,10 +8,16 @@ namespace Ecom.Fraud.Alerts;
 /// <summary>A row of the <c>alerts</c> table.</summary>
 internal sealed record AlertRow
 {
-    public const string Columns = """
+    /// <summary>The number of payments from which an alert is full, so that its outcome fits one message.</summary>
+    public const int MaxPayments = 5_000;
+
+    /// <summary>The expected loss. For alerts from earlier releases, it is estimated from the score.</summary>
+    public const string Loss = "coalesce(expected_loss, (score * base_amount)::bigint)";
+
+    public const string Columns = $"""
         position, alert_id, state, note, outcome, severity, decision, score, occurrences, base_amount, base_currency,
         dedup_base, window_start, version, acknowledged_at, acknowledged_by, assignee, closed_at, closed_by, last_at,
-        case_id, body, reason_codes, ring_id, ring_customers, merged_into
+        case_id, body, reason_codes, ring_id, ring_customers, merged_into, risk, {Loss} as expected_loss
         """;
 
     public required long Position { get; init; }
@@ -66,13 +72,21 @@ internal sealed record AlertRow
 
     public required Guid? MergedInto { get; init; }
 
+    public required string? Risk { get; init; }
+
+    public required long ExpectedLoss { get; init; }
+
     public FraudSeverity SeverityLevel => (FraudSeverity)Severity;
+
+    public FraudRisk? ReadRisk() => Risk is null ? null : JsonSerializer.Deserialize<FraudRisk>(Risk);
 
     public Alert ToAlert() => new()
     {
         Position = Position,
         State = State,
         Note = Note,
+        Risk = ReadRisk(),
+        ExpectedLoss = ExpectedLoss,
         Outcome = Outcome,
         DedupKey = AlertKey.Create(DedupBase, WindowStart),
         Severity = SeverityLevel,

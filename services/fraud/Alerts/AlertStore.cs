@@ -1,4 +1,6 @@
+using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Api;
+using Ecom.Fraud.Clearances;
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Payments;
 using Ecom.Messaging;
@@ -9,7 +11,8 @@ using Npgsql;
 namespace Ecom.Fraud.Alerts;
 
 /// <summary>Reads alerts and applies the fraud team's changes to them.</summary>
-internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeProvider clock)
+internal sealed class AlertStore(
+    NpgsqlDataSource database, Outbox outbox, ClearanceStore clearances, TimeProvider clock)
 {
     // Alerts raised more than an hour apart have their positions in the same order, so a time filter can use a position
     // range.
@@ -33,6 +36,9 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
                 where order_id = @Order)))
             and (@Reason::text is null or reason_codes @> array[@Reason])
             and (@Assignee::text is null or assignee = @Assignee)
+            and (@Assigned::boolean is null or @Assigned = (assignee is not null))
+            and (@Identifier::text is null or alert_id = any(array(
+                select alert_id from alert_payments where payment_id = any({IdentifierQuery.Payments}))))
             and (@CaseId::uuid is null or case_id = @CaseId)
             and (@Since::timestamptz is null or raised_at >= @Since and position > coalesce((
                 select position from alerts where raised_at < @Since - interval '1 hour'
@@ -68,6 +74,8 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
                 filter.Payment,
                 filter.Reason,
                 filter.Assignee,
+                filter.Assigned,
+                filter.Identifier,
                 filter.CaseId,
                 Since = filter.Since?.UtcDateTime,
                 Until = filter.Until?.UtcDateTime,
@@ -101,7 +109,9 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
         Guid alertId, string after, int limit, CancellationToken cancellation)
     {
         const string Sql = """
-            select payment_id, base_amount, occurred_at from alert_payments
+            select payment_id, base_amount, occurred_at,
+                (select order_id from decisions d where d.payment_id = p.payment_id)
+            from alert_payments p
             where alert_id = @alertId and payment_id > @after
             order by payment_id
             limit @limit
@@ -156,7 +166,7 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
     /// effect.
     /// </summary>
     public async Task<Change<Alert>> ResolveAsync(
-        Guid alertId, string outcome, string? note, ExpectedVersion expected, string by, CancellationToken cancellation)
+        Guid alertId, Verdict verdict, ExpectedVersion expected, string by, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
@@ -169,7 +179,7 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
 
         if (row.State != AlertState.Open)
         {
-            return row.Outcome == outcome
+            return row.Outcome == verdict.Outcome
                 ? new Change<Alert>(ChangeResult.Done, row.ToAlert())
                 : new Change<Alert>(ChangeResult.Refused, row.ToAlert(), DescribeClosed(row));
         }
@@ -179,7 +189,7 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
             return new Change<Alert>(ChangeResult.Stale, row.ToAlert());
         }
 
-        var closed = await CloseAsync(connection, [alertId], outcome, note, by, clock.GetUtcNow(), cancellation);
+        var closed = await CloseAsync(connection, [alertId], verdict, by, clock.GetUtcNow(), cancellation);
         await connection.AuditAsync($"alert:{alertId}", ToAudit(row), ToAudit(closed[0]), cancellation);
         await EventLogStore.LockAsync(connection, cancellation);
         await PublishAsync(connection, closed, AlertChange.Resolved, by, cancellation);
@@ -188,16 +198,15 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
     }
 
     /// <summary>
-    /// Closes the open alerts among those given and labels their payments, in the current transaction.
+    /// Closes the open alerts among those given and updates labels and clearances, in the current transaction.
     /// </summary>
     /// <remarks>
     /// A false positive also overrides confirmed alerts, because it means that nothing in the case was fraud.
     /// </remarks>
-    public static async Task<IReadOnlyList<AlertRow>> CloseAsync(
+    public async Task<IReadOnlyList<AlertRow>> CloseAsync(
         NpgsqlConnection connection,
         Guid[] alertIds,
-        string outcome,
-        string? note,
+        Verdict verdict,
         string by,
         DateTimeOffset now,
         CancellationToken cancellation)
@@ -210,6 +219,7 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
             returning {AlertRow.Columns}
             """;
 
+        var (outcome, note, days) = verdict;
         string[] from = outcome == Outcome.FalsePositive ? [AlertState.Open, AlertState.Confirmed] : [AlertState.Open];
         var closed = await connection.QueryAsync<AlertRow>(
             Sql,
@@ -217,15 +227,20 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
             cancellation);
         if (Outcome.ToLabel(outcome) is { } fraud)
         {
-            await LabelStore.LabelAlertsAsync(
-                connection, [.. closed.Select(row => row.AlertId)], fraud, note, now, cancellation);
+            Guid[] ids = [.. closed.Select(row => row.AlertId)];
+            await LabelStore.LabelAlertsAsync(connection, ids, fraud, note, now, cancellation);
+            var byAlert = await ReadPaymentsAsync(connection, ids, cancellation);
+            string[] payments = [.. byAlert.SelectMany(alert => alert).Select(payment => payment.PaymentId)];
+            await (fraud
+                ? ClearanceStore.EndForFraudAsync(connection, payments, now, cancellation)
+                : clearances.CreateAsync(connection, payments, days, by, cancellation));
         }
 
         return closed;
     }
 
     /// <summary>Reopens the alerts that were closed with a case, in the current transaction.</summary>
-    public static async Task<IReadOnlyList<AlertRow>> ReopenAsync(
+    public async Task<IReadOnlyList<AlertRow>> ReopenAsync(
         NpgsqlConnection connection, Guid caseId, DateTimeOffset closedAt, CancellationToken cancellation)
     {
         const string Sql = $"""
@@ -235,8 +250,32 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
             returning {AlertRow.Columns}
             """;
 
-        return await connection.QueryAsync<AlertRow>(
+        var reopened = await connection.QueryAsync<AlertRow>(
             Sql, new { caseId, closedAt = closedAt.UtcDateTime }, cancellation);
+        await ClearanceStore.EndReopenedAsync(
+            connection, [.. reopened.Select(row => row.AlertId)], clock.GetUtcNow(), cancellation);
+        return reopened;
+    }
+
+    /// <summary>Returns the payments by alert, oldest first, with their current order ids.</summary>
+    public static async Task<ILookup<Guid, FraudPayment>> ReadPaymentsAsync(
+        NpgsqlConnection connection, Guid[] alertIds, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select alert_id, payment_id, order_id, decision from alert_payments p
+            cross join lateral (select order_id, decision from decisions where payment_id = p.payment_id limit 1) d
+            where alert_id = any(@alertIds)
+            order by occurred_at, payment_id
+            """;
+
+        var rows = await connection.QueryAsync<(Guid AlertId, string PaymentId, string? OrderId, string Decision)>(
+            Sql, new { alertIds }, cancellation);
+        return rows.ToLookup(row => row.AlertId, row => new FraudPayment
+        {
+            PaymentId = row.PaymentId,
+            OrderId = row.OrderId,
+            Decision = Enum.Parse<FraudDecision>(row.Decision),
+        });
     }
 
     /// <summary>
@@ -250,7 +289,12 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
         CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
-        var notifications = changed.Select(row => AlertNotification.From(row.ToUpdate(change, now, by))).ToArray();
+        var payments = await ReadPaymentsAsync(
+            connection, [.. changed.Where(row => row.Outcome is not null).Select(row => row.AlertId)], cancellation);
+        var notifications = changed.Select(row => AlertNotification.From(row.ToUpdate(change, now, by) with
+        {
+            Payments = row.Outcome is null ? null : [.. payments[row.AlertId]],
+        })).ToArray();
         await EventLogStore.AddAsync(connection, [.. notifications.Select(one => one.Event)], cancellation);
         await outbox.AddAsync(connection, [.. notifications.Select(one => one.Message)], cancellation);
     }

@@ -29,6 +29,12 @@ internal sealed record FlaggedPayment
     /// <summary>The rings whose alerts belong to the same campaign. Empty if there is no campaign.</summary>
     public Guid[] Rings => Campaign is null ? [] : [Campaign.RingId, .. Ring!.Absorbed];
 
+    /// <summary>The reasons to show, each sentence once.</summary>
+    public IReadOnlyList<FraudReason> Reasons => [.. ShownReasons.Select(Decision.Reasons).DistinctBy(one => one.Text)];
+
+    /// <summary>The expected loss in minor units of the base currency.</summary>
+    public long ExpectedLoss => Decision.Risk?.ExpectedLoss ?? (long)(Decision.Score * Payment.Amount.BaseAmount);
+
     /// <summary>Returns the alert that the payment raises, without its case.</summary>
     public FraudAlertRaised ToAlert(AlertOptions options) => new()
     {
@@ -39,7 +45,8 @@ internal sealed record FlaggedPayment
         Decision = Decision.Action,
         Score = Decision.Score,
         Amount = Decision.Amount,
-        Reasons = ShownReasons.Select(Decision.Reasons),
+        Reasons = Reasons,
+        Risk = Decision.Risk,
         RaisedAt = Decision.DecidedAt,
         TraceId = Decision.TraceId,
         DedupKey = AlertKey.Create(DedupBase, Payment.AttemptedAt),

@@ -29,6 +29,18 @@ internal sealed record Case
     /// <summary>The total amount of all payments in the base currency, or null if the case has no alerts.</summary>
     public required Money? AmountAtRisk { get; init; }
 
+    /// <summary>
+    /// The expected loss if the shop takes the payments, in minor units of the base currency. Until the case is closed,
+    /// alerts that are already resolved do not count.
+    /// </summary>
+    public required long ExpectedLoss { get; init; }
+
+    /// <summary>
+    /// What links the payments of different buyers: card, email, phone, device, address, ip, ipnetwork, bin, or shop
+    /// for an attack that reuses nothing. Null if nothing does.
+    /// </summary>
+    public required string? LinkedBy { get; init; }
+
     /// <summary>The reason for which the alert with the highest score was raised. Null if there is no alert.</summary>
     public required string? Reason { get; init; }
 

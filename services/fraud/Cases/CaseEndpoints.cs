@@ -1,6 +1,7 @@
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Api;
+using Ecom.Fraud.Payments;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -25,6 +26,8 @@ internal static class CaseEndpoints
         var cases = app.MapGroup("/v1/cases").RequireScope(Scopes.Fraud);
         cases.MapGet("", GetCases)
             .WithName(nameof(GetCases))
+            .WithParameter("identifier", IdentifierQuery.Description)
+            .WithParameter("assigned", "Returns only the cases that have an assignee, or only those that have none.")
             .WithSummary("Lists cases in the order in which they were opened.");
         cases.MapPost("", OpenCase)
             .WithName(nameof(OpenCase))
@@ -98,6 +101,8 @@ internal static class CaseEndpoints
         string? state = null,
         string? severity = null,
         string? assignee = null,
+        bool? assigned = null,
+        string? identifier = null,
         string? customer = null,
         string? device = null,
         bool? snoozed = null,
@@ -115,6 +120,8 @@ internal static class CaseEndpoints
             State = state,
             Severity = ListFilter.Parse<FraudSeverity>(severity, nameof(severity), problems),
             Assignee = assignee,
+            Assigned = assigned,
+            Identifier = identifier,
             Customer = CleanText.ForLookup(customer),
             Device = CleanText.ForLookup(device),
             Snoozed = snoozed,

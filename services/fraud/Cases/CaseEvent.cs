@@ -1,3 +1,5 @@
+using Ecom.Contracts.Fraud;
+
 namespace Ecom.Fraud.Cases;
 
 /// <summary>A change to a case, as delivered to streams and webhooks.</summary>
@@ -13,6 +15,9 @@ internal sealed record CaseEvent
     public required string State { get; init; }
 
     public string? Outcome { get; init; }
+
+    /// <summary>The payments to which the outcome applies, when the case is closed.</summary>
+    public IReadOnlyList<FraudPayment>? Payments { get; init; }
 
     public string? Assignee { get; init; }
 

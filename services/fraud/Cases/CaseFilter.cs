@@ -14,6 +14,14 @@ internal sealed record CaseFilter
 
     public string? Customer { get; init; }
 
+    /// <summary>Hashes or device ids, separated by commas, of which any payment has one.</summary>
+    public string? Identifier { get; init; }
+
+    public bool? Assigned { get; init; }
+
+    /// <summary>Whether to leave out the waiting cases that fit into today's review budget.</summary>
+    public bool IsBeyondBudget { get; init; }
+
     public long? Position { get; init; }
 
     public string? Device { get; init; }

@@ -1,5 +1,6 @@
 using Dapper;
 using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Payments;
 using Ecom.Hosting.Http;
 
 namespace Ecom.Fraud.Cases;
@@ -20,11 +21,19 @@ internal static class CaseQuery
     public static readonly SortFields<string> SortFields = new(
         ("due", $"date_trunc('hour', {DueAt})"),
         ("amount", "a.base_amount"),
+        ("expectedLoss", "a.expected_loss"),
         ("severity", "a.severity"),
         ("payments", "a.payment_count"),
         ("changed", "c.changed_at"));
 
     private const string IsActive = "c.state in ('open', 'investigating')";
+
+    /// <summary>Selects the waiting cases with their expected loss, and their rank by it.</summary>
+    public static string Ranked => $"""
+        select c.case_id, a.expected_loss, row_number() over (order by {OrderBy("-expectedLoss")}) as rank
+        from cases c {CaseRow.Alerts}
+        where {IsActive} and not {IsSnoozed}
+        """;
 
     /// <summary>Returns the from and where clauses, which need <see cref="Arguments"/>.</summary>
     public static string Matching(CaseFilter filter)
@@ -40,6 +49,10 @@ internal static class CaseQuery
             from cases c {CaseRow.Alerts}
             where (@State::text is null or c.state = @State) {narrowed}
                 and (@Assignee::text is null or c.assignee = @Assignee)
+                and (@Assigned::boolean is null or @Assigned = (c.assignee is not null))
+                and (@Identifier::text is null or c.case_id = any(array(
+                    select case_id from alert_payments p join alerts using (alert_id)
+                    where p.payment_id = any({IdentifierQuery.Payments}))))
                 and (@Position::bigint is null or c.position = @Position)
                 and (@Customer::text is null or c.customer_id = @Customer or c.case_id = any(array(
                     select alerts.case_id from decisions join alert_payments using (payment_id)
@@ -64,6 +77,8 @@ internal static class CaseQuery
         {
             filter.State,
             filter.Assignee,
+            filter.Assigned,
+            filter.Identifier,
             filter.Customer,
             filter.Position,
             filter.Device,

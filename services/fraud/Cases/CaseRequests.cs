@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Api;
 using Ecom.Shops.Cleaning;
 
@@ -17,6 +18,12 @@ internal sealed record CaseRequest
 
     /// <summary>For close: confirmed_fraud, suspected, false_positive or inconclusive.</summary>
     public string? Outcome { get; init; }
+
+    /// <summary>
+    /// For the outcome false_positive: the number of days, up to 365, for which the customers are cleared. With 0, they
+    /// are not cleared. The default is the setting Fraud:Clearances:Days.
+    /// </summary>
+    public int? ClearForDays { get; init; }
 
     /// <summary>The note, 1–2,000 characters. Required when adding a note, optional when closing.</summary>
     public string? Note { get; init; }
@@ -47,7 +54,8 @@ internal sealed record CaseRequest
                 Check("outcome", Outcome is { } outcome && Fraud.Alerts.Outcome.All.Contains(outcome),
                     $"Required: one of {string.Join(", ", Fraud.Alerts.Outcome.All)}.");
                 Check("note", Note is not { Length: > MaxTextLength }, $"At most {MaxTextLength} characters.");
-                command = command with { Outcome = Outcome, Text = Note };
+                Check("clearForDays", new Verdict(Outcome!, Note, ClearForDays).HasValidDays, Verdict.DaysRequirement);
+                command = command with { Outcome = Outcome, Text = Note, ClearForDays = ClearForDays };
                 break;
             case CaseAction.Note:
                 Check(

@@ -1,5 +1,6 @@
 using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Alerts;
 
 namespace Ecom.Fraud.Cases;
 
@@ -23,17 +24,19 @@ internal sealed record CaseRow
         c.case_id, c.position, c.state, c.outcome, c.customer_id, c.device_id, c.assignee, c.locked_by,
         c.locked_until, c.snoozed_until, c.snoozed_severity, c.merged_into, c.note, c.version, c.opened_at,
         c.changed_at, c.closed_at, c.closed_by, a.alert_count, a.payment_count, a.severity, a.base_amount,
-        a.base_currency, a.ring_customers, (
+        a.base_currency, a.ring_customers, a.expected_loss, c.linked_by, (
             select body::jsonb #>> '{reasons,0,text}' from alerts
             where alerts.case_id = c.case_id and alerts.merged_into is null
             order by score desc, alerts.position limit 1) as reason
         """;
 
-    public const string Alerts = """
+    public const string Alerts = $"""
         left join lateral (
             select count(*)::integer as alert_count, coalesce(sum(occurrences), 0)::integer as payment_count,
                 coalesce(max(severity), 0)::smallint as severity, coalesce(sum(base_amount), 0)::bigint as base_amount,
-                min(base_currency) as base_currency, max(ring_customers) as ring_customers
+                min(base_currency) as base_currency, max(ring_customers) as ring_customers,
+                coalesce(sum({AlertRow.Loss}) filter (where alerts.state = 'open' or c.state = 'closed'), 0)::bigint
+                    as expected_loss
             from alerts where alerts.case_id = c.case_id and merged_into is null) a on true
         """;
 
@@ -87,6 +90,10 @@ internal sealed record CaseRow
 
     public string? Reason { get; init; }
 
+    public long ExpectedLoss { get; init; }
+
+    public string? LinkedBy { get; init; }
+
     public bool IsActive => State is CaseState.Open or CaseState.Investigating;
 
     public bool IsSnoozed(DateTimeOffset now) => SnoozedUntil > now && Severity <= (SnoozedSeverity ?? 0);
@@ -127,6 +134,8 @@ internal sealed record CaseRow
             }
             : null,
         Reason = Reason,
+        ExpectedLoss = ExpectedLoss,
+        LinkedBy = LinkedBy,
         RingCustomers = RingCustomers,
         CustomerId = CustomerId,
         DeviceId = DeviceId,

@@ -152,6 +152,9 @@ internal sealed record CaseCommand
     /// <summary>The outcome, for the close action.</summary>
     public string? Outcome { get; init; }
 
+    /// <summary>How long a false positive clears the customers, or null for the default.</summary>
+    public int? ClearForDays { get; init; }
+
     /// <summary>The note or reason.</summary>
     public string? Text { get; init; }
 

@@ -128,7 +128,7 @@ internal sealed class CaseStore(
     }
 
     /// <summary>Gives the caller the most urgent case that nobody works on. Returns null if there is none.</summary>
-    public async Task<Case?> TakeNextAsync(string by, CancellationToken cancellation)
+    public async Task<Case?> TakeNextAsync(string by, string sort, CancellationToken cancellation)
     {
         var now = Now();
         var filter = new CaseFilter { IsActive = true, Snoozed = false };
@@ -141,7 +141,7 @@ internal sealed class CaseStore(
             $"""
             select c.case_id {CaseQuery.Matching(filter)}
                 and c.assignee is null and coalesce(c.locked_until <= @now, true)
-            order by {CaseQuery.OrderBy("due")}
+            order by {CaseQuery.OrderBy(sort)}
             limit 1
             for update of c skip locked
             """,
@@ -230,8 +230,11 @@ internal sealed class CaseStore(
             await AddNoteAsync(connection, row.CaseId, by, command.Text!, now, cancellation);
         }
 
+        var payments = command.Action == CaseAction.Close
+            ? await ReadDecidedAsync(connection, next, cancellation)
+            : null;
         await EventLogStore.LockAsync(connection, cancellation);
-        var caseEvent = CaseEvent.From(next, command, by, now);
+        var caseEvent = CaseEvent.From(next, command, by, now) with { Payments = payments };
         await EventLogStore.AddAsync(connection, [CaseWriter.ToEvent(caseEvent)], cancellation);
         await alerts.PublishAsync(
             connection,
@@ -241,7 +244,7 @@ internal sealed class CaseStore(
             cancellation);
         if (command.Action == CaseAction.Close)
         {
-            await PublishClosedAsync(connection, next, by, cancellation);
+            await PublishClosedAsync(connection, next, payments, cancellation);
         }
     }
 
@@ -262,7 +265,7 @@ internal sealed class CaseStore(
         return null;
     }
 
-    private static async Task<IReadOnlyList<AlertRow>> UpdateAlertsAsync(
+    private async Task<IReadOnlyList<AlertRow>> UpdateAlertsAsync(
         NpgsqlConnection connection,
         CaseRow before,
         CaseCommand command,
@@ -276,10 +279,10 @@ internal sealed class CaseStore(
         {
             case CaseAction.Close:
                 var all = await connection.QueryAsync<Guid>(All, new { before.CaseId }, cancellation);
-                return await AlertStore.CloseAsync(
-                    connection, [.. all], command.Outcome!, command.Text, by, now, cancellation);
+                var verdict = new Verdict(command.Outcome!, command.Text, command.ClearForDays);
+                return await alerts.CloseAsync(connection, [.. all], verdict, by, now, cancellation);
             case CaseAction.Reopen:
-                return await AlertStore.ReopenAsync(connection, before.CaseId, before.ClosedAt!.Value, cancellation);
+                return await alerts.ReopenAsync(connection, before.CaseId, before.ClosedAt!.Value, cancellation);
             default:
                 return [];
         }
@@ -292,8 +295,21 @@ internal sealed class CaseStore(
         return now.AddTicks(-(now.Ticks % TimeSpan.TicksPerMicrosecond));
     }
 
+    // An alert that was resolved differently keeps its outcome. The payments of a case that is too large for one
+    // message are only in the messages of its alerts.
+    private static async Task<FraudPayment[]?> ReadDecidedAsync(
+        NpgsqlConnection connection, CaseRow row, CancellationToken cancellation)
+    {
+        const string Sql = "select alert_id from alerts where case_id = @CaseId and outcome = @Outcome";
+
+        var ids = await connection.QueryAsync<Guid>(Sql, new { row.CaseId, row.Outcome }, cancellation);
+        return row.PaymentCount > AlertRow.MaxPayments
+            ? null
+            : [.. (await AlertStore.ReadPaymentsAsync(connection, [.. ids], cancellation)).SelectMany(alert => alert)];
+    }
+
     private async Task PublishClosedAsync(
-        NpgsqlConnection connection, CaseRow row, string by, CancellationToken cancellation)
+        NpgsqlConnection connection, CaseRow row, FraudPayment[]? payments, CancellationToken cancellation)
     {
         const string Sql = "select alert_id from alerts where case_id = @CaseId order by position";
 
@@ -306,7 +322,8 @@ internal sealed class CaseStore(
             ClosedAt = row.ClosedAt!.Value,
             Outcome = row.Outcome,
             Version = row.Version,
-            ClosedBy = by,
+            ClosedBy = row.ClosedBy,
+            Payments = payments,
             Note = row.Note,
         };
         await outbox.AddAsync(

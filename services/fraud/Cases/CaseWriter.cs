@@ -10,34 +10,62 @@ namespace Ecom.Fraud.Cases;
 internal static class CaseWriter
 {
     /// <summary>
-    /// Joins the oldest active case that has the same entity and reason, the same customer or device, or an alert of
-    /// one of the rings.
+    /// Locks the active cases that a payment belongs to, and merges them. Besides the linked cases, these are the ones
+    /// with the same entity and reason, the same customer or device, or an alert of one of the rings.
     /// </summary>
-    /// <returns>The case id and the event to log, or null if there is no case to join.</returns>
-    public static async Task<(Guid CaseId, NewEvent Event)?> JoinAsync(
+    /// <remarks>A case that someone has started on takes in the others, and is never merged away.</remarks>
+    /// <returns>The remaining case, or null if there is none, and the events to log.</returns>
+    public static async Task<(Guid? CaseId, IReadOnlyList<NewEvent> Events)> ConsolidateAsync(
+        NpgsqlConnection connection, FlaggedPayment suspicion, LinkedCases linked, CancellationToken cancellation)
+    {
+        // With a plain "order by case_id", PostgreSQL may scan all cases in that order.
+        const string Lock = """
+            select case_id, position, state = 'open' and assignee is null and dedup_base is not null
+                and coalesce(greatest(locked_until, snoozed_until) <= @now, true)
+            from cases
+            where state in ('open', 'investigating')
+                and (dedup_base = @DedupBase or customer_id = @CustomerId or device_id = @DeviceId
+                    or case_id = any(@linked || array(select case_id from alerts where ring_id = any(@Rings))))
+            order by case_id::text
+            for update
+            """;
+        const string Move = """
+            update alerts set case_id = @into where case_id = any(@others);
+            update cases set linked_by = @LinkedBy
+            where case_id = @into and @LinkedBy::text <> 'customer'
+                and (linked_by is null or cardinality(@others) > 0);
+            """;
+
+        var found = await connection.QueryAsync<(Guid CaseId, long Position, bool IsUntouched)>(
+            Lock, ToParameters(suspicion, linked.CaseIds), cancellation);
+        if (found.Count == 0)
+        {
+            return (null, []);
+        }
+
+        var into = found.MinBy(one => (one.IsUntouched, one.Position)).CaseId;
+        Guid[] others = [.. found.Where(one => one.IsUntouched && one.CaseId != into).Select(one => one.CaseId)];
+        await connection.ExecuteAsync(Move, new { into, others, linked.LinkedBy }, cancellation);
+        var now = suspicion.Decision.DecidedAt;
+        return (into, others.Length == 0 ? [] : await MergeAsync(connection, into, others, now, cancellation));
+    }
+
+    /// <summary>Records that a new alert joins a locked case.</summary>
+    public static async Task<(Guid CaseId, NewEvent Event)> JoinAsync(
         NpgsqlConnection connection,
+        Guid caseId,
         Guid alertId,
         FlaggedPayment suspicion,
         CancellationToken cancellation)
     {
-        // With a plain "order by position", PostgreSQL may scan all cases in that order, expecting an early match.
         const string Join = """
-            update cases
-            set version = version + 1, changed_at = @now
-            where case_id = (
-                select case_id from cases
-                where state in ('open', 'investigating')
-                    and (dedup_base = @DedupBase or customer_id = @CustomerId or device_id = @DeviceId
-                        or case_id = any(array(select case_id from alerts where ring_id = any(@Rings))))
-                order by position + 0
-                limit 1
-                for update)
+            update cases set version = version + 1, changed_at = @now where case_id = @caseId
             returning case_id, version, state
             """;
 
-        return await connection.QuerySingleOrDefaultAsync<Row>(Join, ToParameters(suspicion), cancellation) is { } row
-            ? ToEvent(row, "joined", alertId, suspicion)
-            : null;
+        var row = await connection.QuerySingleAsync<Row>(
+            Join, new { caseId, now = suspicion.Decision.DecidedAt.UtcDateTime }, cancellation);
+        return ToEvent(row, "joined", alertId, suspicion);
     }
 
     /// <summary>
@@ -122,8 +150,9 @@ internal static class CaseWriter
         }))];
     }
 
-    private static object ToParameters(FlaggedPayment suspicion) => new
+    private static object ToParameters(FlaggedPayment suspicion, params Guid[] linked) => new
     {
+        linked,
         caseId = PaymentIds.Case(suspicion.Payment.PaymentId),
         suspicion.DedupBase,
         suspicion.Payment.CustomerId,

@@ -1,6 +1,8 @@
 using System.Security.Claims;
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Api;
+using Ecom.Fraud.Payments;
+using Ecom.Fraud.Scoring;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -16,6 +18,7 @@ internal static class QueueEndpoints
     private static readonly Dictionary<string, CaseFilter> _views = new()
     {
         ["waiting"] = new() { IsActive = true, Snoozed = false },
+        ["beyond-budget"] = new() { IsActive = true, IsBeyondBudget = true },
         ["overdue"] = new() { Overdue = true },
         ["snoozed"] = new() { Snoozed = true },
         ["closed"] = new() { State = CaseState.Closed },
@@ -29,6 +32,8 @@ internal static class QueueEndpoints
         var cases = app.MapGroup("/v1/cases").RequireScope(Scopes.Fraud);
         cases.MapGet("/queue", GetCaseQueue)
             .WithName(nameof(GetCaseQueue))
+            .WithParameter("identifier", IdentifierQuery.Description)
+            .WithParameter("assigned", "Returns only the cases that have an assignee, or only those that have none.")
             .WithParameter("view", $"The cases to list. {Views}")
             .WithParameter("severity", "The severity to filter by: Low, Medium, High or Critical.")
             .WithParameter("assignee", "Returns only the cases that are assigned to this person or key.")
@@ -40,8 +45,12 @@ internal static class QueueEndpoints
         cases.MapGet("/totals", GetCaseTotals)
             .WithName(nameof(GetCaseTotals))
             .WithSummary("Counts the cases that need a decision.");
+        cases.MapGet("/budget", GetReviewBudget)
+            .WithName(nameof(GetReviewBudget))
+            .WithSummary("Returns today's review budget, its use, and the cases within and beyond it.");
         cases.MapPost("/next", TakeNextCase)
             .WithName(nameof(TakeNextCase))
+            .WithParameter("sort", CaseQuery.SortFields.Description)
             .Audited()
             .ProducesErrors(404)
             .WithSummary("Takes the most urgent case that is not assigned, locked or snoozed.")
@@ -57,6 +66,8 @@ internal static class QueueEndpoints
         string view = "waiting",
         string? severity = null,
         string? assignee = null,
+        bool? assigned = null,
+        string? identifier = null,
         string? customer = null,
         long? position = null,
         string sort = "due",
@@ -72,6 +83,8 @@ internal static class QueueEndpoints
         {
             Severity = ListFilter.Parse<FraudSeverity>(severity, nameof(severity), problems),
             Assignee = assignee,
+            Assigned = assigned,
+            Identifier = identifier,
             Customer = CleanText.ForLookup(customer),
             Position = position,
         };
@@ -85,13 +98,17 @@ internal static class QueueEndpoints
         return TypedResults.Ok(paging.Page(found, limit));
     }
 
+    private static async Task<DailyBudget> GetReviewBudget(
+        QueueReader queue, CurrentModels models, CancellationToken cancellation) =>
+        await queue.ReadBudgetAsync(cancellation) with { MinReviewGain = models.Snapshot.Policy.ReviewPrice };
+
     private static async Task<Ok<QueueTotals>> GetCaseTotals(
         QueueReader queue, ClaimsPrincipal caller, CancellationToken cancellation) =>
         TypedResults.Ok(await queue.CountAsync(caller.Identity!.Name!, cancellation));
 
     private static async Task<Results<Ok<Case>, ProblemHttpResult>> TakeNextCase(
-        CaseStore cases, ClaimsPrincipal caller, CancellationToken cancellation) =>
-        await cases.TakeNextAsync(caller.Identity!.Name!, cancellation) is { } taken
+        CaseStore cases, ClaimsPrincipal caller, CancellationToken cancellation, string sort = "due") =>
+        await cases.TakeNextAsync(caller.Identity!.Name!, sort, cancellation) is { } taken
             ? TypedResults.Ok(taken)
             : TypedResults.Problem(title: "No case is left to take", statusCode: StatusCodes.Status404NotFound);
 }

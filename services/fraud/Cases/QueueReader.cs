@@ -1,4 +1,5 @@
 using Ecom.Fraud.Api;
+using Ecom.Shops;
 using Microsoft.Extensions.Options;
 using Npgsql;
 
@@ -24,21 +25,44 @@ internal sealed record QueueTotals
 }
 
 /// <summary>Sorts and counts cases.</summary>
-internal sealed class QueueReader(NpgsqlDataSource database, IOptions<FraudOptions> options, TimeProvider clock)
+internal sealed class QueueReader(
+    NpgsqlDataSource database, Shop shop, IOptions<FraudOptions> options, TimeProvider clock)
 {
+    private const string Used = "(select count(*) from cases where closed_at >= date_trunc('day', @now, @zone))";
+
+    private readonly int _budget = options.Value.Costs.ReviewsPerDay;
     private readonly CaseOptions _options = options.Value.Cases;
 
     public async Task<(IReadOnlyList<Case> Items, long Total)> ListAsync(
         CaseFilter filter, string sort, int offset, int limit, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
+        var beyond = filter.IsBeyondBudget
+            ? $" and c.case_id in (select case_id from ({CaseQuery.Ranked}) ranked where rank > @budget - {Used})"
+            : "";
+        var page = new { offset, limit, budget = _budget, zone = shop.TimeZone.Id };
         var (rows, total) = await database.ReadPageAsync<CaseRow>(
             CaseRow.Columns,
-            CaseQuery.Matching(filter),
+            CaseQuery.Matching(filter) + beyond,
             CaseQuery.OrderBy(sort),
-            CaseQuery.Arguments(filter, _options, now, new { offset, limit }),
+            CaseQuery.Arguments(filter, _options, now, page),
             cancellation);
         return ([.. rows.Select(row => row.ToCase(_options, now))], total);
+    }
+
+    public async Task<DailyBudget> ReadBudgetAsync(CancellationToken cancellation)
+    {
+        var budgets = await database.ReadFilteredAsync<DailyBudget>(
+            $"""
+            select @budget as reviews_per_day, {Used} as used,
+                count(*) filter (where fits) as within, count(*) filter (where not fits) as beyond,
+                coalesce(sum(expected_loss) filter (where fits), 0)::bigint as within_expected_loss,
+                coalesce(sum(expected_loss) filter (where not fits), 0)::bigint as beyond_expected_loss
+            from (select expected_loss, rank <= @budget - {Used} as fits from ({CaseQuery.Ranked}) ranked) waiting
+            """,
+            new { budget = _budget, zone = shop.TimeZone.Id, now = clock.GetUtcNow() },
+            cancellation);
+        return budgets[0];
     }
 
     public async Task<QueueTotals> CountAsync(string caller, CancellationToken cancellation)

@@ -11,7 +11,8 @@ using Npgsql;
 namespace Ecom.Fraud.Decisions;
 
 /// <summary>Reads stored decisions, and everything else that PostgreSQL knows about pending payments.</summary>
-internal sealed class DecisionStore(NpgsqlDataSource database, ErasedIds erased, RingStore rings, VectorStore vectors)
+internal sealed class DecisionStore(
+    NpgsqlDataSource database, ErasedIds erased, RingStore rings, VectorStore vectors, TimeProvider clock)
 {
     /// <summary>Returns a stored decision, or null if the payment never arrived or its customer was erased.</summary>
     public async Task<Decision?> FindAsync(string paymentId, CancellationToken cancellation)
@@ -85,6 +86,7 @@ internal sealed class DecisionStore(NpgsqlDataSource database, ErasedIds erased,
             Merged, new NpgsqlParameter<string?[]> { TypedValue = [.. round.Select(one => one.Payment.CustomerId)] });
         batch.Add(Decided, new NpgsqlParameter<string[]> { TypedValue = [.. byId.Keys] });
         batch.Add("select payment_id from uncounted where deferred order by payment_id limit 1");
+        ClearanceQuery.Add(batch, round, clock.GetUtcNow());
 
         // A browser that was shared with an erased customer remains usable by other customers.
         var erasedQuery = erased.AddLookup(batch, round.Select(pending => pending.CustomerOrVisitor));
@@ -113,6 +115,8 @@ internal sealed class DecisionStore(NpgsqlDataSource database, ErasedIds erased,
 
         await reader.NextResultAsync(cancellation);
         var hasDeferred = await reader.ReadAsync(cancellation);
+        await reader.NextResultAsync(cancellation);
+        await ClearanceQuery.ReadAsync(reader, round, cancellation);
         await reader.NextResultAsync(cancellation);
         var erasures = await erasedQuery.ReadAsync(reader, cancellation);
         await reader.NextResultAsync(cancellation);

@@ -64,6 +64,9 @@ internal sealed class PendingPayment
     /// <summary>The payment's changes to the rings, or null if it has no customer or no links.</summary>
     public RingPlan? Ring { get; set; }
 
+    /// <summary>The codes of the reasons that the team has cleared for the payment's buyer and card.</summary>
+    public IReadOnlyList<string> ClearedReasons { get; set; } = [];
+
     /// <summary>Whether earlier payments that Redis could not count are still missing from the online state.</summary>
     public bool IsHistoryBehind { get; set; }
 

@@ -1,4 +1,5 @@
 using Ecom.Contracts.Payments;
+using Ecom.Fraud.Clearances;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Payments;
 using Ecom.Storage.Audit;
@@ -63,7 +64,9 @@ internal sealed class LabelStore(NpgsqlDataSource database, TimeProvider clock)
         var label = new NewLabel(
             dispute.EventId, dispute.PaymentId, IsFraud(dispute), "dispute", dispute.Reason, dispute.DisputedAt);
         await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await InsertAsync(connection, label, clock.GetUtcNow(), cancellation);
+        await transaction.CommitAsync(cancellation);
     }
 
     /// <summary>Stores a label that a client provided, deduplicated by its id.</summary>
@@ -90,7 +93,7 @@ internal sealed class LabelStore(NpgsqlDataSource database, TimeProvider clock)
             "select attempted_at from decisions where payment_id = @paymentId", new { paymentId }, cancellation);
     }
 
-    private static Task<int> InsertAsync(
+    private static async Task<int> InsertAsync(
         NpgsqlConnection connection, NewLabel label, DateTimeOffset now, CancellationToken cancellation)
     {
         const string Sql = $"""
@@ -100,7 +103,7 @@ internal sealed class LabelStore(NpgsqlDataSource database, TimeProvider clock)
             on conflict (label_id) do nothing
             """;
 
-        return connection.ExecuteAsync(
+        var inserted = await connection.ExecuteAsync(
             Sql,
             new
             {
@@ -113,6 +116,12 @@ internal sealed class LabelStore(NpgsqlDataSource database, TimeProvider clock)
                 ReceivedAt = now.UtcDateTime,
             },
             cancellation);
+        if (inserted > 0 && label.Fraud)
+        {
+            await ClearanceStore.EndForFraudAsync(connection, [label.PaymentId], now, cancellation);
+        }
+
+        return inserted;
     }
 
     /// <summary>Labels every payment of the alerts with an analyst's conclusion.</summary>

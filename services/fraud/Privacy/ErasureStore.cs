@@ -43,7 +43,7 @@ internal sealed class ErasureStore(
         update alert_events
         set body = case kind
             when 'alert.raised' then alerts.body
-            else (alert_events.body::jsonb - 'paymentId')::text end
+            else (alert_events.body::jsonb - 'paymentId' - 'orderId')::text end
         from alerts
         where alerts.alert_id = alert_events.alert_id
             and alerts.alert_id = any(@affected)
@@ -51,6 +51,19 @@ internal sealed class ErasureStore(
         update alert_events set body = (body::jsonb - 'dedupKey')::text
         where alert_id = any(@affected)
             and exists (select from unnest(@keys) as key where starts_with(body::jsonb ->> 'dedupKey', key));
+        """;
+
+    // Removes the payments from the outcomes of alerts and cases, and deletes the cases that have nothing else.
+    private const string StripOutcomes = """
+        update alert_events
+        set body = jsonb_set(body::jsonb, '{payments}', (
+            select coalesce(jsonb_agg(payment), '[]') from jsonb_array_elements(body::jsonb -> 'payments') as payment
+            where payment ->> 'paymentId' <> all(@payments)))::text
+        where (alert_id = any(@affected) or case_id = any(@cases))
+            and jsonb_typeof(body::jsonb -> 'payments') = 'array';
+        delete from cases
+        where case_id = any(@cases) and state <> 'merged' and dedup_base is not null
+            and 0 = (select count(*) from alerts where alerts.case_id = cases.case_id);
         """;
 
     public async Task EraseAsync(CustomerErased message, CancellationToken cancellation)
@@ -217,6 +230,13 @@ internal sealed class ErasureStore(
             union
             select alert_id from alerts where merged_into is not null and payment_id = any(@payments)
             """;
+        const string AffectedCases = """
+            with recursive found (case_id) as (
+                select case_id from alerts where alert_id = any(@affected) and case_id is not null
+                union
+                select unnest(array(select case_id from cases where merged_into = found.case_id)) from found)
+            select case_id from found
+            """;
         const string Delete = """
             delete from labels where payment_id = any(@payments);
             delete from decisions where payment_id = any(@payments);
@@ -228,7 +248,9 @@ internal sealed class ErasureStore(
             """;
 
         var affected = (await connection.QueryAsync<Guid>(AffectedAlerts, new { payments }, cancellation)).ToArray();
+        var cases = (await connection.QueryAsync<Guid>(AffectedCases, new { affected }, cancellation)).ToArray();
         await connection.ExecuteAsync(Delete, new { payments, affected }, cancellation);
+        await connection.ExecuteAsync(StripOutcomes, new { payments, affected, cases }, cancellation);
         await connection.ExecuteAsync(Strip, new { payments, affected, keys }, cancellation);
     }
 }

@@ -25,6 +25,8 @@ internal sealed class MergeStore(
     {
         const string Payments = """
             update alerts set customer_id = @Target where customer_id = @Source;
+            update clearances set holder = 'customer:' || @Target where holder = 'customer:' || @Source;
+            update case_links set key = 'customer:' || @Target where key = 'customer:' || @Source;
             update cases set customer_id = @Target where customer_id = @Source;
             update decisions set customer_id = @Target where customer_id = @Source returning payment_id
             """;

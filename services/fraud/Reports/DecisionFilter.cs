@@ -9,6 +9,10 @@ internal sealed record DecisionFilter
     [FromQuery(Name = "search")]
     public string? Search { get; init; }
 
+    /// <summary>A device id, or the result of POST /v1/identifiers/hash for a card or an e-mail address.</summary>
+    [FromQuery(Name = "identifier")]
+    public string? Identifier { get; init; }
+
     /// <summary>The decision to filter by: Allow, Review or Block. Step-ups without a result match none.</summary>
     [FromQuery(Name = "decision")]
     public string? Decision { get; init; }

@@ -2,6 +2,7 @@ using Dapper;
 using Ecom.Fraud.Api;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Labels;
+using Ecom.Fraud.Payments;
 using Ecom.Hosting.Http;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -43,6 +44,7 @@ internal sealed class DecisionListReader(NpgsqlDataSource database, TimeProvider
             or customer_id = coalesce((select customer_id from merged_customers where merged_id = @Search), @Search))
             and (@Decision::text is null or decision = @Decision and not step_up)
             and (@StepUp::text is null or {StepUpState.WasRequested} and @StepUp in ('any', {StepUpState.Expression}))
+            and (@Identifier::text is null or payment_id = any({IdentifierQuery.Payments}))
             and (@Fraud::boolean is null or @Fraud = ({Label}))
             and (@Rule::text is null or reasons <> '[]' and @Rule = any({RuleCodes}))
             and (@Case::uuid is null or payment_id = any(array({OfCase} where case_id = @Case)))

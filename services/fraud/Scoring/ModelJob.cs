@@ -1,4 +1,3 @@
-using Ecom.Contracts.Fraud;
 using Ecom.Storage.Jobs;
 using Microsoft.Extensions.Options;
 
@@ -81,7 +80,6 @@ internal sealed partial class ModelJob(
         }
     }
 
-    // Payments flagged by rules or blocked by the model also use the review budget. Model reviews get the remainder.
     private async Task UpdatePriceAsync(ModelRole champion, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
@@ -102,11 +100,7 @@ internal sealed partial class ModelJob(
         }
 
         var policy = current.Snapshot.Policy;
-        var others = scored.Count(payment => payment.Decision != nameof(FraudDecision.Allow)
-            && payment.ModelDecision != nameof(FraudDecision.Review));
-        var price = ReviewBudget.ComputePrice(
-            scored.Select(payment => policy.ReviewGain(payment.Score, payment.Amount)),
-            Math.Max(0, (long)(costs.ReviewsPerDay * span.TotalDays) - others));
+        var price = ReviewBudget.ComputePrice(scored, policy, (long)(costs.ReviewsPerDay * span.TotalDays));
         if (Math.Abs(price - policy.ReviewPrice) > MinPriceChange * Math.Max(price, policy.ReviewPrice))
         {
             await policies.SetPriceAsync(price, cancellation);

@@ -70,7 +70,10 @@ internal sealed class RecentDecisionReader(NpgsqlDataSource database, VectorStor
         int version, DateTimeOffset from, int limit, CancellationToken cancellation)
     {
         const string Sql = """
-            select attempted_at, model_score as score, base_amount as amount, decision, model_decision
+            select attempted_at, model_score as score, base_amount as amount, decision, model_decision,
+                case when decision <> 'Allow' then (
+                    select case_id from alert_payments p join alerts using (alert_id)
+                    where p.payment_id = decisions.payment_id) end as case_id
             from decisions
             where attempted_at >= @from and model_version = @version and not backfill
             order by attempted_at desc
@@ -97,4 +100,7 @@ internal sealed record ScoredPayment
 
     /// <summary>The decision that the model alone would have made.</summary>
     public required string ModelDecision { get; init; }
+
+    /// <summary>The case that contains the payment, or null if there is none.</summary>
+    public Guid? CaseId { get; init; }
 }

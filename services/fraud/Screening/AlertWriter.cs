@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.Json;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Alerts;
@@ -14,13 +15,13 @@ using Npgsql;
 namespace Ecom.Fraud.Screening;
 
 /// <summary>
-/// Publishes a decision and raises an alert for it, or adds it to an open alert, in the transaction that stores it.
+/// Raises an alert for a decision, or adds it to an open alert, in the transaction that stores it.
 /// </summary>
 /// <remarks>
-/// Payments with the same entity and reason are serialized here across replicas, so the second of two concurrent
-/// payments finds the first one's alert.
+/// Flagged payments are serialized here across replicas, so the second of two concurrent payments finds the first one's
+/// alert and case.
 /// </remarks>
-internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
+internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<FraudOptions> options)
 {
     // Adds one payment to an open alert.
     private const string JoinOpen = $"""
@@ -28,6 +29,7 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         set severity = @severity, decision = @hardest, score = @score, occurrences = @occurrences,
             base_amount = @amount, version = version + 1, last_at = greatest(@LastAt, @at),
             reason_codes = array(select distinct unnest(@codes)), dedup_base = @DedupBase,
+            expected_loss = @loss, risk = @risk,
             ring_id = coalesce(@ringId, ring_id), ring_customers = coalesce(@ringCustomers, ring_customers)
         where alert_id = @AlertId
         returning {AlertRow.Columns}
@@ -42,7 +44,7 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
     public static OutboxMessage Scored(Decision decision, string? traceParent) =>
         new(PaymentIds.Scored(decision.PaymentId), ToScored(decision), traceParent);
 
-    /// <summary>Publishes a review or block decision in the current trace, and raises or joins an alert.</summary>
+    /// <summary>Raises or joins an alert for a review or block decision, in the current trace.</summary>
     /// <param name="connection">The connection with the transaction that stores the decision.</param>
     /// <param name="payment">The payment.</param>
     /// <param name="decision">The decision on the payment.</param>
@@ -64,29 +66,23 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
             Campaign = campaign,
             DedupBase = campaign is { RingId: var id }
                 ? AlertKey.ForRing(id)
-                : await FindSurgeKeyAsync(connection, payment, decision, cancellation)
-                    ?? AlertKey.GetBase(payment, decision.Reasons, _options.Entities),
+                : AlertKey.GetBase(payment, decision.Reasons, _options.Entities),
             Ring = ring,
             TraceParent = Activity.Current is { Recorded: true } current ? current.Id : null,
         };
-        var scored = Scored(decision, suspicion.TraceParent);
-        await connection.ExecuteAsync(
-            "select pg_advisory_xact_lock(@key)",
-            new { key = LockStore.GetKey($"alert:{suspicion.DedupBase}") },
-            cancellation);
-        var open = await FindOpenAsync(connection, suspicion, cancellation);
-        if (open is null)
-        {
-            return await RaiseNewAsync(connection, suspicion, scored, cancellation);
-        }
-
-        var alertId = open.Open.AlertId;
-        var notification = await JoinAsync(connection, open.Open, suspicion, cancellation);
-        await AddPaymentAsync(connection, alertId, payment, cancellation);
+        await LockAsync(connection, suspicion, cancellation);
+        var linked = await links.FindAsync(connection, suspicion, cancellation);
+        suspicion = linked.Surge is { } code ? suspicion with { DedupBase = AlertKey.ForSurge(code) } : suspicion;
+        var (caseId, merges) = await CaseWriter.ConsolidateAsync(connection, suspicion, linked, cancellation);
+        var (notifications, caseEvents) = await FindOpenAsync(connection, suspicion, cancellation) is { } open
+            ? ([await JoinAsync(connection, open.Open, suspicion, cancellation), .. open.Merged], open.Cases)
+            : await RaiseNewAsync(connection, suspicion, caseId, cancellation);
+        var alertId = notifications[0].Event.AlertId!.Value;
+        await AddPaymentAsync(connection, alertId, suspicion, cancellation);
+        await CaseLinkStore.AddAsync(connection, suspicion, linked.Links, cancellation);
         await EventLogStore.AddAsync(
-            connection, [notification.Event, .. open.Merged.Select(one => one.Event), .. open.Cases], cancellation);
-        await outbox.AddAsync(
-            connection, [scored, notification.Message, .. open.Merged.Select(one => one.Message)], cancellation);
+            connection, [.. notifications.Select(one => one.Event), .. merges, .. caseEvents], cancellation);
+        await outbox.AddAsync(connection, [.. notifications.Select(one => one.Message)], cancellation);
         return alertId;
     }
 
@@ -123,26 +119,13 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         StepUp = decision.StepUp,
     };
 
-    // Without a shared key, an attack from many unrelated accounts would raise one alert per payment.
-    private async Task<string?> FindSurgeKeyAsync(
-        NpgsqlConnection connection, PaymentAttempted payment, Decision decision, CancellationToken cancellation)
-    {
-        const string Sql = """
-            select count(*) >= @SurgeAlerts
-            from (
-                select reason_codes, window_start from alerts
-                where state = 'open' order by position desc limit 10 * @SurgeAlerts) newest
-            where reason_codes[1] = @code and window_start > @from and window_start < @to
-            """;
-
-        var (at, window) = (payment.AttemptedAt.UtcDateTime, _options.DedupWindow);
-        return ShownReasons.Select(decision.Reasons) is [{ Code: var code }, ..]
-            && code.StartsWith(ModelReasons.Prefix, StringComparison.Ordinal)
-            && await connection.ExecuteScalarAsync<bool>(
-                Sql, new { _options.SurgeAlerts, code, from = at - window, to = at + window }, cancellation)
-                ? AlertKey.ForSurge(code)
-                : null;
-    }
+    // Replicas of the previous release take only the second lock.
+    private static Task LockAsync(
+        NpgsqlConnection connection, FlaggedPayment suspicion, CancellationToken cancellation) =>
+        connection.ExecuteAsync(
+            "select pg_advisory_xact_lock(@all), pg_advisory_xact_lock(@key)",
+            new { all = LockStore.GetKey("alerts"), key = LockStore.GetKey($"alert:{suspicion.DedupBase}") },
+            cancellation);
 
     private async Task<MergedAlerts?> FindOpenAsync(
         NpgsqlConnection connection, FlaggedPayment suspicion, CancellationToken cancellation)
@@ -165,6 +148,7 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         const string Sql = $"""
             select {AlertRow.Columns} from alerts
             where dedup_base = @dedupBase and state = 'open' and window_start > @from and window_start < @to
+                and occurrences < @MaxPayments
             order by abs(extract(epoch from window_start - @at))
             limit 1
             for update
@@ -177,27 +161,25 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
             {
                 dedupBase,
                 at = at.UtcDateTime,
+                AlertRow.MaxPayments,
                 from = (at - window).UtcDateTime,
                 to = (at + window).UtcDateTime,
             },
             cancellation);
     }
 
-    private async Task<Guid> RaiseNewAsync(
-        NpgsqlConnection connection, FlaggedPayment suspicion, OutboxMessage scored, CancellationToken cancellation)
+    private async Task<(AlertNotification[] Alerts, IReadOnlyList<NewEvent> Cases)> RaiseNewAsync(
+        NpgsqlConnection connection, FlaggedPayment suspicion, Guid? existingCase, CancellationToken cancellation)
     {
         var alert = suspicion.ToAlert(_options);
-        var joined = await CaseWriter.JoinAsync(connection, alert.AlertId, suspicion, cancellation);
         await LockEventsAsync(connection, suspicion, cancellation);
-        var (caseId, caseEvent) = joined
-            ?? await CaseWriter.OpenAsync(connection, alert.AlertId, suspicion, cancellation);
+        var (caseId, caseEvent) = existingCase is { } id
+            ? await CaseWriter.JoinAsync(connection, id, alert.AlertId, suspicion, cancellation)
+            : await CaseWriter.OpenAsync(connection, alert.AlertId, suspicion, cancellation);
         alert = alert with { CaseId = caseId };
         var notification = AlertNotification.From(alert, suspicion.TraceParent);
         await InsertAsync(connection, alert, suspicion.DedupBase, notification.Event.Body, cancellation);
-        await AddPaymentAsync(connection, alert.AlertId, suspicion.Payment, cancellation);
-        await EventLogStore.AddAsync(connection, [notification.Event, caseEvent], cancellation);
-        await outbox.AddAsync(connection, [scored, notification.Message], cancellation);
-        return alert.AlertId;
+        return ([notification], [caseEvent]);
     }
 
     private async Task<AlertNotification> JoinAsync(
@@ -220,10 +202,13 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
                 score,
                 occurrences,
                 amount,
+                loss = open.ExpectedLoss + suspicion.ExpectedLoss,
+                risk = open.ReadRisk()?.ExpectedLoss > suspicion.ExpectedLoss
+                    ? open.Risk
+                    : JsonSerializer.Serialize(decision.Risk),
                 LastAt = open.LastAt.UtcDateTime,
                 at = payment.AttemptedAt.UtcDateTime,
-                codes = ShownReasons.Select(decision.Reasons)
-                    .Select(one => one.Code).Concat(open.ReasonCodes).ToArray(),
+                codes = suspicion.Reasons.Select(one => one.Code).Concat(open.ReasonCodes).ToArray(),
                 suspicion.DedupBase,
                 ringId = suspicion.Campaign?.RingId,
                 ringCustomers = suspicion.Campaign?.Customers.Count,
@@ -234,7 +219,9 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         return AlertNotification.From(now.ToUpdate(change, decision.DecidedAt) with
         {
             PaymentId = decision.PaymentId,
-            Reasons = ShownReasons.Select(decision.Reasons),
+            OrderId = decision.OrderId,
+            Risk = decision.Risk,
+            Reasons = suspicion.Reasons,
         });
     }
 
@@ -257,11 +244,11 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
             insert into alerts (
                 alert_id, payment_id, body, raised_at, dedup_base, window_start, last_at, severity, decision, score,
                 base_amount, base_currency, reason_codes, customer_id, device_id, card_hash, case_id,
-                ring_id, ring_customers)
+                ring_id, ring_customers, expected_loss, risk)
             values (
                 @AlertId, @PaymentId, @body, @RaisedAt, @dedupBase, @OccurredAt, @OccurredAt, @Severity, @Decision,
                 @Score, @BaseAmount, @BaseCurrency, @Codes, @CustomerId, @DeviceId, @CardHash,
-                @CaseId, @RingId, @RingCustomers)
+                @CaseId, @RingId, @RingCustomers, @ExpectedLoss, @risk)
             """;
 
         return connection.ExecuteAsync(
@@ -286,21 +273,24 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
                 alert.CaseId,
                 alert.RingId,
                 alert.RingCustomers,
+                alert.Risk?.ExpectedLoss,
+                risk = JsonSerializer.Serialize(alert.Risk),
             },
             cancellation);
     }
 
     private static Task AddPaymentAsync(
-        NpgsqlConnection connection, Guid alertId, PaymentAttempted payment, CancellationToken cancellation)
+        NpgsqlConnection connection, Guid alertId, FlaggedPayment suspicion, CancellationToken cancellation)
     {
         const string Sql = """
-            insert into alert_payments (payment_id, alert_id, base_amount, occurred_at)
-            values (@PaymentId, @alertId, @BaseAmount, @at)
+            insert into alert_payments (payment_id, alert_id, base_amount, occurred_at, expected_loss)
+            values (@PaymentId, @alertId, @BaseAmount, @at, @ExpectedLoss)
             """;
 
+        var (payment, at) = (suspicion.Payment, suspicion.Payment.AttemptedAt.UtcDateTime);
         return connection.ExecuteAsync(
             Sql,
-            new { payment.PaymentId, alertId, payment.Amount.BaseAmount, at = payment.AttemptedAt.UtcDateTime },
+            new { payment.PaymentId, alertId, payment.Amount.BaseAmount, at, suspicion.ExpectedLoss },
             cancellation);
     }
 }

@@ -23,7 +23,7 @@ internal static class CampaignAlertWriter
     // The open alerts of the rings or their customers, near the time of a payment.
     private const string FindOpen = """
         select alert_id, case_id from alerts
-        where state = 'open' and last_at > @from and window_start < @to
+        where state = 'open' and last_at > @from and window_start < @to and occurrences < @MaxPayments
             and (ring_id = any(@Rings) or customer_id = any(@customers))
         order by position
         limit @MaxAlerts
@@ -54,6 +54,8 @@ internal static class CampaignAlertWriter
         {
             Occurrences = rows.Sum(row => row.Occurrences),
             BaseAmount = rows.Sum(row => row.BaseAmount),
+            ExpectedLoss = rows.Sum(row => row.ExpectedLoss),
+            Risk = rows.MaxBy(row => row.ReadRisk()?.ExpectedLoss ?? -1)!.Risk,
             Score = rows.Max(row => row.Score),
             Decision = rows.Max(row => Enum.Parse<FraudDecision>(row.Decision)).ToString(),
             LastAt = rows.Max(row => row.LastAt),
@@ -92,6 +94,7 @@ internal static class CampaignAlertWriter
                 suspicion.Rings,
                 customers = suspicion.Campaign!.Customers.ToArray(),
                 MaxAlerts,
+                AlertRow.MaxPayments,
             },
             cancellation);
         if (found.Count == 0)

@@ -172,10 +172,7 @@ internal sealed class DecisionWriter(
 
         await using var batch = new NpgsqlBatch(connection);
         await AddAsync(batch, [pending], cancellation);
-        if (!raises)
-        {
-            Outbox.Add(batch, [AlertWriter.Scored(pending.Decision!, pending.Trace?.Id)]);
-        }
+        Outbox.Add(batch, [AlertWriter.Scored(pending.Decision!, pending.Trace?.Id)]);
 
         // Not all alert and case queries are key lookups, so restore normal query planning.
         batch.Add($"select {Planner.UsualPlans}");

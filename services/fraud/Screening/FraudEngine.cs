@@ -167,6 +167,7 @@ internal sealed class FraudEngine
             Texts = texts,
             Opinion = champion?.Prediction,
             Listed = rules.Lists.FindHits(texts, now),
+            ClearedReasons = pending.ClearedReasons,
             WithoutHistory = withoutHistory,
             CanStepUp = pending.CanStepUp,
         };

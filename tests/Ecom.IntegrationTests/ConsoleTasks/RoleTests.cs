@@ -57,7 +57,7 @@ public sealed partial class RoleTests(DemoShop shop)
         "ReceiveLogs", "ReceiveMetrics", "ReceiveTraces", "UploadImportFile",
         "SearchCustomers", "SearchListEntries", "ReadFeatures", "EstimatePlacement", "PreviewRecommendations",
         "SimulateRule", "PostWhatIf", "PreviewPromotion", "PreviewAudience", "ExplainRule", "ValidateRule",
-        "BacktestRule", "TestWebhook", "ReadProductTotals",
+        "BacktestRule", "TestWebhook", "ReadProductTotals", "HashIdentifier",
     ];
 
     [Fact]

@@ -203,7 +203,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         // The reader looks seven days back for retries, so this covers the last few hours.
         await AssertCheapAsync<StoppedPurchaseReader>(
             stopped => stopped.ReadAsync(new() { From = TimeProvider.System.GetUtcNow().AddDays(6.9) }, default));
-        await AssertCheapAsync<CaseStore>(cases => cases.TakeNextAsync("anna", default));
+        await AssertCheapAsync<CaseStore>(cases => cases.TakeNextAsync("anna", "-expectedLoss", default));
     }
 
     [Fact]

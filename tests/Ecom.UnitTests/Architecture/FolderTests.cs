@@ -6,7 +6,8 @@ public sealed class FolderTests
     // Each folder may use only those before it.
     private static readonly string[] _fraudLayers =
     [
-        "Api", "Payments", "Rings", "Features", "Decisions", "Imports", "Behaviour", "Labels", "Scoring", "Lists",
+        "Api", "Payments", "Rings", "Features", "Decisions", "Imports", "Behaviour", "Clearances", "Labels",
+        "Scoring", "Lists",
         "Rules", "Alerts", "Cases", "Reports", "Screening", "Replay", "Recovery", "Privacy",
     ];
 

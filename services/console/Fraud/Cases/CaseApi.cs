@@ -8,15 +8,21 @@ namespace Ecom.Console.Fraud.Cases;
 /// <summary>The requests that the case pages share.</summary>
 internal static class CaseApi
 {
+    /// <summary>The value of the assignee filter that selects unassigned cases.</summary>
+    public const string Nobody = "nobody";
+
     public static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
 
-    private static readonly string[] _filters = ["view", "severity", "assignee", "customer"];
+    private static readonly string[] _filters = ["view", "severity", "assignee", "customer", "identifier"];
 
     /// <summary>Returns the queue with the filters of the page's address.</summary>
     public static Resource GetQueue(this ServiceApi api, NavigationManager navigation) => _filters.Aggregate(
-        api.Fraud($"v1/cases/queue"), (queue, name) => queue.With(name, navigation.GetQuery(name)));
+        api.Fraud($"v1/cases/queue"),
+        (queue, name) => (name, navigation.GetQuery(name)) is ("assignee", Nobody)
+            ? queue.With("assigned", false)
+            : queue.With(name, navigation.GetQuery(name)));
 
-    public static string GetDefaultSort(string? view) => view == "closed" ? "-changed" : "due";
+    public static string GetDefaultSort(string? view) => view == "closed" ? "-changed" : "-expectedLoss";
 
     /// <summary>Returns an address that keeps the filters, order and page of the queue.</summary>
     public static string KeepQueue(this NavigationManager navigation, string path) => path + QueryString.Create(

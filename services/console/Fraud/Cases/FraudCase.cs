@@ -26,7 +26,9 @@ public sealed record FraudCase(
     int Version,
     DateTimeOffset OpenedAt,
     DateTimeOffset? ClosedAt,
-    string? ClosedBy)
+    string? ClosedBy,
+    long ExpectedLoss,
+    string? LinkedBy)
 {
     /// <summary>The outcomes of cases and alerts, with their names.</summary>
     public static IReadOnlyList<(string Value, string Text)> Outcomes { get; } =
@@ -41,6 +43,8 @@ public sealed record FraudCase(
 
     public string Title =>
         RingCustomers is { } size && Payments > 1 ? $"Ring of {size} customers"
+        : LinkedBy == "shop" ? "Surge of similar payments"
+        : LinkedBy is not null ? $"Same {NameIdentifier(LinkedBy)}"
         : CustomerId is not null ? $"Customer {CustomerId}"
         : DeviceId is not null ? $"Device {DeviceId}"
         : "Guest checkout";
@@ -53,6 +57,16 @@ public sealed record FraudCase(
         "High" => Tone.Warning,
         "Medium" => Tone.Info,
         _ => Tone.Neutral,
+    };
+
+    public static string NameIdentifier(string kind) => kind switch
+    {
+        "email" => "mailbox",
+        "phone" => "phone number",
+        "ip" => "IP address",
+        "ipnetwork" => "network",
+        "bin" => "card range",
+        _ => kind.Replace('_', ' '),
     };
 
     public static string? NameOutcome(string? outcome) => Outcomes.FirstOrDefault(one => one.Value == outcome).Text;

@@ -1,0 +1,155 @@
+using Ecom.Fraud.Alerts;
+using Ecom.Storage.Postgres;
+using Microsoft.Extensions.Options;
+using Npgsql;
+
+namespace Ecom.Fraud.Cases;
+
+/// <summary>The active cases that belong to the same attack as a payment.</summary>
+/// <param name="CaseIds">The cases.</param>
+/// <param name="LinkedBy">The kind of link that found them.</param>
+/// <param name="Links">The links to store for the payment.</param>
+/// <param name="Surge">The payment's leading reason, if unusually many unrelated payments have it.</param>
+internal sealed record LinkedCases(Guid[] CaseIds, string? LinkedBy, CaseLink[] Links, string? Surge = null);
+
+/// <summary>Stores the links of flagged payments, and finds the cases that share them.</summary>
+internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
+{
+    // Linked cases are merged as payments arrive, so the newest few payments lead to all of them.
+    private const int MaxPayments = 20;
+    private const int SurgeFactor = 4;
+
+    private readonly AlertOptions _options = options.Value.Alerts;
+    private readonly TimeSpan _campaignWindow = options.Value.Rings.CampaignWindow;
+
+    public async Task<LinkedCases> FindAsync(
+        NpgsqlConnection connection, FlaggedPayment flagged, CancellationToken cancellation)
+    {
+        var at = flagged.Payment.AttemptedAt;
+        var links = CaseLinks.From(flagged.Payment, flagged.Reasons, _options.Entities);
+        var rows = await ReadAsync(connection, links.Identifiers, at + _campaignWindow, MaxPayments, cancellation);
+        var found = (
+            from link in links.Identifiers
+            from row in rows[link.Key]
+            where IsLinked(link, row)
+            select (link.Kind, row.CaseId)).ToArray();
+        return found.Length > 0 || flagged.Campaign is not null
+            ? new LinkedCases(
+                [.. found.Select(one => one.CaseId).Distinct()],
+                found.FirstOrDefault().Kind,
+                links.IsShopWide ? [.. links.Identifiers, CaseLinks.Shop] : links.Identifiers)
+            : await FindSurgeAsync(connection, links, at, cancellation);
+
+        // The first payments of an attack are flagged before the count of what they share stands out.
+        bool IsLinked(CaseLink link, Row row) => !link.IsPublic || (link.IsCause, row.IsCause) switch
+        {
+            (false, false) => false,
+            var causes when causes is (true, true) || link.Kind == "address" => at - row.At < _campaignWindow,
+            _ => (at - row.At).Duration() < _options.DedupWindow
+                && links.Reasons.Any(reason => row.ReasonCodes.Contains(reason.Value)),
+        };
+    }
+
+    public static Task AddAsync(
+        NpgsqlConnection connection, FlaggedPayment flagged, CaseLink[] links, CancellationToken cancellation) =>
+        connection.ExecuteAsync(
+            """
+            insert into case_links (payment_id, key, is_cause, at)
+            select @PaymentId, key, is_cause, @at from unnest(@keys, @causes) as link (key, is_cause)
+            on conflict do nothing
+            """,
+            new
+            {
+                flagged.Payment.PaymentId,
+                at = flagged.Payment.AttemptedAt.UtcDateTime,
+                keys = Array.ConvertAll(links, link => link.Key),
+                causes = Array.ConvertAll(links, link => link.IsCause),
+            },
+            cancellation);
+
+    // Only payments that share no identifier with a case get here and store their reasons. Any other attack therefore
+    // counts once towards a surge.
+    private async Task<LinkedCases> FindSurgeAsync(
+        NpgsqlConnection connection, CaseLinks links, DateTimeOffset at, CancellationToken cancellation)
+    {
+        var window = _options.DedupWindow;
+        var rows = await ReadAsync(
+            connection, [.. links.Reasons, CaseLinks.Shop], at + window, 2 * _options.SurgeAlerts, cancellation);
+        var surging = new List<CaseLink>();
+        foreach (var reason in links.Reasons.Where(reason => GetRecent(reason).Count() >= _options.SurgeAlerts))
+        {
+            if (await IsUnusualAsync(connection, reason, at, cancellation))
+            {
+                surging.Add(reason);
+            }
+        }
+
+        var surge = surging.Find(reason => reason.IsCause)?.Value;
+        if (surge is null && !links.IsShopWide)
+        {
+            return new LinkedCases([], null, [.. links.Identifiers, .. links.Reasons]);
+        }
+
+        var members = surging.Append(CaseLinks.Shop).SelectMany(GetRecent).Where(row => row.IsCause);
+        return new LinkedCases(
+            [.. members.Select(row => row.CaseId).Distinct()],
+            CaseLinks.Shop.Kind,
+            [.. links.Identifiers, .. links.Reasons, CaseLinks.Shop],
+            surge);
+
+        IEnumerable<Row> GetRecent(CaseLink link) => rows[link.Key].Where(row => row.At > at - window);
+    }
+
+    // Compares with the same time on the quieter of the last two days, because one of them may have had an attack.
+    private Task<bool> IsUnusualAsync(
+        NpgsqlConnection connection, CaseLink reason, DateTimeOffset at, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select exists (
+                select from case_links where key = @Key and at > @from and at <= @to
+                offset @SurgeFactor * (
+                    select min((
+                        select count(*) from case_links where key = @Key and at > @from - ago and at <= @to - ago))
+                    from unnest(array[interval '1 day', interval '2 days']) as ago))
+            """;
+
+        var to = at.UtcDateTime;
+        return connection.ExecuteScalarAsync<bool>(
+            Sql, new { reason.Key, from = to - _options.DedupWindow, to, SurgeFactor }, cancellation);
+    }
+
+    // Returns those of the newest payments of each link whose alerts are still open.
+    private static async Task<ILookup<string, Row>> ReadAsync(
+        NpgsqlConnection connection, CaseLink[] links, DateTimeOffset before, int limit, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select wanted as key, is_cause, at, case_id, reason_codes
+            from unnest(@keys) as wanted
+            cross join lateral (
+                select payment_id, is_cause, at from case_links where key = wanted and at < @before
+                order by at desc limit @limit) as link
+            cross join lateral (
+                select case_id, reason_codes, state from alert_payments p join alerts using (alert_id)
+                where p.payment_id = link.payment_id limit 1) as alert
+            where state = 'open' and case_id is not null
+            """;
+
+        var keys = Array.ConvertAll(links, link => link.Key);
+        var rows = await connection.QueryAsync<Row>(
+            Sql, new { keys, before = before.UtcDateTime, limit }, cancellation);
+        return rows.ToLookup(row => row.Key);
+    }
+
+    private sealed record Row
+    {
+        public required string Key { get; init; }
+
+        public required bool IsCause { get; init; }
+
+        public required DateTimeOffset At { get; init; }
+
+        public required Guid CaseId { get; init; }
+
+        public required string[] ReasonCodes { get; init; }
+    }
+}

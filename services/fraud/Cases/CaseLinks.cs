@@ -1,0 +1,64 @@
+using Ecom.Contracts.Fraud;
+using Ecom.Contracts.Payments;
+using Ecom.Features;
+using Ecom.Fraud.Alerts;
+using Ecom.Fraud.Decisions;
+
+namespace Ecom.Fraud.Cases;
+
+/// <summary>Something that a flagged payment can have in common with others.</summary>
+/// <param name="Kind">The kind of identifier, or "reason".</param>
+/// <param name="Value">The identifier, or the reason's code.</param>
+/// <param name="IsCause">Whether the payment was flagged because of it.</param>
+internal sealed record CaseLink(string Kind, string Value, bool IsCause)
+{
+    public string Key => $"{Kind}:{Value}";
+
+    /// <summary>Whether strangers commonly share it, so that it links payments only if it is a cause.</summary>
+    public bool IsPublic => Kind is "address" or "ip" or "ipnetwork" or "bin";
+}
+
+/// <summary>The links through which a flagged payment may belong to the same attack as others.</summary>
+/// <param name="Identifiers">Its identifiers, most personal first.</param>
+/// <param name="Reasons">Its main reasons, of which the leading one is the cause.</param>
+/// <param name="IsShopWide">Whether it was flagged because of the whole shop's traffic.</param>
+internal sealed record CaseLinks(CaseLink[] Identifiers, CaseLink[] Reasons, bool IsShopWide)
+{
+    private static readonly string[] _kinds =
+        ["customer", "card", "email", "phone", "device", "address", "ip", "ipnetwork", "bin"];
+
+    /// <summary>The link between the payments of an attack that reuses no identifier.</summary>
+    public static CaseLink Shop { get; } = new("shop", ShopEvent.Shop, true);
+
+    public static CaseLinks From(
+        PaymentAttempted payment, IReadOnlyList<FraudReason> reasons, IReadOnlyDictionary<string, EntityKind> entities)
+    {
+        FraudReason[] main = [.. reasons.Where(IsMain)];
+
+        // The model also gives reasons such as "no earlier payment from this network", which link nothing.
+        string[] causes =
+        [
+            .. main.Where(reason => !IsModel(reason) || reason.Value > reason.Threshold)
+                .Select(reason => AlertKey.FindKind(reason, entities)).OfType<string>(),
+        ];
+        return new CaseLinks(
+            [
+                .. from kind in _kinds
+                   let id = AlertKey.GetId(payment, kind)
+                   where id is not null
+                   select new CaseLink(kind, id, causes.Contains(kind)),
+            ],
+            [
+                .. main.Where(reason => IsModel(reason) || !reason.Code.Contains(':', StringComparison.Ordinal))
+                    .Select(reason => new CaseLink("reason", reason.Code, reason == main[0])),
+            ],
+            causes is ["shop", ..]);
+
+        // During an attack, every payment gets a few points for it. Those must not pull bystanders into its case.
+        bool IsMain(FraudReason reason) => reason.Contribution is not { } points || (points > 0
+            && !reasons.Any(other => IsModel(other) == IsModel(reason) && other.Contribution > 2 * points));
+    }
+
+    private static bool IsModel(FraudReason reason) =>
+        reason.Code.StartsWith(ModelReasons.Prefix, StringComparison.Ordinal);
+}
