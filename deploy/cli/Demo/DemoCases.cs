@@ -27,6 +27,7 @@ internal static class DemoCases
         if (waiting.Skip(1).FirstOrDefault(one => one["customerId"] is null) is { } guest)
         {
             await PostAsync(guest, "close", new { outcome = "confirmed_fraud", note = "The card was stolen." });
+            await PostAsync(guest, "block", new { });
         }
 
         var ofCustomers = waiting.Skip(1).Where(one => one["customerId"] is not null && one["amountAtRisk"] is not null)

@@ -99,7 +99,45 @@ internal sealed class AlertConsumer(Uri broker, Func<AlertMessage, CancellationT
 /// <param name="AlertId">The id of the alert.</param>
 /// <param name="Version">Rises by one with each change of the alert.</param>
 /// <param name="Body">The complete message.</param>
-internal sealed record AlertMessage(string Type, Guid AlertId, int Version, JsonElement Body);
+internal sealed record AlertMessage(string Type, Guid AlertId, int Version, JsonElement Body)
+{
+    /// <summary>Returns what to do with the alert's orders. It is empty until one of them is decided.</summary>
+    public IEnumerable<OrderChange> GetOrderChanges()
+    {
+        var update = Body.Deserialize<Update>(JsonSerializerOptions.Web)!;
+        return update switch
+        {
+            { Outcome: "confirmed_fraud", Payments: { } all } => all.Select(one => one.To(OrderAction.Cancel)),
+
+            // A blocked payment was never taken, so its order must not be shipped.
+            { Outcome: "false_positive", Payments: { } all } =>
+                all.Where(one => one.Decision != "Block").Select(one => one.To(OrderAction.Release)),
+            { RevisedDecision: "Allow", PaymentId: { } id } => [new(OrderAction.Release, id, update.OrderId)],
+            { RevisedDecision: "Block", PaymentId: { } id } => [new(OrderAction.Cancel, id, update.OrderId)],
+            _ => [],
+        };
+    }
+
+    private sealed record Update(
+        string? Outcome, Payment[]? Payments, string? RevisedDecision, string? PaymentId, string? OrderId);
+
+    private sealed record Payment(string PaymentId, string? OrderId, string Decision)
+    {
+        public OrderChange To(OrderAction action) => new(action, PaymentId, OrderId);
+    }
+}
+
+/// <summary>What to do with the order of a payment. The order id is null if the shop never sent it.</summary>
+internal sealed record OrderChange(OrderAction Action, string PaymentId, string? OrderId);
+
+internal enum OrderAction
+{
+    /// <summary>Ship the order, if this payment has paid for it.</summary>
+    Release,
+
+    /// <summary>Cancel the order, and void or refund the payment.</summary>
+    Cancel,
+}
 
 /// <summary>The outcome of handling a message.</summary>
 internal enum Handling

@@ -70,7 +70,7 @@ internal sealed class RecentDecisionReader(NpgsqlDataSource database, VectorStor
         int version, DateTimeOffset from, int limit, CancellationToken cancellation)
     {
         const string Sql = """
-            select attempted_at, model_score as score, base_amount as amount, decision, model_decision,
+            select attempted_at, model_score as score, base_amount as amount, model_decision,
                 case when decision <> 'Allow' then (
                     select case_id from alert_payments p join alerts using (alert_id)
                     where p.payment_id = decisions.payment_id) end as case_id
@@ -94,9 +94,6 @@ internal sealed record ScoredPayment
 
     /// <summary>The amount in minor units of the base currency.</summary>
     public required long Amount { get; init; }
-
-    /// <summary>The final decision.</summary>
-    public required string Decision { get; init; }
 
     /// <summary>The decision that the model alone would have made.</summary>
     public required string ModelDecision { get; init; }

@@ -5,6 +5,18 @@ namespace Ecom.Fraud.Scoring;
 /// <summary>Finds the review price at which the number of reviews matches the team's capacity.</summary>
 internal static class ReviewBudget
 {
+    /// <summary>Returns a reason for an allowed payment if it would have been held with a larger budget.</summary>
+    public static FraudReason? ExplainSkipped(double score, CostPolicy policy, long amount, bool isAuthenticated) =>
+        policy.IsLegacy || policy.ReviewPrice == 0 || score <= policy.ReviewThreshold(amount, isAuthenticated)
+            ? null
+            : new FraudReason
+            {
+                Code = "budget:exceeded",
+                Text = "The payment was worth a review, but the review budget went to larger risks.",
+                Value = score,
+                Threshold = policy.PricedThreshold(amount, isAuthenticated),
+            };
+
     /// <summary>Returns the price at which the model's reviews fit into what rules and blocks leave over.</summary>
     /// <remarks>A case is one review, so an attack cannot use up the budget and then pass.</remarks>
     public static double ComputePrice(IReadOnlyList<ScoredPayment> payments, CostPolicy policy, long capacity)

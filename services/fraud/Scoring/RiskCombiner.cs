@@ -51,6 +51,12 @@ internal static class RiskCombiner
         reasons = decision != FraudDecision.Allow || stepUp || isCleared
             ? reasons.OrderBy(reason => reason.Contribution < 0)
             : reasons.Where(reason => reason.Contribution is null || (reason.Contribution > 0 && byRules.Points > 0));
+        if (decision == FraudDecision.Allow && !stepUp && byModel is not null
+            && ReviewBudget.ExplainSkipped(byModel.Score, policy, amount, isAuthenticated) is { } skipped)
+        {
+            reasons = reasons.Prepend(skipped);
+        }
+
         var modelScore = Math.Max(byModel?.Score ?? 0, modelStops && !policy.IsLegacy ? rules.ReviewAt : 0);
         return new RiskResult(decision, Math.Max(byRules.Score, modelScore), [.. reasons])
         {

@@ -36,7 +36,7 @@ namespace Ecom.IntegrationTests.Fraud;
 /// <summary>
 /// The cost of fraud's paged, recurring and per-payment queries depends on the result, not on the table size.
 /// </summary>
-public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fraud", Add)
+public sealed partial class FraudPlanTests(Backends backends) : PlanTests(backends, "fraud", Add)
 {
     private static readonly string _policy = JsonSerializer.Serialize(new CostOptions().ToPolicy(0, "EUR"));
 
@@ -98,6 +98,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
             case when position > {{Many}} / 5 then alert_id else first_value(alert_id) over (order by position) end,
             100, raised_at
         from alerts;
+        {{VerdictRows}}
         insert into alert_events (event_id, alert_id, case_id, kind, version, body, routing_key, at, published_at)
         select alert_id, alert_id, case_id, 'alert.raised', 1, '{}', 'alert.raised.low', raised_at, raised_at
         from alerts order by position;

@@ -45,6 +45,8 @@ public sealed partial class ModelTests
 
         Assert.Equal(21, await ScalarAsync("select count(*) from alerts where payment_id like 'surge-%'"));
         Assert.Equal(10, await ScalarAsync("select occurrences from alerts where payment_id = 'surge-20'"));
+        Assert.Equal(
+            1, await ScalarAsync("select count(distinct case_id) from alerts where payment_id like 'surge-%'"));
         await CloseAlertsAsync();
     }
 
@@ -59,6 +61,20 @@ public sealed partial class ModelTests
         var champion = await WaitForGuardAsync(payments: 26);
         Assert.Contains("found 0 frauds", (string?)champion["suspendedBecause"], StringComparison.Ordinal);
         await CloseAlertsAsync();
+    }
+
+    [Fact]
+    public async Task The_model_does_not_stop_a_cleared_customer_again()
+    {
+        await ServeAsync(931, Model());
+        var stopped = await DecideAsync("genuine", Suspicious);
+        (await _client.PostAsJsonAsync($"/v1/alerts/{stopped.AlertId}/close", new { fraud = false }))
+            .EnsureSuccessStatusCode();
+
+        var next = await DecideAsync("genuine-next", Suspicious, fixture.Second, customer: "genuine");
+
+        Assert.Equal((FraudDecision.Allow, stopped.Action), (next.Action, next.Prediction!.Decision));
+        Assert.True(await IsSameAsync("genuine-next"));
     }
 
     // Creates a model whose training data always had a device, and which blocks payments without one.

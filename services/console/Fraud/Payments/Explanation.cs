@@ -12,6 +12,7 @@ public sealed record StoredDecision(
     bool Degraded,
     IReadOnlyDictionary<string, string> Texts,
     string[] Shadow,
+    string[]? ClearedReasons,
     string? TraceId,
     string? DegradedBecause = null,
     Risk? Risk = null,
@@ -47,6 +48,7 @@ public sealed record Reason(string Code, string Text, double? Weight, double? Co
     public static string NameSource(string code) => code.Split(':') switch
     {
         ["model", _] => "Fraud model",
+        ["budget", _] => "Review budget",
         [_, var list] => $"List {list}",
         _ => Format.Words(code),
     };
@@ -54,6 +56,7 @@ public sealed record Reason(string Code, string Text, double? Weight, double? Co
     public static string LinkSource(string code) => code.Split(':') switch
     {
         ["model", _] => Links.Model("fraud"),
+        ["budget", _] => "/fraud",
         [_, var list] => Links.Escape($"/fraud/lists/{list}"),
         _ => Links.Escape($"/fraud/rules/{code}"),
     };

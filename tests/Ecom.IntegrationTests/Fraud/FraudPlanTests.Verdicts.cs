@@ -1,0 +1,37 @@
+using Ecom.Fraud.Alerts;
+using Ecom.Fraud.Cases;
+using Ecom.Fraud.Clearances;
+using Ecom.Fraud.Labels;
+using Ecom.Fraud.Reports;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Fraud;
+
+/// <content>Clearances, block suggestions, the budget and the search by identifier.</content>
+public sealed partial class FraudPlanTests
+{
+    private const string VerdictRows = """
+        insert into case_links
+        select payment_id, key, true, raised_at from alerts
+        cross join unnest(array['customer:' || customer_id, 'shop:shop']) as key;
+        insert into clearances
+        select alert_id, payment_id, 'customer:' || customer_id, payment_id, '{}', '{}', '{}', 1, 'anna', raised_at,
+            raised_at + interval '1 day'
+        from alerts;
+        update cases set closed_at = opened_at where state = 'closed';
+        """;
+
+    [Fact]
+    public async Task Verdicts_and_searches_read_only_their_own_payments()
+    {
+        await AssertCheapAsync<QueueReader>(queue => queue.ReadBudgetAsync(default));
+        await AssertCheapAsync<BlockSuggestionReader>(offer => offer.ListAsync(GetId(Many + 1), default));
+        await AssertCheapAsync<ClearanceStore>(store => store.ListAsync(new(Active: true), 0, Page, default));
+        await AssertCheapAsync<AlertStore>(store => store.ListAsync(new() { Identifier = "k39" }, 0, Page, default));
+        await AssertCheapAsync<CaseStore>(store => store.ListAsync(new() { Identifier = "k39" }, 0, Page, default));
+        await AssertCheapAsync<DecisionListReader>(
+            list => list.ListAsync(new() { Identifier = "k39" }, "-time", 0, Page, default));
+        await AssertCheapAsync<LabelStore>(
+            labels => labels.RecordAsync(new NewLabel(Guid.NewGuid(), "p39", true, "dispute", null, _now), default));
+    }
+}

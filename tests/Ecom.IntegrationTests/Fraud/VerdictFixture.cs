@@ -1,0 +1,84 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Ecom.Fraud;
+using Ecom.Hosting.Keys;
+using Ecom.Storage.Postgres;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Fraud;
+
+/// <summary>Replaces the default rules with ones that a payment triggers by naming them as its terminal.</summary>
+public sealed class VerdictFixture : FraudFixture
+{
+    private static readonly string[] _codes =
+        ["odd", "odd_too", "other", "address_many", "bin_many", "network_many", "shop_many"];
+
+    protected override Dictionary<string, string?> Settings { get; } = CreateSettings();
+
+    /// <summary>Assesses a payment on the second replica. Later details replace earlier ones.</summary>
+    internal async Task<JsonNode> PayAsync(string rule, params object[] details)
+    {
+        var id = $"{Guid.NewGuid():N}";
+        var body = JsonSerializer.SerializeToNode(
+            new { paymentId = id, orderId = $"o-{id}", amount = 10_000, currency = "GBP", terminalId = rule })!;
+        foreach (var (name, value) in details.SelectMany(one => JsonSerializer.SerializeToNode(one)!.AsObject()))
+        {
+            body[name] = value?.DeepClone();
+        }
+
+        using var client = Second.CreateClient(Scopes.Fraud);
+        return await ReadAsync(await client.PostAsJsonAsync("/v1/assess", body));
+    }
+
+    internal async Task<JsonNode> GetAsync(string path)
+    {
+        using var client = First.CreateClient(Scopes.Admin);
+        return await ReadAsync(await client.GetAsync($"/v1/{path}"));
+    }
+
+    internal async Task<JsonNode> PostAsync(string path, object? body = null, int? status = null)
+    {
+        using var client = First.CreateClient(Scopes.Fraud);
+        return await ReadAsync(await client.PostAsJsonAsync($"/v1/{path}", body ?? new { }), status);
+    }
+
+    internal async Task<string> GetCaseAsync(JsonNode decision) =>
+        (string)(await GetAsync($"alerts/{decision["alertId"]}"))["caseId"]!;
+
+    internal async Task<string> CloseAsync(JsonNode decision, string outcome, int? clearForDays = null) =>
+        (string)(await PostAsync($"cases/{await GetCaseAsync(decision)}/close", new { outcome, clearForDays }))
+            ["caseId"]!;
+
+    internal Task<long> QueryAsync(string sql) =>
+        First.Services.GetRequiredService<NpgsqlDataSource>().ExecuteScalarAsync<long>(sql, null, default);
+
+    private static async Task<JsonNode> ReadAsync(HttpResponseMessage response, int? status = null)
+    {
+        var text = await response.Content.ReadAsStringAsync();
+        Assert.True(status is null ? response.IsSuccessStatusCode : (int)response.StatusCode == status, text);
+        return JsonNode.Parse(text.Length == 0 ? "{}" : text)!;
+    }
+
+    private static Dictionary<string, string?> CreateSettings()
+    {
+        var settings = new FraudOptions().Rules.Keys
+            .ToDictionary(code => $"Fraud:Rules:{code}:Enabled", string? (_) => "false");
+        foreach (var code in _codes)
+        {
+            settings[$"Fraud:Rules:{code}:When"] = $"terminal == \"{code}\"";
+            settings[$"Fraud:Rules:{code}:Points"] = "5";
+            settings[$"Fraud:Rules:{code}:Group"] = code.Split('_')[0];
+            settings[$"Fraud:Rules:{code}:Text"] = $"Matched {code}.";
+        }
+
+        settings["Fraud:Alerts:SurgeAlerts"] = "6";
+        settings["Fraud:Costs:ReviewsPerDay"] = "2";
+
+        // It is about noon in this zone, so the budget's day does not end during a test.
+        settings["Shop:TimeZone"] = $"Etc/GMT{TimeProvider.System.GetUtcNow().Hour - 12:+0;-0}";
+        return settings;
+    }
+}

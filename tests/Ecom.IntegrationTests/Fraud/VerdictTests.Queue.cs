@@ -1,0 +1,111 @@
+using System.Text.Json.Nodes;
+using Ecom.Fraud.Alerts;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Fraud;
+
+/// <content>One attack is one case, and cases are ranked and found.</content>
+public sealed partial class VerdictTests
+{
+    [Theory]
+    [InlineData("email", "same@example.com", "odd other odd_too", "email")]
+    [InlineData("deviceId", "same", "odd other odd_too", "device")]
+    [InlineData("customerId", "same", "odd other odd_too", "")]
+    [InlineData("shippingAddress", "2 Mill Lane, York", "odd other address_many odd_too", "address")]
+    [InlineData("cardBin", "400000", "bin_many bin_many bin_many", "bin")]
+    [InlineData("ip", "203.0.113.#", "network_many network_many", "ipnetwork")]
+    [InlineData("customerId", "new-#", "odd odd odd odd odd odd odd shop_many odd", "shop")]
+    public async Task An_attack_is_one_case_without_the_bystander(string field, string value, string rules, string link)
+    {
+        await shop.PayAsync("other", Buyer, new { cardBin = "400000", ip = "203.0.113.200" });
+        foreach (var (at, rule) in rules.Split(' ').Index())
+        {
+            var shared = new JsonObject { [field] = value.Replace("#", $"{at + 1}", StringComparison.Ordinal) };
+            await shop.PayAsync(rule, shared, new { cardFingerprint = $"{_id}-{at}" });
+        }
+
+        Assert.Equal(
+            ["1 ", $"{rules.Split(' ').Length} {link}"],
+            Read(await shop.GetAsync("cases/queue?sort=payments"), "payments", "linkedBy"));
+    }
+
+    [Fact]
+    public async Task Concurrent_payments_of_a_surge_end_in_one_case()
+    {
+        await Task.WhenAll(Enumerable.Range(0, 30).Select(at => shop.PayAsync("odd", new { customerId = _id + at })));
+
+        Assert.Equal(["30"], Read(await shop.GetAsync("cases/queue"), "payments"));
+    }
+
+    [Fact]
+    public async Task A_reason_that_is_this_common_every_day_is_no_surge()
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        foreach (var days in Enumerable.Repeat(0, 8).Concat([1, 1, 2, 2]).OrderDescending())
+        {
+            await shop.PayAsync("odd", new { attemptedAt = now.AddDays(-days), shippingAddress = "The store, Bath" });
+        }
+
+        Assert.Equal(12, (await shop.GetAsync("cases/queue")).AsArray().Count);
+    }
+
+    [Fact]
+    public async Task A_case_that_someone_works_on_takes_in_the_others()
+    {
+        await shop.PayAsync("odd", Buyer);
+        var taken = await shop.GetCaseAsync(await shop.PayAsync("odd", new { deviceId = _id }));
+        await shop.PostAsync($"cases/{taken}/assign", new { assignee = "analyst" });
+        await shop.PayAsync("odd", Buyer, new { deviceId = _id });
+
+        Assert.Equal([$"{taken} 3"], Read(await shop.GetAsync("cases/queue"), "caseId", "payments"));
+    }
+
+    [Fact]
+    public async Task A_full_alert_is_continued_in_the_same_case()
+    {
+        await shop.PayAsync("odd", Buyer);
+        await shop.QueryAsync($"update alerts set occurrences = {AlertRow.MaxPayments}");
+        await shop.PayAsync("odd", Buyer);
+
+        Assert.Equal(["2"], Read(await shop.GetAsync("cases/queue"), "alerts"));
+    }
+
+    [Fact]
+    public async Task The_budget_goes_to_the_highest_expected_loss_and_the_rest_waits()
+    {
+        await shop.CloseAsync(await shop.PayAsync("other"), "inconclusive");
+        var large = await shop.PayAsync("odd", new { amount = 20_500 });
+        await shop.PayAsync("odd", Buyer);
+        var twice = await shop.PayAsync("odd", Buyer);
+
+        // Two frauds cost two dispute fees, which outweighs the larger amount.
+        var (within, beyond) = (2 * (long)twice["risk"]!["expectedLoss"]!, (long)large["risk"]!["expectedLoss"]!);
+        var budget = new JsonArray(await shop.GetAsync("cases/budget"));
+        Assert.Equal(
+            [$"1 1 {within} 1 {beyond}"],
+            Read(budget, "used", "within", "withinExpectedLoss", "beyond", "beyondExpectedLoss"));
+        Assert.Equal([$"{beyond}"], Read(await shop.GetAsync("cases/queue?view=beyond-budget"), "expectedLoss"));
+        Assert.Equal(beyond, (long)(await shop.GetAsync("cases/queue"))[0]!["expectedLoss"]!);
+        Assert.Equal(within, (long)(await shop.PostAsync("cases/next?sort=-expectedLoss"))["expectedLoss"]!);
+        Assert.Equal([$"{beyond}"], Read(await shop.GetAsync("cases/queue?assigned=false"), "expectedLoss"));
+        var alert = await shop.GetAsync($"alerts/{twice["alertId"]}");
+        Assert.True(JsonNode.DeepEquals(twice["risk"], alert["risk"]));
+        Assert.True(JsonNode.DeepEquals(twice["risk"], alert["raised"]!["risk"]));
+    }
+
+    [Theory]
+    [InlineData("card", "cardNumber", "4242 4242 4242 4242", "4242424242424242")]
+    [InlineData("email", "email", "found@gmail.com", "fo.und+1@gmail.com")]
+    public async Task Payments_alerts_and_cases_are_found_by(string entity, string field, string sent, string value)
+    {
+        await shop.PayAsync("odd", Buyer);
+        await shop.PayAsync("odd", new JsonObject { [field] = sent });
+        await shop.PayAsync("none", new JsonObject { [field] = sent });
+
+        var filter = $"identifier={(await shop.PostAsync("identifiers/hash", new { entity, value }))["identifier"]}";
+        Assert.Equal(2, (await shop.GetAsync($"decisions?{filter}")).AsArray().Count);
+        Assert.Single((await shop.GetAsync($"alerts?{filter}&assigned=false"))["items"]!.AsArray());
+        Assert.Single((await shop.GetAsync($"cases?{filter}"))["items"]!.AsArray());
+        await shop.PostAsync("identifiers/hash", new { entity, value = "" }, 400);
+    }
+}

@@ -1,0 +1,178 @@
+using System.Text.Json.Nodes;
+using Ecom.Contracts.Customers;
+using Ecom.Fraud.Privacy;
+using Ecom.Fraud.Rules;
+using Ecom.Samples;
+using Ecom.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Fraud;
+
+/// <summary>The team's outcomes affect later payments, and tell the shop what to do with its orders.</summary>
+public sealed partial class VerdictTests(VerdictFixture shop) : IClassFixture<VerdictFixture>, IAsyncLifetime
+{
+    private const string Genuine = "false_positive";
+    private const string Confirmed = "confirmed_fraud";
+
+    private readonly string _id = $"x{Guid.NewGuid():N}";
+
+    private object Buyer => new { customerId = _id, cardFingerprint = _id };
+
+    public Task InitializeAsync() => shop.QueryAsync("delete from alerts; delete from cases; delete from clearances");
+
+    public Task DisposeAsync() => Task.CompletedTask;
+
+    [Fact]
+    public async Task A_clearance_silences_its_reasons_but_not_new_evidence()
+    {
+        await shop.CloseAsync(await shop.PayAsync("odd", Buyer), Genuine);
+
+        var next = await shop.PayAsync("odd", Buyer, new { amount = 30_000, deviceId = _id });
+        Assert.Equal("Allow", (string?)next["decision"]);
+        Assert.Equal(["odd", "model:"], next["clearedReasons"]!.AsArray().GetValues<string>());
+        Assert.False(await IsFlaggedAsync("odd_too", Buyer));
+        Assert.True(await IsFlaggedAsync("other", Buyer));
+        Assert.True(await IsFlaggedAsync("odd", Buyer, new { amount = 30_001 }));
+        Assert.True(await IsFlaggedAsync("odd", Buyer, new { cardFingerprint = "another" }));
+        Assert.True(await IsFlaggedAsync("odd", Buyer, new { customerId = "colleague" }));
+        Assert.True(await IsFlaggedAsync("odd", Buyer, new { deviceId = _id, shippingAddress = "9 Far Road, Hull" }));
+    }
+
+    [Theory]
+    [InlineData("email")]
+    [InlineData("deviceId")]
+    [InlineData("anonymousId")]
+    [InlineData("cardFingerprint")]
+    public async Task A_guest_is_cleared_by_whatever_identifies_them(string field)
+    {
+        var guest = new JsonObject { [field] = $"{_id}@example.com" };
+        var held = await shop.PayAsync("odd", guest);
+        await shop.PostAsync($"alerts/{held["alertId"]}/resolve", new { outcome = Genuine });
+
+        Assert.False(await IsFlaggedAsync("odd", guest));
+        Assert.True(await IsFlaggedAsync("odd", new JsonObject { [field] = $"b{_id}@example.com" }));
+    }
+
+    [Theory]
+    [InlineData("revoked", "revoked")]
+    [InlineData("reopened", "reopened")]
+    [InlineData("expired", "expired")]
+    [InlineData("labelled", "fraud")]
+    [InlineData("confirmed", "fraud")]
+    public async Task A_clearance_ends(string how, string state)
+    {
+        var held = await shop.PayAsync("odd", Buyer);
+        var caseId = await shop.CloseAsync(held, Genuine, clearForDays: 7);
+        var clearance = (await shop.GetAsync($"clearances?active=true&case={caseId}"))[0]!;
+        Assert.Equal(((DateTimeOffset)clearance["createdAt"]!).AddDays(7), (DateTimeOffset)clearance["expiresAt"]!);
+
+        Task ending = how switch
+        {
+            "revoked" => shop.PostAsync($"clearances/{clearance["clearanceId"]}/revoke"),
+            "reopened" => shop.PostAsync($"cases/{caseId}/reopen", new { reason = "A mistake." }),
+            "expired" => shop.QueryAsync("update clearances set expires_at = created_at"),
+            "labelled" => shop.PostAsync("labels", new { paymentId = held["paymentId"], fraud = true }),
+            _ => shop.CloseAsync(await shop.PayAsync("other", new { cardFingerprint = _id }), Confirmed),
+        };
+        await ending;
+
+        Assert.True(await IsFlaggedAsync("odd", Buyer));
+        Assert.Equal([state], Read(await shop.GetAsync($"clearances?customer={_id}"), "state"));
+        var audit = await shop.GetAsync($"audit?subject=clearance:{clearance["clearanceId"]}");
+        Assert.Equal(how == "expired" ? 1 : 2, audit.AsArray().Count);
+    }
+
+    [Fact]
+    public async Task Clearing_can_be_declined_and_its_duration_is_checked()
+    {
+        var held = await shop.PayAsync("odd", Buyer);
+        var caseId = await shop.GetCaseAsync(held);
+        await shop.PostAsync($"cases/{caseId}/close", new { outcome = Genuine, clearForDays = 366 }, 400);
+        await shop.PostAsync($"alerts/{held["alertId"]}/resolve", new { outcome = Confirmed, clearForDays = 1 }, 400);
+        var with = new { outcome = Genuine, clearForDays = 0 };
+        await shop.PostAsync("cases/bulk", new { action = "close", cases = new[] { new { caseId } }, with });
+
+        Assert.True(await IsFlaggedAsync("odd", Buyer));
+    }
+
+    [Fact]
+    public async Task Clearances_and_outcomes_follow_a_merge_and_an_erasure()
+    {
+        var (bin, current) = (new { cardBin = "411111" }, $"new-{_id}");
+        var other = await shop.PayAsync("bin_many", bin);
+        var own = await shop.PayAsync("bin_many", bin, Buyer);
+        await shop.CloseAsync(own, Genuine);
+
+        await shop.First.Services.GetRequiredService<MergeStore>().MergeAsync(_id, current, default);
+        Assert.False(await IsFlaggedAsync("bin_many", Buyer, new { customerId = current }));
+        var erased = new CustomerErased
+        {
+            EventId = Guid.NewGuid(),
+            CustomerId = current,
+            AnonymousIds = [],
+            RequestedAt = TimeProvider.System.GetUtcNow(),
+            PartitionKey = current,
+        };
+        await shop.First.Services.GetRequiredService<ErasureStore>().EraseAsync(erased, default);
+
+        Assert.Empty((await shop.GetAsync("clearances")).AsArray());
+        Assert.Equal(0, await shop.QueryAsync($"select count(*) from alert_events where body ~ '{own["paymentId"]}'"));
+        Assert.Equal(
+            3, await shop.QueryAsync($"select count(*) from alert_events where body ~ '{other["paymentId"]}'"));
+    }
+
+    [Fact]
+    public async Task Outcomes_name_the_orders_to_release_or_cancel()
+    {
+        var genuine = await shop.PayAsync("other", Buyer, new { orderId = "kept" });
+        await shop.PayAsync("odd", Buyer, new { orderId = "first" });
+        var fraud = await shop.PayAsync("odd", Buyer, new { orderId = "second" });
+        await shop.PostAsync($"alerts/{genuine["alertId"]}/resolve", new { outcome = Genuine });
+        var caseId = await shop.CloseAsync(fraud, Confirmed);
+
+        var changes = await Eventually.ReadAsync(
+            async () => (await shop.ReadAlertsAsync())
+                .Where(one => one.Body.GetProperty("caseId").GetString() == caseId)
+                .SelectMany(one => new AlertMessage(one.Type!, one.AlertId, one.Version, one.Body).GetOrderChanges())
+                .Select(change => $"{change.Action} {change.OrderId}").ToArray(),
+            found => found.Length >= 3);
+        Assert.Equal(["Release kept", "Cancel first", "Cancel second"], changes);
+        var closed = (await shop.GetAsync($"cases/{caseId}/events"))["items"]!.AsArray()[^1]!;
+        Assert.Equal(["first", "second"], Read(closed["data"]!["payments"]!, "orderId"));
+    }
+
+    [Fact]
+    public async Task A_confirmed_takeover_blocks_the_thief_but_not_the_victim_or_the_parcel_shop()
+    {
+        var victim = new { customerId = _id, cardFingerprint = _id, email = $"{_id}@example.com", deviceId = "own" };
+        var (parcelShop, thief) = (new { shippingAddress = "1 Station Road, Leeds" }, new { deviceId = _id });
+        await shop.PayAsync("none", victim);
+        await shop.PayAsync("none", parcelShop, new { attemptedAt = TimeProvider.System.GetUtcNow().AddDays(-3) });
+        await shop.PayAsync("none", thief);
+        var held = await shop.PayAsync("odd", victim, parcelShop, thief);
+        var path = $"cases/{await shop.GetCaseAsync(held)}";
+        await shop.PostAsync($"{path}/block", status: 409);
+        await shop.CloseAsync(held, Confirmed);
+        await shop.PostAsync("lists", new { name = "blocked_devices", entity = "ip", description = "Misnamed." });
+
+        Assert.Equal(
+            ["card account_owner", "device ", "email account_owner", "shipping_address shared"],
+            Read(await shop.GetAsync($"{path}/block-suggestions"), "entity", "warning"));
+        await shop.PostAsync($"{path}/block", new { values = new JsonArray("own") }, 400);
+        Assert.Equal(["blocked_devices_2 1"], Read(await shop.PostAsync($"{path}/block"), "list", "added"));
+        Assert.Empty((await shop.PostAsync($"{path}/block")).AsArray());
+        await JobCycle.WaitAsync(shop.Second.Services.GetRequiredService<CurrentRules>());
+        Assert.False(await IsFlaggedAsync("none", victim, parcelShop));
+
+        // A clearance does not override a block list.
+        await shop.CloseAsync(await shop.PayAsync("none", thief), Genuine);
+        Assert.Equal("Block", (string?)(await shop.PayAsync("none", thief))["decision"]);
+    }
+
+    private static IEnumerable<string> Read(JsonNode rows, params string[] fields) =>
+        rows.AsArray().Select(row => string.Join(' ', fields.Select(field => row![field])));
+
+    private async Task<bool> IsFlaggedAsync(string rule, params object[] details) =>
+        (string?)(await shop.PayAsync(rule, details))["decision"] != "Allow";
+}
