@@ -28,7 +28,9 @@ internal sealed record QueueTotals
 internal sealed class QueueReader(
     NpgsqlDataSource database, Shop shop, IOptions<FraudOptions> options, TimeProvider clock)
 {
-    private const string Used = "(select count(*) from cases where closed_at >= date_trunc('day', @now, @zone))";
+    private const string Used = """
+        (select count(*) from cases where closed_at >= date_trunc('day', @now, @zone) and closed_by <> 'bank-result')
+        """;
 
     private readonly int _budget = options.Value.Costs.ReviewsPerDay;
     private readonly CaseOptions _options = options.Value.Cases;

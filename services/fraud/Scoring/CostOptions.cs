@@ -47,7 +47,7 @@ internal sealed class CostOptions
     public double DelayShare { get; init; } = 0.1;
 
     /// <summary>
-    /// The number of payments that the team can review per day, including those flagged by rules. If more would be
+    /// The number of cases that the team can review per day, including those flagged by rules. If more would be
     /// worth reviewing, the model selects those with the highest gain. The default is 200.
     /// </summary>
     [Range(0, 1_000_000)]
