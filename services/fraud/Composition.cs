@@ -7,6 +7,7 @@ using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Api;
 using Ecom.Fraud.Cases;
 using Ecom.Fraud.Clearances;
+using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Imports;
@@ -115,6 +116,9 @@ internal static class Composition
         app.MapRules();
         app.MapModels();
         app.MapBacktests();
+        app.MapCounters();
+        app.MapDefaultRules();
+        app.MapExport();
         app.MapLists();
         app.MapListEntries();
         app.MapHistory();
@@ -131,7 +135,12 @@ internal static class Composition
         services.AddSingleton<ListStore>();
         services.AddSingleton<ShadowStore>();
         services.AddSingleton<BacktestStore>();
+        services.AddSingleton<RuleLinter>().AddSingleton<RuleComparisonReader>();
+        services.AddSingleton<ConfiguredRules>().AddSingleton<DefaultRuleStore>();
+        services.AddSingleton<CounterCache>().AddSingleton<CountedPaymentReader>();
+        services.AddSingleton<CounterStore>().AddSingleton<CounterFillStore>();
         services.AddHosted<CurrentRules>();
+        services.AddHostedService<CounterJob>();
     }
 
     private static void AddModels(IServiceCollection services)
@@ -168,7 +177,7 @@ internal static class Composition
         services.AddSingleton<ExplanationReader>().AddSingleton<PaymentEventReader>();
         services.AddSingleton<FeatureWriter>();
         services.AddSingleton<RecentChangeStore>();
-        services.AddSingleton<ErasureStore>();
+        services.AddSingleton<ErasureStore>().AddSingleton<CustomerExportStore>();
         services.AddSingleton<PaymentReader>();
         services.AddSingleton<PaymentHistoryReader>();
         services.AddSingleton<GenerationWriter>();

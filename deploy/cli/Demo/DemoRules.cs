@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>Adds a fraud rule in shadow mode, and two lists with entries.</summary>
+/// <summary>Adds a fraud rule in shadow mode, counters, and two lists with entries.</summary>
 internal static class DemoRules
 {
     private const string Rule = "large_order_from_new_customer";
@@ -33,6 +33,7 @@ internal static class DemoRules
             await client.PostAsync("fraud", $"/v1/rules/{Rule}/versions/1/shadow", null, cancellation);
         }
 
+        await DemoCounters.AddAsync(client, cancellation);
         var existing = await client.GetAsync<JsonArray>("fraud", "/v1/lists", cancellation);
         foreach (var list in _lists.ExceptBy(existing.Select(one => (string?)one!["name"]), one => one.Name))
         {

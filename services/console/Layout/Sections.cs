@@ -31,6 +31,7 @@ internal static class Sections
             new("Payments", "/fraud/payments", Access.Fraud),
             new("Rings", "/fraud/rings", Access.Fraud),
             new("Rules", "/fraud/rules", Access.Fraud),
+            new("Counters", "/fraud/counters", Access.Fraud),
             new("Lists", "/fraud/lists", Access.Fraud),
             new("Clearances", "/fraud/clearances", Access.Fraud),
             new("Results", "/fraud/results", Access.Fraud),

@@ -1,5 +1,6 @@
 using Dapper;
 using Ecom.Contracts.Payments;
+using Ecom.Fraud.Counters;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
@@ -12,7 +13,12 @@ namespace Ecom.Fraud.Decisions;
 
 /// <summary>Reads stored decisions, and everything else that PostgreSQL knows about pending payments.</summary>
 internal sealed class DecisionStore(
-    NpgsqlDataSource database, ErasedIds erased, RingStore rings, VectorStore vectors, TimeProvider clock)
+    NpgsqlDataSource database,
+    ErasedIds erased,
+    RingStore rings,
+    VectorStore vectors,
+    CounterCache counters,
+    TimeProvider clock)
 {
     /// <summary>Returns a stored decision, or null if the payment never arrived or its customer was erased.</summary>
     public async Task<Decision?> FindAsync(string paymentId, CancellationToken cancellation)
@@ -81,7 +87,8 @@ internal sealed class DecisionStore(
         }
 
         await using var batch = new NpgsqlBatch(connection);
-        LockStore.Acquire(batch, round.SelectMany(pending => pending.LockKeys));
+        var counts = CounterQuery.Create(counters.Current, round.Select(pending => pending.ToCounted()));
+        LockStore.Acquire(batch, round.SelectMany(pending => pending.LockKeys).Concat(counts?.LockKeys ?? []));
         batch.Add(
             Merged, new NpgsqlParameter<string?[]> { TypedValue = [.. round.Select(one => one.Payment.CustomerId)] });
         batch.Add(Decided, new NpgsqlParameter<string[]> { TypedValue = [.. byId.Keys] });
@@ -91,6 +98,7 @@ internal sealed class DecisionStore(
         // A browser that was shared with an erased customer remains usable by other customers.
         var erasedQuery = erased.AddLookup(batch, round.Select(pending => pending.CustomerOrVisitor));
         var ringQuery = rings.AddQuery(batch, round.Select(pending => pending.Payment));
+        counts?.AddTo(batch);
         await using var reader = await batch.ExecuteReaderAsync(cancellation);
         await reader.NextResultAsync(cancellation);
         await reader.NextResultAsync(cancellation);
@@ -121,9 +129,11 @@ internal sealed class DecisionStore(
         var erasures = await erasedQuery.ReadAsync(reader, cancellation);
         await reader.NextResultAsync(cancellation);
         var plans = await ringQuery.ReadAsync(reader, cancellation);
+        await (counts?.ReadNextAsync(reader, cancellation) ?? Task.CompletedTask);
         foreach (var pending in round)
         {
             pending.IsHistoryBehind = hasDeferred && !pending.Payment.Backfill;
+            pending.Counters = counts;
             pending.Ring = plans.GetValueOrDefault(pending.Payment.PaymentId);
         }
 

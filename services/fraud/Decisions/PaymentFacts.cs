@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Ecom.Contracts.Payments;
+using Ecom.Fraud.Counters;
 
 namespace Ecom.Fraud.Decisions;
 
@@ -51,8 +52,14 @@ internal sealed record PaymentFacts
             payment.MailboxHash, payment.PhoneHash, payment.NormalizedBillingAddressHash,
             payment.NormalizedShippingAddressHash,
         ];
-        return TextNames.Zip(values).Where(pair => pair.Second is not null)
+        var texts = TextNames.Zip(values).Where(pair => pair.Second is not null)
             .ToDictionary(pair => pair.First, pair => pair.Second!);
+        foreach (var (name, value) in payment.Fields?.AsEnumerable() ?? [])
+        {
+            texts[PaymentField.GetFeature(name)] = value;
+        }
+
+        return texts;
     }
 }
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Ecom.Contracts.Payments;
 using Ecom.Features;
+using Ecom.Fraud.Counters;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
@@ -67,6 +68,9 @@ internal sealed class PendingPayment
     /// <summary>The codes of the reasons that the team has cleared for the payment's buyer and card.</summary>
     public IReadOnlyList<string> ClearedReasons { get; set; } = [];
 
+    /// <summary>The values of the shop's counters for the payment's round, or null if it has no counters.</summary>
+    public CounterQuery? Counters { get; set; }
+
     /// <summary>Whether earlier payments that Redis could not count are still missing from the online state.</summary>
     public bool IsHistoryBehind { get; set; }
 
@@ -83,6 +87,13 @@ internal sealed class PendingPayment
         Event = PaymentVector.ToEvent(Payment);
         LockKeys = [.. LockStore.GetKeys(Payment.PaymentId, PaymentVector.GetLockKeys(Event))];
     }
+
+    /// <summary>Returns the payment for counters, as it first arrived and with its known outcome.</summary>
+    public CountedPayment ToCounted() => Decision is { } first
+        ? new(first.PaymentId, first.AttemptedAt, first.CustomerId, first.Amount.BaseAmount,
+            first.Succeeded ?? Payment.Succeeded, first.Texts)
+        : new(Payment.PaymentId, Payment.AttemptedAt, Payment.CustomerId, Payment.Amount.BaseAmount,
+            Payment.Succeeded, PaymentFacts.GetTexts(Payment));
 
     public void Anonymize()
     {

@@ -31,7 +31,7 @@ internal static class ReasonFormat
 
     /// <summary>Returns whether a feature is an amount of money in minor units.</summary>
     public static bool IsMoney(string feature) =>
-        feature == "amount" || feature.Contains("_amount", StringComparison.Ordinal);
+        feature == "amount" || (feature.Contains("_amount", StringComparison.Ordinal) && !feature.EndsWith(')'));
 
     /// <summary>Formats a duration in minutes, hours or days.</summary>
     public static string Duration(double seconds) => Math.Abs(seconds) switch

@@ -1,5 +1,6 @@
 using Ecom.Features;
 using Ecom.Features.Online;
+using Ecom.Fraud.Counters;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Lists;
 using Ecom.Fraud.Payments;
@@ -40,6 +41,7 @@ internal sealed class MergeStore(
         await ReloadListsAsync(connection, merge, cancellation);
         var payments = await PaymentReader.ReadRowsAsync(
             connection, [.. await connection.QueryAsync<string>(Payments, merge, cancellation)], cancellation);
+        await CounterWriter.RecountAsync(connection, [.. payments.Select(one => one.PaymentId)], cancellation);
         var seen = (await connection.QueryAsync<(string Kind, string Entity)>(Sightings, merge, cancellation))
             .Select(row => new EntityKey(Enum.Parse<EntityKind>(row.Kind), row.Entity))
             .Union(payments.SelectMany(payment => FeatureWriter.GetSightings(PaymentVector.ToCounted(payment)))

@@ -1,3 +1,4 @@
+using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Rings;
@@ -43,7 +44,7 @@ internal sealed class ExplanationReader(
     private static IEnumerable<FeatureSentence> Describe(
         IReadOnlyDictionary<string, double?> features, string currency) =>
         from feature in features
-        where feature.Value is not null && feature.Key != "amount"
+        where feature.Value is not null && feature.Key != "amount" && !Counter.IsFeature(feature.Key)
             && SignalDescriptions.IsWorthShowing(feature.Key, feature.Value.Value)
             && !features.ContainsKey(feature.Key + FeatureDescriptions.WithThis)
         let text = SignalDescriptions.Explain(feature.Key, features)

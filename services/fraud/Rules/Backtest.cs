@@ -17,6 +17,9 @@ internal sealed record PastPayment
 
     public required PaymentFacts Facts { get; init; }
 
+    /// <summary>The cost policy of that time, or the current one if the decision names none.</summary>
+    public required CostPolicy Policy { get; init; }
+
     /// <summary>The decision that was made.</summary>
     public required FraudDecision Decision { get; init; }
 
@@ -32,6 +35,9 @@ internal sealed class Backtest(NamedRule rule)
 {
     private const int MaxSamples = 20;
     private readonly CompiledRule _condition = ShadowRule.From(rule).Rule;
+    private readonly IReadOnlyList<string> _pointFeatures =
+        rule.Rule.Points is { } points ? CompiledCondition.CompilePoints(points).Rule!.Features : [];
+
     private readonly Dictionary<RuleSet, RuleSet> _changed = [];
     private readonly Dictionary<(FraudDecision From, FraudDecision To), DecisionChange> _changes = [];
     private readonly List<BacktestSample> _samples = [];
@@ -99,7 +105,7 @@ internal sealed class Backtest(NamedRule rule)
 
     private void CountNotStored(PaymentFacts facts)
     {
-        foreach (var name in _condition.Features)
+        foreach (var name in _condition.Features.Union(_pointFeatures))
         {
             if (!facts.Vector.ContainsKey(name) && RuleSchema.IsInVector(name))
             {
@@ -122,8 +128,7 @@ internal sealed class Backtest(NamedRule rule)
             _changed[decidedBy] = changed = decidedBy.With(rule);
         }
 
-        return RiskCombiner.Decide(changed, payment.Facts, new CostOptions().ToPolicy(0, changed.Currency ?? "EUR"))
-            .Decision;
+        return RiskCombiner.Decide(changed, payment.Facts, payment.Policy).Decision;
     }
 }
 

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
+using Ecom.Fraud.Counters;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -29,6 +30,7 @@ internal static class BacktestEndpoints
         BacktestRequest request,
         RuleStore rules,
         BacktestStore backtests,
+        CounterCache counters,
         IOptions<FraudOptions> options,
         CancellationToken cancellation)
     {
@@ -47,10 +49,15 @@ internal static class BacktestEndpoints
             return ApiErrors.Conflict("The rule uses features that no longer exist.");
         }
 
+        if (CounterMatching.FindProblem(rule.ToNamed().Rule, await counters.ReadAsync(cancellation)) is { } problem)
+        {
+            return ApiErrors.Conflict(problem);
+        }
+
         var knownAt = request.KnownAt ?? to;
         var result = await backtests.RunAsync(rule.ToNamed(), from, to, knownAt, cancellation);
         return result is null
-            ? ApiErrors.Conflict("Another back-test is running: try again when it has ended.")
+            ? ApiErrors.Conflict(BacktestStore.Busy)
             : TypedResults.Ok(new BacktestResponse
             {
                 Code = code,
@@ -58,7 +65,7 @@ internal static class BacktestEndpoints
                 From = from,
                 To = to,
                 KnownAt = knownAt,
-                Complete = result.Payments < BacktestStore.MaxPayments,
+                Complete = !result.IsPartial,
                 Note = GetNote(result, options.Value.LabelMaturity),
                 Result = result,
             });

@@ -34,6 +34,9 @@ internal sealed record BacktestResult
 
     /// <summary>The first payments that match or whose decision would have changed.</summary>
     public required IReadOnlyList<BacktestSample> Samples { get; init; }
+
+    /// <summary>Whether the run ended early, at the limit on payments or on the memory of counters.</summary>
+    internal bool IsPartial { get; init; }
 }
 
 /// <summary>The payments whose decision would have changed from one value to another.</summary>

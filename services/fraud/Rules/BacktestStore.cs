@@ -1,9 +1,12 @@
 using System.Text.Json;
 using Dapper;
 using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Labels;
+using Ecom.Fraud.Scoring;
+using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Fraud.Rules;
@@ -11,15 +14,23 @@ namespace Ecom.Fraud.Rules;
 /// <summary>
 /// Runs a rule over stored decisions, using their original vectors and the arrival times of their labels.
 /// </summary>
-internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vectors, RuleSetStore sets)
-    : IDisposable
+internal sealed class BacktestStore(
+    NpgsqlDataSource database,
+    VectorStore vectors,
+    RuleSetStore sets,
+    PolicyStore policies,
+    CounterCache counters,
+    CountedPaymentReader earlier) : IDisposable
 {
+    public const string Busy = "Another back-test is running: try again when it has ended.";
+
     /// <summary>The maximum number of payments that one run reads. A larger period must be split.</summary>
     public const int MaxPayments = 2_000_000;
 
-    // The decisions in a period, each with its label at the chosen time and its current label.
+    // The decisions, each with its label at the chosen time and its current label.
     private const string Decided = $"""
         select payment_id, attempted_at, base_amount, decision, decided_by, without_history,
+            customer_id, succeeded, policy, cleared_reasons, late_result::text as late_result,
             model_version, model_score, model_anomaly, model_decision,
             packed_vector, vector::text as vector, texts::text as texts, listed::text as listed,
             (select fraud from labels
@@ -29,6 +40,10 @@ internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vecto
              where labels.payment_id = decisions.payment_id
              order by {LabelStore.Newest} limit 1) as fraud_now
         from decisions
+        """;
+
+    private const string InPeriod = $"""
+        {Decided}
         where attempted_at >= @From and attempted_at < @To
         order by attempted_at, payment_id
         limit @MaxPayments
@@ -44,12 +59,17 @@ internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vecto
     /// <param name="knownAt">Labels that had arrived by this time count as "known then".</param>
     /// <param name="cancellation">Cancels the run.</param>
     /// <returns>Null if another run is in progress on this replica.</returns>
-    public async Task<BacktestResult?> RunAsync(
+    public Task<BacktestResult?> RunAsync(
         NamedRule rule,
         DateTimeOffset from,
         DateTimeOffset to,
         DateTimeOffset knownAt,
-        CancellationToken cancellation)
+        CancellationToken cancellation) =>
+        RunAloneAsync(() => TestAsync(rule, from, to, knownAt, cancellation), cancellation);
+
+    /// <summary>Runs a test on past payments, or returns null if another one is in progress on this replica.</summary>
+    public async Task<T?> RunAloneAsync<T>(Func<Task<T>> test, CancellationToken cancellation)
+        where T : class
     {
         if (!await _gate.WaitAsync(0, cancellation))
         {
@@ -58,19 +78,7 @@ internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vecto
 
         try
         {
-            var test = new Backtest(rule);
-            await using var connection = await database.OpenConnectionAsync(cancellation);
-            var rows = connection.QueryUnbufferedAsync<Row>(
-                Decided,
-                new { From = from.UtcDateTime, To = to.UtcDateTime, KnownAt = knownAt.UtcDateTime, MaxPayments },
-                commandTimeout: 0);
-            await foreach (var row in rows.WithCancellation(cancellation))
-            {
-                var vector = await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation);
-                test.Add(row.ToPayment(vector), await sets.FindAsync(row.DecidedBy, cancellation));
-            }
-
-            return test.ToResult();
+            return await test();
         }
         finally
         {
@@ -78,7 +86,60 @@ internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vecto
         }
     }
 
+    /// <summary>Reads past payments by id, to be evaluated with the given policy.</summary>
+    public async Task<Dictionary<string, PastPayment>> ReadAsync(
+        string[] ids, CostPolicy policy, CancellationToken cancellation)
+    {
+        var payments = new Dictionary<string, PastPayment>();
+        foreach (var row in await database.QueryAsync<Row>(
+            $"{Decided} where payment_id = any(@ids)", new { ids, KnownAt = DateTime.UnixEpoch }, cancellation))
+        {
+            var vector = await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation);
+            payments[row.PaymentId] = row.ToPayment(vector, policy);
+        }
+
+        return payments;
+    }
+
     public void Dispose() => _gate.Dispose();
+
+    // The rule's counters are always computed again, because they may be newer than the payments.
+    private async Task<BacktestResult> TestAsync(
+        NamedRule rule, DateTimeOffset from, DateTimeOffset to, DateTimeOffset knownAt, CancellationToken cancellation)
+    {
+        var used = new CounterSet([], CounterMatching.FindCounters(rule.Rule, await counters.ReadAsync(cancellation)));
+        var memory = used.Counters.Count == 0 ? null : await CountBeforeAsync(used.Counters, from, cancellation);
+        var current = await policies.ReadCurrentAsync(cancellation);
+        var test = new Backtest(rule);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        var rows = connection.QueryUnbufferedAsync<Row>(
+            InPeriod,
+            new { From = from.UtcDateTime, To = to.UtcDateTime, KnownAt = knownAt.UtcDateTime, MaxPayments },
+            commandTimeout: 0);
+        await foreach (var row in rows.TakeWhile(_ => memory?.IsFull != true).WithCancellation(cancellation))
+        {
+            var vector = await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation);
+            var policy = row.Policy is null ? null : await policies.FindAsync(row.Policy, cancellation);
+            test.Add(
+                row.ToPayment(used.AddTo(vector, memory?.Add(row.ToCounted()) ?? []), policy ?? current),
+                await sets.FindAsync(row.DecidedBy, cancellation));
+        }
+
+        return test.ToResult() with { IsPartial = test.Payments >= MaxPayments || memory?.IsFull == true };
+    }
+
+    private async Task<CounterMemory> CountBeforeAsync(
+        IReadOnlyList<Counter> used, DateTimeOffset end, CancellationToken cancellation)
+    {
+        var memory = new CounterMemory(used);
+        var start = end < DateTimeOffset.UnixEpoch ? end : end - used.Max(counter => counter.Length);
+        await foreach (var payment in earlier.ReadAsync(start, end, cancellation).TakeWhile(_ => !memory.IsFull))
+        {
+            memory.Add(payment);
+        }
+
+        return memory;
+    }
 
     private sealed record Row
     {
@@ -114,22 +175,38 @@ internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vecto
 
         public required bool? FraudNow { get; init; }
 
-        public PastPayment ToPayment(NamedVector vector) => new()
+        public required string? CustomerId { get; init; }
+
+        public required bool? Succeeded { get; init; }
+
+        public required string? Policy { get; init; }
+
+        public required string[]? ClearedReasons { get; init; }
+
+        public required string? LateResult { get; init; }
+
+        public CountedPayment ToCounted() => new(
+            PaymentId, AttemptedAt, CustomerId, BaseAmount, Succeeded,
+            JsonSerializer.Deserialize<Dictionary<string, string>>(Texts)!);
+
+        public PastPayment ToPayment(NamedVector vector, CostPolicy policy) => new()
         {
+            Policy = policy,
             PaymentId = PaymentId,
             AttemptedAt = AttemptedAt,
             BaseAmount = BaseAmount,
             Decision = Enum.Parse<FraudDecision>(Decision),
             FraudThen = FraudThen,
             FraudNow = FraudNow,
-            Facts = new PaymentFacts
+            Facts = (DecisionRow.Parse<BankResult>(LateResult) ?? BankResult.None).ApplyTo(new PaymentFacts
             {
                 Vector = vector,
                 Opinion = DecisionRow.ToPrediction(ModelVersion, ModelScore, ModelAnomaly, ModelDecision),
                 Texts = JsonSerializer.Deserialize<Dictionary<string, string>>(Texts)!,
                 Listed = JsonSerializer.Deserialize<List<ListHit>>(Listed)!,
                 WithoutHistory = WithoutHistory,
-            },
+                ClearedReasons = ClearedReasons ?? [],
+            }),
         };
     }
 }

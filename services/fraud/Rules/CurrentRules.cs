@@ -1,4 +1,5 @@
 using Ecom.Features.Payments;
+using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Lists;
 using Ecom.Hosting.Jobs;
@@ -14,6 +15,8 @@ namespace Ecom.Fraud.Rules;
 internal sealed partial class CurrentRules(
     ChangeLogStore changes,
     RuleStore rules,
+    DefaultRuleStore defaults,
+    CounterCache counters,
     RuleSetStore sets,
     ListStore lists,
     Shop shop,
@@ -39,7 +42,7 @@ internal sealed partial class CurrentRules(
         var currency = shop.BaseCurrency;
         if (_snapshot?.Active.Currency != currency)
         {
-            await rules.ApplyConfigurationAsync(DefaultRules.ForCurrency(currency, options.Value.Rules), cancellation);
+            await defaults.ApplyConfigurationAsync(cancellation);
         }
 
         var newest = await changes.ReadNewestAsync(cancellation);
@@ -49,6 +52,7 @@ internal sealed partial class CurrentRules(
         }
 
         var stored = await rules.ListAsync(["active", "shadow"], cancellation);
+        await counters.RefreshAsync(cancellation);
         var known = await lists.ListAsync(cancellation);
         var live = stored.Where(IsUsable).ToLookup(rule => rule.State, rule => rule.ToNamed());
         var active = new RuleSet(new RuleSetContent
@@ -79,6 +83,11 @@ internal sealed partial class CurrentRules(
     private bool IsUsable(StoredRule rule)
     {
         var problems = rule.ToNamed().Rule.Validate(out _);
+        if (CounterMatching.FindProblem(rule.ToNamed().Rule, counters.Current) is { } unknown)
+        {
+            problems.TryAdd("when", [unknown]);
+        }
+
         if (problems.Count > 0)
         {
             LogUnusable(rule.Code, rule.Version, string.Join(' ', problems.Values.SelectMany(problem => problem)));

@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 using Ecom.Fraud.Api;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Lists;
-using Ecom.Rules.Checking;
 using Ecom.Rules.Evaluation;
 
 namespace Ecom.Fraud.Rules;
@@ -40,7 +39,7 @@ internal sealed record RuleDefinition
     public Dictionary<string, string[]> Validate(out CompiledRule? compiled)
     {
         var problems = new Dictionary<string, string[]>();
-        if (!RuleSchema.GetLanguage(Measure.FindAll(When)).TryCompile(When, out compiled, out var diagnostics))
+        if (!RuleSchema.GetLanguage(When).TryCompile(When, out compiled, out var diagnostics))
         {
             problems["when"] = [.. diagnostics.Select(diagnostic => diagnostic.ToString())];
         }

@@ -1,6 +1,6 @@
 using System.Security.Claims;
-using System.Text.Json;
 using Ecom.Fraud.Api;
+using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Lists;
 using Ecom.Hosting.Http;
@@ -91,7 +91,7 @@ internal static class RuleEndpoints
             .WithSummary("Restores the previously active version of a rule.");
     }
 
-    private static Ok<RulesResponse> GetRules(CurrentRules rules, Shop shop)
+    private static Ok<RulesResponse> GetRules(CurrentRules rules, CounterCache counters, Shop shop)
     {
         var now = rules.Snapshot;
         return TypedResults.Ok(new RulesResponse
@@ -105,6 +105,7 @@ internal static class RuleEndpoints
             [
                 .. RuleSchema.Language.Schema.Features.Select(
                     feature => FeatureResponse.From(feature, shop.BaseCurrency)),
+                .. FeatureResponse.From(counters.Current),
             ],
         });
     }
@@ -112,12 +113,12 @@ internal static class RuleEndpoints
     private static async Task<Results<Created<StoredRule>, ValidationProblem>> PostRule(
         DraftRequest request,
         RuleStore store,
-        ListStore lists,
-        Shop shop,
+        RuleLinter linter,
         ClaimsPrincipal user,
         CancellationToken cancellation)
     {
-        var condition = await CompileAsync(request.When, request.Expression, lists, shop, cancellation);
+        var condition =
+            await linter.LintAsync(CompiledCondition.Compile(request.When, request.Expression), cancellation);
         var definition = new RuleDefinition
         {
             When = condition.When,
@@ -129,7 +130,7 @@ internal static class RuleEndpoints
         };
         var problems = ValidateDraft(request, definition, condition);
         if (request.Points is { } points
-            && await LintAsync(CompiledCondition.CompilePoints(points), lists, shop, cancellation)
+            && await linter.LintAsync(CompiledCondition.CompilePoints(points), cancellation)
                 is { Rule: null } invalid)
         {
             problems["points"] = [.. invalid.Diagnostics.Select(diagnostic => diagnostic.ToString())];
@@ -174,26 +175,9 @@ internal static class RuleEndpoints
     }
 
     private static async Task<Ok<ValidationResponse>> ValidateRule(
-        ConditionRequest request, ListStore lists, Shop shop, CancellationToken cancellation) => TypedResults.Ok(
-        ValidationResponse.From(await CompileAsync(request.When, request.Expression, lists, shop, cancellation)));
-
-    private static Task<CompiledCondition> CompileAsync(
-        string? when, JsonElement? expression, ListStore lists, Shop shop, CancellationToken cancellation) =>
-        LintAsync(CompiledCondition.Compile(when, expression), lists, shop, cancellation);
-
-    // The conditions of a new version must be ones that payments can match.
-    private static async Task<CompiledCondition> LintAsync(
-        CompiledCondition condition, ListStore lists, Shop shop, CancellationToken cancellation)
-    {
-        if (condition.Rule is not { } rule)
-        {
-            return condition;
-        }
-
-        var kinds = (await lists.ListAsync(cancellation)).ToDictionary(list => list.Name, list => list.Entity);
-        var problems = RuleMatching.Validate(rule, kinds, shop.Description.Events);
-        return problems.Count == 0 ? condition : condition with { Rule = null, Diagnostics = problems };
-    }
+        ConditionRequest request, RuleLinter linter, CancellationToken cancellation) => TypedResults.Ok(
+        ValidationResponse.From(
+            await linter.LintAsync(CompiledCondition.Compile(request.When, request.Expression), cancellation)));
 
     private static async Task<Results<Ok<Explanation>, ValidationProblem, ProblemHttpResult>> ExplainRule(
         ExplainRequest request, RuleStore store, DecisionStore decisions, CancellationToken cancellation)

@@ -1,8 +1,10 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
+using Ecom.Rules;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Evaluation;
 using Ecom.Rules.Syntax;
@@ -24,6 +26,9 @@ internal sealed record ConditionRequest
 /// <summary>The result of compiling a condition.</summary>
 internal sealed record CompiledCondition(string When, CompiledRule? Rule, IReadOnlyList<Diagnostic> Diagnostics)
 {
+    /// <summary>The type of the expression's value.</summary>
+    public RuleType Type { get; private init; } = RuleType.Boolean;
+
     /// <summary>Compiles the JSON form if it is provided, and otherwise the text form.</summary>
     public static CompiledCondition Compile(string? when, JsonElement? expression = null)
     {
@@ -32,19 +37,20 @@ internal sealed record CompiledCondition(string When, CompiledRule? Rule, IReadO
         if (expression is not { } json)
         {
             // Keep the text exactly as its author wrote it.
-            RuleSchema.GetLanguage(Measure.FindAll(when ?? "")).TryCompile(when ?? "", out rule, out diagnostics);
+            RuleSchema.GetLanguage(when ?? "").TryCompile(when ?? "", out rule, out diagnostics);
             return new CompiledCondition(when ?? "", rule, diagnostics);
         }
 
-        RuleSchema.GetLanguage(Measure.FindAll(json)).TryCompile(json, out rule, out diagnostics);
-        return new CompiledCondition(rule is null ? "" : ExpressionText.Write(rule.Expression), rule, diagnostics);
+        var text = JsonParser.TryParse(json, RuleLimits.Default, out var tree, out _) ? ExpressionText.Write(tree) : "";
+        RuleSchema.GetLanguage(text).TryCompile(json, out rule, out diagnostics);
+        return new CompiledCondition(rule is null ? "" : text, rule, diagnostics);
     }
 
     /// <summary>Compiles the numeric expression of a graded rule.</summary>
     public static CompiledCondition CompilePoints(string points)
     {
-        RuleSchema.GetLanguage(Measure.FindAll(points)).TryCompileNumber(points, out var rule, out var diagnostics);
-        return new CompiledCondition(points, rule, diagnostics);
+        RuleSchema.GetLanguage(points, RuleType.Number).TryCompileNumber(points, out var rule, out var diagnostics);
+        return new CompiledCondition(points, rule, diagnostics) { Type = RuleType.Number };
     }
 }
 
@@ -117,6 +123,17 @@ internal sealed record FeatureResponse
 
     /// <summary>A one-sentence description of the feature.</summary>
     public required string Description { get; init; }
+
+    public static IEnumerable<FeatureResponse> From(CounterSet own) =>
+        own.Fields.Select(one => (one.Feature, Type: one.RuleType, Text: one.Description ?? $"Your {one.Type} field."))
+            .Concat(own.Counters.Select(one => (one.Feature, Type: RuleType.Number, Text: one.Description)))
+            .Select(one => new FeatureResponse
+            {
+                Name = one.Feature,
+                Type = one.Type,
+                Unit = one.Type == RuleType.Number ? "number" : null,
+                Description = one.Text,
+            });
 
     public static FeatureResponse From(FeatureSlot feature, string currency)
     {

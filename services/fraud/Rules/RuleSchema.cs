@@ -1,8 +1,10 @@
+using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Rules;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Evaluation;
+using Ecom.Rules.Syntax;
 
 namespace Ecom.Fraud.Rules;
 
@@ -17,22 +19,41 @@ internal static class RuleSchema
         .. PaymentFacts.TextNames.Select(name => KeyValuePair.Create(name, RuleType.Text)),
     ]));
 
-    /// <summary>Returns the language extended with the event counts that a rule uses.</summary>
-    public static RuleLanguage GetLanguage(IEnumerable<Measure> named)
+    /// <summary>Returns the language extended with the event counts, fields and counters in an expression.</summary>
+    public static RuleLanguage GetLanguage(string text, RuleType result = RuleType.Boolean)
     {
-        Measure[] counts = [.. named.Where(EventCounts.IsCount)];
-        return counts.Length == 0 ? Language : new RuleLanguage(new FeatureSchema(
+        Measure[] used = [.. Measure.FindAll(text).Where(one => one.Name == PaymentField.Function || IsCount(one))];
+        if (used.Length == 0)
+        {
+            return Language;
+        }
+
+        var types = InferTypes(text, result);
+        return new RuleLanguage(new FeatureSchema(
         [
             .. Language.Schema.Features.Select(feature => KeyValuePair.Create(feature.Name, feature.Type)),
-            .. counts.Select(count => KeyValuePair.Create(count.Feature, RuleType.Number)),
+            .. used.Select(one => KeyValuePair.Create(one.Feature, types.GetValueOrDefault(one, RuleType.Text))),
         ]));
+    }
+
+    /// <summary>Returns the types of an expression's counts, and of the fields whose use determines one.</summary>
+    public static Dictionary<Measure, RuleType> InferTypes(string text, RuleType result)
+    {
+        var types = Measure.FindAll(text).Where(IsCount).ToDictionary(count => count, _ => RuleType.Number);
+        if (Parser.TryParse(text, RuleLimits.Default, out var expression, out _))
+        {
+            TypeInference.Infer(expression, result, Language.Schema, types);
+        }
+
+        return types;
     }
 
     /// <summary>
     /// Returns whether a feature is stored in the payment's vector. Text features and model outputs are not.
     /// </summary>
     public static bool IsInVector(string name) =>
-        name is not (PaymentVector.ModelScore or PaymentVector.ModelAnomaly) && !PaymentFacts.TextNames.Contains(name);
+        name is not (PaymentVector.ModelScore or PaymentVector.ModelAnomaly) && !PaymentFacts.TextNames.Contains(name)
+        && !PaymentField.IsFeature(name);
 
     /// <summary>Copies the facts into the slots of the default schema.</summary>
     public static FactSlots ToSlots(PaymentFacts facts) => ToSlots(facts, Language.Schema);
@@ -58,18 +79,22 @@ internal static class RuleSchema
             }
             else
             {
-                slots.Numbers[feature.Slot] = GetNumber(facts, feature.Name) ?? double.NaN;
+                slots.Numbers[feature.Slot] = GetNumber(facts, feature) ?? double.NaN;
             }
         }
 
         return slots;
     }
 
-    private static double? GetNumber(PaymentFacts facts, string name) => name switch
+    private static bool IsCount(Measure measure) => measure.Name == Counter.Function || EventCounts.IsCount(measure);
+
+    private static double? GetNumber(PaymentFacts facts, FeatureSlot feature) => feature.Name switch
     {
         PaymentVector.ModelScore => facts.Opinion?.Score,
         PaymentVector.ModelAnomaly => facts.Opinion?.Anomaly,
-        _ => facts.Vector.GetValueOrDefault(name),
+        var name when PaymentField.IsFeature(name) =>
+            PaymentField.ToNumber(facts.Texts.GetValueOrDefault(name), feature.Type),
+        var name => facts.Vector.GetValueOrDefault(name),
     };
 
     private static ListLookup? CreateLookup(PaymentFacts facts) => facts.Listed.Count == 0
@@ -89,10 +114,11 @@ internal sealed record FactSlots(double[] Numbers, string?[] Texts, ListLookup? 
     public bool? Evaluate(CompiledRule rule) => Facts.WithoutHistory
         ? rule.Matches(
             ViewFor(rule),
-            name => PaymentVector.KnownWithoutHistory.Contains(name) || PaymentFacts.TextNames.Contains(name))
+            name => PaymentVector.KnownWithoutHistory.Contains(name) || PaymentFacts.TextNames.Contains(name)
+                || PaymentField.IsFeature(name) || Counter.IsFeature(name))
         : rule.Matches(ViewFor(rule));
 
-    /// <summary>Returns the feature vector for a rule. A rule that counts events has its own slot layout.</summary>
+    /// <summary>Returns the feature vector for a rule. A rule with measures has its own slot layout.</summary>
     public FeatureVector ViewFor(CompiledRule rule) =>
         rule.Schema == RuleSchema.Language.Schema ? View : RuleSchema.ToSlots(Facts, rule.Schema).View;
 }

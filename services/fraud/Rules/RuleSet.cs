@@ -68,8 +68,11 @@ internal sealed class RuleSet
     }
 
     /// <summary>Returns a copy with the rule added, replacing any rule with the same code.</summary>
-    public RuleSet With(NamedRule rule) =>
-        new(_content with { Rules = [.. Rules.Where(other => other.Code != rule.Code), rule] });
+    public RuleSet With(NamedRule rule) => With([rule], []);
+
+    /// <summary>Returns a copy with rules added or replaced, and others removed.</summary>
+    public RuleSet With(IEnumerable<NamedRule> added, IEnumerable<NamedRule> removed) =>
+        new(_content with { Rules = [.. added.UnionBy(Rules.Except(removed), rule => rule.Code)] });
 
     /// <summary>Evaluates the rules for a payment.</summary>
     /// <remarks>

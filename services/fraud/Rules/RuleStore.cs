@@ -1,3 +1,4 @@
+using Ecom.Fraud.Counters;
 using Ecom.Fraud.Lists;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
@@ -30,7 +31,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
     {
         const string Sql = $"""
             select {Columns} from rules
-            where state <> 'retired' or not exists (
+            where state <> 'retired' or (author <> 'configuration' or activated_at is not null) and not exists (
                 select from rules other
                 where other.code = rules.code and (other.state <> 'retired' or other.version > rules.version))
             order by code, version
@@ -101,7 +102,8 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
                     null, $"{MaxLive} rules are active or in shadow, the maximum: retire one first.");
             }
 
-            if (transition.Changed.Select(Validate).OfType<string>().FirstOrDefault() is { } problem)
+            var known = await CounterCache.ReadAsync(connection, cancellation);
+            if (transition.Changed.Select(one => Validate(one, known)).OfType<string>().FirstOrDefault() is { } problem)
             {
                 return new ChangeResult<StoredRule>(null, problem);
             }
@@ -119,28 +121,10 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
         },
         cancellation);
 
-    /// <summary>Applies the rules from the configuration.</summary>
-    /// <remarks>
-    /// A rule that differs from its latest configured version gets a new version. This replaces the active version,
-    /// unless a person activated that one, in which case it remains a draft.
-    /// </remarks>
-    public Task ApplyConfigurationAsync(
-        IReadOnlyDictionary<string, RuleOptions> configured, CancellationToken cancellation) => changes.RunAsync(
-        async (connection, now) =>
-        {
-            foreach (var (code, rule) in configured)
-            {
-                var versions = await ReadVersionsAsync(connection, code, cancellation);
-                foreach (var changed in RuleLifecycle.ApplyConfiguration(code, rule, versions, now))
-                {
-                    await WriteAsync(
-                        connection, changed, (changed.State, RuleLifecycle.Configuration, now), cancellation);
-                }
-            }
-
-            return configured.Count;
-        },
-        cancellation);
+    /// <summary>Returns all versions of all rules, the newest of each rule first.</summary>
+    public static Task<List<StoredRule>> ReadAllAsync(NpgsqlConnection connection, CancellationToken cancellation) =>
+        connection.QueryAsync<StoredRule>(
+            $"select {Columns} from rules order by code, version desc", null, cancellation);
 
     private static object ToAudit(StoredRule rule) => new
     {
@@ -155,11 +139,17 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
     };
 
     // A rule may use a feature that no longer exists. If it were activated, it would be skipped and protect nothing.
-    private static string? Validate(StoredRule rule)
+    private static string? Validate(StoredRule rule, CounterSet known)
     {
-        var problems = rule.State is "active" or "shadow" ? rule.ToNamed().Rule.Validate(out _) : [];
+        if (rule.State is not ("active" or "shadow"))
+        {
+            return null;
+        }
+
+        var definition = rule.ToNamed().Rule;
+        var problems = definition.Validate(out _);
         return problems.Count == 0
-            ? null
+            ? CounterMatching.FindProblem(definition, known) ?? CounterMatching.FindFilling(definition, known)
             : $"Version {rule.Version} can no longer be used: draft it again. "
                 + string.Join(' ', problems.Values.SelectMany(problem => problem));
     }
@@ -184,7 +174,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
     }
 
     /// <summary>Writes a version and its audit entry in the current transaction.</summary>
-    private static async Task WriteAsync(
+    public static async Task WriteAsync(
         NpgsqlConnection connection,
         StoredRule rule,
         (string Change, string By, DateTime At) audit,

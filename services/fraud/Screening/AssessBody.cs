@@ -44,9 +44,12 @@ internal sealed record AssessBody
             known[Goods] = NormalizeGoods(goods, ignored, json);
         }
 
+        // The shop's fields are read separately, because an invalid one must not fail the request.
+        var hasFields = known.Remove("fields", out var fields);
         try
         {
             var request = JsonSerializer.SerializeToElement(known, json).Deserialize<AssessRequest>(json);
+            request = hasFields ? request! with { Fields = fields } : request;
             return new AssessBody { Request = request, Ignored = ignored };
         }
         catch (JsonException error)

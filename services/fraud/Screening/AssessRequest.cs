@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json;
 using Ecom.Contracts;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Lists;
@@ -140,6 +141,9 @@ internal sealed record AssessRequest
 
     /// <summary>The products being paid for, at most 500.</summary>
     public IReadOnlyList<AssessedProduct>? Goods { get; init; }
+
+    /// <summary>An object with up to 20 of the shop's own texts, numbers and booleans, such as a coupon.</summary>
+    public JsonElement? Fields { get; init; }
 
     /// <summary>Whether the payment processor accepted the payment. Null if it has not been submitted yet.</summary>
     public bool? Succeeded { get; init; }

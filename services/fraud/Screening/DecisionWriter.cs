@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Ecom.Contracts.Payments;
 using Ecom.Features.Online;
+using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Payments;
@@ -21,6 +22,7 @@ internal sealed class DecisionWriter(
     DecisionStore decisions,
     OnlineFeatures online,
     RedisFallback fallback,
+    CounterCache counters,
     RingStore rings,
     VectorStore vectors,
     AlertWriter alerts,
@@ -130,6 +132,10 @@ internal sealed class DecisionWriter(
 
             // A database crash may restore these rows. They are then counted again, which has no effect.
             batch.Add($"select set_config('synchronous_commit', 'off', true), {Planner.OnePlan}");
+
+            // A decline can arrive after the decision.
+            var repeated = round.Where(pending => pending is { IsFirst: false, Decision: not null });
+            CounterWriter.Add(batch, counters.Current.Counters, repeated.Select(pending => pending.ToCounted()));
             if (isCounted)
             {
                 UncountedPaymentRow.Record(batch, counted);
@@ -156,6 +162,7 @@ internal sealed class DecisionWriter(
         }
 
         DecisionInsertQuery.Add(batch, rows);
+        CounterWriter.Add(batch, counters.Current.Counters, round.Select(pending => pending.ToCounted()));
         rings.Record(batch, round.Select(pending => pending.Ring).OfType<RingPlan>());
     }
 

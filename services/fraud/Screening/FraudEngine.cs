@@ -149,6 +149,7 @@ internal sealed class FraudEngine
     private Decision Evaluate(PendingPayment pending, NamedVector vector, bool isDegraded, bool withoutHistory = false)
     {
         var payment = pending.Payment;
+        vector = pending.Counters?.Extend(payment.PaymentId, vector) ?? vector;
         var rules = _rules.Snapshot;
         var texts = PaymentFacts.GetTexts(payment);
         var now = StoredTime.Truncate(_clock.GetUtcNow());

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -48,6 +49,7 @@ internal static class ScreeningEndpoints
         FraudEngine engine,
         PersonalData personal,
         Shop shop,
+        CounterCache counters,
         IOptions<JsonOptions> json,
         TimeProvider clock,
         CancellationToken cancellation,
@@ -60,13 +62,17 @@ internal static class ScreeningEndpoints
         }
 
         var body = AssessBody.Parse(sent, json.Value.SerializerOptions);
-        Telemetry.IgnoredFields.Add(body.Ignored.Count, new KeyValuePair<string, object?>("ecom.refused", strict));
+        var ignored = body.Ignored.Select(field => (Path: field, Problem: "Unknown field.")).ToList();
+        var fields = PaymentFields.Read(
+            body.Request?.Fields ?? default, personal, (path, problem) => ignored.Add((path, problem)));
+        ignored.AddRange(fields is null ? [] : counters.Current.FindUnusable(fields));
+        Telemetry.IgnoredFields.Add(ignored.Count, new KeyValuePair<string, object?>("ecom.refused", strict));
         var now = clock.GetUtcNow();
         var baseCurrency = shop.BaseCurrency;
         var problems = body.Request?.Validate(baseCurrency, personal, now) ?? body.Problems;
-        foreach (var field in strict ? body.Ignored : [])
+        foreach (var (field, problem) in strict ? ignored : [])
         {
-            problems.TryAdd(field, ["Unknown field."]);
+            problems.TryAdd(field, [problem]);
         }
 
         if (problems.Count > 0)
@@ -75,7 +81,7 @@ internal static class ScreeningEndpoints
         }
 
         var request = body.Request!;
-        var payment = request.ToPayment(baseCurrency, personal, now);
+        var payment = request.ToPayment(baseCurrency, personal, now) with { Fields = fields };
         var (canStepUp, result) = (request.CanStepUp == true, BankResult.From(payment));
         var decision = await engine.DecideAsync(payment, Arrival.Request, cancellation, canStepUp);
         var isRetry = decision is { Arrival: Arrival.Request, Revisions: [var first, ..] } && first.Result == result;
@@ -83,7 +89,10 @@ internal static class ScreeningEndpoints
         {
             Ignored =
             [
-                .. body.Ignored,
+                .. ignored.Select(field => field.Path).Union(
+                    from own in fields?.AsEnumerable() ?? []
+                    where decision.Texts.GetValueOrDefault(PaymentField.GetFeature(own.Key)) != own.Value
+                    select $"fields.{own.Key}"),
                 .. GetChangedFields(request, payment.CardHash, decision),
                 .. result.FindConflicts(decision.BankResult),
             ],

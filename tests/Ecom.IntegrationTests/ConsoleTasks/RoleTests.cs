@@ -57,6 +57,7 @@ public sealed partial class RoleTests(DemoShop shop)
         "ReceiveLogs", "ReceiveMetrics", "ReceiveTraces", "UploadImportFile",
         "SearchCustomers", "SearchListEntries", "ReadFeatures", "EstimatePlacement", "PreviewRecommendations",
         "SimulateRule", "PostWhatIf", "PreviewPromotion", "PreviewAudience", "ExplainRule", "ValidateRule",
+        "PreviewCounter", "BacktestDefaultRules",
         "BacktestRule", "TestWebhook", "ReadProductTotals", "HashIdentifier",
     ];
 

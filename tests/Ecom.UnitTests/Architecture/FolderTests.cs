@@ -6,7 +6,7 @@ public sealed class FolderTests
     // Each folder may use only those before it.
     private static readonly string[] _fraudLayers =
     [
-        "Api", "Payments", "Rings", "Features", "Decisions", "Imports", "Behaviour", "Clearances", "Labels",
+        "Api", "Payments", "Rings", "Features", "Counters", "Decisions", "Imports", "Behaviour", "Clearances", "Labels",
         "Scoring", "Lists",
         "Rules", "Alerts", "Cases", "Reports", "Screening", "Replay", "Recovery", "Privacy",
     ];

@@ -1,6 +1,7 @@
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rules;
+using Ecom.Fraud.Scoring;
 
 namespace Ecom.UnitTests.Fraud;
 
@@ -77,6 +78,7 @@ public sealed class BacktestTests
             AttemptedAt = DateTimeOffset.UnixEpoch,
             BaseAmount = amount,
             Facts = new PaymentFacts { Vector = new Dictionary<string, double?> { ["amount"] = amount } },
+            Policy = new CostOptions().ToPolicy(0, "EUR"),
             Decision = decision,
             FraudThen = fraudThen,
             FraudNow = fraudNow,

@@ -155,7 +155,7 @@ public sealed class OwnMappingTests : IDisposable
         var history = Read(
             """
             {"name":"own","holds":"payments","fields":{"payment":"Id","time":"Date","amount":"Amount","email":"Mail",
-             "cardCountry":"Card","succeeded":"State","disputed":"Chargeback"},
+             "cardCountry":"Card","succeeded":"State","disputed":"Chargeback","field.market":"Card"},
              "words":{"succeeded":{"captured":"yes","declined":"no"}}}
             """,
             "Id,Date,Amount,Mail,Card,State,Chargeback\np1,2026-03-01,5.00,a@x.example,FR,captured,yes\n"
@@ -164,6 +164,7 @@ public sealed class OwnMappingTests : IDisposable
         var payments = ShopFiles.Events(history, "Payment Attempted")
             .Select(item => item.GetProperty("properties")).ToArray();
         Assert.Equal([true, false], payments.Select(payment => payment.GetProperty("succeeded").GetBoolean()));
+        Assert.Equal("DE", payments[1].GetProperty("fields").GetProperty("market").GetString());
         Assert.Equal("a@x.example", payments[0].GetProperty("email").GetString());
         Assert.Equal("p1", Assert.Single(ShopFiles.Events(history, "Payment Disputed"))
             .GetProperty("properties").GetProperty("payment_id").GetString());

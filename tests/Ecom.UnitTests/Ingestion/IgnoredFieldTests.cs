@@ -29,6 +29,18 @@ public sealed class IgnoredFieldTests
     }
 
     [Fact]
+    public void A_payment_keeps_the_valid_ones_of_the_shops_own_fields()
+    {
+        var fields = new { Coupon = "X", seats = 2.0, renewal = true, basket = new { size = 1 } };
+
+        var read = Read.Track("Payment Attempted", new { payment_id = "p", amount = 5, fields });
+
+        Assert.Equal(
+            "[coupon, X][seats, 2][renewal, true]", string.Concat(Read.Message<PaymentAttempted>(read).Fields!));
+        Assert.Equal(["$.properties.fields.basket property_not_kept"], Ignored(read));
+    }
+
+    [Fact]
     public void A_view_is_accepted_without_its_unreadable_fields()
     {
         var read = Read.Track(

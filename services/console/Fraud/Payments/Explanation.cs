@@ -11,6 +11,7 @@ public sealed record StoredDecision(
     bool Backfill,
     bool Degraded,
     IReadOnlyDictionary<string, string> Texts,
+    IReadOnlyDictionary<string, double?> Features,
     string[] Shadow,
     string[]? ClearedReasons,
     string? TraceId,

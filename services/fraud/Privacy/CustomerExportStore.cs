@@ -1,0 +1,44 @@
+using Ecom.Fraud.Counters;
+using Ecom.Storage.Audit;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Fraud.Privacy;
+
+/// <summary>Reads the payments of a customer, including those that only this service has received.</summary>
+internal sealed class CustomerExportStore(NpgsqlDataSource database)
+{
+    /// <summary>Returns the data and records the export, or returns null if there is none.</summary>
+    public async Task<CustomerExport?> ExportAsync(string id, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select payment_id from decisions where customer_id = @id or (customer_id is null and anonymous_id = @id)
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        var ids = await connection.QueryAsync<string>(Sql, new { id }, cancellation);
+        if (ids.Count == 0)
+        {
+            return null;
+        }
+
+        var payments = await CountedPaymentReader.ReadManyAsync(connection, [.. ids], cancellation);
+        await connection.AuditAsync($"customer:{id}", null, null, cancellation);
+        return new CustomerExport(
+            id,
+            [.. from one in payments orderby one.At select new CustomerPayment(one.Id, one.At, one.Amount, one.Texts)]);
+    }
+}
+
+/// <summary>The payment data stored about a customer.</summary>
+/// <param name="CustomerId">The customer's current id.</param>
+/// <param name="Payments">The payments, oldest first.</param>
+internal sealed record CustomerExport(string CustomerId, IReadOnlyList<CustomerPayment> Payments);
+
+/// <summary>A payment in a customer's export.</summary>
+/// <param name="PaymentId">The payment.</param>
+/// <param name="AttemptedAt">The time of the payment.</param>
+/// <param name="BaseAmount">The amount in minor units of the base currency.</param>
+/// <param name="Texts">Its identifiers and the shop's own fields. Personal values are keyed hashes.</param>
+internal sealed record CustomerPayment(
+    string PaymentId, DateTimeOffset AttemptedAt, long BaseAmount, IReadOnlyDictionary<string, string> Texts);

@@ -1,0 +1,27 @@
+using Ecom.Fraud.Counters;
+using Ecom.Fraud.Lists;
+using Ecom.Rules.Syntax;
+using Ecom.Shops;
+
+namespace Ecom.Fraud.Rules;
+
+/// <summary>Checks a new expression against the shop's lists, events, fields and counters.</summary>
+internal sealed class RuleLinter(ListStore lists, CounterCache counters, Shop shop)
+{
+    /// <summary>Returns the expression, or its errors if no payment can match it.</summary>
+    public async Task<CompiledCondition> LintAsync(CompiledCondition condition, CancellationToken cancellation)
+    {
+        if (condition.Rule is not { } rule)
+        {
+            return condition;
+        }
+
+        var kinds = (await lists.ListAsync(cancellation)).ToDictionary(list => list.Name, list => list.Entity);
+        Diagnostic[] problems =
+        [
+            .. RuleMatching.Validate(rule, kinds, shop.Description.Events),
+            .. CounterMatching.Validate(condition, await counters.ReadAsync(cancellation)),
+        ];
+        return problems.Length == 0 ? condition : condition with { Rule = null, Diagnostics = problems };
+    }
+}
