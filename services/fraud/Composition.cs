@@ -29,6 +29,7 @@ using Ecom.Hosting.Settings;
 using Ecom.Messaging;
 using Ecom.OnlineState;
 using Ecom.Shops;
+using Ecom.Shops.Lookups;
 using Ecom.Storage.Artefacts;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Postgres;
@@ -68,6 +69,9 @@ internal static class Composition
         builder.AddOnlineState(services => services.GetRequiredService<FeatureSet>().Version);
         AddRules(builder.Services);
         builder.Services.AddSingleton<BaselineStore>().AddHostedService<BaselineJob>().AddHosted<CurrentBaselines>();
+        builder.AddServiceClient(LookupCache.Owner);
+        LookupCache.Versions.AddFollower(builder);
+        builder.Services.AddSingleton<PaymentLookups>().AddHosted<LookupCache>();
         builder.AddServiceClient<ArtefactCache>("Training");
         builder.AddServiceClient<TrainingModels>("Training");
         AddModels(builder.Services);

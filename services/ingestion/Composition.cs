@@ -11,6 +11,7 @@ using Ecom.Ingestion.DataHealth;
 using Ecom.Ingestion.Events;
 using Ecom.Ingestion.Formats;
 using Ecom.Ingestion.Imports;
+using Ecom.Ingestion.Lookups;
 using Ecom.Ingestion.Operations;
 using Ecom.Ingestion.Orders;
 using Ecom.Ingestion.Products;
@@ -20,6 +21,7 @@ using Ecom.Ingestion.Scripts;
 using Ecom.Ingestion.Vocabulary;
 using Ecom.Messaging;
 using Ecom.Shops;
+using Ecom.Shops.Lookups;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Postgres;
 using Ecom.Storage.Restores;
@@ -98,6 +100,7 @@ internal static class Composition
         app.MapRejections();
         app.MapOperations();
         app.MapShop();
+        app.MapLookups();
         app.MapCustomers();
         app.MapIdentity();
         app.MapPrivacy();
@@ -118,13 +121,16 @@ internal static class Composition
     private static void AddReaders(this IServiceCollection services)
     {
         services.AddSingleton(CreateMoneyConverter);
+        services.AddSingleton<PaymentLookups>().AddSingleton<LookupStore>().AddSingleton<LookupCompiler>();
+        services.AddHosted<LookupPublisher>();
         services.AddSingleton<ProductIndex>().AddHostedService<ProductIndexReader>();
         services.AddSingleton(provider => new EventVocabulary(
             provider.GetRequiredService<MoneyConverter>(),
             provider.GetRequiredService<PersonalData>(),
             GetOptions(provider).MaxOrderLines,
             GetOptions(provider).Traits,
-            provider.GetRequiredService<ProductIndex>()));
+            provider.GetRequiredService<ProductIndex>(),
+            provider.GetRequiredService<PaymentLookups>()));
         services.AddSingleton(provider => new EventReader(
             provider.GetRequiredService<EventVocabulary>(),
             provider.GetRequiredService<PersonalData>(),

@@ -49,6 +49,7 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
             await FashionPlans.AddSuppliersAsync(client, cancellation);
         }
 
+        await DemoLookups.AddAsync(client, cancellation);
         var fashion = options.Fashion is null ? null : CreateSimulation().GenerateFashion(options.Fashion);
         var history = await (fashion is null
             ? LoadAsync(cancellation)

@@ -33,6 +33,7 @@ internal static class Sections
             new("Rules", "/fraud/rules", Access.Fraud),
             new("Counters", "/fraud/counters", Access.Fraud),
             new("Lists", "/fraud/lists", Access.Fraud),
+            new("Look-ups", "/fraud/lookups", Access.Fraud),
             new("Clearances", "/fraud/clearances", Access.Fraud),
             new("Results", "/fraud/results", Access.Fraud),
             new("Alert delivery", "/fraud/delivery", Access.Fraud)),

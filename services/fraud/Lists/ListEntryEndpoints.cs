@@ -25,7 +25,8 @@ internal static class ListEntryEndpoints
             .WithName(nameof(PostListEntry))
             .Audited()
             .ProducesErrors(404, 409)
-            .WithSummary("Adds a value to a list, or updates its reason and expiry.");
+            .WithSummary("Adds a value to a list, or updates its reason and expiry.")
+            .WithDescription("To add many values at once, post a CSV file to /v1/lists/{name}/import.");
         group.MapDelete("/{name}/entries/{position:long}", DeleteListEntry)
             .WithName(nameof(DeleteListEntry))
             .Audited()
@@ -82,6 +83,7 @@ internal static class ListEntryEndpoints
         ListEntryRequest request,
         ListStore lists,
         PersonalData personal,
+        Shop shop,
         TimeProvider clock,
         ClaimsPrincipal user,
         CancellationToken cancellation)
@@ -91,7 +93,8 @@ internal static class ListEntryEndpoints
             return NotFound();
         }
 
-        if (request.ToEntry(entity, personal, clock.GetUtcNow(), out var error) is not { } entry)
+        var entry = request.ToEntry(entity, personal, clock.GetUtcNow(), out var error, shop.Description.Country);
+        if (entry is null)
         {
             return ApiErrors.Field(error.Field, error.Message);
         }
@@ -108,7 +111,12 @@ internal static class ListEntryEndpoints
             : ApiErrors.NotFound("entry", $"/v1/lists/{name}/entries");
 
     private static async Task<Results<Ok<FoundEntries>, ValidationProblem, ProblemHttpResult>> SearchListEntries(
-        string name, EntrySearch search, ListStore lists, PersonalData personal, CancellationToken cancellation)
+        string name,
+        EntrySearch search,
+        ListStore lists,
+        PersonalData personal,
+        Shop shop,
+        CancellationToken cancellation)
     {
         if (search is { Offset: < 0 } or { Limit: < 1 or > MaxLimit })
         {
@@ -120,8 +128,10 @@ internal static class ListEntryEndpoints
             return NotFound();
         }
 
-        var value = ListedText.Parse(entity, new ListEntryRequest { Value = search.Text }, personal);
-        return TypedResults.Ok(await lists.SearchAsync(name, search, value, cancellation));
+        var value = ListedText.Parse(
+            entity, new ListEntryRequest { Value = search.Text }, personal, shop.Description.Country);
+        var spelling = ListedText.HashSpelling(entity, search.Text, personal);
+        return TypedResults.Ok(await lists.SearchAsync(name, search, value, spelling, cancellation));
     }
 
     private static async Task<Results<Ok<IReadOnlyList<ListEntry>>, ProblemHttpResult>> ExportListEntries(
@@ -147,7 +157,8 @@ internal static class ListEntryEndpoints
 
         using var bytes = new MemoryStream();
         await context.Request.Body.CopyToAsync(bytes, cancellation);
-        var parser = new ListFileParser(entity, reason, personal, shop.TimeZone, clock.GetUtcNow());
+        var parser = new ListFileParser(
+            entity, reason, personal, shop.TimeZone, clock.GetUtcNow(), shop.Description.Country);
         var (entries, result) = parser.Parse(bytes.ToArray());
         return await lists.AddAsync(name, entries, ApiErrors.GetCallerName(context.User), cancellation) is null
             ? Full()

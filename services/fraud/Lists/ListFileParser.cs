@@ -8,7 +8,12 @@ namespace Ecom.Fraud.Lists;
 
 /// <summary>Reads list entries from a CSV file, as spreadsheets save it.</summary>
 internal sealed class ListFileParser(
-    string entity, string? defaultReason, PersonalData personal, TimeZoneInfo zone, DateTimeOffset now)
+    string entity,
+    string? defaultReason,
+    PersonalData personal,
+    TimeZoneInfo zone,
+    DateTimeOffset now,
+    string? shopCountry = null)
 {
     public const int MaxRows = 10_000;
 
@@ -41,7 +46,9 @@ internal sealed class ListFileParser(
         {
             if (ParseRow(columns, fields, orders, out var error) is { } entry)
             {
-                entries[entry.Value] = entry;
+                entries[entry.Value] = entries.TryGetValue(entry.Value, out var earlier) && earlier.Spellings.Count > 0
+                    ? entry with { Spellings = [.. earlier.Spellings.Union(entry.Spellings)] }
+                    : entry;
             }
             else
             {
@@ -109,7 +116,7 @@ internal sealed class ListFileParser(
             Reason = Get(Column.Reason) ?? defaultReason,
             ExpiresAt = expiry,
         };
-        var entry = request.ToEntry(entity, personal, now, out var invalid);
+        var entry = request.ToEntry(entity, personal, now, out var invalid, shopCountry);
         error = invalid.Message;
         return entry;
 

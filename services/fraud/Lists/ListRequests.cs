@@ -104,9 +104,13 @@ internal sealed record ListEntryRequest
 
     /// <summary>Returns the entry to store, or null and the first error.</summary>
     public NewEntry? ToEntry(
-        string entity, PersonalData personal, DateTimeOffset now, out (string Field, string Message) error)
+        string entity,
+        PersonalData personal,
+        DateTimeOffset now,
+        out (string Field, string Message) error,
+        string? shopCountry = null)
     {
-        var value = ListedText.Parse(entity, this, personal);
+        var value = ListedText.Parse(entity, this, personal, shopCountry);
         error = value is null && Hash is not null && ListedText.IsHashed(entity)
                 ? ("value", "Required: either a value, or a hash of 32 lower-case hexadecimal digits.")
             : value is null ? ("value", ListedText.GetRequirement(entity))
@@ -114,12 +118,19 @@ internal sealed record ListEntryRequest
                 ? ("reason", $"Required: why it is on the list, at most {MaxReasonLength} characters.")
             : ExpiresAt <= now ? ("expiresAt", "It has already expired: give a time in the future, or none.")
             : default;
-        return error == default ? new NewEntry(value!, Reason!, ExpiresAt) : null;
+        return error != default ? null : new NewEntry(value!, Reason!, ExpiresAt)
+        {
+            Spellings = ListedText.HashSpelling(entity, Value, personal) is { } spelling ? [spelling] : [],
+        };
     }
 }
 
 /// <summary>A valid entry, with its value in the form that payments use.</summary>
-internal sealed record NewEntry(string Value, string Reason, DateTimeOffset? ExpiresAt);
+internal sealed record NewEntry(string Value, string Reason, DateTimeOffset? ExpiresAt)
+{
+    /// <summary>The exact hashes of the spellings that were entered, if the value is a normalized hash.</summary>
+    public IReadOnlyList<string> Spellings { get; init; } = [];
+}
 
 /// <summary>A search among the entries of a list.</summary>
 /// <example>{"text": "thief@example.com"}</example>

@@ -88,23 +88,33 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
             async (connection, now) =>
             {
                 const string Count = "select count(*) from list_entries where expires_at is null or expires_at > @now";
+
+                // An entry that has only the exact hash of one of these spellings is replaced.
+                const string Replaced = "spellings is null and value = any(@replaced)";
                 const string Known = $"""
-                    select {EntryColumns} from list_entries where list = @list and value = any(@values)
+                    select {EntryColumns} from list_entries where list = @list and (value = any(@values) or {Replaced})
                     """;
                 const string Sql = $"""
-                    insert into list_entries (list, value, reason, author, added_at, expires_at)
-                    select @list, value, reason, @by, @now, expires_at
-                    from unnest(@values, @reasons, @expiries::timestamptz[]) as entry (value, reason, expires_at)
+                    with replaced as (delete from list_entries where list = @list and {Replaced})
+                    insert into list_entries (list, value, reason, author, added_at, expires_at, spellings)
+                    select @list, value, reason, @by, @now, expires_at, string_to_array(nullif(spellings, ''), ' ')
+                    from unnest(@values, @reasons, @expiries::timestamptz[], @spellings)
+                        as entry (value, reason, expires_at, spellings)
                     on conflict (list, value) do update
                     set reason = excluded.reason,
                         author = excluded.author,
                         added_at = excluded.added_at,
-                        expires_at = excluded.expires_at
+                        expires_at = excluded.expires_at,
+                        spellings = (
+                            select array_agg(distinct hash)
+                            from unnest(list_entries.spellings || excluded.spellings) as hash)
                     returning {EntryColumns}
                     """;
 
                 var values = entries.Select(entry => entry.Value).ToArray();
-                var known = await connection.QueryAsync<ListEntry>(Known, new { list, values }, cancellation);
+                var spellings = entries.Select(entry => string.Join(' ', entry.Spellings)).ToArray();
+                var replaced = entries.SelectMany(entry => entry.Spellings).Except(values).ToArray();
+                var known = await connection.QueryAsync<ListEntry>(Known, new { list, values, replaced }, cancellation);
                 var live = await connection.ExecuteScalarAsync<long>(Count, new { now }, cancellation);
                 if (live + values.Length - known.Count(entry => !(entry.ExpiresAt <= now)) > MaxEntries)
                 {
@@ -114,7 +124,7 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
                 var reasons = entries.Select(entry => entry.Reason).ToArray();
                 var expiries = entries.Select(entry => entry.ExpiresAt?.UtcDateTime).ToArray();
                 var added = await connection.QueryAsync<ListEntry>(
-                    Sql, new { list, values, reasons, expiries, by, now }, cancellation);
+                    Sql, new { list, values, reasons, expiries, spellings, replaced, by, now }, cancellation);
                 await RecordEntriesAsync(connection, list, ("added", by, now), known, added, cancellation);
                 return added;
             },
@@ -148,17 +158,18 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
         },
         cancellation);
 
-    /// <summary>Finds the entries that have the given value, or contain the text of the search.</summary>
+    /// <summary>Finds the entries that have the value or exact hash, or contain the text of the search.</summary>
     public async Task<FoundEntries> SearchAsync(
-        string list, EntrySearch search, string? value, CancellationToken cancellation)
+        string list, EntrySearch search, string? value, string? spelling, CancellationToken cancellation)
     {
         const string Matching = """
             from list_entries
             where list = @list
-              and (@Text::text is null or value = @value or strpos(lower(value || ' ' || reason), lower(@Text)) > 0)
+              and (@Text::text is null or value = @value or strpos(lower(value || ' ' || reason), lower(@Text)) > 0
+                or (spellings is null and value = @spelling) or @Text = any(spellings))
             """;
 
-        var arguments = new { list, search.Text, value, search.Offset, search.Limit };
+        var arguments = new { list, search.Text, value, spelling, search.Offset, search.Limit };
         var order = Sorts.ToSql(search.Sort ?? "-addedAt");
         return new FoundEntries(
             await database.ReadFilteredAsync<ListEntry>(
@@ -202,7 +213,7 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
     public async Task<IReadOnlyList<ListedValue>> ReadLiveAsync(CancellationToken cancellation)
     {
         const string Sql = """
-            select list, entity, expires_at, coalesce(
+            select list, entity, expires_at, spellings, coalesce(
                 (select customer_id from merged_customers where entity = 'customer' and merged_id = value), value) value
             from list_entries join lists on name = list
             where expires_at is null or expires_at > @Now

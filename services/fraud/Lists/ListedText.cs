@@ -9,23 +9,41 @@ internal static class ListedText
 {
     private const int MaxValueLength = 255;
     private static readonly string[] _hashed =
-        ["card", "ip", "ip_network", "email", "billing_address", "shipping_address"];
+        ["card", "ip", "ip_network", "email", "phone", "billing_address", "shipping_address"];
 
-    /// <returns>Null if the value is not valid for the entity.</returns>
-    public static string? Parse(string entity, ListEntryRequest request, PersonalData personal)
+    /// <summary>Returns the features with the exact and the normalized hash of an entity that has spellings.</summary>
+    public static (string Exact, string Normalized)? GetForms(string entity) => entity switch
+    {
+        "email" or "mailbox" => ("email", "mailbox"),
+        "billing_address" or "normalized_billing_address" => ("billing_address", "normalized_billing_address"),
+        "shipping_address" or "normalized_shipping_address" => ("shipping_address", "normalized_shipping_address"),
+        _ => null,
+    };
+
+    /// <summary>Returns the exact hash of an e-mail or postal address, and null for other entities.</summary>
+    public static string? HashSpelling(string entity, string? value, PersonalData personal) => GetForms(entity) switch
+    {
+        null => null,
+        ("email", _) => personal.Email(value)?.Hash,
+        _ => personal.Address(value)?.Hash,
+    };
+
+    /// <summary>Returns the value to store, or null if it is invalid. The country is that of phone numbers.</summary>
+    public static string? Parse(string entity, ListEntryRequest request, PersonalData personal, string? country = null)
     {
         if (request.Hash is { } hash)
         {
             return IsHashed(entity) && request.Value is null && IsHash(hash) ? hash : null;
         }
 
-        return request.Value is not { Length: <= MaxValueLength } value ? null : entity switch
+        return request.Value is not { Length: <= MaxValueLength } value ? null : GetKind(entity) switch
         {
             "card" => IsCardPrefix(value) ? null : personal.Card(value)?.Hash,
             "ip" => personal.Ip(value)?.Hash,
             "ip_network" => IsLargerNetwork(value) ? null : personal.Ip(value.Split('/')[0])?.Derived,
-            "email" => personal.Email(value)?.Hash,
-            "billing_address" or "shipping_address" => personal.Address(value)?.Hash,
+            "email" => personal.Mailbox(value),
+            "phone" => PhoneNumbers.Normalize(value, country) is ['+', ..] ? personal.Phone(value, country) : null,
+            "billing_address" or "shipping_address" => personal.NormalizedAddress(value),
             _ => Normalize(entity, value),
         };
     }
@@ -34,7 +52,7 @@ internal static class ListedText
     public static bool IsHash(string text) => text.Length == 32 && text.All(char.IsAsciiHexDigitLower);
 
     /// <summary>Returns whether payments contain a keyed hash of the entity instead of clear text.</summary>
-    public static bool IsHashed(string entity) => _hashed.Contains(entity);
+    public static bool IsHashed(string entity) => _hashed.Contains(GetKind(entity));
 
     /// <summary>Returns whether a value of the entity can identify a person.</summary>
     public static bool IsPersonal(string entity) => IsHashed(entity) || entity is "customer" or "device";
@@ -56,7 +74,7 @@ internal static class ListedText
     };
 
     /// <summary>Returns the validation message for an invalid value of the entity.</summary>
-    public static string GetRequirement(string entity) => entity switch
+    public static string GetRequirement(string entity) => GetKind(entity) switch
     {
         "card" => "Required: a full card number or a processor's fingerprint. The first digits "
             + "alone match no card.",
@@ -67,6 +85,7 @@ internal static class ListedText
             + "A larger network needs an entry for each of these.",
         "billing_address" or "shipping_address" => "Required: an address as one string.",
         "email" => "Required: an e-mail address.",
+        "phone" => "Required: a phone number with its calling code, such as +44 7700 900123.",
         "card_country" or "ip_country" or "billing_country" or "shipping_country" =>
             "Required: an ISO 3166 code of a country, such as GB.",
         "card_bin" => "Required: the first six to eight digits of a card's number.",
@@ -76,6 +95,8 @@ internal static class ListedText
         "authentication" => "Required: authenticated, attempted, failed or unavailable.",
         _ => $"Required: 1 to {MaxValueLength} characters.",
     };
+
+    private static string GetKind(string entity) => GetForms(entity)?.Exact ?? entity;
 
     private static string? ParseDomain(string value)
     {

@@ -116,7 +116,7 @@ internal static partial class RuleMatching
     private static string GetValueKind(string entity) =>
         entity[(entity.LastIndexOf('_') + 1)..] is "country" or "address"
             ? entity[(entity.LastIndexOf('_') + 1)..]
-            : entity;
+            : entity == "mailbox" ? "email" : entity;
 
     private static string DisplayName(FeatureReference feature) => feature.Name.Replace('_', ' ');
 

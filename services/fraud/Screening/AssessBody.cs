@@ -82,9 +82,15 @@ internal sealed record AssessBody
         try
         {
             // The first release accepted any value here, so an invalid one is ignored, not rejected.
-            if (name == "emailDomain" && value.ValueKind != JsonValueKind.Null)
+            switch (value.ValueKind == JsonValueKind.Null ? null : name)
             {
-                return Uri.CheckHostName(GetText(value)) != UriHostNameType.Dns;
+                case "emailDomain":
+                    return Uri.CheckHostName(GetText(value)) != UriHostNameType.Dns;
+                case "phone":
+                    return value.ValueKind is not (JsonValueKind.String or JsonValueKind.Number)
+                        || value.ToString().Any(char.IsControl);
+                case "ipIsProxy" or "emailIsDisposable":
+                    return value.ValueKind is not (JsonValueKind.True or JsonValueKind.False);
             }
 
             return _identifying.Contains(name) && GetText(value) is { Length: <= CleanText.MaxIdLength } text

@@ -4,6 +4,7 @@ using Ecom.Contracts;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Lists;
 using Ecom.Shops.Cleaning;
+using Ecom.Shops.Lookups;
 using Ecom.Shops.Privacy;
 using Ecom.Shops.Tables;
 
@@ -80,6 +81,9 @@ internal sealed record AssessRequest
     /// <summary>The ISO 3166 code of the country of the IP address.</summary>
     public string? IpCountry { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>Whether the IP address belongs to a proxy, VPN or hosting provider.</summary>
+    public bool? IpIsProxy { get; init; }
+
     /// <summary>A stable id of the customer's device.</summary>
     public string? DeviceId { get; init => field = CleanText.Clean(value); }
 
@@ -97,23 +101,25 @@ internal sealed record AssessRequest
     /// </summary>
     public string? EmailDomain { get; init => field = CleanText.Clean(value)?.ToLowerInvariant(); }
 
+    /// <summary>Whether the e-mail address is from a provider of disposable addresses.</summary>
+    public bool? EmailIsDisposable { get; init; }
+
+    /// <summary>The phone number. Without a calling code, it is of the billing country, or else the shop's.</summary>
+    public string? Phone { get; init => field = CleanText.Clean(value); }
+
     /// <summary>The ISO 3166 code of the billing country.</summary>
     public string? BillingCountry { get; init => field = CleanText.Clean(value); }
 
     /// <summary>The ISO 3166 code of the shipping country.</summary>
     public string? ShippingCountry { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>
-    /// The billing address as one string of at most 500 characters. Only letters and digits are compared.
-    /// </summary>
+    /// <summary>The billing address as one string of at most 500 characters.</summary>
     public string? BillingAddress { get; init => field = CleanText.Clean(value); }
 
     /// <summary>The billing address's keyed hash, as 32 hexadecimal digits, in place of its text.</summary>
     public string? BillingAddressHash { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>
-    /// The shipping address as one string of at most 500 characters. Only letters and digits are compared.
-    /// </summary>
+    /// <summary>The shipping address as one string of at most 500 characters.</summary>
     public string? ShippingAddress { get; init => field = CleanText.Clean(value); }
 
     /// <summary>The shipping address's keyed hash, as 32 hexadecimal digits, in place of its text.</summary>
@@ -194,8 +200,12 @@ internal sealed record AssessRequest
     }
 
     /// <summary>Converts the request to the equivalent bus message. Call <see cref="Validate"/> first.</summary>
-    public PaymentAttempted ToPayment(string baseCurrency, PersonalData personal, DateTimeOffset now)
+    public PaymentAttempted ToPayment(
+        string baseCurrency, PersonalData personal, DateTimeOffset now, PaymentLookups? lookups = null)
     {
+        lookups ??= new PaymentLookups();
+        var (ipCountry, isProxy) = lookups.FindIp(Ip);
+        var range = lookups.FindCard(PaymentChecks.ExtractLongBin(CardNumber) ?? CardBin);
         var ip = personal.Ip(Ip);
         var email = personal.Email(Email);
         var named = personal.CardNumber(CardNumber) ?? personal.Card(CardFingerprint);
@@ -216,37 +226,43 @@ internal sealed record AssessRequest
             AnonymousId = AnonymousId,
             Amount = amount,
             CardHash = card,
-            CardScheme = CardScheme ?? named?.Derived,
-            CardCountry = Countries.Code(CardCountry),
+            CardScheme = CardScheme ?? range?.Scheme ?? named?.Derived,
+            CardCountry = Countries.Code(CardCountry) ?? range?.Country,
             EmailDomain = email?.Derived ?? EmailDomain,
             EmailHash = EmailHash ?? email?.Hash,
+            MailboxHash = personal.Mailbox(Email),
+            EmailIsDisposable = EmailIsDisposable ?? lookups.IsDisposable(email?.Derived ?? EmailDomain),
+            PhoneHash = personal.Phone(Phone, lookups.GetPhoneCountry(Countries.Code(BillingCountry))),
+            IpIsProxy = IpIsProxy ?? isProxy,
             BillingCountry = Countries.Code(BillingCountry),
             ShippingCountry = Countries.Code(ShippingCountry),
             BillingAddressHash = BillingAddressHash ?? personal.Address(BillingAddress)?.Hash,
             ShippingAddressHash = ShippingAddressHash ?? personal.Address(ShippingAddress)?.Hash,
+            NormalizedBillingAddressHash = personal.NormalizedAddress(BillingAddress),
+            NormalizedShippingAddressHash = personal.NormalizedAddress(ShippingAddress),
             TerminalId = TerminalId,
             CardBin = CardBin ?? PaymentChecks.ExtractBin(CardNumber),
-            CardFunding = PaymentChecks.Funding(CardFunding),
+            CardFunding = PaymentChecks.Funding(CardFunding) ?? range?.Funding,
             AddressCheck = PaymentChecks.Address(AvsResult),
             CodeCheck = PaymentChecks.Code(CvcResult),
             Authentication = PaymentChecks.Authentication(ThreeDsResult),
             Goods = Goods is { Count: > 0 } ? [.. Goods.Select(product => product.ToLine(amount))] : [],
             GiftCards = Goods is null ? null : SumGiftCards(Goods, amount),
             Succeeded = Succeeded,
-            Source = CreateSource(ip),
+            Source = CreateSource(ip, ipCountry),
             AttemptedAt = (AttemptedAt ?? now).ToUniversalTime(),
             ReceivedAt = now,
             PartitionKey = CustomerId ?? card ?? PaymentId!,
         };
     }
 
-    private Source CreateSource(HashedValue? ip) => new()
+    private Source CreateSource(HashedValue? ip, string? foundCountry) => new()
     {
         SessionId = SessionId,
         DeviceId = DeviceId,
         IpHash = IpHash ?? ip?.Hash,
         IpNetworkHash = IpNetworkHash ?? ip?.Derived,
-        IpCountry = Countries.Code(IpCountry),
+        IpCountry = Countries.Code(IpCountry) ?? foundCountry,
     };
 
     private static Money SumGiftCards(IEnumerable<AssessedProduct> goods, Money amount)

@@ -6,6 +6,7 @@ using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops;
 using Ecom.Shops.Cleaning;
+using Ecom.Shops.Lookups;
 using Ecom.Shops.Privacy;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Json;
@@ -48,6 +49,7 @@ internal static class ScreeningEndpoints
         HttpRequest http,
         FraudEngine engine,
         PersonalData personal,
+        PaymentLookups lookups,
         Shop shop,
         CounterCache counters,
         IOptions<JsonOptions> json,
@@ -81,7 +83,17 @@ internal static class ScreeningEndpoints
         }
 
         var request = body.Request!;
-        var payment = request.ToPayment(baseCurrency, personal, now) with { Fields = fields };
+        var payment = request.ToPayment(baseCurrency, personal, now, lookups) with { Fields = fields };
+        if (request.Phone is not null && payment.PhoneHash is null)
+        {
+            if (strict)
+            {
+                return ApiErrors.Field("phone", "Not a phone number.");
+            }
+
+            body = body with { Ignored = [.. body.Ignored, "phone"] };
+        }
+
         var (canStepUp, result) = (request.CanStepUp == true, BankResult.From(payment));
         var decision = await engine.DecideAsync(payment, Arrival.Request, cancellation, canStepUp);
         var isRetry = decision is { Arrival: Arrival.Request, Revisions: [var first, ..] } && first.Result == result;

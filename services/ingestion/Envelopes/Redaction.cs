@@ -10,7 +10,9 @@ namespace Ecom.Ingestion.Envelopes;
 /// <remarks>
 /// When the event is replayed, a sealed value gives the same result as the original. A masked value is lost.
 /// </remarks>
-internal static class Redaction
+/// <param name="personal">Seals values.</param>
+/// <param name="seal">Returns what to store for a field's name and text, or null for the default.</param>
+internal sealed class Redaction(PersonalData personal, Func<string, string, string?>? seal = null)
 {
     public const string Mask = PersonalValues.Mask;
 
@@ -22,10 +24,8 @@ internal static class Redaction
     /// addresses.
     /// </summary>
     /// <param name="root">The event, or a line of it.</param>
-    /// <param name="personal">Seals values.</param>
     /// <param name="additions">Values from the request, which are added if the event does not have them.</param>
-    public static string Redact(
-        JsonElement root, PersonalData personal, params ReadOnlySpan<(string Name, string? Value)> additions)
+    public string Redact(JsonElement root, params ReadOnlySpan<(string Name, string? Value)> additions)
     {
         var buffer = new ArrayBufferWriter<byte>();
         using (var writer = new Utf8JsonWriter(buffer))
@@ -41,39 +41,38 @@ internal static class Redaction
                     }
                 }
 
-                WriteProperties(writer, root, inPersonal: false, personal);
+                WriteProperties(writer, root, inPersonal: false);
                 writer.WriteEndObject();
             }
             else
             {
-                Write(writer, root, name: null, inPersonal: false, personal);
+                Write(writer, root, name: null, inPersonal: false);
             }
         }
 
         return Encoding.UTF8.GetString(buffer.WrittenSpan);
     }
 
-    private static void Write(
-        Utf8JsonWriter writer, JsonElement value, string? name, bool inPersonal, PersonalData personal)
+    private void Write(Utf8JsonWriter writer, JsonElement value, string? name, bool inPersonal)
     {
         switch (value.ValueKind)
         {
             case JsonValueKind.Object:
                 writer.WriteStartObject();
-                WriteProperties(writer, value, inPersonal, personal);
+                WriteProperties(writer, value, inPersonal);
                 writer.WriteEndObject();
                 break;
             case JsonValueKind.Array:
                 writer.WriteStartArray();
                 foreach (var item in value.EnumerateArray())
                 {
-                    Write(writer, item, name, inPersonal, personal);
+                    Write(writer, item, name, inPersonal);
                 }
 
                 writer.WriteEndArray();
                 break;
             case JsonValueKind.String or JsonValueKind.Number when name is not null:
-                WriteScalar(writer, value, name, inPersonal, personal);
+                WriteScalar(writer, value, name, inPersonal);
                 break;
             default:
                 value.WriteTo(writer);
@@ -81,8 +80,7 @@ internal static class Redaction
         }
     }
 
-    private static void WriteProperties(
-        Utf8JsonWriter writer, JsonElement value, bool inPersonal, PersonalData personal)
+    private void WriteProperties(Utf8JsonWriter writer, JsonElement value, bool inPersonal)
     {
         foreach (var property in value.EnumerateObject())
         {
@@ -92,17 +90,17 @@ internal static class Redaction
             var holdsPersonal = property.Name == "traits" || PersonalValues.IsPersonal(property.Name);
             if (property is { Name: "fields", Value.ValueKind: JsonValueKind.Object } && !inPersonal)
             {
-                WriteFields(writer, property.Value, personal);
+                new Redaction(personal).WriteFields(writer, property.Value);
             }
             else
             {
-                Write(writer, property.Value, property.Name, inPersonal || holdsPersonal, personal);
+                Write(writer, property.Value, property.Name, inPersonal || holdsPersonal);
             }
         }
     }
 
     // The shop's own fields get the hashes that an accepted payment would have, so a replay gives the same values.
-    private static void WriteFields(Utf8JsonWriter writer, JsonElement fields, PersonalData personal)
+    private void WriteFields(Utf8JsonWriter writer, JsonElement fields)
     {
         writer.WriteStartObject();
         foreach (var field in fields.EnumerateObject())
@@ -113,14 +111,13 @@ internal static class Redaction
                 && PersonalValues.Hashed(text, personal) is var hashed && hashed != text
                     ? JsonSerializer.SerializeToElement(hashed)
                     : field.Value;
-            Write(writer, value, field.Name, field.Name == "traits" || PersonalValues.IsPersonal(field.Name), personal);
+            Write(writer, value, field.Name, field.Name == "traits" || PersonalValues.IsPersonal(field.Name));
         }
 
         writer.WriteEndObject();
     }
 
-    private static void WriteScalar(
-        Utf8JsonWriter writer, JsonElement value, string name, bool inPersonal, PersonalData personal)
+    private void WriteScalar(Utf8JsonWriter writer, JsonElement value, string name, bool inPersonal)
     {
         var text = value.ValueKind == JsonValueKind.String ? Readable(value) : value.GetRawText();
         if (text is null)
@@ -129,7 +126,12 @@ internal static class Redaction
             return;
         }
 
-        if (PersonalValues.IsHashed(name, CleanText.Clean(text), personal, out var hashed))
+        var clean = CleanText.Clean(text);
+        if (clean is not null && seal?.Invoke(name, clean) is { } token)
+        {
+            writer.WriteStringValue(token);
+        }
+        else if (PersonalValues.IsHashed(name, clean, personal, out var hashed))
         {
             writer.WriteStringValue(hashed is null ? Mask : personal.Seal(hashed));
         }

@@ -51,12 +51,7 @@ internal sealed class EventReader(
 
     private ReadEvent Read(JsonElement json, Guid eventId, Receipt receipt, string? type)
     {
-        var errors = new EventErrors();
-        if (receipt.Context?.Error is { } unusable)
-        {
-            errors.Ignore(unusable);
-        }
-
+        var errors = CreateErrors(receipt);
         var root = new Fields(json, "$", errors);
         var name = root.Text("event");
         type ??= root.Text("type") ?? (name is null ? null : "track");
@@ -116,7 +111,19 @@ internal sealed class EventReader(
             Waiting = valid is null ? null : WaitingEvent.ForRate(errors.MissingRate!, valid),
         };
 
-        string Redacted() => Redaction.Redact(json, personal, ("type", type), ("messageId", read.MessageId));
+        string Redacted() => new Redaction(personal, (field, text) => entry?.Seal?.Invoke(envelope, field, text))
+            .Redact(json, ("type", type), ("messageId", read.MessageId));
+    }
+
+    private static EventErrors CreateErrors(Receipt receipt)
+    {
+        var errors = new EventErrors();
+        if (receipt.Context?.Error is { } unusable)
+        {
+            errors.Ignore(unusable);
+        }
+
+        return errors;
     }
 
     private Envelope ReadEnvelope(Fields root, Guid eventId, Receipt receipt, string? type, bool isCustom)

@@ -96,7 +96,7 @@ internal sealed class ProductReader(
         return Result(default, receipt, errors, product) with
         {
             ProductUpdate = update,
-            Payload = mayBeRejected ? Redaction.Redact(json, personal, ("product_id", productId)) : null,
+            Payload = mayBeRejected ? new Redaction(personal).Redact(json, ("product_id", productId)) : null,
         };
     }
 
@@ -118,7 +118,7 @@ internal sealed class ProductReader(
             TraceParent = receipt.TraceParent,
             Backfill = product?.Backfill ?? false,
             Ignored = errors.Ignored,
-            Payload = json.ValueKind == JsonValueKind.Undefined ? null : Redaction.Redact(json, personal),
+            Payload = json.ValueKind == JsonValueKind.Undefined ? null : new Redaction(personal).Redact(json),
         };
     }
 }

@@ -7,6 +7,7 @@ using Ecom.Features;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Shops.Cleaning;
+using Ecom.Shops.Lookups;
 using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Vocabulary;
@@ -31,7 +32,8 @@ internal sealed class EventVocabulary
         PersonalData personal,
         int maxOrderLines,
         IReadOnlyCollection<string> keptTraits,
-        ProductIndex? catalogue = null)
+        ProductIndex? catalogue = null,
+        PaymentLookups? lookups = null)
     {
         catalogue ??= new ProductIndex();
         var money = new MoneyReader(converter);
@@ -39,7 +41,7 @@ internal sealed class EventVocabulary
         var lines = new OrderLines(money, personal, maxOrderLines, catalogue);
         var orders = new OrderMapping(money, lines);
         var refunds = new RefundMapping(money, lines);
-        var payments = new PaymentMapping(money, lines, personal);
+        var payments = new PaymentMapping(money, lines, personal, lookups ?? new PaymentLookups());
         var identities = new IdentityMapping(personal, new TraitReader(keptTraits));
         _custom = new CustomEventMapping(personal, catalogue);
 
@@ -74,7 +76,7 @@ internal sealed class EventVocabulary
             // Some shops report a cancellation only as a new order status.
             ["Order Updated"] = new(nameof(CustomEvent), envelope => OrderMapping.IsCancelled(envelope)
                 ? orders.Cancelled(envelope) : Updated(envelope, orders.ReadEdit(envelope))),
-            ["Payment Attempted"] = new(nameof(PaymentAttempted), payments.Attempted),
+            ["Payment Attempted"] = new(nameof(PaymentAttempted), payments.Attempted) { Seal = payments.Seal },
             ["Payment Disputed"] = new(nameof(PaymentDisputed), PaymentMapping.Disputed) { NeedsUser = false },
         }.ToFrozenDictionary(StandardEvents.NameComparer);
     }
@@ -184,4 +186,7 @@ internal sealed record VocabularyEntry(string Kind, Func<Envelope, Mapped> Map)
 
     /// <summary>Whether its <c>products</c> are lines that are counted.</summary>
     public bool HasLines { get; init; }
+
+    /// <summary>Returns what a rejected event stores for a field's name and text, or null for the default.</summary>
+    public Func<Envelope, string, string, string?>? Seal { get; init; }
 }

@@ -109,7 +109,8 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
                 product, new Fields(product, path, errors, unsigned: properties.IsUnsigned), currency, unpriced);
             if (errors.Rejection is { } rejection)
             {
-                rejected.Add(new RejectedLine(rejection.Reason, rejection.Path, Redaction.Redact(product, personal)));
+                rejected.Add(new RejectedLine(
+                    rejection.Reason, rejection.Path, new Redaction(personal).Redact(product)));
                 continue;
             }
 

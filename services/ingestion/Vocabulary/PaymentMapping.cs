@@ -1,15 +1,20 @@
 using Ecom.Contracts.Payments;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Shops.Cleaning;
+using Ecom.Shops.Lookups;
 using Ecom.Shops.Privacy;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>
 /// Maps attempted and disputed payments. Card numbers and e-mail addresses are hashed as they are read.
 /// </summary>
-internal sealed class PaymentMapping(MoneyReader money, OrderLines orderLines, PersonalData personal)
+internal sealed class PaymentMapping(
+    MoneyReader money, OrderLines orderLines, PersonalData personal, PaymentLookups lookups)
 {
+    private const int StoredBinDigits = 6;
+
     public Mapped Attempted(Envelope envelope)
     {
         var properties = envelope.Properties;
@@ -21,11 +26,13 @@ internal sealed class PaymentMapping(MoneyReader money, OrderLines orderLines, P
         }
 
         var lenient = properties.Lenient;
-        var email = lenient.Known("email", personal.Email(lenient.Text("email")), Reasons.EmailInvalid);
         var number = lenient.Known(
             "card_number", personal.CardNumber(lenient.Text("card_number")), Reasons.CardNumberInvalid);
         var card = number ?? lenient.Known(
             "card_fingerprint", personal.Card(lenient.Identifying("card_fingerprint")), Reasons.CardNumberInvalid);
+        var bin = Checked(lenient, "card_bin", PaymentChecks.Bin);
+        var numberStart = personal.Derive(lenient.Text("card_number"), PaymentChecks.ExtractLongBin);
+        var range = lookups.FindCard(numberStart ?? bin);
         var goods = orderLines.Goods(properties, currency);
         var attempted = new PaymentAttempted
         {
@@ -36,18 +43,13 @@ internal sealed class PaymentMapping(MoneyReader money, OrderLines orderLines, P
             AnonymousId = envelope.AnonymousId,
             Amount = amount,
             CardHash = card?.Hash,
-            CardScheme = lenient.Description("card_scheme")?.ToLowerInvariant() ?? card?.Derived,
-            CardCountry = lenient.Country("card_country"),
-            EmailDomain = email?.Derived,
-            EmailHash = email?.Hash,
+            CardScheme = lenient.Description("card_scheme")?.ToLowerInvariant() ?? range?.Scheme ?? card?.Derived,
+            CardCountry = lenient.Country("card_country") ?? range?.Country,
             BillingCountry = lenient.Country("billing_country"),
             ShippingCountry = lenient.Country("shipping_country"),
-            BillingAddressHash = AddressHash(lenient, "billing_address"),
-            ShippingAddressHash = AddressHash(lenient, "shipping_address"),
             TerminalId = lenient.Id("terminal_id") ?? lenient.Id("merchant_id"),
-            CardBin = Checked(lenient, "card_bin", PaymentChecks.Bin)
-                ?? PaymentChecks.ExtractBin(lenient.Text("card_number")),
-            CardFunding = Checked(lenient, "card_funding", PaymentChecks.Funding),
+            CardBin = bin ?? PaymentChecks.Bin(numberStart)?[..StoredBinDigits],
+            CardFunding = Checked(lenient, "card_funding", PaymentChecks.Funding) ?? range?.Funding,
             AddressCheck = Checked(lenient, "avs_result", PaymentChecks.Address),
             CodeCheck = Checked(lenient, "cvc_result", PaymentChecks.Code),
             Authentication = Checked(lenient, "three_ds_result", PaymentChecks.Authentication),
@@ -65,8 +67,60 @@ internal sealed class PaymentMapping(MoneyReader money, OrderLines orderLines, P
             PartitionKey = envelope.CustomerId ?? card?.Hash ?? paymentId,
             TraceParent = envelope.Receipt.TraceParent,
         };
-        return new Mapped(nameof(PaymentAttempted), attempted) { BusinessId = paymentId };
+        return new Mapped(nameof(PaymentAttempted), WithBuyer(attempted, envelope)) { BusinessId = paymentId };
     }
+
+    /// <summary>
+    /// Seals a personal value of a rejected payment together with what only its plain text can tell, so that a replay
+    /// gives the same message. Returns null for other fields.
+    /// </summary>
+    public string? Seal(Envelope envelope, string name, string text)
+    {
+        var country = Countries.Code(Fields.ToText(envelope.Properties.Value("billing_country")));
+        (HashedValue? Value, string? Detail)? read = name switch
+        {
+            "email" => (personal.Email(text), personal.Mailbox(text)),
+            "phone" =>
+                (personal.Opaque(PersonalKind.Phone, text), personal.Phone(text, lookups.GetPhoneCountry(country))),
+            "ip" => (personal.Ip(text), personal.Derive(text, DescribeIp)),
+            "card_number" or "cardNumber" =>
+                (personal.CardNumber(text), personal.Derive(text, PaymentChecks.ExtractLongBin)),
+            "billing_address" or "billingAddress" or "shipping_address" or "shippingAddress" =>
+                (personal.Address(text), personal.NormalizedAddress(text)),
+            _ => null,
+        };
+        return read is not var (value, detail) ? null
+            : value is null || (text.Length <= CleanText.MaxIdLength && Placeholders.Contains(text)) ? Redaction.Mask
+            : personal.Seal(value, detail);
+    }
+
+    // An address sent in parts is not hashed, because senders name the parts in too many ways.
+    private PaymentAttempted WithBuyer(PaymentAttempted payment, Envelope envelope)
+    {
+        var sent = envelope.Properties.Lenient;
+        var emailText = sent.Text("email");
+        var email = sent.Known("email", personal.Email(emailText), Reasons.EmailInvalid);
+        var (billing, shipping) = (sent.Identifying("billing_address"), sent.Identifying("shipping_address"));
+        var phoneCountry = lookups.GetPhoneCountry(payment.BillingCountry);
+        var ip = personal.Derive(Fields.ToText(envelope.Context.Value("ip")), DescribeIp)?.Split(',');
+        return payment with
+        {
+            EmailDomain = email?.Derived,
+            EmailHash = email?.Hash,
+            MailboxHash = personal.Mailbox(emailText),
+            EmailIsDisposable = sent.Flag("email_is_disposable") ?? lookups.IsDisposable(email?.Derived),
+            PhoneHash = Checked(sent, "phone", text => personal.Phone(text, phoneCountry)),
+            BillingAddressHash = personal.Address(billing)?.Hash,
+            ShippingAddressHash = personal.Address(shipping)?.Hash,
+            NormalizedBillingAddressHash = personal.NormalizedAddress(billing),
+            NormalizedShippingAddressHash = personal.NormalizedAddress(shipping),
+            IpIsProxy = sent.Flag("ip_is_proxy") ?? (bool.TryParse(ip?[^1], out var isProxy) ? isProxy : null),
+            Source = payment.Source with { IpCountry = payment.Source.IpCountry ?? Countries.Code(ip?[0]) },
+        };
+    }
+
+    private string? DescribeIp(string ip) =>
+        lookups.FindIp(ip) is var (country, isProxy) and not (null, null) ? $"{country},{isProxy}" : null;
 
     private static string? Checked(Fields properties, string name, Func<string?, string?> read) =>
         properties.Known(name, read(properties.Text(name)), Reasons.ValueUnknown);
@@ -91,7 +145,4 @@ internal sealed class PaymentMapping(MoneyReader money, OrderLines orderLines, P
             BusinessId = reason is null ? paymentId : $"{paymentId}\n{reason}",
         };
     }
-
-    // An address sent in parts is not hashed, because senders name the parts in too many ways.
-    private string? AddressHash(Fields properties, string name) => personal.Address(properties.Identifying(name))?.Hash;
 }

@@ -12,6 +12,7 @@ public static class PaymentJson
     private static readonly (string Field, string Name)[] _texts =
     [
         (Targets.Email, "email"),
+        ("phone", "phone"),
         ("cardFingerprint", "card_fingerprint"),
         ("cardScheme", "card_scheme"),
         ("cardCountry", "card_country"),

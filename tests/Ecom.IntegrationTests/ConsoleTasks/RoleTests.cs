@@ -23,6 +23,7 @@ public sealed partial class RoleTests(DemoShop shop)
         (".* /v1/(history|.*/artefact)", ""),
         ("ingestion (GET /v1/connectors|POST /v1/connectors/)", "ops"),
         ("ingestion GET /v1/data-health", "ops"),
+        ("ingestion .* /v1/lookups", "fraud"),
         ("ingestion .* /v1/import", "ops"),
         ("console GET /v1/(trace|metrics)", "ops"),
         ("ingestion GET /v1/(products|shop|summary)", "everyone"),
@@ -54,7 +55,7 @@ public sealed partial class RoleTests(DemoShop shop)
     [
         "SendAlias", "SendBatch", "SendCloudEvents", "SendGoogleEvents", "SendGroup", "SendIdentify", "SendPage",
         "SendScreen", "SendTrack", "PutProduct", "PutProducts", "PostFeedback", "Assess", "ReportBankResult",
-        "ReceiveLogs", "ReceiveMetrics", "ReceiveTraces", "UploadImportFile",
+        "ReceiveLogs", "ReceiveMetrics", "ReceiveTraces", "UploadImportFile", "SearchLookupFiles",
         "SearchCustomers", "SearchListEntries", "ReadFeatures", "EstimatePlacement", "PreviewRecommendations",
         "SimulateRule", "PostWhatIf", "PreviewPromotion", "PreviewAudience", "ExplainRule", "ValidateRule",
         "PreviewCounter", "BacktestDefaultRules",

@@ -9,7 +9,7 @@ public sealed record FraudList(string Name, string Entity, string? Action, strin
     [
         ("email", "E-mail address"), ("email_domain", "E-mail domain"), ("card", "Card"), ("card_bin", "Card BIN"),
         ("customer", "Customer"), ("device", "Device"), ("ip", "IP address"), ("ip_network", "IP network"),
-        ("billing_address", "Billing address"), ("shipping_address", "Shipping address"),
+        ("billing_address", "Billing address"), ("shipping_address", "Shipping address"), ("phone", "Phone number"),
         ("card_country", "Card country"), ("ip_country", "IP country"), ("billing_country", "Billing country"),
         ("shipping_country", "Shipping country"), ("currency", "Currency"), ("terminal", "Terminal"),
         ("card_scheme", "Card scheme"), ("card_funding", "Card funding"), ("address_check", "Address check"),
@@ -26,7 +26,12 @@ public sealed record FraudList(string Name, string Entity, string? Action, strin
     public string Effect => Actions.First(action => action.Value == (Action ?? "Score")).Text;
 
     public bool IsHashed =>
-        Entity is "card" or "ip" or "ip_network" or "email" or "billing_address" or "shipping_address";
+        Entity is "card" or "ip" or "ip_network" or "email" or "billing_address" or "shipping_address" or "phone"
+            or "mailbox" or "normalized_billing_address" or "normalized_shipping_address";
+
+    /// <summary>Returns the value to list for a payment: the one that covers all spellings, if it has one.</summary>
+    public string GetValue(IReadOnlyDictionary<string, string> texts) =>
+        texts.GetValueOrDefault(Entity == "email" ? "mailbox" : $"normalized_{Entity}") ?? texts[Entity];
 }
 
 internal sealed record ListEntry(
