@@ -15,6 +15,9 @@ internal sealed class Checkout(
     /// <summary>Replaces how a paid fraudulent order is placed. It receives the order id and the payment id.</summary>
     public Action<Session, string, string>? PlaceFraudulentOrder { get; init; }
 
+    /// <summary>Returns a day's coupon for the whole shop, or null.</summary>
+    public Func<DateOnly, string?>? GetShopCoupon { get; init; }
+
     /// <summary>A genuine order of the session's cart.</summary>
     public void Buy(Session session)
     {
@@ -37,6 +40,7 @@ internal sealed class Checkout(
             payer = payer with { ShippingCountry = habits.Pick(_giftCountries) };
         }
 
+        payer = PaymentDetails.Vary(payer, orderId);
         var mistypes = !random.Chance(0.04) ? 0 : habits.Chance(0.3) ? habits.Int(2, 4) : 1;
         for (; mistypes > 0; mistypes--)
         {
@@ -76,12 +80,13 @@ internal sealed class Checkout(
         }
     }
 
-    /// <summary>A small payment without an order, to see whether the card works.</summary>
-    public void TestCard(Session session, Payer payer, decimal amount, string ring, bool succeeded)
+    /// <summary>Simulates a fraudulent payment without goods from the catalogue, such as a card test.</summary>
+    public void PayWithoutOrder(
+        Session session, Payer payer, decimal amount, FraudKind kind, string? ring, bool succeeded)
     {
         var at = session.Clock;
         var paymentId = Pay(session, orderId: null, payer, amount, succeeded);
-        truth.Fraud(at, paymentId, FraudKind.CardTesting, ring);
+        truth.Fraud(at, paymentId, kind, ring);
         if (succeeded)
         {
             Dispute(session, paymentId, session.Random.Uniform(10, 35), "fraudulent");
@@ -144,7 +149,12 @@ internal sealed class Checkout(
     private string Pay(Session session, string? orderId, Payer payer, decimal amount, bool succeeded)
     {
         var paymentId = $"pay-{log.Tag}-{++_payments}";
-        log.Track(session.Visit, session.Clock, "Payment Attempted", json =>
+        var device = session.Visit.Device with { IpCountry = payer.IpCountry ?? session.Visit.Device.IpCountry };
+        var visit = new Visit(device, session.Visit.SessionId, session.Visit.Country)
+        {
+            CustomerId = session.Visit.CustomerId,
+        };
+        log.Track(visit, session.Clock, "Payment Attempted", json =>
         {
             json.WriteString("payment_id", paymentId);
             if (orderId is not null)
@@ -154,23 +164,21 @@ internal sealed class Checkout(
 
             json.WriteNumber("amount", amount);
             json.WriteString("currency", currency);
-            json.WriteString("card_fingerprint", payer.Card.Fingerprint);
-            json.WriteString("card_scheme", payer.Card.Scheme);
-            json.WriteString("card_country", payer.Card.Country);
-            json.WriteString("billing_country", payer.BillingCountry);
-            json.WriteString("shipping_country", payer.ShippingCountry);
-            json.WriteString("email", payer.Email);
-            json.WriteBoolean("succeeded", succeeded);
+            json.WriteNumber("gift_card_amount", payer.BuysGiftCards ? amount : 0);
+            PaymentDetails.WritePayer(json, payer, session.Customer);
+            PaymentDetails.WriteChecks(json, visit, payer, succeeded, orderId is null ? null : FindCoupon(session));
         });
         session.Wait(1, 4);
         return paymentId;
     }
 
+    private string? FindCoupon(Session session) => GetShopCoupon?.Invoke(session.Day) ?? session.Cart
+        .Select(line => calendar.On(session.Day, catalogue.Products[line.Product].Category)?.Code)
+        .FirstOrDefault(code => code is not null);
+
     private void Complete(Session session, string orderId)
     {
-        var coupon = session.Cart
-            .Select(line => calendar.On(session.Day, catalogue.Products[line.Product].Category)?.Code)
-            .FirstOrDefault(code => code is not null);
+        var coupon = FindCoupon(session);
         log.Track(session.Visit, session.Clock, "Order Completed", json =>
         {
             json.WriteString("order_id", orderId);

@@ -15,6 +15,9 @@ internal sealed class Customer
 
     public required IReadOnlyList<Card> Cards { get; set; }
 
+    /// <summary>A key that people at one address share; null for someone who lives alone.</summary>
+    public string? Household { get; set; }
+
     /// <summary>Favourite categories; repeated entries weigh more.</summary>
     public required IReadOnlyList<int> Favourites { get; init; }
 

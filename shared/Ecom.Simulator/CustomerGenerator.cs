@@ -21,7 +21,7 @@ internal sealed class CustomerGenerator(int seed, Catalogue catalogue, DateTimeO
 
     private static readonly string[] _schemes = ["visa", "visa", "mastercard", "mastercard", "amex"];
 
-    private static readonly string[] _domains = ["mail.example", "post.example", "inbox.example", "web.example"];
+    public static readonly string[] Domains = ["mail.example", "post.example", "inbox.example", "web.example"];
 
     private static readonly string[] _userAgents =
     [
@@ -95,7 +95,7 @@ internal sealed class CustomerGenerator(int seed, Catalogue catalogue, DateTimeO
         {
             Id = id,
             Kind = kind,
-            Email = $"{id ?? random.Hex(8)}@{random.Pick(_domains)}",
+            Email = $"{id ?? random.Hex(8)}@{random.Pick(Domains)}",
             Country = country,
             Devices = [.. Enumerable.Range(0, random.Int(1, 3)).Select(_ => NewDevice(random, country))],
             Cards = [.. Enumerable.Range(0, random.Chance(0.2) ? 2 : 1).Select(_ => NewCard(random, country))],

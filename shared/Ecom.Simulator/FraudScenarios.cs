@@ -10,9 +10,7 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
     /// <summary>Replaces how a fraudster fills the cart. It receives the maximum number of lines.</summary>
     public Action<Session, int>? ChooseGoods { get; init; }
 
-    /// <summary>
-    /// Simulates a new account that buys an expensive basket from a foreign device with a foreign card.
-    /// </summary>
+    /// <summary>Simulates a new account that buys an expensive basket with a stolen card.</summary>
     public void StolenCard(int index, DateTimeOffset at)
     {
         var random = new RandomStream(seed, "stolen", index);
@@ -20,7 +18,7 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
         var session = NewAccount(random, device, at, "GB");
         var card = CustomerGenerator.NewCard(random, random.Pick(_abroad));
         FillCart(session, random.Int(1, 4));
-        var payer = new Payer(card, session.Customer.Email, card.Country, "GB");
+        var payer = Disguise(new Payer(card, session.Customer.Email, card.Country, "GB"), device, "GB");
         if (random.Chance(0.4))
         {
             checkout.BuyFraudulently(session,
@@ -32,7 +30,7 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
         checkout.BuyFraudulently(session, payer, FraudKind.StolenCard, ring: null, succeeded: true);
     }
 
-    /// <summary>Simulates the use of an existing customer's account and card from a new device and country.</summary>
+    /// <summary>Simulates the use of an existing customer's account and card from a new device.</summary>
     public void AccountTakeover(int index, DateTimeOffset at, Customer victim)
     {
         var random = new RandomStream(seed, "takeover", index);
@@ -41,6 +39,7 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
         session.Visit.CustomerId = victim.Id;
         FillCart(session, random.Int(1, 4));
         var payer = new Payer(random.Pick(victim.Cards), victim.Email, victim.Country, random.Pick(_abroad));
+        payer = Disguise(payer, device, victim.Country) with { Odds = BankOdds.SavedCard, Cardholder = null };
         checkout.BuyFraudulently(session, payer, FraudKind.AccountTakeover, ring: null, succeeded: true);
     }
 
@@ -58,7 +57,8 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
             until = session.Clock;
             var country = random.Pick(_abroad);
             var payer = new Payer(CustomerGenerator.NewCard(random, country), session.Customer.Email, country, "GB");
-            checkout.TestCard(session, payer, random.Int(50, 300) / 100m, ring, succeeded: random.Chance(0.15));
+            checkout.PayWithoutOrder(session, Disguise(payer, device, "GB") with { Odds = BankOdds.NumberOnly },
+                random.Int(50, 300) / 100m, FraudKind.CardTesting, ring, succeeded: random.Chance(0.15));
             session.Wait(3, 20);
         }
 
@@ -81,7 +81,7 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
             accounts.Add(session.Customer.Id!);
             shared = shared is null || random.Chance(0.5) ? CustomerGenerator.NewCard(random, "GB") : shared;
             FillCart(session, random.Int(1, 3));
-            var payer = new Payer(shared, session.Customer.Email, "GB", "GB");
+            var payer = Steal(new Payer(shared, session.Customer.Email, "GB", "GB"), ring);
             checkout.BuyFraudulently(session, payer, FraudKind.Ring, ring, succeeded: random.Chance(0.85));
             until = session.Clock;
             clock = session.Clock.AddMinutes(random.Uniform(2, 18));
@@ -105,7 +105,7 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
                 random, CustomerGenerator.NewDevice(random, country) with { Ip = ip }, clock, "GB");
             accounts.Add(session.Customer.Id!);
             FillCart(session, random.Int(1, 3));
-            var payer = new Payer(random.Pick(cards), session.Customer.Email, "GB", "GB");
+            var payer = Steal(new Payer(random.Pick(cards), session.Customer.Email, "GB", "GB"), ring);
             checkout.BuyFraudulently(session, payer, FraudKind.DeviceFarm, ring, succeeded: random.Chance(0.85));
             until = session.Clock;
             clock = session.Clock.AddMinutes(random.Uniform(1, 16));
@@ -123,6 +123,71 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
         FillCart(session, random.Int(1, 3));
         var payer = new Payer(random.Pick(customer.Cards), customer.Email, customer.Country, customer.Country);
         checkout.BuyFraudulently(session, payer, FraudKind.Friendly, ring: null, succeeded: true);
+    }
+
+    /// <summary>Simulates guests who try cards of one range within minutes. Most are declined.</summary>
+    public void RangeTesting(int index, DateTimeOffset at)
+    {
+        var random = new RandomStream(seed, "range", index);
+        var (range, amount) = (random.Hex(8), random.Int(15, 60));
+        for (var cards = random.Int(10, 17); cards > 0; cards--)
+        {
+            var (session, payer) = NewGuest(random, at);
+            payer = payer with { Odds = BankOdds.NumberOnly, RangeOf = range };
+            checkout.PayWithoutOrder(session, payer, amount, FraudKind.RangeTesting, ring: null, random.Chance(0.15));
+            at = at.AddSeconds(random.Int(8, 50));
+        }
+    }
+
+    /// <summary>Simulates guests who have gift cards sent to aliases of one mailbox within hours.</summary>
+    public void MailboxAliases(int index, DateTimeOffset at)
+    {
+        var random = new RandomStream(seed, "aliases", index);
+        var mailbox = random.Hex(9);
+        for (var cards = random.Int(5, 9); cards > 0; cards--)
+        {
+            var (session, payer) = NewGuest(random, at);
+            payer = Steal(payer, mailbox) with
+            {
+                Email = $"{mailbox}+{cards}@mail.example",
+                Recipient = null,
+                BuysGiftCards = true,
+            };
+            checkout.PayWithoutOrder(
+                session, payer, 25 * random.Int(2, 7), FraudKind.MailboxAliases, ring: null, random.Chance(0.8));
+            at = at.AddMinutes(random.Int(3, 30));
+        }
+    }
+
+    // What a thief knows, and where the goods go, is the same throughout an attack.
+    private static Payer Steal(Payer payer, string attack)
+    {
+        var random = new RandomStream(0, attack);
+        var odds = random.Pick<BankOdds>([BankOdds.CardOnly, BankOdds.FullDetails, BankOdds.Phished]);
+        var domain = random.Chance(0.3) ? "throwaway.example" : random.Pick(CustomerGenerator.Domains);
+        return payer with
+        {
+            Odds = odds,
+            Email = payer.Email.Replace("throwaway.example", domain, StringComparison.Ordinal),
+            Cardholder = odds == BankOdds.CardOnly ? attack : payer.Card.Fingerprint,
+            Recipient = attack,
+        };
+    }
+
+    // Most thieves use a proxy, a card and an address in one country.
+    private static Payer Disguise(Payer payer, Device device, string country) => Steal(
+        new RandomStream(1, device.DeviceId).Chance(0.35)
+            ? payer
+            : new Payer(payer.Card with { Country = country }, payer.Email, country, country) { IpCountry = country },
+        device.DeviceId);
+
+    private (Session Session, Payer Payer) NewGuest(RandomStream random, DateTimeOffset at)
+    {
+        var device = CustomerGenerator.NewDevice(random, "GB");
+        var email = $"{random.Hex(9)}@{random.Pick(CustomerGenerator.Domains)}";
+        return (
+            NewSession(random, CreateFraudster(random, device), device, at),
+            new Payer(CustomerGenerator.NewCard(random, "GB") with { Scheme = "visa" }, email, "GB", "GB"));
     }
 
     private void AddRing(string ring, FraudKind kind, string? device, string ip, DateTimeOffset from,

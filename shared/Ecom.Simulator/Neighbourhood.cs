@@ -33,6 +33,7 @@ internal static class Neighbourhood
             var ip = CustomerGenerator.NewIp(random);
             foreach (var member in family)
             {
+                member.Household = ip;
                 member.Devices = [.. member.Devices.Select(device => device with { Ip = ip })];
             }
 

@@ -23,4 +23,21 @@ internal sealed class Session
 internal sealed record CartLine(int Product, int Quantity, decimal Price);
 
 /// <summary>How a payment is made.</summary>
-internal sealed record Payer(Card Card, string Email, string BillingCountry, string ShippingCountry);
+internal sealed record Payer(Card Card, string Email, string BillingCountry, string ShippingCountry)
+{
+    public BankOdds Odds { get; init; } = BankOdds.Cardholder;
+
+    /// <summary>A key for the billing address; null for the customer's home.</summary>
+    public string? Cardholder { get; init; }
+
+    /// <summary>A key for the shipping address; null for the billing address.</summary>
+    public string? Recipient { get; init; }
+
+    /// <summary>A key that is the same for cards of one range; null for any range.</summary>
+    public string? RangeOf { get; init; }
+
+    /// <summary>The country of the connection, if it is not the visit's.</summary>
+    public string? IpCountry { get; init; }
+
+    public bool BuysGiftCards { get; init; }
+}

@@ -24,7 +24,7 @@ public sealed record ShopOptions
     /// <summary>Device farms: new accounts on devices of their own behind one address. Default 1.</summary>
     public int DeviceFarms { get; init; } = 1;
 
-    /// <summary>Bursts of small payments that try stolen cards from one device within minutes. Default 3.</summary>
+    /// <summary>Attacks by guests of each kind: card testing, range testing, mailbox aliases. Default 3.</summary>
     public int CardTestingBursts { get; init; } = 3;
 
     /// <summary>Payments with a stolen card or account for each genuine order, in [0, 0.2]. Default 0.01.</summary>

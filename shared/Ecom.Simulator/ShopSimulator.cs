@@ -203,6 +203,13 @@ public static class ShopSimulator
             {
                 _fraud.Friendly(i, RandomTime(random), random.Pick(victims));
             }
+
+            // The index depends on the period, so that an attack on top of a history does not repeat one in it.
+            for (var i = 0; i < counts.CardTestingBursts; i++)
+            {
+                _fraud.RangeTesting(Day(_start).DayNumber + i, RandomTime(random));
+                _fraud.MailboxAliases(Day(_start).DayNumber + i, RandomTime(random));
+            }
         }
 
         public ShopHistory BuildHistory(IReadOnlyList<Customer> customers, IReadOnlyList<(int First, int Second)> pairs,

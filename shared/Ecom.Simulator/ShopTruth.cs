@@ -52,10 +52,10 @@ public enum CustomerKind
 /// <summary>The type of a fraudulent payment.</summary>
 public enum FraudKind
 {
-    /// <summary>A new account with a foreign card and an expensive basket.</summary>
+    /// <summary>A new account with a stolen card and an expensive basket.</summary>
     StolenCard,
 
-    /// <summary>An existing customer's account used from a new device in another country.</summary>
+    /// <summary>An existing customer's account used from a new device.</summary>
     AccountTakeover,
 
     /// <summary>Many cards tried with small amounts from one device within minutes.</summary>
@@ -69,6 +69,12 @@ public enum FraudKind
 
     /// <summary>A normal purchase that the customer later disputes.</summary>
     Friendly,
+
+    /// <summary>Guests who try cards of one range at ordinary amounts, each on another device.</summary>
+    RangeTesting,
+
+    /// <summary>Guests who buy gift cards with stolen cards and aliases of one mailbox.</summary>
+    MailboxAliases,
 }
 
 /// <summary>Two products that are often in one basket.</summary>

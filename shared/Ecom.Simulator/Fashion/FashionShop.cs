@@ -50,6 +50,7 @@ public sealed class FashionShop
         var checkout = new Checkout(_assortment.Catalogue, new ShopCalendar([]), _log, _ledger, Currency)
         {
             PlaceFraudulentOrder = _orders.PlaceFraudulent,
+            GetShopCoupon = _calendar.GetCoupon,
         };
         _storefront = new Storefront(options, _assortment, _calendar, _warehouses, _log, checkout, _orders);
         _fraud = new FraudScenarios(options.Seed, _assortment.Catalogue, _log, _ledger, checkout)
@@ -108,6 +109,12 @@ public sealed class FashionShop
         {
             Attack(0.002 * visits, (index, at) => _fraud.AccountTakeover(index, at, random.Pick(victims)));
             Attack(0.0005 * visits, (index, at) => _fraud.Friendly(index, at, random.Pick(victims)));
+        }
+
+        if (random.Chance(1 / 90.0) || midnight == _log.LiveFrom)
+        {
+            _fraud.RangeTesting(day.DayNumber, midnight.AddMinutes(random.Int(6 * 60, 18 * 60)));
+            _fraud.MailboxAliases(day.DayNumber, midnight.AddMinutes(random.Int(6 * 60, 18 * 60)));
         }
 
         // Attacks start early enough to end on the same day.

@@ -203,7 +203,7 @@ public sealed class ShopSimulatorTests
         var usual = payments.Average(Amount);
 
         Assert.InRange(Share(p => Text(p, "card_country") != p.GetProperty("context").GetProperty("country")
-            .GetString()), 0.05, 0.15);
+            .GetString()), 0.1, 0.25);
         Assert.InRange(Share(p => Text(p, "shipping_country") != Text(p, "billing_country")), 0.02, 0.08);
         Assert.InRange(Share(p => Amount(p) > 5 * usual), 0.01, 0.05);
         Assert.Contains(payments.GroupBy(p => Text(p, "order_id")), order => order.Count() > 3);
@@ -215,6 +215,22 @@ public sealed class ShopSimulatorTests
 
         static decimal Amount(JsonElement payment) =>
             payment.GetProperty("properties").GetProperty("amount").GetDecimal();
+    }
+
+    [Theory]
+    [InlineData("cvc_result", "match")]
+    [InlineData("cvc_result", "mismatch")]
+    [InlineData("avs_result", "mismatch")]
+    [InlineData("three_ds_result", "authenticated")]
+    [InlineData("three_ds_result", "failed")]
+    [InlineData("card_country", "GB")]
+    [InlineData("card_country", "RO")]
+    public void No_check_or_country_separates_customers_from_thieves(string name, string value)
+    {
+        var payments = Named(_shop.Value, "Payment Attempted").Where(payment =>
+            payment.GetProperty("properties").TryGetProperty(name, out var sent) && sent.ValueEquals(value));
+
+        Assert.Equal([false, true], payments.Select(payment => Fraud(payment) is null).Distinct().Order());
     }
 
     [Fact]
@@ -322,7 +338,8 @@ public sealed class ShopSimulatorTests
     {
         var truth = _shop.Value.Truth;
         var fraudulent = Named(_shop.Value, "Payment Attempted")
-            .Where(payment => Fraud(payment) is { Kind: not FraudKind.CardTesting })
+            .Where(payment => Fraud(payment) is not null)
+            .Where(payment => payment.GetProperty("properties").TryGetProperty("order_id", out _))
             .Select(payment => payment.GetProperty("properties").GetProperty("order_id").GetString())
             .ToHashSet();
         var ordered = Named(_shop.Value, "Order Completed").Select(o => o.GetProperty("properties"))

@@ -1,0 +1,93 @@
+using System.Text.Json;
+using Ecom.Simulator.Situations;
+
+namespace Ecom.Simulator;
+
+/// <summary>Adds card ranges, addresses, phone numbers, bank checks and the shop's own fields to payments.</summary>
+/// <remarks>It uses separate random streams, so it does not affect visits or purchases.</remarks>
+internal static class PaymentDetails
+{
+    private const double ChallengeShare = 0.35;
+
+    private static readonly string[] _countries = ["US", "US", "LT", "LT", "NL", "ES", "RO", "TR", "BR", "IN"];
+
+    /// <summary>Gives some genuine payers a foreign card, a connection abroad, a gift card or another address.</summary>
+    public static Payer Vary(Payer payer, string orderId)
+    {
+        var (card, order) = (new RandomStream(0, "issuer" + payer.Card.Fingerprint), new RandomStream(0, orderId));
+        if (card.Chance(0.07))
+        {
+            var country = card.Pick(_countries);
+            payer = payer with
+            {
+                Card = payer.Card with { Country = country },
+                BillingCountry = card.Chance(0.3) ? country : payer.BillingCountry,
+            };
+        }
+
+        return payer with
+        {
+            IpCountry = order.Chance(0.04) ? order.Pick(_countries) : null,
+            Recipient = order.Uniform() switch { < 0.03 => "store", < 0.12 => orderId, _ => null },
+            BuysGiftCards = order.Chance(0.03),
+        };
+    }
+
+    /// <summary>Writes the payer's card, addresses and contact details.</summary>
+    public static void WritePayer(Utf8JsonWriter json, Payer payer, Customer customer)
+    {
+        var card = payer.Card;
+        var range = CardRange.Draw(
+            new RandomStream(0, payer.RangeOf ?? card.Fingerprint), card.Country, scheme: card.Scheme);
+        var home = payer.Cardholder ?? customer.Household ?? customer.Email;
+        json.WriteString("card_fingerprint", card.Fingerprint);
+        json.WriteString("card_scheme", card.Scheme);
+        json.WriteString("card_country", card.Country);
+        json.WriteString("card_bin", range.Bin);
+        json.WriteString("card_funding", range.Funding);
+        json.WriteString("billing_country", payer.BillingCountry);
+        json.WriteString("billing_address", FindPerson(home + payer.BillingCountry).Billing.Address);
+        json.WriteString("shipping_country", payer.ShippingCountry);
+        json.WriteString(
+            "shipping_address", FindPerson((payer.Recipient ?? home) + payer.ShippingCountry).Shipping.Address);
+        json.WriteString("email", payer.Email);
+        if (new RandomStream(0, "phone" + customer.Email).Chance(0.7))
+        {
+            json.WriteString("phone", FindPerson(customer.Email).Phone);
+        }
+    }
+
+    /// <summary>Writes checks that fit the payment's outcome, and the shop's fields.</summary>
+    public static void WriteChecks(Utf8JsonWriter json, Visit visit, Payer payer, bool succeeded, string? coupon)
+    {
+        var random = new RandomStream(0, visit.SessionId + payer.Card.Fingerprint);
+        var isMobile = visit.Device.UserAgent.Contains("Mobile", StringComparison.Ordinal);
+        var channel = isMobile && random.Chance(0.5) ? "app" : "web";
+        BankResponse bank;
+        do
+        {
+            var (plain, challenged) = payer.Odds.Draw(random, payer.Card.Country);
+            bank = random.Chance(ChallengeShare) ? challenged : plain;
+        }
+        while (bank.Succeeded != succeeded);
+
+        json.WriteBoolean("succeeded", succeeded);
+        json.WriteString("avs_result", bank.AvsResult);
+        json.WriteString("cvc_result", bank.CvcResult);
+        if (bank.ThreeDsResult is not null)
+        {
+            json.WriteString("three_ds_result", bank.ThreeDsResult);
+        }
+
+        json.WriteStartObject("fields");
+        json.WriteString("channel", channel);
+        if (coupon is not null)
+        {
+            json.WriteString("coupon", coupon);
+        }
+
+        json.WriteEndObject();
+    }
+
+    private static Shopper FindPerson(string key) => Shopper.Create(new RandomStream(0, key), "GB");
+}
