@@ -26,4 +26,8 @@ internal static class ModelReasons
 {
     /// <summary>The prefix of a model reason code. The feature name follows it.</summary>
     public const string Prefix = "model:";
+
+    public static bool Includes(FraudReason reason) => reason.Code.StartsWith(Prefix, StringComparison.Ordinal);
+
+    public static string GetFeature(FraudReason reason) => reason.Code[Prefix.Length..];
 }

@@ -15,13 +15,16 @@ namespace Ecom.Fraud.Replay;
 /// <summary>Assesses payments in memory with the same features, rings, rules and model as the service.</summary>
 /// <remarks>Not thread-safe. Anonymous visitors are never identified later, and unpaid orders are skipped.</remarks>
 /// <param name="config">The rules, model and settings to use.</param>
-/// <param name="before">A replay whose counts this one continues without changing them, or null.</param>
+/// <param name="before">A replay whose counts and baselines this one uses without changing them, or null.</param>
 internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before = null)
 {
     private readonly RingMemory _rings = new(config.Rings);
     private readonly Dictionary<string, ShopEvent> _payments = [];
     private readonly Dictionary<EntityKey, EntityState> _states = [];
     private readonly Dictionary<string, bool> _isPaid = [];
+    private readonly BaselineLearner _learner = new();
+    private Baselines _baselines = before?._baselines ?? Baselines.Prior;
+    private DateTimeOffset _learnAt;
 
     /// <summary>Processes a message from the ingestion log.</summary>
     /// <returns>The result for a payment that is not imported; otherwise null.</returns>
@@ -35,6 +38,11 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
             case PaymentAttempted payment:
                 return Decide(payment);
             case PaymentDisputed dispute:
+                if (LabelStore.IsFraud(dispute))
+                {
+                    _learner.Exclude(dispute.PaymentId);
+                }
+
                 Count([PaymentVector.ToLabelEvent(
                     _payments[dispute.PaymentId], LabelStore.IsFraud(dispute), dispute.DisputedAt)]);
                 return null;
@@ -59,7 +67,7 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
     public NamedVector Observe(PaymentAttempted payment)
     {
         var vector = ComputeVector(payment);
-        Count(payment, isBlocked: false);
+        Count(payment, vector, isBlocked: false);
         return vector;
     }
 
@@ -93,7 +101,7 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
             };
         }
 
-        Count(payment, isBlocked);
+        Count(payment, vector, isBlocked);
         return result;
     }
 
@@ -105,17 +113,25 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
 
     private NamedVector ComputeVector(PaymentAttempted payment)
     {
+        // Baselines cover four weeks, so learning them less often than the service does changes little.
+        if (before is null && payment.AttemptedAt >= _learnAt)
+        {
+            (_baselines, _learnAt) = (_learner.Learn(payment.AttemptedAt), payment.AttemptedAt.AddDays(3));
+        }
+
         var attempt = PaymentVector.ToEvent(payment);
         var ring = RingPayment.From(payment, config.Rings) is { } ringPayment ? _rings.Add(ringPayment) : null;
         return PaymentVector.Compute(
             attempt,
             [.. PaymentVector.GetEntities(attempt).Select(GetState)],
-            RingFeatures.Compute(ring, config.Rings.Window));
+            RingFeatures.Compute(ring, config.Rings.Window),
+            baselines: _baselines);
     }
 
-    private void Count(PaymentAttempted payment, bool isBlocked)
+    private void Count(PaymentAttempted payment, NamedVector vector, bool isBlocked)
     {
-        var attempt = PaymentVector.ToEvent(payment);
+        var attempt = PaymentVector.ToCounted(PaymentVector.ToEvent(payment), vector, isBlocked);
+        _learner.Add(attempt, vector);
         Count([attempt]);
         _payments[payment.PaymentId] = attempt;
         if (payment.OrderId is { } order)

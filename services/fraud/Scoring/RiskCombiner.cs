@@ -44,7 +44,9 @@ internal static class RiskCombiner
         var stepUp = canStepUp && (decision == FraudDecision.Review || probability > threshold);
 
         var modelStops = byModel?.Decision > FraudDecision.Allow;
-        var modelReasons = modelStops || (stepUp && modelLeads) ? model?.Reasons() ?? [] : [];
+        var modelReasons = modelStops || (stepUp && modelLeads)
+            ? model?.Reasons(rules.GetFeatures(byRules.Reasons)) ?? []
+            : [];
         var reasons = byModel?.Decision > byRules.Decision
             ? modelReasons.Concat(byRules.Reasons)
             : byRules.Reasons.Concat(modelReasons);

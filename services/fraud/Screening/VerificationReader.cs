@@ -84,7 +84,9 @@ internal sealed class VerificationReader(
 
         var facts = decision.Facts with { Opinion = assessment?.Prediction };
         return IsSame(decision.Prediction, assessment?.Prediction)
-            && IsSame(decision, RiskCombiner.Decide(rules, facts, policy, assessment));
+            && IsSame(decision, RiskCombiner.Decide(rules, facts, policy))
+            && decision.Reasons.Where(ModelReasons.Includes)
+                .All(reason => assessment is not null && IsSame(reason, assessment.Recompute(reason)));
     }
 
     private static bool IsSame(ModelPrediction? one, ModelPrediction? other) =>
@@ -95,13 +97,14 @@ internal sealed class VerificationReader(
     private static bool IsSame(Decision decision, RiskResult result) =>
         decision.Action == result.Decision
         && IsSame(decision.Score, result.Score)
-        && decision.Reasons.Count == result.Reasons.Count
-        && decision.Reasons.Zip(result.Reasons, IsSame).All(same => same);
+        && decision.Reasons.Where(reason => !ModelReasons.Includes(reason)).ToArray() is var byRules
+        && byRules.Length == result.Reasons.Count
+        && byRules.Zip(result.Reasons, IsSame).All(same => same);
 
-    // Rule texts are stored with the rules, but model texts depend on the release and are not compared.
+    // Rule texts are stored with the rules, but the choice and texts of a model's reasons depend on the release.
     private static bool IsSame(FraudReason one, FraudReason other) =>
         one.Code == other.Code
-        && (one.Text == other.Text || one.Code.StartsWith(ModelReasons.Prefix, StringComparison.Ordinal))
+        && (one.Text == other.Text || ModelReasons.Includes(one))
         && IsSame(one.Value, other.Value) && IsSame(one.Threshold, other.Threshold)
         && IsSame(one.Contribution ?? 0, other.Contribution ?? 0);
 

@@ -67,10 +67,10 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
 
         var decision = await DecideAsync("unusual-1", Suspicious, customer: "usual");
 
-        Assert.Equal(["model:amount_over_customer_habit", "amount_unusual"], decision.Reasons.Select(one => one.Code));
+        Assert.Equal(["model:score", "amount_unusual"], decision.Reasons.Select(one => one.Code));
         Assert.True(await IsSameAsync("unusual-1"));
         var heard = await fixture.ReceiveAsync<PaymentScored>(scored => scored.PaymentId == "unusual-1");
-        Assert.Equal("amount_unusual", Assert.Single(heard.Reasons).Code);
+        Assert.Equal(decision.Reasons, heard.Reasons);
         var response = await _client.GetFromJsonAsync<JsonElement>("/v1/decisions/unusual-1");
         var alert = await _client.GetFromJsonAsync<JsonElement>($"/v1/alerts/{decision.AlertId}");
         Assert.All([response, alert.GetProperty("raised")], one => Assert.Equal(

@@ -90,11 +90,11 @@ public sealed class GradedDecisionTests
         Decide(Facts(authentication: "authenticated"), Model(0.99, second: "is_authenticated")).Decision);
 
     [Theory]
-    [InlineData("Score", 0.99, FraudDecision.Block, 0.99, "model:amount r0")]
-    [InlineData("Block", 0.99, FraudDecision.Block, 0.99, "r0 model:amount")]
+    [InlineData("Score", 0.99, FraudDecision.Block, 0.99, "model:score r0")]
+    [InlineData("Block", 0.99, FraudDecision.Block, 0.99, "r0 model:score")]
     [InlineData("Allow", 0.99, FraudDecision.Allow, 0.25, "r0")]
     [InlineData("Review", 0.01, FraudDecision.Review, 0.25, "r0")]
-    [InlineData("Score", 0.1, FraudDecision.Review, 0.5, "model:amount r0")]
+    [InlineData("Score", 0.1, FraudDecision.Review, 0.5, "model:score r0")]
     public void The_stricter_decision_wins_and_is_listed_first_and_an_allow_rule_overrides_the_model(
         string action, double probability, FraudDecision expected, double score, string codes)
     {

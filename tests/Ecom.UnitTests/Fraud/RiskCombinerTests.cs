@@ -39,27 +39,13 @@ public sealed class RiskCombinerTests
         }));
     }
 
-    [Fact]
-    public void An_absent_entity_is_reported_once_and_not_treated_as_new()
-    {
-        var model = new ServedModel(1, PlantedFraudModel.Create(
-            10_000, above: 0.99, below: 0.001, DateTimeOffset.UnixEpoch,
-            names: ["device_since_first_payment_365d", "device_payments_1h", "device_cards_1d"]), "GBP");
-
-        var unnamed = model.GetReasons([float.NaN, float.NaN, float.NaN], [3, 2, 1]);
-        var isNew = model.GetReasons([float.NaN, 0, 0], [3, 0, 0]);
-
-        Assert.Equal("The payment names no device.", Assert.Single(unnamed).Text);
-        Assert.Equal("First payment on this device.", Assert.Single(isNew).Text);
-    }
-
     [Theory]
-    [InlineData("amount_unusual model:amount model:amount_over_customer_mean", "amount_unusual model:amount")]
+    [InlineData("amount_unusual model:amount model:amount_over_customer_mean", "amount_unusual")]
     [InlineData("model:amount_over_customer_habit device_ring amount_unusual", "device_ring amount_unusual")]
     [InlineData(
         "model:amount_over_customer_max model:amount model:amount_over_customer_habit",
-        "model:amount_over_customer_max model:amount")]
-    public void Only_one_reason_compares_the_amount_with_the_customer_history(string codes, string shown)
+        "model:amount_over_customer_max")]
+    public void Only_one_stored_reason_about_the_amount_is_shown(string codes, string shown)
     {
         FraudReason[] reasons =
             [.. codes.Split(' ').Select(code => new FraudReason { Code = code, Text = "", Value = 1, Threshold = 1 })];

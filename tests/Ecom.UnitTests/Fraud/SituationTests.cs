@@ -6,7 +6,6 @@ using Ecom.Fraud.Replay;
 using Ecom.Lab.Evaluate.Fraud.Decisions;
 using Ecom.Simulator;
 using Ecom.Simulator.Situations;
-using Ecom.Testing;
 
 namespace Ecom.UnitTests.Fraud;
 
@@ -16,29 +15,21 @@ public sealed class SituationTests
     private const int Seed = 77;
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Default_rules_block_no_hard_customer_and_catch_every_hard_attack_by_its_fifth_payment(bool stepUp)
+    [InlineData(false, false)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    public async Task No_hard_customer_is_blocked_and_every_hard_attack_is_caught_by_its_fifth_payment(
+        bool stepUp, bool withModel)
     {
-        var decided = await DecideAsync(Families.Hard, stepUp);
+        var decided = await DecideAsync(Families.Hard, stepUp, withModel ? await DemoFraudModel.TrainAsync() : null);
 
         Assert.Equal([false, true], decided.Select(one => one.InEmptyShop).Distinct());
         Assert.Equal(stepUp, decided.Any(one => one.Payments.Any(payment => payment.SteppedUp)));
+        Assert.Equal(withModel, decided.Any(one => one.Payments.Any(payment => payment.Risk?.Source == "model")));
         var wrong = decided.Where(one => one.Family.IsAttack
             ? !one.IsCaughtByFifth
             : one.Payments.Any(payment => payment.Decision == "Block")).ToArray();
         Assert.True(wrong.Length == 0, string.Join('\n', wrong.Select(one => one.Explain())));
-    }
-
-    [Fact]
-    public async Task A_model_decides_alongside_the_rules()
-    {
-        var model = PlantedFraudModel.Create(30_000, above: 0.9, below: 0.001, TimeProvider.System.GetUtcNow());
-
-        var decided = await DecideAsync(
-            [Families.All.Single(family => family.Name == "regular buys a laptop")], stepUp: false, model);
-
-        Assert.Contains(decided, one => one.Payments is [{ IsStopped: true, Risk.Source: "model" }]);
     }
 
     [Fact]
@@ -87,7 +78,7 @@ public sealed class SituationTests
     }
 
     private static async Task<IReadOnlyList<DecidedSituation>> DecideAsync(
-        IReadOnlyList<Family> families, bool stepUp, FraudModel? model = null)
+        IReadOnlyList<Family> families, bool stepUp, FraudModel? model)
     {
         var trial = new SituationTrial(families, Seed, variations: 9);
         using var input = new StringReader(string.Join('\n', trial.Lines(stepUp)));

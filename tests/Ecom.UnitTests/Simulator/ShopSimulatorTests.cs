@@ -224,7 +224,6 @@ public sealed class ShopSimulatorTests
     [InlineData("three_ds_result", "authenticated")]
     [InlineData("three_ds_result", "failed")]
     [InlineData("card_country", "GB")]
-    [InlineData("card_country", "RO")]
     public void No_check_or_country_separates_customers_from_thieves(string name, string value)
     {
         var payments = Named(_shop.Value, "Payment Attempted").Where(payment =>

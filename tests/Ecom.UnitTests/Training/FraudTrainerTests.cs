@@ -36,6 +36,25 @@ public sealed class FraudTrainerTests
         Assert.Equal(PlantedFraud.DayAt(80), model.TrainedOn.To, TimeSpan.FromHours(1));
     }
 
+    [Theory]
+    [InlineData(50)]
+    [InlineData(85)]
+    public async Task A_feature_that_older_payments_lack_does_not_disturb_the_model(int firstDay)
+    {
+        var payments = PlantedFraud.Payments();
+        foreach (var payment in payments.Where(one => PlantedFraud.GetTime(one) >= PlantedFraud.DayAt(firstDay)))
+        {
+            payment["values"]![2] = 3;
+        }
+
+        var (_, artefact) = await InProcessTraining.RunAsync("fraud-trees", PlantedFraud.Source(payments), _quick);
+
+        var model = FraudModel.Read(new MemoryStream(artefact));
+        Assert.Equal(0.8, model.Score([0.9f, 0.9f, 3]), 0.15);
+        Assert.InRange(model.Score([0.9f, 0.1f, 3]), 0, 0.1);
+        Assert.InRange(model.TrainedOn.Frauds, 300, 400);
+    }
+
     [Fact]
     public async Task A_linear_model_is_measured_against_the_rules_alone()
     {
