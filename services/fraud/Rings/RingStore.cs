@@ -38,14 +38,30 @@ internal sealed class RingStore(IOptions<FraudOptions> options, TimeProvider clo
     /// <summary>
     /// Locks the rings until the current transaction ends and plans again, because they may have changed.
     /// </summary>
-    public async Task<RingPlan> LockAsync(NpgsqlConnection connection, RingPlan plan, CancellationToken cancellation)
+    public async Task<RingPlan> LockAsync(NpgsqlConnection connection, RingPlan plan, CancellationToken cancellation) =>
+        (await LockAndPlanAsync(connection, [plan], cancellation)).Single();
+
+    /// <summary>Locks the rings and plans again for several payments that share no lock.</summary>
+    /// <returns>
+    /// By payment id, the plans that can be recorded together: they merge no rings, and have no member in common with
+    /// an earlier plan.
+    /// </returns>
+    public async Task<Dictionary<string, RingPlan>> LockIndependentAsync(
+        NpgsqlConnection connection, RingPlan[] plans, CancellationToken cancellation)
     {
-        await using var batch = new NpgsqlBatch(connection);
-        LockStore.HoldRings(batch);
-        var query = RingQuery.AddTo(batch, [plan.Payment], _options);
-        await using var reader = await batch.ExecuteReaderAsync(cancellation);
-        await reader.NextResultAsync(cancellation);
-        return (await query.ReadAsync(reader, cancellation))[plan.Payment.PaymentId];
+        var (independent, taken) = (new Dictionary<string, RingPlan>(), new HashSet<string>());
+        foreach (var plan in plans.Length == 0 ? [] : await LockAndPlanAsync(connection, plans, cancellation))
+        {
+            string[] members = [.. plan.Members.Select(member => member.CustomerId)];
+            if (plan.Absorbed.Count == 0 && !taken.Overlaps(members))
+            {
+                independent[plan.Payment.PaymentId] = plan;
+            }
+
+            taken.UnionWith(members);
+        }
+
+        return independent;
     }
 
     /// <summary>
@@ -62,10 +78,38 @@ internal sealed class RingStore(IOptions<FraudOptions> options, TimeProvider clo
 
         RecordCustomers(batch, all);
         RecordEdges(batch, all);
-        foreach (var plan in all.Where(plan => plan.Changes))
+        if (Array.FindAll(all, plan => plan.Changes) is { Length: > 0 } changing)
         {
-            AddUnion(batch, plan);
+            LockMovingCustomers(batch, changing);
+            Array.ForEach(changing, plan => AddUnion(batch, plan));
         }
+    }
+
+    private async Task<RingPlan[]> LockAndPlanAsync(
+        NpgsqlConnection connection, RingPlan[] plans, CancellationToken cancellation)
+    {
+        await using var batch = new NpgsqlBatch(connection);
+        LockStore.HoldRings(batch);
+        var query = RingQuery.AddTo(batch, Array.ConvertAll(plans, plan => plan.Payment), _options);
+        await using var reader = await batch.ExecuteReaderAsync(cancellation);
+        await reader.NextResultAsync(cancellation);
+        var current = await query.ReadAsync(reader, cancellation);
+        return Array.ConvertAll(plans, plan => current[plan.Payment.PaymentId]);
+    }
+
+    // One statement for all plans keeps the lock order.
+    private static void LockMovingCustomers(NpgsqlBatch batch, RingPlan[] plans)
+    {
+        const string Sql = """
+            select from ring_customers where customer_id = any($1) or ring_id = any($2)
+            order by customer_id collate "C"
+            for update
+            """;
+
+        batch.Add(
+            Sql,
+            new NpgsqlParameter<string[]> { TypedValue = [.. plans.SelectMany(plan => plan.Joining)] },
+            new NpgsqlParameter<Guid[]> { TypedValue = [.. plans.SelectMany(plan => plan.Absorbed)] });
     }
 
     private static void RecordCustomers(NpgsqlBatch batch, RingPlan[] plans)
@@ -121,11 +165,6 @@ internal sealed class RingStore(IOptions<FraudOptions> options, TimeProvider clo
             insert into rings (ring_id, customers, formed_at, grown_at) values ($1, 0, $2, $2)
             on conflict (ring_id) do nothing
             """;
-        const string Lock = """
-            select from ring_customers where customer_id = any($1) or ring_id = any($2)
-            order by customer_id collate "C"
-            for update
-            """;
         const string Move = """
             update ring_customers set ring_id = $1, joined_at = coalesce(joined_at, $2)
             where customer_id = any($3) or ring_id = any($4)
@@ -141,9 +180,12 @@ internal sealed class RingStore(IOptions<FraudOptions> options, TimeProvider clo
             """;
 
         batch.Add(Form, Id(), At());
-        batch.Add(Lock, Joining(), Absorbed());
         batch.Add(Move, Id(), At(), Joining(), Absorbed());
-        batch.Add(Absorb, Id(), Absorbed());
+        if (plan.Absorbed.Count > 0)
+        {
+            batch.Add(Absorb, Id(), Absorbed());
+        }
+
         batch.Add(Grow, Id(), At());
 
         NpgsqlParameter<Guid> Id() => new() { TypedValue = plan.RingId!.Value };

@@ -81,25 +81,21 @@ internal sealed class DecisionWriter(
 
     /// <summary>
     /// Stores decisions and sets their alert ids. Those that raise no alert and change no ring share one transaction
-    /// and round trip. Each other decision needs further locks and gets its own transaction.
+    /// and round trip. Those that only form or grow different rings share another. Each other decision gets its own.
     /// </summary>
     private async Task StoreAsync(
         NpgsqlConnection connection, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
         var needsLocks = round.ToLookup(pending => RaisesAlert(pending) || pending.Ring is { Changes: true });
-        PendingPayment[] simple = [.. needsLocks[false]];
-        if (simple.Length > 0)
-        {
-            await using var batch = new NpgsqlBatch(connection);
-            await AddAsync(batch, simple, cancellation);
-            Outbox.Add(batch, [.. simple.Select(pending => AlertWriter.Scored(pending.Decision!, pending.Trace?.Id))]);
-            batch.Add(LockStore.CommitAndKeep);
-            await batch.ExecuteNonQueryAsync(cancellation);
-            outbox.WakeRelay();
-            Array.ForEach(simple, pending => RecordMetrics(pending, raises: false));
-        }
+        await StoreTogetherAsync(connection, [.. needsLocks[false]], cancellation);
 
-        foreach (var pending in needsLocks[true])
+        PendingPayment[] joining = [.. needsLocks[true].Where(one => one.Ring is not null && !RaisesAlert(one))];
+        var plans = await rings.LockIndependentAsync(connection, [.. joining.Select(one => one.Ring!)], cancellation);
+        joining = Array.FindAll(joining, pending => plans.ContainsKey(pending.Payment.PaymentId));
+        Array.ForEach(joining, pending => pending.Ring = plans[pending.Payment.PaymentId]);
+        await StoreTogetherAsync(connection, joining, cancellation);
+
+        foreach (var pending in needsLocks[true].Except(joining))
         {
             var raises = RaisesAlert(pending);
             await StoreSeparatelyAsync(connection, pending, raises, cancellation);
@@ -164,6 +160,21 @@ internal sealed class DecisionWriter(
         DecisionInsertQuery.Add(batch, rows);
         CounterWriter.Add(batch, counters.Current.Counters, round.Select(pending => pending.ToCounted()));
         rings.Record(batch, round.Select(pending => pending.Ring).OfType<RingPlan>());
+    }
+
+    private async Task StoreTogetherAsync(
+        NpgsqlConnection connection, PendingPayment[] group, CancellationToken cancellation)
+    {
+        if (group.Length > 0)
+        {
+            await using var batch = new NpgsqlBatch(connection);
+            await AddAsync(batch, group, cancellation);
+            Outbox.Add(batch, [.. group.Select(pending => AlertWriter.Scored(pending.Decision!, pending.Trace?.Id))]);
+            batch.Add(LockStore.CommitAndKeep);
+            await batch.ExecuteNonQueryAsync(cancellation);
+            outbox.WakeRelay();
+            Array.ForEach(group, pending => RecordMetrics(pending, raises: false));
+        }
     }
 
     private async Task StoreSeparatelyAsync(

@@ -119,7 +119,8 @@ internal sealed class FraudEngine
     private async Task EvaluateAsync(IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
         var entities = round.Select(pending => PaymentVector.GetEntities(pending.Event)).ToArray();
-        EntityKey[] all = [.. entities.SelectMany(keys => keys).Distinct()];
+        var readers = entities.SelectMany(keys => keys).CountBy(key => key).ToDictionary();
+        EntityKey[] all = [.. readers.Keys];
         var (states, isIntact) = (new Dictionary<EntityKey, EntityState>(), false);
         if (!await _fallback.TryRunAsync(
             round, async () => (states, isIntact) = await _features.ReadAsync(all, cancellation)))
@@ -139,7 +140,7 @@ internal sealed class FraudEngine
             pending.Decide(Evaluate(pending, vector, isDegraded: !isIntact || pending.IsHistoryBehind));
 
             // Widely shared entities, such as the e-mail domain, have no lock, but the next payment must see this one.
-            foreach (var shared in pending.IsErased ? [] : keys.Except(PaymentVector.GetLockKeys(pending.Event)))
+            foreach (var shared in pending.IsErased ? [] : keys.Where(key => readers[key] > 1))
             {
                 states[shared].Add(PaymentVector.ToCounted(pending.Event, vector, pending.Decision!.StopsPayment));
             }

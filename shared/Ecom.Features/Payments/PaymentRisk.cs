@@ -213,8 +213,9 @@ public static partial class PaymentRisk
         private EntityState? Find(EntityKind kind)
         {
             EntityState? visitor = null;
-            foreach (var state in before)
+            for (var at = 0; at < before.Count; at++)
             {
+                var state = before[at];
                 if (state.Kind == kind)
                 {
                     return state;

@@ -46,6 +46,27 @@ public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<Fra
     }
 
     [Fact]
+    public async Task Payments_of_a_batch_form_separate_rings_or_join_the_same_one()
+    {
+        var earlier = Enumerable.Range(0, 3).Select(i => Payment("ring", i) with { Backfill = true }).ToArray();
+        await DecideAsync(earlier);
+        PaymentAttempted[] later =
+        [
+            .. earlier.Select((one, i) => Payment("ring", 10 + i) with { Source = one.Source }),
+            Payment("ring", 20) with { CardHash = earlier[0].CardHash },
+        ];
+
+        await Engine.DecideTogetherAsync(
+            [.. later.Select(one => new PendingPayment(one with { Backfill = true }, Arrival.Bus))], default);
+
+        await using var connection = new NpgsqlConnection(fixture.Database.ConnectionString);
+        Assert.Equal([(2, 2), (2, 2), (3, 3)], await connection.QueryAsync<(int, int)>("""
+            select customers, count(*)::int from rings join ring_customers using (ring_id)
+            where customer_id like 'ring-%' group by ring_id, customers order by 1
+            """));
+    }
+
+    [Fact]
     public async Task A_payment_that_cannot_be_stored_does_not_fail_its_batch()
     {
         // PostgreSQL text cannot contain NUL.
