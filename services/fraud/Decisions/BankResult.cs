@@ -67,6 +67,7 @@ internal sealed record BankResult
         Set("is_authenticated", ThreeDsResult, "authenticated");
         Set("authentication_failed", ThreeDsResult, "failed");
         Set("authentication_attempted", ThreeDsResult, "attempted");
+        Set("is_declined", Succeeded?.ToString(), bool.FalseString);
         Set("address_check_partial", AvsResult, "partial");
         Set("code_check_failed", CvcResult, "mismatch");
         Set("address_check_failed", AvsResult, "mismatch");

@@ -61,11 +61,13 @@ internal static class GradedRules
         ["address_fraud_history"] = FraudHistory("address", "with delivery to this address", TrustedAddress),
     };
 
+    // Customers mistype a code and try again, and they move house without telling their bank.
     private static Dictionary<string, RuleOptions> BankChecks() => new()
     {
         ["bank_authentication_failed"] = Rule(null, "authentication_failed >= 1", $"if({OwnCard}, 8, 5.5)",
             "The buyer failed 3-D Secure."),
-        ["bank_code_mismatch"] = Rule(null, "code_check_failed >= 1", $"if({Authenticated} or {OwnCard}, 2, 5.5)",
+        ["bank_code_mismatch"] = Rule(null, "code_check_failed >= 1",
+            $"if({Authenticated} or {OwnCard} or is_declined >= 1, 2, 5.5)",
             "The bank says that the card's security code is wrong."),
         ["bank_address_mismatch"] = Rule(null, "address_check_failed >= 1",
             $"if({Authenticated} or {OwnCard}, 1, if(code_check == \"match\" and not {Diverted}, 3.1, 5.5))",
@@ -211,7 +213,9 @@ internal static class GradedRules
     private static RuleOptions FraudHistory(string identifier, string where, string? trusted = null) => Rule(
         "fraud",
         $"{identifier}_known_frauds >= 1" + (trusted is null ? "" : $" and not {trusted}"),
-        $"max(4.5, 9 - {identifier}_fraud_age_days / 45)" + (trusted is null ? "" : $" * {Strangers(identifier)}"),
+        $"max(4.5, 9 - {identifier}_fraud_age_days / 45)" + (trusted is null ? ""
+            : $" * if(max({identifier}_buyers_30d_with_this, {identifier}_established_buyers)"
+                + $" > 4 * {identifier}_known_frauds, {Strangers(identifier)}, 1)"),
         $"Known frauds {where}: {{value}}.");
 
     private static RuleOptions Declined(string identifier, string text) => Count(

@@ -5,7 +5,7 @@ namespace Ecom.Features.Payments;
 /// <param name="Unit">The unit of its values.</param>
 /// <param name="Text">What it measures, without a full stop.</param>
 /// <param name="Identifier">The identifier that it describes, if any.</param>
-/// <param name="IsDetail">Whether it is one of the numbers behind a score.</param>
+/// <param name="IsDetail">Whether it is one of the numbers behind a score, or otherwise no input of models.</param>
 public sealed record Signal(
     string Name, string Unit, string Text, Identifier? Identifier = null, bool IsDetail = false);
 
@@ -140,6 +140,8 @@ public static class PaymentSignals
             context => PaymentRisk.Is(context.Payment.Authentication, "attempted")),
         new(new("address_check_partial", Flag, "The bank confirmed only part of the billing address"),
             context => PaymentRisk.Is(PaymentRisk.Known(context.Payment.AddressCheck), "partial")),
+        new(new("is_declined", Flag, "The bank declined this payment", IsDetail: true),
+            context => ToNumber(!context.Payment.Succeeded)),
         new(new("email_is_disposable", Flag, "The e-mail address is disposable"),
             context => ToNumber(context.Payment.EmailIsDisposable)),
         new(new("ip_is_proxy", Flag, "The IP address belongs to a proxy, VPN or hosting provider"),
