@@ -297,7 +297,7 @@ internal sealed class CaseStore(
 
     // An alert that was resolved differently keeps its outcome. The payments of a case that is too large for one
     // message are only in the messages of its alerts.
-    private static async Task<FraudPayment[]?> ReadDecidedAsync(
+    public static async Task<FraudPayment[]?> ReadDecidedAsync(
         NpgsqlConnection connection, CaseRow row, CancellationToken cancellation)
     {
         const string Sql = "select alert_id from alerts where case_id = @CaseId and outcome = @Outcome";
@@ -308,7 +308,7 @@ internal sealed class CaseStore(
             : [.. (await AlertStore.ReadPaymentsAsync(connection, [.. ids], cancellation)).SelectMany(alert => alert)];
     }
 
-    private async Task PublishClosedAsync(
+    public async Task PublishClosedAsync(
         NpgsqlConnection connection, CaseRow row, FraudPayment[]? payments, CancellationToken cancellation)
     {
         const string Sql = "select alert_id from alerts where case_id = @CaseId order by position";
@@ -385,7 +385,7 @@ internal sealed class CaseStore(
         return await ReadAsync(connection, caseId, cancellation);
     }
 
-    private static Task<CaseRow?> ReadAsync(
+    public static Task<CaseRow?> ReadAsync(
         NpgsqlConnection connection, Guid caseId, CancellationToken cancellation)
     {
         const string Sql = $"select {CaseRow.Columns} from cases c {CaseRow.Alerts} where c.case_id = @caseId";

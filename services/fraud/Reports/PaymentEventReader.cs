@@ -14,7 +14,8 @@ internal sealed class PaymentEventReader(NpgsqlDataSource database, ExplanationR
                 step_up, model_version, succeeded, backfill as imported, attempted_at, decided_at, flagged.*
             from decisions d
             left join lateral (
-                select case_id, c.position as case_number, c.state, c.opened_at, a.closed_at, a.outcome as verdict
+                select case_id, c.position as case_number, c.state, c.opened_at, a.closed_at,
+                    case when a.closed_by is distinct from 'bank-result' then a.outcome end as verdict
                 from alert_payments p join alerts a using (alert_id) left join cases c using (case_id)
                 where p.payment_id = d.payment_id limit 1) flagged on true
             where payment_id = any(@Payments) or order_id = @Order or d.customer_id = coalesce(

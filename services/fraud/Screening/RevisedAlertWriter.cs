@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Cases;
@@ -18,7 +19,7 @@ namespace Ecom.Fraud.Screening;
 /// clears no customer, because nobody has reviewed it.
 /// </remarks>
 internal sealed class RevisedAlertWriter(
-    AlertWriter alerts, RingStore rings, Outbox outbox, IOptions<FraudOptions> options)
+    AlertWriter alerts, CaseStore cases, RingStore rings, Outbox outbox, IOptions<FraudOptions> options)
 {
     private const string By = "bank-result";
 
@@ -50,6 +51,7 @@ internal sealed class RevisedAlertWriter(
             return null;
         }
 
+        await UpdatePaymentAsync(connection, alert, revised, cancellation);
         await PublishAsync(connection, await UpdateAsync(connection, alert, revised, cancellation), cancellation);
         return revised with { AlertId = alert.AlertId };
     }
@@ -96,6 +98,30 @@ internal sealed class RevisedAlertWriter(
                 return (alert, state);
             }
         }
+    }
+
+    // The decision is written early, because the messages list the alert's payments as they are stored.
+    private static Task UpdatePaymentAsync(
+        NpgsqlConnection connection, AlertRow alert, Decision revised, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update decisions set decision = @decision, order_id = @OrderId where payment_id = @PaymentId;
+            update alerts
+            set expected_loss = expected_loss + coalesce(
+                    @loss - (select expected_loss from alert_payments where payment_id = @PaymentId), 0),
+                risk = @risk
+            where alert_id = @AlertId;
+            update alert_payments set expected_loss = @loss where payment_id = @PaymentId;
+            """;
+
+        var loss = revised.NeedsAlert ? revised.Risk?.ExpectedLoss ?? 0 : 0;
+        var risk = alert.Occurrences > 1 && alert.ReadRisk()?.ExpectedLoss > loss
+            ? alert.Risk
+            : JsonSerializer.Serialize(revised.Risk);
+        return connection.ExecuteAsync(
+            Sql,
+            new { alert.AlertId, revised.PaymentId, revised.OrderId, decision = $"{revised.Action}", loss, risk },
+            cancellation);
     }
 
     private async Task<FraudAlertUpdated> UpdateAsync(
@@ -173,6 +199,19 @@ internal sealed class RevisedAlertWriter(
         var isOpen = update.Outcome is null;
         var changed = await connection.QueryAsync<CaseEvent>(
             UpdateCase, new { isOpen, update.CaseId, update.Outcome, update.UpdatedAt, By }, cancellation);
+        if (!isOpen)
+        {
+            var ofAlert = await AlertStore.ReadPaymentsAsync(connection, [update.AlertId], cancellation);
+            update = update with { Payments = [.. ofAlert[update.AlertId]] };
+            if (changed is [var closed])
+            {
+                var row = (await CaseStore.ReadAsync(connection, closed.CaseId, cancellation))!;
+                var ofCase = await CaseStore.ReadDecidedAsync(connection, row, cancellation);
+                changed = [closed with { Payments = ofCase }];
+                await cases.PublishClosedAsync(connection, row, ofCase, cancellation);
+            }
+        }
+
         var notification = AlertNotification.From(update);
         await EventLogStore.LockAsync(connection, cancellation);
         await EventLogStore.AddAsync(

@@ -39,7 +39,8 @@ internal sealed class RevisionWriter(
             }
 
             var revised = await EvaluateAsync(recorded, cancellation);
-            if (revised.Action == before.Action && revised.NeedsAlert == before.NeedsAlert)
+            if (revised.Action == before.Action && revised.NeedsAlert == before.NeedsAlert
+                && (!revised.NeedsAlert || revised.Risk == before.Risk))
             {
                 simple.Add((pending, revised));
                 continue;

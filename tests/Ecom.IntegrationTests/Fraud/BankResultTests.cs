@@ -87,6 +87,7 @@ public sealed class BankResultTests(BankResultFixture fixture) : IClassFixture<B
         var resolved = (await ReadAlertAsync(4))[3];
         Assert.Equal("false_positive", $"{resolved["outcome"]}");
         Assert.Equal([_id, $"{_id}-2"], GetAll(resolved["payments"], "paymentId").Order());
+        Assert.Equal(["Allow", "Allow"], GetAll(resolved["payments"], "decision"));
         Assert.Equal("closed", $"{(await GetAsync($"/v1/cases/{resolved["caseId"]}"))["state"]}");
         Assert.False(await QueryAsync("select true from labels where payment_id = @id"));
 
@@ -130,6 +131,17 @@ public sealed class BankResultTests(BankResultFixture fixture) : IClassFixture<B
         Assert.Equal(["", "inconclusive", ""], (await ReadAlertAsync(3)).Select(one => $"{one["outcome"]}"));
         Assert.Null((await GetAsync($"/v1/decisions/{_id}"))["texts"]!["address_check"]);
         Assert.Equal(1, (double)(await AssessAsync(Small, attempt: "-2"))["features"]!["card_failures_1h"]!);
+    }
+
+    [Fact]
+    public async Task Checks_that_arrive_in_steps_count_for_the_next_payment()
+    {
+        await AssessAsync(Small);
+        await ReportAsync(_authenticated);
+        await ReportAsync(_wrongCode);
+        await ReportAsync(new { avsResult = "mismatch", succeeded = true });
+
+        Assert.Equal(1, (double)(await AssessAsync(Small, attempt: "-2"))["features"]!["card_failed_checks_1h"]!);
     }
 
     [Fact]
