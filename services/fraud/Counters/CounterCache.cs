@@ -10,7 +10,14 @@ internal sealed class CounterCache(NpgsqlDataSource database)
 
     public CounterSet Current => _current;
 
-    public async Task RefreshAsync(CancellationToken cancellation) => _current = await ReadAsync(cancellation);
+    public async Task RefreshAsync(CancellationToken cancellation)
+    {
+        // An unchanged set is kept, because the names of its vectors are cached by identity.
+        var read = await ReadAsync(cancellation);
+        var isSame = read.IsChanging == _current.IsChanging
+            && read.Fields.SequenceEqual(_current.Fields) && read.Counters.SequenceEqual(_current.Counters);
+        _current = isSame ? _current : read;
+    }
 
     /// <summary>Reads the stored definitions, which can be newer than <see cref="Current"/>.</summary>
     public async Task<CounterSet> ReadAsync(CancellationToken cancellation)

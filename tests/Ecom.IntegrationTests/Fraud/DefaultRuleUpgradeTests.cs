@@ -58,7 +58,7 @@ public sealed class DefaultRuleUpgradeTests(Backends backends) : IClassFixture<B
 
         await team.CallAsync("POST default-rules/rollback");
         Assert.Equal(released, await ReadActiveAsync(fraud));
-        Assert.Equal(3, (await admin.CallAsync("GET audit?subject=default-rules:graded"))["items"]!.AsArray().Count);
+        Assert.Equal(3, (await admin.CallAsync("GET audit?subject=default-rules:graded")).AsArray().Count);
     }
 
     [Fact]
