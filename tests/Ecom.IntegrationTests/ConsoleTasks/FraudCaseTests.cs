@@ -175,6 +175,15 @@ public sealed class FraudCaseTests(DemoShop shop)
     }
 
     [Fact]
+    public async Task The_baselines_name_the_score_of_each_count()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/baselines");
+
+        await Expect(tab.Row("Cards per mailbox")).ToContainTextAsync("mailbox_cards_unusual");
+        await tab.CheckLayoutAsync("fraud-baselines");
+    }
+
+    [Fact]
     public async Task An_unknown_id_is_named_as_such()
     {
         await using var tab = await shop.OpenAsync(Roles.Fraud, $"/fraud/cases/{Guid.NewGuid()}");

@@ -293,8 +293,12 @@ public sealed partial class FraudPlanTests(Backends backends) : PlanTests(backen
         var payments = await PaymentReader.ReadManyAsync(
             connection, [.. Enumerable.Range(2_000, Page).Select(number => $"p{number}")], default);
         await AssertCheapAsync<LabelFeatureWriter>(
-            _ => LabelFeatureWriter.GetDeltasAsync(connection, payments, default));
+            _ => LabelFeatureWriter.GetDeltasAsync(connection, [.. payments.Select(PaymentVector.ToEvent)], default));
     }
+
+    [Fact]
+    public Task Baselines_are_learned_from_a_sample() =>
+        AssertCheapAsync<BaselineStore>(store => store.LearnAsync(_now.AddDays(28), default));
 
     [Fact]
     public async Task A_new_alert_does_not_scan_the_open_cases()

@@ -41,6 +41,8 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         var (complete, incomplete) = (new FeatureMemory(FraudFeatures.Set), new FeatureMemory(FraudFeatures.Set));
         var (options, rings) = (new RingOptions(), new RingMemory(new RingOptions()));
         var (differing, differingIfLost) = (0, 0);
+        await fixture.First.Services.GetRequiredService<OnlineFeatures>()
+            .RemoveAsync([new EntityKey(EntityKind.Shop, ShopEvent.Shop)], CancellationToken.None);
         for (var i = 0; i < 40; i++)
         {
             var payment = Payment("live", i);
@@ -50,6 +52,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
             var ring = RingFeatures.Compute(plan, options.Window);
             differing += Same(decision.Vector, Replayed(complete, shopEvent, ring)) ? 0 : 1;
             differingIfLost += Same(decision.Vector, Replayed(incomplete, shopEvent, ring)) ? 0 : 1;
+            shopEvent = PaymentVector.ToCounted(shopEvent, decision.Vector, decision.StopsPayment);
             complete.Add(shopEvent);
             if (i != 5)
             {
@@ -104,7 +107,8 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         var memory = new FeatureMemory(FraudFeatures.Set);
         foreach (var payment in payments)
         {
-            memory.Add(PaymentVector.ToEvent(payment));
+            var decision = await Engine.DecideAsync(payment, Arrival.Request, CancellationToken.None);
+            memory.Add(PaymentVector.ToCounted(PaymentVector.ToEvent(payment), decision.Vector, decision.StopsPayment));
         }
 
         foreach (var dispute in disputes)
@@ -118,7 +122,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         var store = fixture.Second.Services.GetRequiredService<OnlineFeatures>().Active;
         // The shop entity includes the payments of all tests.
         var entities = payments.Select(PaymentVector.ToEvent).SelectMany(PaymentVector.GetEntities).Distinct()
-            .Where(entity => entity.Kind != EntityKind.Shop).ToArray();
+            .Where(entity => entity.Kind != EntityKind.Shop && memory.Find(entity) is not null).ToArray();
         Assert.True(entities.Length > 15);
         foreach (var entity in entities)
         {
@@ -330,6 +334,9 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
             ShippingAddressHash = i % 4 == 3 ? $"{name}-away" : $"{name}-home",
             EmailDomain = $"{name}.example",
             TerminalId = $"{name}-t",
+            MailboxHash = $"{name}-mailbox{i % 2}",
+            PhoneHash = $"{name}-phone",
+            CardBin = name,
             Succeeded = i % 3 == 2 ? false : null,
             Source = new()
             {

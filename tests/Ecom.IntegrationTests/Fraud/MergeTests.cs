@@ -46,6 +46,8 @@ public sealed class MergeTests(DefaultFixture fixture) : IClassFixture<DefaultFi
         Assert.Equal(4, await ReadAsync($"customer/{_person.Current}", "payments_365d"));
         Assert.Equal(1_000, await ReadAsync($"customer/{_person.Current}", "order_amount_365d"));
         Assert.Equal(1, await ReadAsync("device/laptop", "customers_7d"));
+        Assert.Equal(1, await ReadAsync("device/laptop", "buyers_30d"));
+        Assert.Equal(1, await ReadAsync("device/laptop", "first_buyers_365d"));
         Assert.Empty((await GetAsync("rings"))["items"]!.AsArray());
         Assert.NotEmpty((await GetAsync($"alerts?customer={_person.Guest}"))["items"]!.AsArray());
     }

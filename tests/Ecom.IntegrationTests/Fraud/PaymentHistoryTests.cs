@@ -37,7 +37,7 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
 
         var (head, lines) = await ReadAsync(2001);
 
-        Assert.Equal(PaymentVector.Names, head.Names);
+        Assert.Equal(PaymentVector.ModelNames, head.Names);
         Assert.Equal(PaymentRisk.Unlabelled.Count + RingFeatures.Names.Count, head.Unlabelled.Count);
         Assert.All(head.Unlabelled, name => Assert.DoesNotContain("fraud", name, StringComparison.Ordinal));
         Assert.Equal(30, head.LabelMaturityDays);

@@ -62,7 +62,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
 
         await using var artefact = File.OpenRead(training.ArtefactFile("fraud", 1));
         var model = FraudModel.Read(artefact);
-        Assert.Equal(PaymentVector.Names, model.Names);
+        Assert.Equal(PaymentVector.ModelNames, model.Names);
         Assert.True(await ScoreAsync(model, IndexOf(isFraud: true)) > 0.5);
         Assert.True(await ScoreAsync(model, IndexOf(isFraud: false)) < 0.1);
 
