@@ -11,7 +11,7 @@ internal static class CountScore
     private const int MinEstablished = 4;
 
     // By how much a busy short, medium and long window exceeds the identifier's average.
-    private static readonly double[] _peaks = [6, 2, 1];
+    private static readonly double[] _peaks = [12, 3, 1];
 
     /// <summary>Returns the score of a count, and the highest count that is not rare.</summary>
     public static (double Score, double Limit) Compute(
