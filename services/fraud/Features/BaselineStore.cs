@@ -50,16 +50,14 @@ internal sealed class BaselineStore(NpgsqlDataSource database, VectorStore vecto
         var hours = Enumerable.Range(0, 24).Select(hour => from.AddHours(hour)).ToArray();
         var sample = (await database.QueryAsync<(string Id, byte[]? Packed, string? Json)>(
             Sql, new { hours, BaselineLearner.MaxPerHour }, cancellation)).ToDictionary(row => row.Id);
-        if (sample.Count == 0)
-        {
-            return;
-        }
-
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        foreach (var payment in await PaymentReader.ReadRowsAsync(connection, [.. sample.Keys], cancellation))
+        foreach (var ids in sample.Keys.Chunk(BaselineLearner.MaxPerHour))
         {
-            var (_, packed, json) = sample[payment.PaymentId];
-            learner.Add(PaymentVector.ToCounted(payment), await vectors.ReadAsync(packed, json, cancellation));
+            foreach (var payment in await PaymentReader.ReadRowsAsync(connection, ids, cancellation))
+            {
+                var (_, packed, json) = sample[payment.PaymentId];
+                learner.Add(PaymentVector.ToCounted(payment), await vectors.ReadAsync(packed, json, cancellation));
+            }
         }
     }
 }
