@@ -40,7 +40,7 @@ internal sealed class Checkout(
             payer = payer with { ShippingCountry = habits.Pick(_giftCountries) };
         }
 
-        payer = PaymentDetails.Vary(payer, orderId);
+        payer = PaymentDetails.Vary(payer, session.Visit.Device, orderId);
         var mistypes = !random.Chance(0.04) ? 0 : habits.Chance(0.3) ? habits.Int(2, 4) : 1;
         for (; mistypes > 0; mistypes--)
         {
@@ -91,6 +91,23 @@ internal sealed class Checkout(
         {
             Dispute(session, paymentId, session.Random.Uniform(10, 35), "fraudulent");
         }
+    }
+
+    /// <summary>Simulates a genuine stranger who pays through a link, without a visit or an order.</summary>
+    public void PayByLink(RandomStream random, Customer guest, DateTimeOffset at)
+    {
+        var visit = new Visit(guest.Devices[0], $"s-{log.Tag}-link{_payments}", guest.Country);
+        var day = DateOnly.FromDateTime(at.UtcDateTime);
+        var payer = new Payer(guest.Cards[0], guest.Email, guest.Country, guest.Country)
+        {
+            BuysGiftCards = random.Chance(0.15),
+        };
+        Pay(
+            new Session { Customer = guest, Random = random, Day = day, Clock = at, Visit = visit },
+            orderId: null,
+            PaymentDetails.Vary(payer, visit.Device, visit.SessionId),
+            (decimal)Math.Ceiling(random.LogNormal(60, 1)),
+            succeeded: random.Chance(0.95));
     }
 
     public void WriteProduct(Utf8JsonWriter json, int product, decimal price)
@@ -149,8 +166,7 @@ internal sealed class Checkout(
     private string Pay(Session session, string? orderId, Payer payer, decimal amount, bool succeeded)
     {
         var paymentId = $"pay-{log.Tag}-{++_payments}";
-        var device = session.Visit.Device with { IpCountry = payer.IpCountry ?? session.Visit.Device.IpCountry };
-        var visit = new Visit(device, session.Visit.SessionId, session.Visit.Country)
+        var visit = new Visit(payer.Device ?? session.Visit.Device, session.Visit.SessionId, session.Visit.Country)
         {
             CustomerId = session.Visit.CustomerId,
         };

@@ -178,7 +178,10 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
     private static Payer Disguise(Payer payer, Device device, string country) => Steal(
         new RandomStream(1, device.DeviceId).Chance(0.35)
             ? payer
-            : new Payer(payer.Card with { Country = country }, payer.Email, country, country) { IpCountry = country },
+            : new Payer(payer.Card with { Country = country }, payer.Email, country, country)
+            {
+                Device = device with { IpCountry = country },
+            },
         device.DeviceId);
 
     private (Session Session, Payer Payer) NewGuest(RandomStream random, DateTimeOffset at)

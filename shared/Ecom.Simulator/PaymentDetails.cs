@@ -11,8 +11,8 @@ internal static class PaymentDetails
 
     private static readonly string[] _countries = ["US", "US", "LT", "LT", "NL", "ES", "RO", "TR", "BR", "IN"];
 
-    /// <summary>Gives some genuine payers a foreign card, a connection abroad, a gift card or another address.</summary>
-    public static Payer Vary(Payer payer, string orderId)
+    /// <summary>Gives some genuine payers a foreign card, a gift card, or a new device, connection or address.</summary>
+    public static Payer Vary(Payer payer, Device device, string orderId)
     {
         var (card, order) = (new RandomStream(0, "issuer" + payer.Card.Fingerprint), new RandomStream(0, orderId));
         if (card.Chance(0.07))
@@ -25,11 +25,15 @@ internal static class PaymentDetails
             };
         }
 
+        // Most connections change their address often. This range is reserved, so it belongs to no one.
+        var ip = $"240.{order.Int(0, 256)}.{order.Int(0, 256)}.{order.Int(1, 255)}";
+        device = order.Chance(0.04) ? device with { Ip = ip, IpCountry = order.Pick(_countries) }
+            : order.Chance(0.4) ? device with { Ip = ip } : device;
         return payer with
         {
-            IpCountry = order.Chance(0.04) ? order.Pick(_countries) : null,
+            Device = order.Chance(0.15) ? device with { DeviceId = $"d-{order.Hex(10)}" } : device,
             Recipient = order.Uniform() switch { < 0.03 => "store", < 0.12 => orderId, _ => null },
-            BuysGiftCards = order.Chance(0.03),
+            BuysGiftCards = payer.BuysGiftCards || order.Chance(0.03),
         };
     }
 

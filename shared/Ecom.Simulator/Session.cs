@@ -36,8 +36,8 @@ internal sealed record Payer(Card Card, string Email, string BillingCountry, str
     /// <summary>A key that is the same for cards of one range; null for any range.</summary>
     public string? RangeOf { get; init; }
 
-    /// <summary>The country of the connection, if it is not the visit's.</summary>
-    public string? IpCountry { get; init; }
+    /// <summary>The device and connection of the payment, if they are not the visit's.</summary>
+    public Device? Device { get; init; }
 
     public bool BuysGiftCards { get; init; }
 }

@@ -21,7 +21,7 @@ public static class ShopSimulator
     /// <param name="customerPrefix">
     /// The prefix of customer ids. Shops with different prefixes share no customers.
     /// </param>
-    /// <returns>About 60,000 events with the default options.</returns>
+    /// <returns>About 80,000 events with the default options.</returns>
     public static ShopHistory Generate(ShopOptions options, DateTimeOffset end, string customerPrefix = "c")
     {
         options.Validate();
@@ -53,6 +53,7 @@ public static class ShopSimulator
             DeviceFarms = options.DeviceFarms,
             CardTestingBursts = options.CardTestingBursts,
         });
+        world.SimulatePaymentLinks();
         return world.BuildHistory(customers, pairs, catalogueAt: start);
     }
 
@@ -125,6 +126,7 @@ public static class ShopSimulator
         private readonly ShopCalendar _calendar;
         private readonly DateTimeOffset _start;
         private readonly EventLog _log;
+        private readonly Checkout _checkout;
         private readonly Shopping _shopping;
         private readonly FraudScenarios _fraud;
         private readonly string _currency;
@@ -137,9 +139,9 @@ public static class ShopSimulator
             _log = new EventLog($"{run}-{end.ToUnixTimeSeconds() / 60:x}", end, backfill);
             Truth = new TruthLedger(end);
             Customers = new CustomerGenerator(seed, catalogue, start, end);
-            var checkout = new Checkout(catalogue, calendar, _log, Truth, currency);
-            _shopping = new Shopping(catalogue, calendar, _log, Truth, checkout, recommendations, campaign);
-            _fraud = new FraudScenarios(seed, catalogue, _log, Truth, checkout);
+            _checkout = new Checkout(catalogue, calendar, _log, Truth, currency);
+            _shopping = new Shopping(catalogue, calendar, _log, Truth, _checkout, recommendations, campaign);
+            _fraud = new FraudScenarios(seed, catalogue, _log, Truth, _checkout);
         }
 
         public TruthLedger Truth { get; }
@@ -165,6 +167,17 @@ public static class ShopSimulator
                         }
                     }
                 }
+            }
+        }
+
+        // Without genuine strangers, a model would learn that everyone without a history is a thief.
+        public void SimulatePaymentLinks()
+        {
+            var random = new RandomStream(_seed, "links");
+            for (var left = Truth.Orders / 5; left > 0; left--)
+            {
+                var guest = Customers.Person(random, id: null, CustomerKind.Occasional, visitsPerDay: 0);
+                _checkout.PayByLink(random, guest, RandomTime(random));
             }
         }
 

@@ -89,6 +89,7 @@ internal sealed class Assessment(
             return value < MaxFamiliarity * usual;
         }
 
+        usual = name.Contains("_over_", StringComparison.Ordinal) ? Math.Max(1, usual) : usual;
         var tail = bins.Shares[(bins.FindBin(value) + 1)..].ToArray().Sum();
         return topic == ReasonTopics.KnownFraud
             ? value > 0

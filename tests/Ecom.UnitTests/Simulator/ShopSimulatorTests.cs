@@ -26,6 +26,9 @@ public sealed class ShopSimulatorTests
     private static FraudPayment? Fraud(JsonElement payment) =>
         _shop.Value.Truth.FraudPayments.GetValueOrDefault(PaymentId(payment)!);
 
+    private static bool IsByCustomer(JsonElement payment) =>
+        Fraud(payment) is null && payment.TryGetProperty("userId", out _);
+
     private static bool Backfilled(ShopEvent e) =>
         e.Parse().GetProperty("context").TryGetProperty("backfill", out var backfill) && backfill.GetBoolean();
 
@@ -58,7 +61,7 @@ public sealed class ShopSimulatorTests
     [Fact]
     public void A_default_history_has_the_promised_size()
     {
-        Assert.InRange(_shop.Value.Events.Count, 40_000, 80_000);
+        Assert.InRange(_shop.Value.Events.Count, 60_000, 100_000);
         Assert.Equal(200, _shop.Value.Products.Count);
         Assert.Equal(200, _shop.Value.Catalogue.Count);
         Assert.True(_shop.Value.Products.Select(p => p.Category).Distinct().Count() >= 10);
@@ -199,7 +202,7 @@ public sealed class ShopSimulatorTests
     [Fact]
     public void Honest_customers_travel_send_gifts_abroad_mistype_and_now_and_then_spend_much()
     {
-        var payments = Named(_shop.Value, "Payment Attempted").Where(payment => Fraud(payment) is null).ToArray();
+        var payments = Named(_shop.Value, "Payment Attempted").Where(IsByCustomer).ToArray();
         var usual = payments.Average(Amount);
 
         Assert.InRange(Share(p => Text(p, "card_country") != p.GetProperty("context").GetProperty("country")
@@ -253,7 +256,7 @@ public sealed class ShopSimulatorTests
     [Fact]
     public void Honest_customers_share_addresses_of_homes_and_offices_and_some_a_device_or_a_card()
     {
-        var payments = Named(_shop.Value, "Payment Attempted").Where(payment => Fraud(payment) is null).ToArray();
+        var payments = Named(_shop.Value, "Payment Attempted").Where(IsByCustomer).ToArray();
         var (homes, offices) = (_shop.Value.Truth.SharedPlaces.Where(place => !place.IsOffice).ToArray(),
             _shop.Value.Truth.SharedPlaces.Where(place => place.IsOffice).ToArray());
 
@@ -327,7 +330,7 @@ public sealed class ShopSimulatorTests
         Assert.Equal(Enum.GetValues<CustomerKind>(), truth.CustomerKinds.Values.Distinct().Order());
         Assert.NotEmpty(truth.ChurnedAt);
         Assert.DoesNotContain(Named(_shop.Value, "Payment Attempted"), payment =>
-            Fraud(payment) is null
+            IsByCustomer(payment)
             && truth.ChurnedAt.TryGetValue(payment.GetProperty("userId").GetString()!, out var left)
             && payment.GetProperty("timestamp").GetDateTimeOffset() > left.AddHours(2));
     }
