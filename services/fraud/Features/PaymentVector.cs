@@ -112,15 +112,26 @@ internal static class PaymentVector
 
     /// <summary>Returns the entities whose state is needed to assess a payment.</summary>
     /// <remarks>Payments that were stored without normalised hashes are counted under their exact ones.</remarks>
-    public static IReadOnlyList<EntityKey> GetEntities(ShopEvent payment) =>
-    [
-        .. _kinds.Select(kind => (Kind: kind, Id: payment.EntityId(kind)))
-            .Append((Kind: EntityKind.Email, Id: payment.Email))
-            .Append((Kind: EntityKind.Address, Id: payment.ShippingAddress ?? payment.BillingAddress))
-            .Where(entity => entity.Id is not null)
-            .Select(entity => new EntityKey(entity.Kind, entity.Id!))
-            .Distinct(),
-    ];
+    public static IReadOnlyList<EntityKey> GetEntities(ShopEvent payment)
+    {
+        var entities = new List<EntityKey>(_kinds.Length);
+        foreach (var kind in _kinds)
+        {
+            Add(kind, payment.EntityId(kind));
+        }
+
+        Add(EntityKind.Email, payment.Email);
+        Add(EntityKind.Address, payment.ShippingAddress ?? payment.BillingAddress);
+        return entities;
+
+        void Add(EntityKind kind, string? id)
+        {
+            if (id is not null && !entities.Contains(new EntityKey(kind, id)))
+            {
+                entities.Add(new EntityKey(kind, id));
+            }
+        }
+    }
 
     /// <summary>Returns the entities that no other payment may change while this one is assessed.</summary>
     /// <remarks>

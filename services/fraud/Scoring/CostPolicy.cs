@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -15,6 +16,9 @@ namespace Ecom.Fraud.Scoring;
 /// </remarks>
 internal sealed record CostPolicy
 {
+    // Every decision needs the version. A field would be copied by "with", and would take part in equality.
+    private static readonly ConditionalWeakTable<CostPolicy, string> _versions = [];
+
     // Whatever the costs, a payment that is more likely fraud than not is held, and one without evidence is not.
     private const double MaxThreshold = 0.5;
     private const double MinThreshold = 0.005;
@@ -76,8 +80,8 @@ internal sealed record CostPolicy
 
     /// <summary>A hash that changes with any of the values.</summary>
     [JsonIgnore]
-    public string Version => $"costs-{Convert.ToHexStringLower(
-        SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(this)))[..12]}";
+    public string Version => _versions.GetValue(this, policy => $"costs-{Convert.ToHexStringLower(
+        SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(policy)))[..12]}");
 
     /// <summary>Returns the decision with the lowest expected cost.</summary>
     /// <param name="score">The probability of fraud, from 0 to 1.</param>
