@@ -3,13 +3,15 @@ namespace Ecom.Fraud.Counters;
 /// <summary>Computes the values that counters would have had. Payments must be added oldest first.</summary>
 internal sealed class CounterMemory(IReadOnlyList<Counter> counters)
 {
-    private const int MaxEntries = 500_000;
+    private const int MaxBytes = 100_000_000;
+    private const int EntryBytes = 100;
+    private const int WindowBytes = 400;
 
     private readonly Dictionary<(int Counter, long Key), Window> _windows = [];
     private readonly PriorityQueue<(int Counter, long Key), DateTimeOffset> _expiries = new();
 
     /// <summary>Whether the windows have reached the memory limit, so that no more payments should be added.</summary>
-    public bool IsFull => _expiries.Count >= MaxEntries;
+    public bool IsFull => (_expiries.Count * EntryBytes) + (_windows.Count * WindowBytes) >= MaxBytes;
 
     /// <summary>Counts a payment and returns its value of each counter. NaN means missing.</summary>
     public double[] Add(CountedPayment payment)

@@ -3,14 +3,14 @@ namespace Ecom.Fraud.Counters;
 /// <summary>The values that a counter would have had on recent payments.</summary>
 internal sealed record CounterPreview
 {
-    private const int MaxPayments = 200_000;
+    private const int MaxPayments = 100_000;
     private const int MaxExamples = 5;
     private static readonly TimeSpan _period = TimeSpan.FromDays(30);
 
     /// <summary>The start of the period, which ends with the newest payment and has at most 30 days.</summary>
     public required DateTimeOffset From { get; init; }
 
-    /// <summary>False if the window has more than 200,000 payments, so that the values may be too low.</summary>
+    /// <summary>False if the window has more than 100,000 payments, so that the values may be too low.</summary>
     public required bool Complete { get; init; }
 
     /// <summary>The number of payments in the period.</summary>

@@ -1,4 +1,5 @@
 using Ecom.Fraud.Counters;
+using Ecom.Fraud.Decisions;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -12,11 +13,14 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database)
     public async Task<CustomerExport?> ExportAsync(string id, CancellationToken cancellation)
     {
         const string Sql = """
-            select payment_id from decisions where customer_id = @id or (customer_id is null and anonymous_id = @id)
+            select payment_id, late_result::text from decisions
+            where customer_id = @id or (customer_id is null and anonymous_id = @id)
             """;
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        var ids = await connection.QueryAsync<string>(Sql, new { id }, cancellation);
+        var late = (await connection.QueryAsync<(string Id, string? Late)>(Sql, new { id }, cancellation))
+            .ToDictionary(row => row.Id, row => DecisionRow.Parse<BankResult>(row.Late));
+        var ids = late.Keys;
         if (ids.Count == 0)
         {
             return null;
@@ -26,7 +30,10 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database)
         await connection.AuditAsync($"customer:{id}", null, null, cancellation);
         return new CustomerExport(
             id,
-            [.. from one in payments orderby one.At select new CustomerPayment(one.Id, one.At, one.Amount, one.Texts)]);
+            [
+                .. payments.OrderBy(one => one.At)
+                    .Select(one => new CustomerPayment(one.Id, one.At, one.Amount, one.Texts, late[one.Id])),
+            ]);
     }
 }
 
@@ -40,5 +47,10 @@ internal sealed record CustomerExport(string CustomerId, IReadOnlyList<CustomerP
 /// <param name="AttemptedAt">The time of the payment.</param>
 /// <param name="BaseAmount">The amount in minor units of the base currency.</param>
 /// <param name="Texts">Its identifiers and the shop's own fields. Personal values are keyed hashes.</param>
+/// <param name="LateResult">What the bank reported after the first decision, or null.</param>
 internal sealed record CustomerPayment(
-    string PaymentId, DateTimeOffset AttemptedAt, long BaseAmount, IReadOnlyDictionary<string, string> Texts);
+    string PaymentId,
+    DateTimeOffset AttemptedAt,
+    long BaseAmount,
+    IReadOnlyDictionary<string, string> Texts,
+    BankResult? LateResult);

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Ecom.Contracts.Payments;
+using Ecom.Features;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Payments;
@@ -58,6 +59,9 @@ internal sealed class RuleComparisonReader(
         await using var connection = await database.OpenConnectionAsync(cancellation);
         var rows = await connection.QueryAsync<(string Id, bool IsTested, DateTime? FraudAt)>(
             Replayed, new { To = to.UtcDateTime, MaxTested, MaxBefore }, cancellation);
+        var sent = (await PaymentReader.ReadManyAsync(connection, [.. rows.Select(row => row.Id)], cancellation))
+            .ToDictionary(payment => payment.PaymentId);
+        var uses = sent.Values.SelectMany(GetEntities).CountBy(entity => entity).ToDictionary();
         foreach (var page in rows.Chunk(PageSize))
         {
             if (timer.Elapsed > _timeLimit)
@@ -65,14 +69,20 @@ internal sealed class RuleComparisonReader(
                 return result with { Complete = false };
             }
 
-            var sent = (await PaymentReader.ReadManyAsync(connection, [.. page.Select(row => row.Id)], cancellation))
-                .ToDictionary(payment => payment.PaymentId);
             var tested = await backtests.ReadAsync(
                 [.. page.Where(row => row.IsTested).Select(row => row.Id)], policy, cancellation);
             foreach (var (id, _, fraudAt) in page.Where(row => sent.ContainsKey(row.Id)))
             {
                 ReportFrauds(replay, frauds, sent[id].AttemptedAt);
                 var replayed = replay.Observe(sent[id]);
+                foreach (var entity in GetEntities(sent[id]))
+                {
+                    if (--uses[entity] == 0)
+                    {
+                        replay.Forget(entity);
+                    }
+                }
+
                 if (fraudAt is { } at)
                 {
                     frauds.Enqueue(id, at);
@@ -92,6 +102,9 @@ internal sealed class RuleComparisonReader(
 
         return result;
     }
+
+    private static IEnumerable<EntityKey> GetEntities(PaymentAttempted payment) =>
+        PaymentVector.GetEntities(PaymentVector.ToEvent(payment));
 
     // A fraud counts only from the time at which the shop learned of it.
     private static void ReportFrauds(

@@ -21,7 +21,7 @@ public sealed class FraudCounterTests(DemoShop shop)
         await tab.FillAsync("Name", _name, tab.Dialog);
         await tab.Dialog.GetByLabel("Count", new() { Exact = true }).SelectOptionAsync("sum");
         await tab.Dialog.GetByLabel("Per", new() { Exact = true }).SelectOptionAsync($"field(\"{_name}\")");
-        await tab.Button("Preview on past payments").ClickAsync();
+        await tab.Dialog.GetByText("Preview on past payments").ClickAsync();
         await tab.SeeAsync("Half are at most 1,234");
         await tab.CheckLayoutAsync("fraud-counter");
         await tab.SubmitAsync();
