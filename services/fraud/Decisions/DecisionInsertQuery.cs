@@ -52,6 +52,7 @@ internal static class DecisionInsertQuery
         ("model_version", row => Param(row.Decision.Prediction?.Version)),
         ("model_score", row => Param(row.Decision.Prediction?.Score)),
         ("model_anomaly", row => Param(row.Decision.Prediction?.Anomaly)),
+        ("model_credibility", row => Param(row.Decision.Prediction?.Credibility)),
         ("model_decision", row => Text(row.Decision.Prediction?.Decision.ToString())),
         ("policy", row => Text(row.Decision.Policy)),
         ("fallback", row => Text(row.Decision.Fallback)),

@@ -13,7 +13,7 @@ internal sealed record DecisionRow
         payment_id, order_id, customer_id, amount, currency, base_amount, base_currency, decision, score,
         reasons::text as reasons, decided_by, packed_vector, vector::text as vector, texts::text as texts,
         listed::text as listed, shadow, arrival, backfill, attempted_at, decided_at,
-        model_version, model_score, model_anomaly, model_decision, policy, fallback,
+        model_version, model_score, model_anomaly, model_credibility, model_decision, policy, fallback,
         challenger_version, challenger_score, challenger_decision,
         trace_id, degraded, without_history, succeeded,
         risk::text as risk, step_up, can_step_up, cleared_reasons, late_result::text as late_result,
@@ -64,6 +64,8 @@ internal sealed record DecisionRow
     public required double? ModelScore { get; init; }
 
     public required double? ModelAnomaly { get; init; }
+
+    public double? ModelCredibility { get; init; }
 
     public required string? ModelDecision { get; init; }
 
@@ -135,7 +137,7 @@ internal sealed record DecisionRow
         Reasons = JsonSerializer.Deserialize<List<FraudReason>>(Reasons, JsonSerializerOptions.Web)!,
         DecidedBy = DecidedBy,
         Vector = vector,
-        Prediction = ToPrediction(ModelVersion, ModelScore, ModelAnomaly, ModelDecision),
+        Prediction = ToPrediction(ModelVersion, ModelScore, ModelAnomaly, ModelDecision, ModelCredibility),
         Policy = Policy,
         Fallback = Fallback,
         Challenger = ToPrediction(ChallengerVersion, ChallengerScore, null, ChallengerDecision),
@@ -166,12 +168,14 @@ internal sealed record DecisionRow
         where T : class => json is null ? null : JsonSerializer.Deserialize<T>(json, JsonSerializerOptions.Web);
 
     /// <summary>Creates a prediction from its stored columns.</summary>
-    public static ModelPrediction? ToPrediction(int? version, double? score, double? anomaly, string? decision) =>
+    public static ModelPrediction? ToPrediction(
+        int? version, double? score, double? anomaly, string? decision, double? credibility = null) =>
         version is null || score is null || decision is null ? null : new ModelPrediction
         {
             Version = version.Value,
             Score = score.Value,
             Anomaly = anomaly,
+            Credibility = credibility,
             Decision = Enum.Parse<FraudDecision>(decision),
         };
 }

@@ -17,6 +17,12 @@ internal sealed record ModelPrediction
     /// </summary>
     public double? Anomaly { get; init; }
 
+    /// <summary>
+    /// How far a model that was trained on few frauds moves the rules' estimate towards its own, from 0 to 1. Null if
+    /// it counts in full.
+    /// </summary>
+    public double? Credibility { get; init; }
+
     /// <summary>The decision with the lowest expected cost for this score under the cost policy.</summary>
     public required FraudDecision Decision { get; init; }
 }

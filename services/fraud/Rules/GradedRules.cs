@@ -32,6 +32,9 @@ internal static class GradedRules
     private const string TrustedDevice = "device in list(\"trusted_devices\")";
     private const string TrustedIp = "ip in list(\"trusted_ips\")";
 
+    // A buyer's own declines have their own rules, which allow for retries.
+    private const string Newcomer = $"{NewBuyer} and not mailbox_failures_1h >= 2";
+
     // When the banks decline returning customers too, declines say little.
     private const string NoOutage = "max(0, 1 - 2 * coalesce(shop_outage, 0))";
 
@@ -64,13 +67,13 @@ internal static class GradedRules
     // Customers mistype a code and try again, and they move house without telling their bank.
     private static Dictionary<string, RuleOptions> BankChecks() => new()
     {
-        ["bank_authentication_failed"] = Rule(null, "authentication_failed >= 1", $"if({OwnCard}, 8, 5.5)",
-            "The buyer failed 3-D Secure."),
+        ["bank_authentication_failed"] = Rule(null, "authentication_failed >= 1",
+            $"if({OwnCard}, if({OwnDevice} and is_declined >= 1, 2, 8), 6.5)", "The buyer failed 3-D Secure."),
         ["bank_code_mismatch"] = Rule(null, "code_check_failed >= 1",
             $"if({Authenticated} or {OwnCard} or is_declined >= 1, 2, 5.5)",
             "The bank says that the card's security code is wrong."),
         ["bank_address_mismatch"] = Rule(null, "address_check_failed >= 1",
-            $"if({Authenticated} or {OwnCard}, 1, if(code_check == \"match\" and not {Diverted}, 3.1, 5.5))",
+            $"if({Authenticated} or {OwnCard}, 1, if(code_check == \"match\", 2.3 + 0.4 * log(max(1, {Size})), 5.5))",
             "The bank has another billing address for this card."),
     };
 
@@ -79,20 +82,20 @@ internal static class GradedRules
     {
         ["customer_many_cards"] = Count("sharing", "customer_cards_unusual", "12", "Many cards for one customer.",
             $"not {TrustedDevice}"),
-        ["mailbox_many_cards"] = Count("sharing", $"max({CardsOrBuyers("mailbox")}, 0.7 * mailbox_spellings_unusual)",
-            "12.5", "A reused mailbox.", $"not {TrustedDevice}"),
+        ["mailbox_many_cards"] = Count("sharing", CardsOrBuyers("mailbox"), "12.5", "A reused mailbox.",
+            $"not {TrustedDevice}"),
         ["phone_many_cards"] = Count("sharing", CardsOrBuyers("phone"), $"if({Authenticated}, 3, 10)",
             "A reused phone number.", $"not {TrustedDevice}", Strangers("phone")),
         ["device_many_cards"] = Count(
             "sharing",
             $"{CardsOrBuyers("device")} - {Household("device")}",
-            $"if({Authenticated}, if({Diverted}, 6, 2), if({ToCardholder} and device_payments_10m < 3, 2, 11))",
+            $"if({Authenticated}, if({Diverted}, 6, 2), if({ToCardholder} and device_payments_10m < 4, 2, 11))",
             "A shared device.",
             $"not {TrustedDevice}",
             Strangers("device")),
         ["address_many_cards"] = Count(
             "sharing",
-            $"1.15 * {CardsOrBuyers("address")} - if({Elsewhere}, 0, 1)",
+            $"{CardsOrBuyers("address")} - if({Elsewhere} or address_check_failed >= 1, 0, 0.7)",
             $"if({ToCardholder}, 1.5, if({Authenticated}, 3.5, 9))",
             "A shared delivery address.",
             $"not {TrustedAddress}",
@@ -105,15 +108,19 @@ internal static class GradedRules
             factor: Strangers("card")),
         ["ip_many_cards"] = Count(
             "sharing",
-            $"1.4 * {CardsOrBuyers("ip")}",
-            $"if({Size} < 0.15 or ip_payments_1m >= 3, 6, if({Diverted}, 3.5, 1))",
+            CardsOrBuyers("ip"),
+            $"if({Size} < 0.15 or ip_payments_1m >= 3, 6, if({Diverted} or ip_payments_10m >= 4, 3,"
+            + $" if({Abroad}, 1.5, 0)))",
             "A shared IP address.",
             $"not ({TrustedIp} or {TrustedDevice})",
-            Strangers("ip")),
+            Strangers("ip"),
+            slope: 4),
         ["network_many_cards"] = Crowd("network", "Many cards from one network."),
         ["bin_many_cards"] = Crowd("card_range", "Many cards of one range."),
         ["shop_many_gift_cards"] = Count("sharing", "shop_gift_payments_unusual", "2", "A run on gift cards.",
             $"{GiftCards} and card_payments_30d <= 0"),
+        ["shop_many_new_buyers"] = Count("sharing", "shop_new_buyers_unusual / 2", "2.5", "A wave of new buyers.",
+            $"{NewBuyer} and {Abroad} and not {Authenticated}"),
         ["card_many_orders"] = Count(
             "sharing",
             "card_purchases_unusual",
@@ -139,17 +146,18 @@ internal static class GradedRules
         ["customer_declines"] = Declined("customer", "A customer whose payments keep failing."),
         ["mailbox_declines"] = Declined("mailbox", "A mailbox whose payments keep failing."),
         ["device_declines"] = Declined("device", "A device whose payments keep failing."),
-        ["network_declines"] = Count("declines", "1.1 * network_failures_unusual", $"if({Authenticated}, 2, 8)",
-            "Possible card testing from one network.", NewBuyer, NoOutage),
-        ["bin_declines"] = Count("declines", "1.1 * card_range_failures_unusual", $"if({Authenticated}, 2, 8)",
-            "Possible card testing in one range.", NewBuyer, NoOutage),
+        ["network_declines"] = Count("declines", "network_failures_unusual", $"if({Authenticated}, 2, 8)",
+            "Possible card testing from one network.", Newcomer, NoOutage, slope: 4),
+        ["bin_declines"] = Count("declines", "card_range_failures_unusual", $"if({Authenticated}, 2, 8)",
+            "Possible card testing in one range.", Newcomer, NoOutage, slope: 4),
         ["shop_declines"] = Count(
             "declines",
-            "1.5 * shop_failures_unusual",
+            "shop_failures_unusual",
             $"if(not {Authenticated} and ({Size} < 0.4 or shop_failures_10m >= 0.75 * shop_payments_10m), 6, 2)",
             "Possible card testing across the shop.",
-            NewBuyer,
-            NoOutage),
+            Newcomer,
+            NoOutage,
+            slope: 6),
     };
 
     // Each of these is common among genuine customers, so it takes several, or a large order, to hold a payment.
@@ -160,7 +168,7 @@ internal static class GradedRules
             $"buyer_is_new <= 0 and coalesce(device_known_days, ip_known_days) < 2"
             + $" and not ({TrustedDevice} or {TrustedAddress})"
             + $" and ({GiftCards} or ({Elsewhere} and not {OwnAddress}))",
-            $"min(4, 1.8 + 1.3 * log(max(1, coalesce(amount_over_customer_habit, {Size}))))",
+            $"min(4, 1.5 + 1.3 * log(max(1, min({Size}, coalesce(amount_over_customer_habit, {Size})))))",
             "A returning customer on a new device or connection orders gift cards, or goods to a new address."),
         ["order_sent_elsewhere"] = Rule(
             "goods",
@@ -172,7 +180,8 @@ internal static class GradedRules
         ["order_at_night"] = Rule("goods",
             $"{Size} >= 3 and hour_of_day >= 1 and hour_of_day <= 5 and {NewBuyer}",
             $"min(3.3, 2.2 * log({Size}))", "A new buyer spends {amount} at night."),
-        ["order_from_abroad"] = Rule("location", Abroad, $"if({Authenticated}, 0.5, 1.8)",
+        ["order_from_abroad"] = Rule("location", Abroad,
+            $"if({Authenticated}, 0.5, if(billing_country == ip_country, 1, 1.8))",
             "The card is from {card_country}, but the IP address is in {ip_country}."),
         ["order_through_proxy"] = Rule("location", $"ip_is_proxy >= 1 and not {TrustedIp}", "1.5",
             "The IP address belongs to a proxy, VPN or hosting provider."),
@@ -203,10 +212,11 @@ internal static class GradedRules
             "The customer has paid with this device, card or address before, without a fraud."),
         ["trust_known_place"] = Rule(
             "verified",
-            $"({TrustedAddress} or {TrustedDevice} or {TrustedIp} or address_established_buyers >= 5)"
+            $"({TrustedAddress} or {TrustedDevice} or {TrustedIp} or address_established_buyers >= 5"
+            + " or (address_buyers_30d_with_this >= 3 and address_familiar_share >= 0.2))"
             + " and not (code_check_failed >= 1 or address_check_failed >= 1 or authentication_failed >= 1)",
             "-1.5",
-            "The address or device is known as that of a store, office or campus."),
+            "The address or device is known to be shared, such as that of a store, office or campus."),
     };
 
     // One fraud says little about a device or address that many people use.
@@ -229,11 +239,13 @@ internal static class GradedRules
     // Volume alone is what a campaign brings, so it counts only beside something that a thief would do.
     private static RuleOptions Crowd(string identifier, string text) => Count(
         "sharing",
-        $"1.2 * {identifier}_cards_unusual",
+        $"{identifier}_cards_unusual",
         $"if({Size} < 0.1, 5.8, 2)",
         text,
         $"({Diverted} or ({Size} < 0.1 and {NewBuyer}))"
-        + $" and not ({Authenticated} or {OwnDevice} or {TrustedIp} or {TrustedDevice})");
+        + $" and not ({Authenticated} or {OwnDevice} or {TrustedIp} or {TrustedDevice})",
+        Strangers("ip"),
+        slope: 4);
 
     private static string CardsOrBuyers(string identifier) =>
         $"max({identifier}_cards_unusual, 0.75 * {identifier}_buyers_unusual)";
@@ -241,18 +253,25 @@ internal static class GradedRules
     private static string Household(string identifier) =>
         $"if({identifier}_addresses_30d_with_this == 1 and not {Diverted}, 1.2, 0)";
 
-    // What returning customers use too, such as a parcel locker or a store's tablet, is public.
+    // What returning customers use too, such as a parcel locker or a store's tablet, is public. Gift cards
+    // are the exception, because an account that was taken over can buy them with its usual address.
     private static string Strangers(string identifier) =>
-        $"max(0.1, 1 - 4 * coalesce({identifier}_familiar_share, 0))";
+        $"if({GiftCards}, 1, max(0, if({identifier}_established_buyers >= 5, 0.5, 1)"
+        + $" - 4 * coalesce({identifier}_familiar_share, 0)))";
 
     // The points grow with how unusual a count is, from where chance stops explaining it.
     private static RuleOptions Count(
-        string group, string unusual, string maxPoints, string text, string? condition = null, string? factor = null) =>
-        Rule(
-            group,
-            $"{unusual} >= 1.75" + (condition is null ? "" : $" and {condition}"),
-            $"min({maxPoints}, 3 * ({unusual} - 1.25))" + (factor is null ? "" : $" * {factor}"),
-            $"{text} {{unusual}}");
+        string group,
+        string unusual,
+        string maxPoints,
+        string text,
+        string? condition = null,
+        string? factor = null,
+        int slope = 3) => Rule(
+        group,
+        $"{unusual} >= 2" + (condition is null ? "" : $" and {condition}"),
+        $"min({maxPoints}, {slope} * ({unusual} - 1.25))" + (factor is null ? "" : $" * {factor}"),
+        $"{text} {{unusual}}");
 
     private static RuleOptions Rule(string? group, string when, string points, string text) =>
         new() { When = when, Points = points, Group = group, Text = text };

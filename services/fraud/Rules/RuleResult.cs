@@ -25,7 +25,4 @@ internal sealed record RuleResult
 
     /// <summary>The probability at which the score holds the payment.</summary>
     public required double Threshold { get; init; }
-
-    /// <summary>The sum of the negative points.</summary>
-    public double Trust => Reasons.Sum(reason => Math.Min(0, reason.Contribution ?? 0));
 }

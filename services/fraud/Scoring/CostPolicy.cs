@@ -101,6 +101,11 @@ internal sealed record CostPolicy
             : FraudDecision.Allow;
     }
 
+    /// <summary>Returns the weight of a model that was trained on so many frauds, or null if they suffice.</summary>
+    /// <remarks>It has a floor, so that any model can tip a doubtful payment.</remarks>
+    public double? GetCredibility(long frauds) =>
+        frauds >= MinFraudsToBlock ? null : Math.Max(0.15, Math.Round((double)frauds / MinFraudsToBlock, 2));
+
     /// <summary>Returns what the shop loses if it takes a fraudulent payment.</summary>
     public double Loss(long amount, bool isAuthenticated = false) =>
         ((LossShare * amount) + DisputeFee) * (isAuthenticated ? AuthenticatedLossShare ?? 1 : 1);

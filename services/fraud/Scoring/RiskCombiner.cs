@@ -14,6 +14,9 @@ internal static class RiskCombiner
 {
     private const string Authentication = "authentication";
 
+    // Keeps log-odds finite.
+    private const double MaxProbability = 0.999999;
+
     /// <summary>Decides a payment. The result depends only on the arguments.</summary>
     /// <param name="rules">The rules.</param>
     /// <param name="facts">The payment, with the model's prediction if there is one.</param>
@@ -25,7 +28,7 @@ internal static class RiskCombiner
         var isAuthenticated = facts.Vector.GetValueOrDefault(PaymentVector.Authenticated) >= 1;
         var byRules = rules.Evaluate(facts, policy.ReviewThreshold(amount, isAuthenticated));
         var isCleared = byRules.Action == RuleAction.Allow;
-        var byModel = isCleared ? null : AdjustModel(facts, policy, byRules.Trust, amount, isAuthenticated);
+        var byModel = isCleared ? null : AdjustModel(facts, policy, byRules.Probability, amount, isAuthenticated);
         var modelLeads = byModel is not null && (byModel.Decision == byRules.Decision
             ? byModel.Score > byRules.Probability
             : byModel.Decision > byRules.Decision);
@@ -75,9 +78,9 @@ internal static class RiskCombiner
         };
     }
 
-    // Returns the prediction as it counts, or null if it does not. Trust can release a hold, but not a block.
+    // Returns the prediction as it counts, or null if it does not.
     private static ModelPrediction? AdjustModel(
-        PaymentFacts facts, CostPolicy policy, double trust, long amount, bool isAuthenticated)
+        PaymentFacts facts, CostPolicy policy, double byRules, long amount, bool isAuthenticated)
     {
         if (facts.Opinion is not { } prediction || facts.ClearedReasons.Contains(ModelReasons.Prefix)
             || (isAuthenticated && prediction.Decision == FraudDecision.Allow && !policy.IsLegacy))
@@ -85,12 +88,13 @@ internal static class RiskCombiner
             return null;
         }
 
-        if (trust == 0 || prediction.Decision == FraudDecision.Block)
+        if (prediction.Credibility is not { } credibility || prediction.Score <= byRules)
         {
             return prediction;
         }
 
-        var score = LogOdds.ToProbability(LogOdds.From(prediction.Score) + trust);
+        var score = LogOdds.ToProbability((credibility * LogOdds.From(Math.Min(prediction.Score, MaxProbability)))
+            + ((1 - credibility) * LogOdds.From(Math.Max(byRules, 1 - MaxProbability))));
         var isReleased = policy.Decide(score, amount, isAuthenticated) == FraudDecision.Allow;
         return prediction with { Score = score, Decision = isReleased ? FraudDecision.Allow : prediction.Decision };
     }

@@ -38,6 +38,7 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
                 Version = version,
                 Score = score,
                 Anomaly = model.Anomaly(row),
+                Credibility = policy.GetCredibility(model.TrainedOn.Frauds),
                 Decision = Decide(score, policy, amount, vector.GetValueOrDefault(PaymentVector.Authenticated) >= 1),
             },
             this,
@@ -60,7 +61,7 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
     // A model is overconfident about payments unlike its few examples, and cannot weigh a check that it has not seen.
     private FraudDecision Decide(double score, CostPolicy policy, long amount, bool isAuthenticated)
     {
-        var isProven = model.TrainedOn.Frauds >= policy.MinFraudsToBlock;
+        var isProven = policy.GetCredibility(model.TrainedOn.Frauds) is null;
         if (isAuthenticated && !policy.IsLegacy && !(isProven && _knowsAuthentication))
         {
             return FraudDecision.Allow;

@@ -81,8 +81,8 @@ public sealed class GradedDecisionTests
     [InlineData(0, null, FraudDecision.Review)]
     [InlineData(500, "authenticated", FraudDecision.Allow)]
     public void A_model_decides_only_as_far_as_its_training_goes(
-        int frauds, string? authentication, FraudDecision expected) =>
-        Assert.Equal(expected, Decide(Facts(authentication: authentication), Model(0.99, frauds)).Decision);
+        int frauds, string? authentication, FraudDecision expected) => Assert.Equal(
+        expected, Decide(Facts(authentication: authentication), Model(0.9999, frauds), Graded("2")).Decision);
 
     [Fact]
     public void A_model_that_has_seen_authentication_can_hold_an_authenticated_payment() => Assert.Equal(
@@ -107,8 +107,14 @@ public sealed class GradedDecisionTests
     }
 
     [Fact]
-    public void Trust_releases_a_payment_that_the_model_doubts() =>
-        Assert.Equal(FraudDecision.Allow, Decide(Facts(), Model(0.2), Graded("-2")).Decision);
+    public void A_model_with_half_of_the_frauds_moves_the_log_odds_half_way()
+    {
+        var alone = Decide(Facts(), Model(0.5, frauds: 250));
+        var supported = Decide(Facts(), Model(0.5, frauds: 250), Graded("2"));
+
+        Assert.Equal((FraudDecision.Allow, 0.047), (alone.Decision, Math.Round(alone.Risk!.Probability, 3)));
+        Assert.Equal((FraudDecision.Review, 0.119), (supported.Decision, Math.Round(supported.Risk!.Probability, 3)));
+    }
 
     [Fact]
     public void A_clearance_silences_the_model_and_the_group_but_no_other_evidence()

@@ -1,0 +1,2 @@
+-- Null if the model counted in full.
+alter table decisions add column model_credibility float8;
