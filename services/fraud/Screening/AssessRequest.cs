@@ -199,6 +199,10 @@ internal sealed record AssessRequest
         }
     }
 
+    /// <summary>Returns whether the phone number is unreadable or a placeholder, and is therefore ignored.</summary>
+    public bool HasInvalidPhone(PaymentLookups lookups) => Phone is not null
+        && PhoneNumbers.Normalize(Phone, lookups.GetPhoneCountry(Countries.Code(BillingCountry))) is null;
+
     /// <summary>Converts the request to the equivalent bus message. Call <see cref="Validate"/> first.</summary>
     public PaymentAttempted ToPayment(
         string baseCurrency, PersonalData personal, DateTimeOffset now, PaymentLookups? lookups = null)

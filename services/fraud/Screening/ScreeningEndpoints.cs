@@ -68,6 +68,7 @@ internal static class ScreeningEndpoints
         var fields = PaymentFields.Read(
             body.Request?.Fields ?? default, personal, (path, problem) => ignored.Add((path, problem)));
         ignored.AddRange(fields is null ? [] : counters.Current.FindUnusable(fields));
+        ignored.AddRange(body.Request?.HasInvalidPhone(lookups) == true ? [("phone", "Not a phone number.")] : []);
         Telemetry.IgnoredFields.Add(ignored.Count, new KeyValuePair<string, object?>("ecom.refused", strict));
         var now = clock.GetUtcNow();
         var baseCurrency = shop.BaseCurrency;
@@ -84,16 +85,6 @@ internal static class ScreeningEndpoints
 
         var request = body.Request!;
         var payment = request.ToPayment(baseCurrency, personal, now, lookups) with { Fields = fields };
-        if (request.Phone is not null && payment.PhoneHash is null)
-        {
-            if (strict)
-            {
-                return ApiErrors.Field("phone", "Not a phone number.");
-            }
-
-            body = body with { Ignored = [.. body.Ignored, "phone"] };
-        }
-
         var (canStepUp, result) = (request.CanStepUp == true, BankResult.From(payment));
         var decision = await engine.DecideAsync(payment, Arrival.Request, cancellation, canStepUp);
         var isRetry = decision is { Arrival: Arrival.Request, Revisions: [var first, ..] } && first.Result == result;

@@ -63,7 +63,7 @@ internal sealed class CardRangeFile
         var ranges = new List<CardRange>();
         while (rows.Read())
         {
-            if (!rows.IsBlank && !rows[0].StartsWith('#') && !_start.Contains(Fold(file.Get(_start) ?? "")))
+            if (!rows.IsBlank && !rows[0].StartsWith("# ") && !_start.Contains(Fold(file.Get(_start) ?? "")))
             {
                 ranges.Add(ranges.Count < MaxRows ? file.ParseRow() : throw file.Invalid(
                     $"a file can have {MaxRows:N0} ranges."));
@@ -136,7 +136,7 @@ internal sealed class CardRangeFile
 
     private (ulong First, ulong Last) ParsePrefix(string text)
     {
-        var digits = text.Replace(" ", "", StringComparison.Ordinal).Trim('\'', '=', '"').TrimEnd('*').AsSpan();
+        var digits = string.Concat(text.Split()).Trim('\'', '=', '"').TrimEnd('*').AsSpan();
         return SpreadsheetId.Repair(ref digits) is null && digits.Length is > 0 and <= LookupKeys.MaxCardDigits
             && !digits.ContainsAnyExceptInRange('0', '9')
                 ? LookupKeys.ForCards(digits.ToString())

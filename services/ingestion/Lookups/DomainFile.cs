@@ -5,7 +5,7 @@ using Ecom.Shops.Lookups;
 
 namespace Ecom.Ingestion.Lookups;
 
-/// <summary>Reads a file with one domain on each line, which may have comments and a header.</summary>
+/// <summary>Reads a file with one domain on each line, or a CSV file with the column domain.</summary>
 internal static partial class DomainFile
 {
     private const int MaxDomains = 1_000_000;
@@ -14,10 +14,8 @@ internal static partial class DomainFile
     /// <exception cref="InvalidDataException">A line is not a domain, or there are none or too many.</exception>
     public static CompiledFile Compile(TextTable file)
     {
-        var header = file.Lines.Take(Table.HeadRows).TakeWhile(line => Parse(Clean(line.Text)) is null)
-            .LastOrDefault(line => IsHeader(Clean(line.Text))).Number;
         var keys = new HashSet<ulong>();
-        foreach (var (number, line) in file.Lines.Where(line => line.Number > header))
+        foreach (var (number, line) in ReadLines(file))
         {
             if (Clean(line) is { Length: > 0 } text && !IsHeader(text))
             {
@@ -48,6 +46,22 @@ internal static partial class DomainFile
         && Domain().IsMatch(domain)
             ? domain
             : null;
+
+    private static IEnumerable<(int Number, string Text)> ReadLines(TextTable file) => file.Head
+        .TakeWhile(row => row.All(cell => Parse(Clean(cell)) is null))
+        .Select(row => Array.FindIndex(row, cell => IsHeader(Clean(cell))))
+        .FirstOrDefault(index => index >= 0, -1) is >= 0 and var column
+            ? ReadColumn(file, column).SkipWhile(line => !IsHeader(Clean(line.Text)))
+            : file.Lines;
+
+    private static IEnumerable<(int Number, string Text)> ReadColumn(TextTable file, int column)
+    {
+        using var rows = file.Open([]);
+        while (rows.Read())
+        {
+            yield return (rows.Line, rows[column].ToString());
+        }
+    }
 
     private static string Clean(string line) =>
         CleanText.Clean(line.Split('#', 2)[0])?.Trim('"', ',', ';', ' ') ?? "";

@@ -118,6 +118,8 @@ public sealed class LookupFileTests
     [InlineData(CardRanges, "bin,country,bank\n41,GB,\"A\n42,DE,B\n", "Line 2: a quotation mark")]
     [InlineData(DisposableDomains, "trash.example\ncom", "Line 2 is not a domain")]
     [InlineData(DisposableDomains, "<html>Not found</html>", "Line 1 is not a domain")]
+    [InlineData(DisposableDomains, "id,domain\n1,trash.example\n2,com", "Line 3 is not a domain")]
+    [InlineData(CardRanges, "bin,country\n41,GB\n#REF!,DE", "Line 3: \"#REF!\" is not a prefix")]
     [InlineData(IpProxies, "bin,country\n41,GB", "not a MaxMind database")]
     public Task A_bad_file_is_rejected_with_its_cause(string name, string text, string cause) =>
         RejectAsync(name, Encoding.UTF8.GetBytes(text), cause);
