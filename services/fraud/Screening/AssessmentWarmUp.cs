@@ -22,6 +22,7 @@ internal static class AssessmentWarmUp
         var id = Guid.NewGuid();
         var body = JsonElement.Parse($$"""
             {"paymentId": "{{id}}", "customerId": "{{id}}", "deviceId": "{{id}}", "cardFingerprint": "{{id}}",
+             "phone": "+44 7700 900123", "shippingAddress": "Flat 2, 1 High St, LS1 4AB",
              "ip": "192.0.2.1", "email": "{{id}}@example.com", "amount": 100, "currency": "{{currency}}"}
             """);
 

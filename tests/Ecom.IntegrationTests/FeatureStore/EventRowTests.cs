@@ -17,6 +17,13 @@ public sealed class EventRowTests(FeatureStoreFixture fixture) : IClassFixture<F
 {
     private static readonly DateTimeOffset _now = FeatureStoreFixture.Now;
 
+    // No feature of the feature store reads these, so it keeps no copy of them.
+    private static readonly string[] _onlyForFraud =
+    [
+        "Mailbox", "Phone", "NormalizedBillingAddress", "NormalizedShippingAddress", "EmailIsDisposable", "IpIsProxy",
+        "IsNewBuyer", "IsFamiliar", "IsBlocked",
+    ];
+
     [Fact]
     public async Task Every_event_property_round_trips_through_insert_and_copy()
     {
@@ -133,7 +140,8 @@ public sealed class EventRowTests(FeatureStoreFixture fixture) : IClassFixture<F
     private static ShopEvent Populated(int line)
     {
         var shopEvent = Bare(line);
-        foreach (var property in typeof(ShopEvent).GetProperties().Where(property => property.CanWrite))
+        foreach (var property in typeof(ShopEvent).GetProperties()
+            .Where(property => property.CanWrite && !_onlyForFraud.Contains(property.Name)))
         {
             object? value = property.PropertyType switch
             {
