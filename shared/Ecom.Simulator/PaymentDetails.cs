@@ -11,7 +11,7 @@ internal static class PaymentDetails
 
     private static readonly string[] _countries = ["US", "US", "LT", "LT", "NL", "ES", "RO", "TR", "BR", "IN"];
 
-    /// <summary>Gives some genuine payers a foreign card, a gift card, or a new device, connection or address.</summary>
+    /// <summary>Gives some customers a foreign card, a gift card, or a new device, connection or address.</summary>
     public static Payer Vary(Payer payer, Device device, string orderId)
     {
         var (card, order) = (new RandomStream(0, "issuer" + payer.Card.Fingerprint), new RandomStream(0, orderId));

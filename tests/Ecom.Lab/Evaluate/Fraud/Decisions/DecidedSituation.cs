@@ -51,7 +51,7 @@ internal sealed record DecidedPayment(
     [JsonIgnore]
     public StagedPayment Staged { get; init; } = null!;
 
-    /// <summary>Whether it was held, blocked or failed a step-up. A decline or a passed step-up is not a stop.</summary>
+    /// <summary>Whether it was held, blocked or failed a step-up. A decline is not a stop.</summary>
     [JsonIgnore]
     public bool IsStopped => Decision != "Allow" || (SteppedUp && Bank.ThreeDsResult == "failed");
 
