@@ -23,10 +23,11 @@ internal static class GradedRules
         "coalesce(shipping_address_differs_from_billing, shipping_country_differs_from_billing)";
 
     private const string Elsewhere = $"{ShippingDiffers} >= 1";
+    private const string ToBilling = "shipping_address_differs_from_billing == 0";
 
     // A thief gains only if the goods reach someone other than the cardholder.
     private const string Diverted = $"({Elsewhere} or {GiftCards})";
-    private const string ToCardholder = $"(address_check == \"match\" and {ShippingDiffers} == 0 and not {GiftCards})";
+    private const string ToCardholder = $"(address_check == \"match\" and {ToBilling} and not {GiftCards})";
 
     private const string TrustedAddress = "shipping_address in list(\"trusted_addresses\")";
     private const string TrustedDevice = "device in list(\"trusted_devices\")";
@@ -36,7 +37,7 @@ internal static class GradedRules
     private const string Newcomer = $"{NewBuyer} and not mailbox_failures_1h >= 2";
 
     // When the banks decline returning customers too, declines say little.
-    private const string NoOutage = "max(0, 1 - 2 * coalesce(shop_outage, 0))";
+    private const string NoOutage = "min(1, max(0, 1.6 - 3 * coalesce(shop_outage, 0)))";
 
     /// <summary>The kind of each list that the rules read. A shop creates those that it needs.</summary>
     public static IReadOnlyDictionary<string, string> Lists { get; } = new Dictionary<string, string>
@@ -89,13 +90,14 @@ internal static class GradedRules
         ["device_many_cards"] = Count(
             "sharing",
             $"{CardsOrBuyers("device")} - {Household("device")}",
-            $"if({Authenticated}, if({Diverted}, 6, 2), if({ToCardholder} and device_payments_10m < 4, 2, 11))",
+            $"if({Authenticated}, if({Diverted}, 6, 2), if({ToCardholder} and device_payments_10m < 4"
+            + $" and {Size} >= 0.15, 2 + log(max(1, {Size})) + is_night, 11))",
             "A shared device.",
             $"not {TrustedDevice}",
             Strangers("device")),
         ["address_many_cards"] = Count(
             "sharing",
-            $"{CardsOrBuyers("address")} - if({Elsewhere} or address_check_failed >= 1, 0, 0.7)",
+            $"{CardsOrBuyers("address")} - if({ToBilling} and not address_check_failed >= 1, 0.7, 0)",
             $"if({ToCardholder}, 1.5, if({Authenticated}, 3.5, 9))",
             "A shared delivery address.",
             $"not {TrustedAddress}",
@@ -115,8 +117,8 @@ internal static class GradedRules
             $"not ({TrustedIp} or {TrustedDevice})",
             Strangers("ip"),
             slope: 4),
-        ["network_many_cards"] = Crowd("network", "Many cards from one network."),
-        ["bin_many_cards"] = Crowd("card_range", "Many cards of one range."),
+        ["network_many_cards"] = Crowd("network", Diverted, "Many cards from one network."),
+        ["bin_many_cards"] = Crowd("card_range", $"{Diverted} or {Abroad}", "Many cards of one range."),
         ["shop_many_gift_cards"] = Count("sharing", "shop_gift_payments_unusual", "2", "A run on gift cards.",
             $"{GiftCards} and card_payments_30d <= 0"),
         ["shop_many_new_buyers"] = Count("sharing", "shop_new_buyers_unusual / 2", "2.5", "A wave of new buyers.",
@@ -170,6 +172,11 @@ internal static class GradedRules
             + $" and ({GiftCards} or ({Elsewhere} and not {OwnAddress}))",
             $"min(4, 1.5 + 1.3 * log(max(1, min({Size}, coalesce(amount_over_customer_habit, {Size})))))",
             "A returning customer on a new device or connection orders gift cards, or goods to a new address."),
+        ["customer_large_amount"] = Rule(
+            "goods",
+            $"amount_over_customer_habit >= 4 and {Size} >= 2 and (device_known_days < 2 or card_known_days < 2)",
+            "min(2.5, log(amount_over_customer_habit))",
+            "With a new device or card, the customer pays {value} times their usual amount."),
         ["order_sent_elsewhere"] = Rule(
             "goods",
             $"{Elsewhere} and ({NewBuyer} or card_known_days < 1) and not {TrustedAddress}",
@@ -207,7 +214,8 @@ internal static class GradedRules
             "The goods go to the billing address, which the bank has confirmed."),
         ["trust_returning_customer"] = Rule(
             null,
-            $"{OwnDevice} or (({OwnAddress} or {OwnCard}) and not {Diverted})",
+            $"{OwnDevice} or (({OwnAddress} or {OwnCard}) and not {Diverted}"
+            + $" and ({ShippingDiffers} == 0 or is_missing(device)))",
             $"-min(if({OwnCard}, 2.5, 1), 1 + 0.7 * log(1 + coalesce(customer_settled_payments, 0)))",
             "The customer has paid with this device, card or address before, without a fraud."),
         ["trust_known_place"] = Rule(
@@ -237,12 +245,12 @@ internal static class GradedRules
         NoOutage);
 
     // Volume alone is what a campaign brings, so it counts only beside something that a thief would do.
-    private static RuleOptions Crowd(string identifier, string text) => Count(
+    private static RuleOptions Crowd(string identifier, string sign, string text) => Count(
         "sharing",
         $"{identifier}_cards_unusual",
         $"if({Size} < 0.1, 5.8, 2)",
         text,
-        $"({Diverted} or ({Size} < 0.1 and {NewBuyer}))"
+        $"({sign} or ({Size} < 0.1 and {NewBuyer}))"
         + $" and not ({Authenticated} or {OwnDevice} or {TrustedIp} or {TrustedDevice})",
         Strangers("ip"),
         slope: 4);

@@ -47,6 +47,7 @@ public sealed class RuleMatchingTests
     public void Default_rules_can_match() => Assert.All(DefaultRules.Create().Values, rule =>
     {
         Assert.Empty(FindProblems(rule.When));
+        Assert.Empty(RuleMatching.Validate(CompiledCondition.CompilePoints(rule.Points ?? "0").Rule!, _lists));
         Assert.Empty(RuleMatching.Validate(rule.Text));
     });
 
