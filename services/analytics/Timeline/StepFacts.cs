@@ -137,6 +137,9 @@ internal sealed record PaymentFacts
     /// <summary>Whether the checkout was asked for 3-D Secure and has not reported a result.</summary>
     public bool StepUp { get; init; }
 
+    /// <summary>The probability of fraud, from 0 to 1. Null in decisions from earlier releases.</summary>
+    public double? Probability { get; init; }
+
     /// <summary>The risk score, from 0 to 1.</summary>
     public double Score { get; init; }
 

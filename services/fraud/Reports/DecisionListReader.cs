@@ -24,7 +24,8 @@ internal sealed class DecisionListReader(NpgsqlDataSource database, TimeProvider
         """;
 
     public static readonly SortFields<string> SortFields = new(
-        ("time", "attempted_at"), ("amount", "base_amount"), ("score", "score"));
+        ("time", "attempted_at"), ("amount", "base_amount"), ("score", "score"),
+        ("probability", "coalesce((risk ->> 'probability')::float8, score)"));
 
     private const string Columns = $"""
         payment_id, order_id, customer_id, amount, currency, base_amount, decision, score, attempted_at, succeeded,

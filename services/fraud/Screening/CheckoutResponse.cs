@@ -7,9 +7,16 @@ namespace Ecom.Fraud.Screening;
 /// <summary>What a checkout should do. Only one that sent <c>canStepUp</c> gets StepUp.</summary>
 internal enum CheckoutDecision
 {
+    /// <summary>Take the payment.</summary>
     Allow = FraudDecision.Allow,
+
+    /// <summary>Hold the order for review.</summary>
     Review = FraudDecision.Review,
+
+    /// <summary>Decline the payment.</summary>
     Block = FraudDecision.Block,
+
+    /// <summary>Ask for 3-D Secure, and report the result.</summary>
     StepUp,
 }
 

@@ -61,8 +61,10 @@ public sealed class BankResultTests(BankResultFixture fixture) : IClassFixture<B
 
         Assert.Equal(decision, await ReportAsync(JsonNode.Parse(result)!));
 
-        var listed = Assert.Single((await GetAsync($"/v1/decisions?search={_id}&stepUp={state}")).AsArray());
+        var listed = (await GetAsync($"/v1/decisions?search={_id}&stepUp={state}&sort=probability")).AsArray().Single();
         Assert.Equal(alerts, listed!["caseId"] is not null);
+        var events = (await GetAsync($"/v1/payment-events?customer={_id}")).AsArray();
+        Assert.Equal((double)listed["probability"]!, (double)events[0]!["probability"]!);
     }
 
     [Fact]

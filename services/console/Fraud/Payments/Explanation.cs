@@ -42,8 +42,8 @@ public sealed record FeatureSentence(string Name, string Subject, string Text);
 /// <summary>A rule or a feature of the model, with its weight or its contribution to the log-odds.</summary>
 public sealed record Reason(string Code, string Text, double? Weight, double? Contribution)
 {
-    /// <summary>The weight of a rule, or the share of the odds that the reason adds or removes.</summary>
-    public double Strength => Weight ?? 1 - Math.Exp(-Math.Abs(Contribution ?? 0));
+    /// <summary>The weight of a rule, or the contribution on a scale that ends at a factor of 100.</summary>
+    public double Strength => Weight ?? Math.Min(1, Math.Abs(Contribution ?? 0) / Math.Log(100));
 
     /// <summary>Names the rule, list or model behind a reason code.</summary>
     public static string NameSource(string code) => code.Split(':') switch
