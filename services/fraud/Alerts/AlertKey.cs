@@ -28,7 +28,10 @@ internal static class AlertKey
         var code = reasons.Count == 0 ? NoReason
             : reasons[0].Code.StartsWith(ModelReasons.Prefix, StringComparison.Ordinal) ? Model
             : reasons[0].Code;
-        var preferred = code is NoReason or Model ? FindConfigured(code, entities) : FindKind(reasons[0], entities);
+
+        // A rule about the whole shop also flags bystanders. With alerts of their own, they can be decided one by one.
+        var named = code is NoReason or Model ? null : FindKind(reasons[0], entities);
+        var preferred = named is null or "shop" ? FindConfigured(code, entities) : named;
         foreach (var kind in _kinds.Prepend(preferred ?? _kinds[0]))
         {
             if (GetId(payment, kind) is { } id)
@@ -63,7 +66,7 @@ internal static class AlertKey
         FindConfigured(reason.Code, entities)
         ?? reason.Code.Replace(ModelReasons.Prefix, "", StringComparison.Ordinal).Split('_') switch
         {
-            ["card", "bin", ..] => "bin",
+            ["card", "bin" or "range", ..] => "bin",
             ["address", "check", ..] or ["email", "domain", ..] => null,
             [("customer" or "card" or "device" or "ip" or "email" or "phone" or "address" or "bin") and var kind, ..] =>
                 kind,

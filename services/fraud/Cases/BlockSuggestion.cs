@@ -25,7 +25,8 @@ internal sealed record BlockSuggestion
 
     /// <summary>
     /// Why a block could hit a genuine customer: account_owner (the account used the value before the fraud), shared
-    /// (other customers use it) or cardholder (the bank confirmed the address). Null if nothing suggests that.
+    /// (other customers use it), cardholder (the bank confirmed the address) or surge (its payments only resemble an
+    /// attack on the whole shop). Null if nothing suggests that.
     /// </summary>
     public required string? Warning { get; init; }
 

@@ -19,13 +19,15 @@ internal sealed class BlockSuggestionReader(NpgsqlDataSource database, TimeProvi
         set local enable_seqscan = off;
         set local jit = off;
         with flagged as materialized (
-            select payment_id, customer_id, card_hash, device_id, texts, attempted_at from decisions d
+            select payment_id, customer_id, card_hash, device_id, texts, attempted_at, succeeded is not false and 0 < (
+                select count(*) from case_links where payment_id = d.payment_id and key = 'shop:shop') as is_surge
+            from decisions d
             where payment_id = any(array(
                 select p.payment_id from alerts join alert_payments p using (alert_id) where case_id = @caseId))
                 and {Label} is not false
         ), used as (
             select entity, value, min(hint) as hint, min(payment_id) as payment_id, count(*)::integer as payments,
-                array_remove(array_agg(distinct exact), null) || value as forms,
+                array_remove(array_agg(distinct exact), null) || value as forms, bool_and(is_surge) as is_surge,
                 bool_or(entity = 'shipping_address' and texts ->> 'address_check' = 'match'
                     and value in (texts ->> 'billing_address', texts ->> 'normalized_billing_address')) as is_verified,
                 (select min(list) from list_entries e join lists on name = list
@@ -46,7 +48,7 @@ internal sealed class BlockSuggestionReader(NpgsqlDataSource database, TimeProvi
         )
         select entity, value, hint, payment_id, payments, list, other_payments,
             case when is_owners then 'account_owner' when is_shared or other_payments >= 5 then 'shared'
-                when is_verified then 'cardholder' end as warning
+                when is_verified then 'cardholder' when is_surge then 'surge' end as warning
         from used
         cross join lateral (
             select count(*)::integer as other_payments, bool_or(is_genuine) as is_shared,

@@ -33,7 +33,7 @@ internal static class CaseWriter
             update alerts set case_id = @into where case_id = any(@others);
             update cases set linked_by = @LinkedBy
             where case_id = @into and @LinkedBy::text <> 'customer'
-                and (linked_by is null or cardinality(@others) > 0);
+                and (linked_by is null or linked_by <> 'shop' and (@LinkedBy = 'shop' or cardinality(@others) > 0));
             """;
 
         var found = await connection.QueryAsync<(Guid CaseId, long Position, bool IsUntouched)>(

@@ -1,3 +1,4 @@
+using Dapper;
 using Ecom.Fraud.Api;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Payments;
@@ -27,17 +28,15 @@ internal sealed class ClearanceStore(NpgsqlDataSource database, IOptions<FraudOp
             where (@Active::boolean is null or @Active = ({IsActive}))
                 and (@Customer::text is null or holder = 'customer:' || @Customer)
                 and (@Identifier::text is null or payment_id = any({IdentifierQuery.Payments}))
+                and (@Payments::text[] is null or payment_id = any(@Payments))
                 and (@CaseId::uuid is null or payment_id = any(array(
                     select p.payment_id from alerts join alert_payments p using (alert_id) where case_id = @CaseId)))
             """;
 
-        var now = clock.GetUtcNow();
+        var arguments = new DynamicParameters(filter);
+        arguments.AddDynamicParams(new { offset, limit, now = clock.GetUtcNow() });
         return database.ReadPageAsync<Clearance>(
-            Columns,
-            Matching,
-            "created_at desc, clearance_id",
-            new { filter.Active, filter.Customer, filter.CaseId, filter.Identifier, offset, limit, now },
-            cancellation);
+            Columns, Matching, "created_at desc, clearance_id", arguments, cancellation);
     }
 
     /// <summary>Clears each buyer and card among the payments, in the current transaction.</summary>

@@ -1,3 +1,4 @@
+using Ecom.Fraud.Clearances;
 using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Storage.Audit;
@@ -7,7 +8,7 @@ using Npgsql;
 namespace Ecom.Fraud.Privacy;
 
 /// <summary>Reads the payments of a customer, including those that only this service has received.</summary>
-internal sealed class CustomerExportStore(NpgsqlDataSource database)
+internal sealed class CustomerExportStore(NpgsqlDataSource database, ClearanceStore clearances)
 {
     /// <summary>Returns the data and records the export, or returns null if there is none.</summary>
     public async Task<CustomerExport?> ExportAsync(string id, CancellationToken cancellation)
@@ -27,20 +28,24 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database)
         }
 
         var payments = await CountedPaymentReader.ReadManyAsync(connection, [.. ids], cancellation);
+        var (cleared, _) = await clearances.ListAsync(new(Payments: [.. ids]), 0, int.MaxValue, cancellation);
         await connection.AuditAsync($"customer:{id}", null, null, cancellation);
         return new CustomerExport(
             id,
             [
                 .. payments.OrderBy(one => one.At)
                     .Select(one => new CustomerPayment(one.Id, one.At, one.Amount, one.Texts, late[one.Id])),
-            ]);
+            ],
+            [.. cleared.Select(clearance => clearance with { CreatedBy = "" })]);
     }
 }
 
 /// <summary>The payment data stored about a customer.</summary>
 /// <param name="CustomerId">The customer's current id.</param>
 /// <param name="Payments">The payments, oldest first.</param>
-internal sealed record CustomerExport(string CustomerId, IReadOnlyList<CustomerPayment> Payments);
+/// <param name="Clearances">The clearances, newest first, without the names of the analysts.</param>
+internal sealed record CustomerExport(
+    string CustomerId, IReadOnlyList<CustomerPayment> Payments, IReadOnlyList<Clearance> Clearances);
 
 /// <summary>A payment in a customer's export.</summary>
 /// <param name="PaymentId">The payment.</param>

@@ -1,8 +1,10 @@
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Cases;
 using Ecom.Fraud.Clearances;
+using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Reports;
+using Ecom.Fraud.Screening;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
@@ -20,6 +22,25 @@ public sealed partial class FraudPlanTests
         from alerts;
         update cases set closed_at = opened_at where state = 'closed';
         """;
+
+    [Fact]
+    public async Task A_new_alert_does_not_scan_the_open_cases()
+    {
+        // So few that a scan in order looks like the cheapest way to find the oldest match.
+        await RunAsync($"""
+            truncate cases cascade;
+            insert into cases (case_id, dedup_base, customer_id, device_id, opened_at, changed_at)
+            select gen_random_uuid(), i, i, i, now(), now() from generate_series(1, {MaxRows} + 500) as i;
+            analyze cases
+            """);
+        await RefreshCachesAsync();
+        var listed = FraudFixture.Payment("next", "c40", "other", _now);
+
+        await AssertCheapAsync<FraudEngine>(async decisions =>
+            Assert.NotNull((await decisions.DecideAsync(listed, Arrival.Request, default)).AlertId));
+        await AssertCheapAsync<FraudEngine>(async engine => Assert.NotNull(await engine.ReviseAsync(
+            $"p{(2 * Many) - 5}", new() { ThreeDsResult = "authenticated" }, Arrival.Request, default)));
+    }
 
     [Fact]
     public async Task Verdicts_and_searches_read_only_their_own_payments()

@@ -301,25 +301,6 @@ public sealed partial class FraudPlanTests(Backends backends) : PlanTests(backen
         AssertCheapAsync<BaselineStore>(store => store.LearnAsync(_now.AddDays(28), default));
 
     [Fact]
-    public async Task A_new_alert_does_not_scan_the_open_cases()
-    {
-        // So few that a scan in order looks like the cheapest way to find the oldest match.
-        await RunAsync($"""
-            truncate cases cascade;
-            insert into cases (case_id, dedup_base, customer_id, device_id, opened_at, changed_at)
-            select gen_random_uuid(), i, i, i, now(), now() from generate_series(1, {MaxRows} + 500) as i;
-            analyze cases
-            """);
-        await RefreshCachesAsync();
-        var listed = FraudFixture.Payment("next", "c40", "other", _now);
-
-        await AssertCheapAsync<FraudEngine>(async decisions =>
-            Assert.NotNull((await decisions.DecideAsync(listed, Arrival.Request, default)).AlertId));
-        await AssertCheapAsync<FraudEngine>(async engine => Assert.NotNull(await engine.ReviseAsync(
-            $"p{(2 * Many) - 5}", new() { ThreeDsResult = "authenticated" }, Arrival.Request, default)));
-    }
-
-    [Fact]
     public async Task Deciding_a_payment_does_not_scan_other_payments()
     {
         await RefreshCachesAsync();

@@ -30,6 +30,20 @@ public sealed partial class VerdictTests
     }
 
     [Fact]
+    public async Task A_bystander_of_a_shop_wide_attack_can_be_cleared_and_is_not_blocked_by_default()
+    {
+        var attack = await shop.PayAsync("shop_many", new { cardFingerprint = $"tested-{_id}", succeeded = false });
+        var known = await shop.PayAsync("shop_many", Buyer);
+        await shop.PayAsync("shop_many", new { deviceId = _id });
+        await shop.PostAsync($"alerts/{known["alertId"]}/resolve", new { outcome = Genuine });
+
+        var offered = await shop.GetAsync($"cases/{await shop.CloseAsync(attack, Confirmed)}/block-suggestions");
+
+        Assert.Equal(["card ", "device surge"], Read(offered, "entity", "warning"));
+        Assert.False(await IsFlaggedAsync("shop_many", Buyer));
+    }
+
+    [Fact]
     public async Task Concurrent_payments_of_a_surge_end_in_one_case()
     {
         await Task.WhenAll(Enumerable.Range(0, 30).Select(at => shop.PayAsync("odd", new { customerId = _id + at })));

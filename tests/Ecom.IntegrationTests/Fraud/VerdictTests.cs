@@ -106,6 +106,7 @@ public sealed partial class VerdictTests(VerdictFixture shop) : IClassFixture<Ve
 
         await shop.First.Services.GetRequiredService<MergeStore>().MergeAsync(_id, current, default);
         Assert.False(await IsFlaggedAsync("bin_many", Buyer, new { customerId = current }));
+        Assert.Single((await shop.GetAsync($"customers/{current}/export"))["clearances"]!.AsArray());
         var erased = new CustomerErased
         {
             EventId = Guid.NewGuid(),

@@ -42,8 +42,8 @@ public sealed record FraudCase(
     public long? Amount => AmountAtRisk?.BaseAmount;
 
     public string Title =>
-        RingCustomers is { } size && Payments > 1 ? $"Ring of {size} customers"
-        : LinkedBy == "shop" ? "Surge of similar payments"
+        LinkedBy == "shop" ? "Surge of similar payments"
+        : RingCustomers is { } size && Payments > 1 ? $"Ring of {size} customers"
         : LinkedBy is not null ? $"Same {NameIdentifier(LinkedBy)}"
         : CustomerId is not null ? $"Customer {CustomerId}"
         : DeviceId is not null ? $"Device {DeviceId}"
