@@ -122,12 +122,13 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
     private static async Task<ILookup<string, Row>> ReadAsync(
         NpgsqlConnection connection, CaseLink[] links, DateTimeOffset before, int limit, CancellationToken cancellation)
     {
+        // With "key = wanted", PostgreSQL expects few rows and would sort all those of a common key.
         const string Sql = """
             select wanted as key, is_cause, at, case_id, reason_codes
             from unnest(@keys) as wanted
             cross join lateral (
-                select payment_id, is_cause, at from case_links where key = wanted and at < @before
-                order by at desc limit @limit) as link
+                select payment_id, is_cause, at from case_links where key >= wanted and (key, at) < (wanted, @before)
+                order by key desc, at desc limit @limit) as link
             cross join lateral (
                 select case_id, reason_codes, state from alert_payments p join alerts using (alert_id)
                 where p.payment_id = link.payment_id limit 1) as alert
