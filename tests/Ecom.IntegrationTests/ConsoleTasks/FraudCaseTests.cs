@@ -22,7 +22,7 @@ public sealed class FraudCaseTests(DemoShop shop)
 
         await link.ClickAsync();
         await tab.SeeAsync("£40.00 at risk in 4 payments");
-        await tab.SeeAsync("Rule, weight 0.90", tab.Card("Why it was flagged"));
+        await tab.SeeAsync("is on the list ring_block", tab.Card("Why it was flagged"));
         await Expect(tab.Card("Payments").Locator("tbody tr")).ToHaveCountAsync(4);
         await Expect(tab.Card("Other payments").Locator("tbody tr")).ToHaveCountAsync(2);
         await tab.Page.Keyboard.PressAsync("a");
@@ -126,7 +126,7 @@ public sealed class FraudCaseTests(DemoShop shop)
         await tab.Row("Blocked").GetByRole(AriaRole.Link).First.ClickAsync();
 
         await tab.SeeAsync("Blocked payment of £10.00");
-        await tab.SeeAsync("6 new customers of a day share devices", tab.Card("Reasons"));
+        await tab.SeeAsync("is on the list ring_block", tab.Card("Reasons"));
         await tab.SeeAsync("New customer.", tab.Card("What was known"));
         await tab.CheckLayoutAsync("fraud-payment");
         await tab.Button("Set outcome").ClickAsync();
@@ -169,7 +169,7 @@ public sealed class FraudCaseTests(DemoShop shop)
         await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/results");
         await tab.CheckLayoutAsync("fraud-results");
 
-        await tab.Row("Ring farm").GetByRole(AriaRole.Link).Last.ClickAsync();
+        await tab.Row("List ring_block").GetByRole(AriaRole.Link).Last.ClickAsync();
 
         await Expect(tab.Row(ring.Name)).ToContainTextAsync("Blocked");
     }
