@@ -31,6 +31,8 @@ public sealed class FraudCounterTests(DemoShop shop)
         await AssessAsync("second");
         await tab.Row($"counter(\"{_name}\")").GetByText("Delete").ClickAsync();
         await tab.SubmitAsync();
+        await tab.Row($"field(\"{_name}\")").GetByText("Delete").ClickAsync();
+        await tab.SubmitAsync();
         await tab.GoToAsync($"/fraud/payments/{_name}-second");
         await Expect(tab.Card("Your fields and counters")).ToContainTextAsync("<b>SALE</b>");
         await Expect(tab.Card("Your fields and counters")).ToContainTextAsync("2,468");

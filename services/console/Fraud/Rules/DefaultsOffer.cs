@@ -22,7 +22,10 @@ internal sealed record DefaultsOffer(
 
 internal sealed record OfferedRule(string Code, OfferedDefinition Rule);
 
-internal sealed record OfferedDefinition(string When, double Weight, string? Points, string Action);
+internal sealed record OfferedDefinition(string When, double Weight, string? Points, string Action, string Text)
+{
+    public string Strength => Points ?? Format.Number(Weight, 2);
+}
 
 internal sealed record RuleComparison(
     DateTimeOffset? From,

@@ -29,7 +29,7 @@ public sealed partial record RuleVersion(
     public string Address => Links.Escape($"/fraud/rules/{Code}?version={Version}");
 
     /// <summary>The reason, with a gap in place of each value that a payment fills in.</summary>
-    public string Summary => Placeholder().Replace(Text, "[…]");
+    public string Summary => Summarize(Text);
 
     public bool AwaitsApproval => State is "draft" or "shadow";
 
@@ -40,6 +40,8 @@ public sealed partial record RuleVersion(
         "draft" => ("Draft", Tone.Warning),
         _ => ("Disabled", Tone.Neutral),
     };
+
+    public static string Summarize(string text) => Placeholder().Replace(text, "[…]");
 
     /// <summary>Names the author of a change, which is the configuration for default rules.</summary>
     public static string? GetActor(string? name) => name == "configuration" ? "Default settings" : name;
