@@ -20,6 +20,9 @@ internal sealed class DecisionStore(
     CounterCache counters,
     TimeProvider clock)
 {
+    private const string Merged = "select merged_id, customer_id from merged_customers where merged_id = any($1)";
+    private const string Decided = $"select {DecisionRow.Columns} from decisions where payment_id = any($1)";
+
     /// <summary>Returns a stored decision, or null if the payment never arrived or its customer was erased.</summary>
     public async Task<Decision?> FindAsync(string paymentId, CancellationToken cancellation)
     {
@@ -77,9 +80,6 @@ internal sealed class DecisionStore(
     private async Task<Dictionary<string, string>> TryLoadAsync(
         NpgsqlConnection connection, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
-        const string Merged = "select merged_id, customer_id from merged_customers where merged_id = any($1)";
-        const string Decided = $"select {DecisionRow.Columns} from decisions where payment_id = any($1)";
-
         var byId = round.ToDictionary(pending => pending.Payment.PaymentId);
         foreach (var pending in round)
         {
