@@ -17,6 +17,7 @@ internal static class DefaultRules
         ["card_testing"] = "device_card_testing",
         ["network_card_testing"] = "network_declines",
         ["shop_card_testing"] = "shop_declines",
+        ["ring_growth"] = "ring_new_accounts",
         ["card_shared"] = "card_many_buyers",
         ["address_cards_7d"] = "address_many_cards",
         ["account_takeover"] = "customer_takeover",

@@ -29,6 +29,10 @@ internal static class GradedRules
     private const string Diverted = $"({Elsewhere} or {GiftCards})";
     private const string ToCardholder = $"(address_check == \"match\" and {ToBilling} and not {GiftCards})";
 
+    // A card that is reused in a ring with at most two cards for every three customers.
+    private const string FewCards =
+        "(card_buyers_30d_with_this >= 2 and ring_cards_with_this * 3 <= ring_customers_with_this * 2)";
+
     private const string TrustedAddress = "shipping_address in list(\"trusted_addresses\")";
     private const string TrustedDevice = "device in list(\"trusted_devices\")";
     private const string TrustedIp = "ip in list(\"trusted_ips\")";
@@ -48,7 +52,7 @@ internal static class GradedRules
     };
 
     public static IEnumerable<KeyValuePair<string, RuleOptions>> Create() =>
-        [.. KnownFrauds(), .. BankChecks(), .. Sharing(), .. Declines(), .. Orders(), .. Trust()];
+        [.. KnownFrauds(), .. BankChecks(), .. Sharing(), .. Bursts(), .. Declines(), .. Orders(), .. Trust()];
 
     // A misused account or device returns to its owner, so its evidence fades. A stolen card stays stolen.
     private static Dictionary<string, RuleOptions> KnownFrauds() => new()
@@ -117,12 +121,23 @@ internal static class GradedRules
             $"not ({TrustedIp} or {TrustedDevice})",
             Strangers("ip"),
             slope: 4),
+    };
+
+    private static Dictionary<string, RuleOptions> Bursts() => new()
+    {
+        ["ring_new_accounts"] = Rule(
+            "sharing",
+            $"ring_new_customers_1d_with_this >= 3 and ({FewCards} or ({Abroad} and not billing_country == ip_country))"
+            + $" and not ({Authenticated} or {ToCardholder} or {TrustedDevice} or {TrustedIp}"
+            + $" or (address_buyers_30d_with_this >= 2 and not {Diverted}))",
+            $"if({FewCards}, min(7, 1 + ring_new_customers_1d_with_this), 1.5) * {Strangers("ip")}",
+            "{value} new customers of one day share devices, cards or an IP address."),
         ["network_many_cards"] = Crowd("network", Diverted, "Many cards from one network."),
         ["bin_many_cards"] = Crowd("card_range", $"{Diverted} or {Abroad}", "Many cards of one range."),
         ["shop_many_gift_cards"] = Count("sharing", "shop_gift_payments_unusual", "2", "A run on gift cards.",
             $"{GiftCards} and card_payments_30d <= 0"),
         ["shop_many_new_buyers"] = Count("sharing", "shop_new_buyers_unusual / 2", "2.5", "A wave of new buyers.",
-            $"{NewBuyer} and {Abroad} and not {Authenticated}"),
+            $"shop_new_buyers_10m >= 5 and {NewBuyer} and {Abroad} and not {Authenticated}"),
         ["card_many_orders"] = Count(
             "sharing",
             "card_purchases_unusual",
@@ -148,16 +163,14 @@ internal static class GradedRules
         ["customer_declines"] = Declined("customer", "A customer whose payments keep failing."),
         ["mailbox_declines"] = Declined("mailbox", "A mailbox whose payments keep failing."),
         ["device_declines"] = Declined("device", "A device whose payments keep failing."),
-        ["network_declines"] = Count("declines", "network_failures_unusual", $"if({Authenticated}, 2, 8)",
-            "Possible card testing from one network.", Newcomer, NoOutage, slope: 4),
-        ["bin_declines"] = Count("declines", "card_range_failures_unusual", $"if({Authenticated}, 2, 8)",
-            "Possible card testing in one range.", Newcomer, NoOutage, slope: 4),
+        ["network_declines"] = Testing("network", "Possible card testing from one network."),
+        ["bin_declines"] = Testing("card_range", "Possible card testing in one range."),
         ["shop_declines"] = Count(
             "declines",
             "shop_failures_unusual",
             $"if(not {Authenticated} and ({Size} < 0.4 or shop_failures_10m >= 0.75 * shop_payments_10m), 6, 2)",
             "Possible card testing across the shop.",
-            Newcomer,
+            $"{Newcomer} and (shop_failures_10m >= 3 or ({Size} < 0.1 and shop_failures_3h >= 3))",
             NoOutage,
             slope: 6),
     };
@@ -243,6 +256,16 @@ internal static class GradedRules
         text,
         $"not {TrustedDevice}",
         NoOutage);
+
+    // Bystanders share a network or card range, so its declines count only while they last.
+    private static RuleOptions Testing(string identifier, string text) => Count(
+        "declines",
+        $"{identifier}_failures_unusual",
+        $"if({Authenticated}, 2, 8)",
+        text,
+        $"{Newcomer} and {identifier}_failures_3h >= 1",
+        NoOutage,
+        slope: 4);
 
     // Volume alone is what a campaign brings, so it counts only beside something that a thief would do.
     private static RuleOptions Crowd(string identifier, string sign, string text) => Count(

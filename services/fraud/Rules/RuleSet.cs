@@ -12,6 +12,9 @@ internal sealed class RuleSet
     // The log-odds of fraud before any evidence: one payment in 400.
     private const double Prior = -6;
 
+    // Evidence is never quite independent, so points give at most 99 %.
+    private const double MaxLogOdds = 4.6;
+
     private readonly PreparedRule[] _rules;
     private readonly RuleSetContent _content;
 
@@ -123,7 +126,8 @@ internal sealed class RuleSet
             Reasons = [.. reasons.OrderBy(reason => reason.Contribution < 0)],
             Action = action,
             Points = points,
-            Probability = LogOdds.ToProbability(innocence < 1 ? LogOdds.From(score) + offset : Prior + points),
+            Probability = LogOdds.ToProbability(
+                innocence < 1 ? LogOdds.From(score) + offset : Math.Min(MaxLogOdds, Prior + points)),
             Threshold = LogOdds.ToProbability(LogOdds.From(ReviewAt) + offset),
         };
     }

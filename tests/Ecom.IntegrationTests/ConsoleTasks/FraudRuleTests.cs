@@ -64,6 +64,25 @@ public sealed class FraudRuleTests(DemoShop shop)
     }
 
     [Fact]
+    public async Task A_rule_can_have_points_and_a_group()
+    {
+        await _analyst.PostAsync("fraud", "/v1/rules", Draft);
+        await using var tab = await shop.OpenAsync(Roles.Fraud, $"/fraud/rules/{_name}?edit=true");
+        await tab.Page.GetByLabel("Strength").SelectOptionAsync("points");
+        await tab.FillAsync("Points", "log(amont)");
+        await tab.FillAsync("Group", "Known devices");
+        await tab.Button("Save draft").ClickAsync();
+        await tab.SeeAsync("Did you mean 'amount'?");
+        await tab.CheckLayoutAsync("fraud-rule-points");
+        await tab.FillAsync("Points", "log(amount)");
+        await tab.Button("Save draft").ClickAsync();
+
+        await tab.SeeAsync("log(amount)", tab.Card("Version 2"));
+        var rule = (await _analyst.GetAsync("fraud", $"/v1/rules/{_name}/versions/2"))["rule"]!;
+        Assert.Equal(("known_devices", "Score"), ((string?)rule["group"], (string?)rule["action"]));
+    }
+
+    [Fact]
     public async Task An_edit_becomes_a_new_version_that_can_be_rolled_back()
     {
         await using var tab = await shop.OpenAsync(Roles.Fraud, $"/fraud/rules/{_name}");

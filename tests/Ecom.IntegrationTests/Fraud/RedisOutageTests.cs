@@ -48,14 +48,14 @@ public sealed class RedisOutageTests(Backends backends) : IClassFixture<Backends
         await PostAsync("/v1/lists/stolen/entries", new { value = "stolen", reason = "Reported" });
         var change = await Get<ChangeLogStore>().ReadNewestAsync(default);
         await Eventually.BeTrueAsync(() => Get<CurrentRules>().Snapshot.Change >= change);
-        Assert.Equal(["card_abroad", "first_use"], GetReasons(await AssessAsync("before")));
+        Assert.Equal(["first_use", "order_from_abroad"], GetReasons(await AssessAsync("before")));
         await Eventually.BeTrueAsync(async () => (bool)await _redis.ExecuteAsync("EXISTS", "fraud:g1:position"));
 
         await StopRedisAsync();
 
         var during = await AssessAsync("during");
         Assert.Equal((true, "redis_unavailable"), ((bool)during["degraded"]!, GetCause(during)));
-        Assert.Equal(["card_abroad"], GetReasons(during));
+        Assert.Equal(["order_from_abroad"], GetReasons(during));
         Assert.Null(during["features"]!["card_payments_1h"]);
         Assert.True(JsonNode.DeepEquals(during, await AssessAsync("during", succeeded: false)));
         var blocked = await AssessAsync("listed", "stolen");
