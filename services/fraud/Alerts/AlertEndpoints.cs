@@ -207,7 +207,8 @@ internal static class AlertEndpoints
     private static Task<Changed> ResolveAlert(
         Guid alertId, ResolveRequest body, AlertStore alerts, HttpContext http, CancellationToken cancellation) =>
         body.Outcome is { } outcome && Outcome.All.Contains(outcome)
-            ? ResolveAsync(alertId, new(outcome, body.Note, body.ClearForDays), body.Version, alerts, http, cancellation)
+            ? ResolveAsync(
+                alertId, new(outcome, body.Note, body.ClearForDays), body.Version, alerts, http, cancellation)
             : Invalid("outcome", $"Required: one of {string.Join(", ", Outcome.All)}.");
 
     private static Task<Changed> CloseAlert(

@@ -37,7 +37,7 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
             ? new LinkedCases(
                 [.. found.Select(one => one.CaseId).Distinct()],
                 found.FirstOrDefault().Kind,
-                links.IsShopWide ? [.. links.Identifiers, CaseLinks.Shop] : links.Identifiers)
+                links.Identifiers)
             : await FindSurgeAsync(connection, links, at, cancellation);
 
         // The first payments of an attack are flagged before the count of what they share stands out.

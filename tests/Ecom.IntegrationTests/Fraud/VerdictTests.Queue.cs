@@ -44,6 +44,16 @@ public sealed partial class VerdictTests
     }
 
     [Fact]
+    public async Task A_shop_wide_attack_does_not_take_in_a_case_that_has_its_own_cause()
+    {
+        await shop.PayAsync("odd", Buyer);
+        await shop.PayAsync("shop_many", Buyer);
+        await shop.PayAsync("shop_many");
+
+        Assert.Equal(["1", "2"], Read(await shop.GetAsync("cases/queue?sort=payments"), "payments"));
+    }
+
+    [Fact]
     public async Task Concurrent_payments_of_a_surge_end_in_one_case()
     {
         await Task.WhenAll(Enumerable.Range(0, 30).Select(at => shop.PayAsync("odd", new { customerId = _id + at })));
