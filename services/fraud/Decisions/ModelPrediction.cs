@@ -18,8 +18,8 @@ internal sealed record ModelPrediction
     public double? Anomaly { get; init; }
 
     /// <summary>
-    /// How far a model that was trained on few frauds moves the rules' estimate towards its own, from 0 to 1. Null if
-    /// it counts in full.
+    /// How far a model that was trained on few frauds moves the estimate of graded rules towards its own, from 0 to 1.
+    /// Null if it counts in full.
     /// </summary>
     public double? Credibility { get; init; }
 

@@ -130,7 +130,7 @@ internal static class GradedRules
             $"ring_new_customers_1d_with_this >= 3 and ({FewCards} or ({Abroad} and not billing_country == ip_country))"
             + $" and not ({Authenticated} or {ToCardholder} or {TrustedDevice} or {TrustedIp}"
             + $" or (address_buyers_30d_with_this >= 2 and not {Diverted}))",
-            $"if({FewCards}, min(7, 1 + ring_new_customers_1d_with_this), 1.5) * {Strangers("ip")}",
+            $"if({FewCards}, min(7, 1 + ring_new_customers_1d_with_this), 2.2) * {Strangers("ip")}",
             "{value} new customers of one day share devices, cards or an IP address."),
         ["network_many_cards"] = Crowd("network", Diverted, "Many cards from one network."),
         ["bin_many_cards"] = Crowd("card_range", $"{Diverted} or {Abroad}", "Many cards of one range."),

@@ -40,10 +40,14 @@ internal sealed class RuleSet
                 Action = GetAction(rule.Rule),
             }),
         ];
+        IsGraded = 2 * _rules.Count(rule => rule.IsGraded) > _rules.Count(rule => rule.Named.Version > 0);
         Json = JsonSerializer.Serialize(_content);
         Version = $"rules-{Convert.ToHexStringLower(
             SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(_content)))[..12]}";
     }
+
+    /// <summary>Whether most rules have points, so that they estimate the risk of every payment.</summary>
+    public bool IsGraded { get; }
 
     /// <summary>A hash that changes with any rule, threshold or feature.</summary>
     public string Version { get; }

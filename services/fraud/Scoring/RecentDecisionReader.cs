@@ -69,8 +69,11 @@ internal sealed class RecentDecisionReader(NpgsqlDataSource database, VectorStor
     public async Task<IReadOnlyList<ScoredPayment>> ReadScoredAsync(
         int version, DateTimeOffset from, int limit, CancellationToken cancellation)
     {
-        const string Sql = """
-            select attempted_at, model_score as score, base_amount as amount, model_decision,
+        const string Sql = $"""
+            select attempted_at, base_amount as amount, model_decision,
+                case when (decision <> 'Allow' and not step_up)
+                    or reasons -> 0 ->> 'code' = '{ReviewBudget.SkippedCode}'
+                    then coalesce((risk ->> 'probability')::float8, model_score) else 0 end as score,
                 case when decision <> 'Allow' then (
                     select case_id from alert_payments p join alerts using (alert_id)
                     where p.payment_id = decisions.payment_id) end as case_id
@@ -90,6 +93,7 @@ internal sealed record ScoredPayment
 {
     public required DateTimeOffset AttemptedAt { get; init; }
 
+    /// <summary>The probability that applied, or 0 if the payment needed no review whatever the budget.</summary>
     public required double Score { get; init; }
 
     /// <summary>The amount in minor units of the base currency.</summary>

@@ -5,13 +5,15 @@ namespace Ecom.Fraud.Scoring;
 /// <summary>Finds the review price at which the number of reviews matches the team's capacity.</summary>
 internal static class ReviewBudget
 {
+    public const string SkippedCode = "budget:exceeded";
+
     /// <summary>Returns a reason for an allowed payment if it would have been held with a larger budget.</summary>
     public static FraudReason? ExplainSkipped(double score, CostPolicy policy, long amount, bool isAuthenticated) =>
         policy.IsLegacy || policy.ReviewPrice == 0 || score <= policy.ReviewThreshold(amount, isAuthenticated)
             ? null
             : new FraudReason
             {
-                Code = "budget:exceeded",
+                Code = SkippedCode,
                 Text = "The payment was worth a review, but the review budget went to larger risks.",
                 Value = score,
                 Threshold = policy.PricedThreshold(amount, isAuthenticated),

@@ -28,7 +28,8 @@ internal static class RiskCombiner
         var isAuthenticated = facts.Vector.GetValueOrDefault(PaymentVector.Authenticated) >= 1;
         var byRules = rules.Evaluate(facts, policy.ReviewThreshold(amount, isAuthenticated));
         var isCleared = byRules.Action == RuleAction.Allow;
-        var byModel = isCleared ? null : AdjustModel(facts, policy, byRules.Probability, amount, isAuthenticated);
+        var estimate = rules.IsGraded ? byRules.Probability : (double?)null;
+        var byModel = isCleared ? null : AdjustModel(facts, policy, estimate, amount, isAuthenticated);
         var modelLeads = byModel is not null && (byModel.Decision == byRules.Decision
             ? byModel.Score > byRules.Probability
             : byModel.Decision > byRules.Decision);
@@ -80,7 +81,7 @@ internal static class RiskCombiner
 
     // Returns the prediction as it counts, or null if it does not.
     private static ModelPrediction? AdjustModel(
-        PaymentFacts facts, CostPolicy policy, double byRules, long amount, bool isAuthenticated)
+        PaymentFacts facts, CostPolicy policy, double? estimate, long amount, bool isAuthenticated)
     {
         if (facts.Opinion is not { } prediction || facts.ClearedReasons.Contains(ModelReasons.Prefix)
             || (isAuthenticated && prediction.Decision == FraudDecision.Allow && !policy.IsLegacy))
@@ -88,7 +89,7 @@ internal static class RiskCombiner
             return null;
         }
 
-        if (prediction.Credibility is not { } credibility || prediction.Score <= byRules)
+        if (prediction.Credibility is not { } credibility || estimate is not { } byRules || prediction.Score <= byRules)
         {
             return prediction;
         }

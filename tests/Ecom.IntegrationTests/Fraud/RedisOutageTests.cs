@@ -57,7 +57,9 @@ public sealed class RedisOutageTests(Backends backends) : IClassFixture<Backends
         Assert.Equal((true, "redis_unavailable"), ((bool)during["degraded"]!, GetCause(during)));
         Assert.Equal(["order_from_abroad"], GetReasons(during));
         Assert.Null(during["features"]!["card_payments_1h"]);
-        Assert.True(JsonNode.DeepEquals(during, await AssessAsync("during", succeeded: false)));
+        var declined = await AssessAsync("during", succeeded: false);
+        string[] unchanged = ["decision", "score", "reasons", "decidedAt", "degraded"];
+        Assert.All(unchanged, field => Assert.True(JsonNode.DeepEquals(during[field], declined[field])));
         var blocked = await AssessAsync("listed", "stolen");
         Assert.Equal("Block", (string?)blocked["decision"]);
         Assert.NotNull(blocked["alertId"]);

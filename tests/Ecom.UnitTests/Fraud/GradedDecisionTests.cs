@@ -109,12 +109,16 @@ public sealed class GradedDecisionTests
     [Fact]
     public void A_model_with_half_of_the_frauds_moves_the_log_odds_half_way()
     {
-        var alone = Decide(Facts(), Model(0.5, frauds: 250));
+        var alone = Decide(Facts(), Model(0.5, frauds: 250), Graded("0"));
         var supported = Decide(Facts(), Model(0.5, frauds: 250), Graded("2"));
 
         Assert.Equal((FraudDecision.Allow, 0.047), (alone.Decision, Math.Round(alone.Risk!.Probability, 3)));
         Assert.Equal((FraudDecision.Review, 0.119), (supported.Decision, Math.Round(supported.Risk!.Probability, 3)));
     }
+
+    [Fact]
+    public void Beside_weighted_rules_a_model_with_few_frauds_holds_by_itself() =>
+        Assert.Equal(FraudDecision.Review, Decide(Facts(), Model(0.5, frauds: 61), Weighted(0.01)).Decision);
 
     [Fact]
     public void A_clearance_silences_the_model_and_the_group_but_no_other_evidence()
