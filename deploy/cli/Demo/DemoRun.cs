@@ -56,7 +56,9 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
             : SendFashionAsync(fashion, at => at < fashion.LiveFrom, cancellation));
         await StepAsync("processing the history", report => new Backlog(client).DrainAsync(report, cancellation));
         string? noFraudModel = null;
-        var training = new TrainingRuns(client, "demo");
+
+        // A simulated shop has too few frauds for a model to beat the default rules reliably.
+        var training = new TrainingRuns(client, "demo") { AlwaysServe = options.Data is null ? Fraud.Trainer : null };
         await StepAsync("training", async report =>
             noFraudModel = (await training.RunAsync(Models, report, cancellation))[Fraud.Trainer]);
 

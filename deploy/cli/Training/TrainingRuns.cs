@@ -8,6 +8,9 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
 {
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>A trainer whose version is promoted even if it fails the gate, unless there is a champion.</summary>
+    public string? AlwaysServe { get; init; }
+
     /// <summary>
     /// Runs the configurations in order, so that each is evaluated against any champion produced before it.
     /// </summary>
@@ -28,6 +31,11 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
         {
             var run = await WaitAsync(runId, report, cancellation);
             var error = GetError(run, report);
+            if (config.Trainer == AlwaysServe && error is null)
+            {
+                await PromoteFirstAsync((string)run["model"]!, report, cancellation);
+            }
+
             if (config.Fallback is { } fallback && (string?)run["state"] != "cancelled"
                 && await client.GetAsync("training", $"/v1/models/{run["model"]}/champion", cancellation) is null)
             {
@@ -67,6 +75,18 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
 
         report($"{run["trainer"]}: trained on {run["dataSet"]?["rows"]} rows");
         return null;
+    }
+
+    private async Task PromoteFirstAsync(string model, Action<string> report, CancellationToken cancellation)
+    {
+        const string Reason = "It did not beat its baselines, and serves only to show how a model works.";
+        if (await client.GetAsync("training", $"/v1/models/{model}/champion", cancellation) is null
+            && await client.GetAsync("training", $"/v1/models/{model}/challenger", cancellation) is { } challenger)
+        {
+            var version = (int)challenger["version"]!;
+            await client.PostAsync("training", $"/v1/models/{model}/promote", new { version, Reason }, cancellation);
+            report($"promoted version {version} of {model}. {Reason}");
+        }
     }
 
     private async Task<string> StartAsync(TrainingConfig config, CancellationToken cancellation)
