@@ -128,4 +128,10 @@ public enum EventField
 
     /// <summary>Whether the payment was blocked, as "true" or "false" (text).</summary>
     IsBlocked,
+
+    /// <summary>
+    /// Whether a payment was allowed, or was authenticated or found genuine after it had been stopped, as "true" or
+    /// "false" (text).
+    /// </summary>
+    EarnsTrust,
 }

@@ -195,6 +195,9 @@ public sealed record ShopEvent
     /// <summary>Whether the first decision blocked the payment; null if it has not been assessed.</summary>
     public bool? IsBlocked { get; init; }
 
+    /// <summary>Whether the first decision was a step-up, review or block; null if it has not been assessed.</summary>
+    public bool? IsStopped { get; init; }
+
     /// <summary>First digits of the card's number; null if unknown.</summary>
     public string? CardBin { get; init; }
 
@@ -308,6 +311,9 @@ public sealed record ShopEvent
         EventField.IsNewBuyer => ToText(IsNewBuyer),
         EventField.IsFamiliar => ToText(IsFamiliar),
         EventField.IsBlocked => ToText(IsBlocked == true),
+        EventField.EarnsTrust => ToText(Kind == ShopEventKind.PaymentCleared
+            ? IsStopped == true
+            : IsBlocked != true && (IsStopped != true || Authentication == "authenticated")),
         EventField.IsSmall => Amount is { } amount ? ToText(amount <= SmallAmount) : null,
         _ => null,
     };

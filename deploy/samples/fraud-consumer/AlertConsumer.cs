@@ -109,9 +109,10 @@ internal sealed record AlertMessage(string Type, Guid AlertId, int Version, Json
         {
             { Outcome: "confirmed_fraud", Payments: { } all } => all.Select(one => one.To(OrderAction.Cancel)),
 
-            // A blocked payment was never taken, so its order must not be shipped.
-            { Outcome: "false_positive", Payments: { } all } =>
-                all.Where(one => one.Decision != "Block").Select(one => one.To(OrderAction.Release)),
+            // A blocked or declined payment was never taken, so its order must not be shipped.
+            { Outcome: "false_positive", Payments: { } all } => all
+                .Where(one => one.Decision != "Block" && one.Succeeded != false)
+                .Select(one => one.To(OrderAction.Release)),
             { RevisedDecision: "Allow", PaymentId: { } id } => [new(OrderAction.Release, id, update.OrderId)],
             { RevisedDecision: "Block", PaymentId: { } id } => [new(OrderAction.Cancel, id, update.OrderId)],
             _ => [],
@@ -121,7 +122,7 @@ internal sealed record AlertMessage(string Type, Guid AlertId, int Version, Json
     private sealed record Update(
         string? Outcome, Payment[]? Payments, string? RevisedDecision, string? PaymentId, string? OrderId);
 
-    private sealed record Payment(string PaymentId, string? OrderId, string Decision)
+    private sealed record Payment(string PaymentId, string? OrderId, string Decision, bool? Succeeded)
     {
         public OrderChange To(OrderAction action) => new(action, PaymentId, OrderId);
     }

@@ -262,19 +262,22 @@ internal sealed class AlertStore(
         NpgsqlConnection connection, Guid[] alertIds, CancellationToken cancellation)
     {
         const string Sql = """
-            select alert_id, payment_id, order_id, decision from alert_payments p
-            cross join lateral (select order_id, decision from decisions where payment_id = p.payment_id limit 1) d
+            select alert_id, payment_id, order_id, decision, succeeded from alert_payments p
+            cross join lateral (
+                select order_id, decision, succeeded from decisions where payment_id = p.payment_id limit 1) d
             where alert_id = any(@alertIds)
             order by occurred_at, payment_id
             """;
 
-        var rows = await connection.QueryAsync<(Guid AlertId, string PaymentId, string? OrderId, string Decision)>(
-            Sql, new { alertIds }, cancellation);
+        var rows = await connection
+            .QueryAsync<(Guid AlertId, string PaymentId, string? OrderId, string Decision, bool? Succeeded)>(
+                Sql, new { alertIds }, cancellation);
         return rows.ToLookup(row => row.AlertId, row => new FraudPayment
         {
             PaymentId = row.PaymentId,
             OrderId = row.OrderId,
             Decision = Enum.Parse<FraudDecision>(row.Decision),
+            Succeeded = row.Succeeded,
         });
     }
 

@@ -32,9 +32,6 @@ internal sealed record FlaggedPayment
     /// <summary>The reasons to show, each sentence once.</summary>
     public IReadOnlyList<FraudReason> Reasons => [.. ShownReasons.Select(Decision.Reasons).DistinctBy(one => one.Text)];
 
-    /// <summary>The expected loss in minor units of the base currency.</summary>
-    public long ExpectedLoss => Decision.Risk?.ExpectedLoss ?? (long)(Decision.Score * Payment.Amount.BaseAmount);
-
     /// <summary>Returns the alert that the payment raises, without its case.</summary>
     public FraudAlertRaised ToAlert(AlertOptions options) => new()
     {

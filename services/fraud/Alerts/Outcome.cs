@@ -8,6 +8,9 @@ internal static class Outcome
     public const string FalsePositive = "false_positive";
     public const string Inconclusive = "inconclusive";
 
+    /// <summary>The author of an outcome that follows from a bank result, and is therefore no verdict.</summary>
+    public const string ByBank = "bank-result";
+
     public static IReadOnlyList<string> All { get; } = [ConfirmedFraud, Suspected, FalsePositive, Inconclusive];
 
     /// <summary>Returns the fraud label for an outcome, or null if the outcome is not conclusive.</summary>

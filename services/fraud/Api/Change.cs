@@ -74,7 +74,8 @@ internal static class ChangeResponses
             ChangeResult.Stale => Problem(
                 expected.IsHeader ? StatusCodes.Status412PreconditionFailed : StatusCodes.Status409Conflict,
                 "Changed meanwhile",
-                $"Version {expected.Version} was expected, but it is now {version(change.Current!)}. See current.",
+                change.Why ??
+                    $"Version {expected.Version} was expected, but it is now {version(change.Current!)}. See current.",
                 change.Current),
             ChangeResult.Locked => Problem(StatusCodes.Status423Locked, "Locked", change.Why, change.Current),
             _ => Problem(StatusCodes.Status409Conflict, "Not possible in this state", change.Why, change.Current),

@@ -19,8 +19,10 @@ internal sealed class BlockSuggestionReader(NpgsqlDataSource database, TimeProvi
         set local enable_seqscan = off;
         set local jit = off;
         with flagged as materialized (
-            select payment_id, customer_id, card_hash, device_id, texts, attempted_at, succeeded is not false and 0 < (
-                select count(*) from case_links where payment_id = d.payment_id and key = 'shop:shop') as is_surge
+            select payment_id, customer_id, card_hash, device_id, texts, attempted_at,
+                coalesce(late_result ->> 'avsResult', texts ->> 'address_check') as address_check,
+                succeeded is not false and 0 < (
+                    select count(*) from case_links where payment_id = d.payment_id and key = 'shop:shop') as is_surge
             from decisions d
             where payment_id = any(array(
                 select p.payment_id from alerts join alert_payments p using (alert_id) where case_id = @caseId))
@@ -28,7 +30,7 @@ internal sealed class BlockSuggestionReader(NpgsqlDataSource database, TimeProvi
         ), used as (
             select entity, value, min(hint) as hint, min(payment_id) as payment_id, count(*)::integer as payments,
                 array_remove(array_agg(distinct exact), null) || value as forms, bool_or(is_surge) as is_surge,
-                bool_or(entity = 'shipping_address' and texts ->> 'address_check' = 'match'
+                bool_or(entity = 'shipping_address' and address_check = 'match'
                     and value in (texts ->> 'billing_address', texts ->> 'normalized_billing_address')) as is_verified,
                 (select min(list) from list_entries e join lists on name = list
                  where e.value = chosen.value and action = 'Block' and coalesce(expires_at > @now, true)) as list
@@ -54,7 +56,8 @@ internal sealed class BlockSuggestionReader(NpgsqlDataSource database, TimeProvi
             select count(*)::integer as other_payments, bool_or(is_genuine) as is_shared,
                 bool_or(is_same_account and (is_genuine or is_other_device)) as is_owners
             from (
-                select {Label} is false or texts ->> 'authentication' = 'authenticated'
+                select {Label} is false
+                        or coalesce(late_result ->> 'threeDsResult', texts ->> 'authentication') = 'authenticated'
                         or attempted_at < (select min(attempted_at) from flagged) - interval '1 day' as is_genuine,
                     customer_id in (select customer_id from flagged) as is_same_account,
                     device_id is not null and device_id not in (

@@ -30,8 +30,8 @@ internal sealed record Case
     public required Money? AmountAtRisk { get; init; }
 
     /// <summary>
-    /// The expected loss if the shop takes the payments, in minor units of the base currency. Until the case is closed,
-    /// alerts that are already resolved do not count.
+    /// The expected loss of the payments that were not blocked or declined, in minor units of the base currency. Until
+    /// the case is closed, alerts that are already resolved do not count.
     /// </summary>
     public required long ExpectedLoss { get; init; }
 

@@ -277,8 +277,9 @@ internal static class CaseEndpoints
         var items = new List<BulkItem>();
         foreach (var one in requested.OfType<BulkCase>())
         {
+            var own = command with { Payments = one.Payments ?? command.Payments };
             var change = await cases.ApplyAsync(
-                one.CaseId, command, new ExpectedVersion(one.Version, false), http.User.Identity!.Name!, cancellation);
+                one.CaseId, own, new ExpectedVersion(one.Version, false), http.User.Identity!.Name!, cancellation);
             items.Add(new BulkItem
             {
                 CaseId = one.CaseId,

@@ -25,6 +25,12 @@ internal sealed record CaseRequest
     /// </summary>
     public int? ClearForDays { get; init; }
 
+    /// <summary>
+    /// For the outcome false_positive: the number of payments that you saw. The case is not closed if it has more,
+    /// because a payment can join it without changing its version.
+    /// </summary>
+    public int? Payments { get; init; }
+
     /// <summary>The note, 1–2,000 characters. Required when adding a note, optional when closing.</summary>
     public string? Note { get; init; }
 
@@ -47,7 +53,7 @@ internal sealed record CaseRequest
     public (CaseCommand? Command, Dictionary<string, string[]> Problems) ToCommand(string action, DateTimeOffset now)
     {
         var problems = new Dictionary<string, string[]>();
-        var command = new CaseCommand { Action = action };
+        var command = new CaseCommand { Action = action, Payments = Payments };
         switch (action)
         {
             case CaseAction.Close:
@@ -135,6 +141,9 @@ internal sealed record BulkCase
 
     /// <summary>The version that you last read. Null skips the check for concurrent changes.</summary>
     public int? Version { get; init; }
+
+    /// <summary>The number of payments that you saw. A case with more is not closed as false_positive.</summary>
+    public int? Payments { get; init; }
 }
 
 /// <summary>The result for one case of a bulk request.</summary>

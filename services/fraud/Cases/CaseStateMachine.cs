@@ -1,3 +1,4 @@
+using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Api;
 
 namespace Ecom.Fraud.Cases;
@@ -69,6 +70,8 @@ internal static class CaseStateMachine
         return command.Action switch
         {
             CaseAction.Note => Change(row, row, now),
+            CaseAction.Close when command.Outcome == Outcome.FalsePositive && row.PaymentCount > command.Payments =>
+                new CaseTransition(ChangeResult.Stale, row, $"It now has {row.PaymentCount} payments. See current."),
             CaseAction.Close => Close(row, command, by, now),
             CaseAction.Reopen => Reopen(row, now),
             CaseAction.Unlock when row.LockedBy is null => new CaseTransition(ChangeResult.Done, row),
@@ -154,6 +157,9 @@ internal sealed record CaseCommand
 
     /// <summary>How long a false positive clears the customers, or null for the default.</summary>
     public int? ClearForDays { get; init; }
+
+    /// <summary>The number of payments that the caller saw, or null to accept any.</summary>
+    public int? Payments { get; init; }
 
     /// <summary>The note or reason.</summary>
     public string? Text { get; init; }

@@ -9,6 +9,10 @@ namespace Ecom.Fraud.Cases;
 /// <summary>Finds or opens the case for a new alert, in the transaction that raises the alert.</summary>
 internal static class CaseWriter
 {
+    /// <summary>A SQL condition for an open case that nobody has taken, locked or snoozed.</summary>
+    public const string IsUntouched =
+        "state = 'open' and assignee is null and coalesce(greatest(locked_until, snoozed_until) <= @now, true)";
+
     /// <summary>
     /// Locks the active cases that a payment belongs to, and merges them. Besides the linked cases, these are the ones
     /// with the same entity and reason, the same customer or device, or an alert of one of the rings.
@@ -19,9 +23,8 @@ internal static class CaseWriter
         NpgsqlConnection connection, FlaggedPayment suspicion, LinkedCases linked, CancellationToken cancellation)
     {
         // With a plain "order by case_id", PostgreSQL may scan all cases in that order.
-        const string Lock = """
-            select case_id, position, state = 'open' and assignee is null and dedup_base is not null
-                and coalesce(greatest(locked_until, snoozed_until) <= @now, true)
+        const string Lock = $"""
+            select case_id, position, {IsUntouched} and dedup_base is not null
             from cases
             where state in ('open', 'investigating')
                 and (dedup_base = @DedupBase or customer_id = @CustomerId or device_id = @DeviceId

@@ -1,3 +1,4 @@
+using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Api;
 using Ecom.Shops;
 using Microsoft.Extensions.Options;
@@ -28,8 +29,9 @@ internal sealed record QueueTotals
 internal sealed class QueueReader(
     NpgsqlDataSource database, Shop shop, IOptions<FraudOptions> options, TimeProvider clock)
 {
-    private const string Used = """
-        (select count(*) from cases where closed_at >= date_trunc('day', @now, @zone) and closed_by <> 'bank-result')
+    private const string Used = $"""
+        (select count(*) from cases
+         where closed_at >= date_trunc('day', @now, @zone) and closed_by <> '{Outcome.ByBank}')
         """;
 
     private readonly int _budget = options.Value.Costs.ReviewsPerDay;

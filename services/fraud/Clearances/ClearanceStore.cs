@@ -44,7 +44,8 @@ internal sealed class ClearanceStore(NpgsqlDataSource database, IOptions<FraudOp
         NpgsqlConnection connection, string[] paymentIds, int? days, string by, CancellationToken cancellation)
     {
         // Lists and the model have a colon in their codes, and trust has negative points. The model is cleared as a
-        // whole, because it would find other features for the same facts.
+        // whole, because it would find other features for the same facts. A wrong security code or failed 3-D Secure
+        // is new evidence each time, unlike an address that the bank has not updated.
         const string Sql = $"""
             insert into clearances (clearance_id, payment_id, holder, card_hash, devices, addresses, reasons,
                 max_amount, created_by, created_at, expires_at)
@@ -56,7 +57,8 @@ internal sealed class ClearanceStore(NpgsqlDataSource database, IOptions<FraudOp
             join decisions using (payment_id)
             left join lateral (
                 select code from jsonb_to_recordset(reasons) as reason (code text, contribution float8)
-                where strpos(code, ':') = 0 and coalesce(contribution, 0) >= 0) as matched on true
+                where strpos(code, ':') = 0 and coalesce(contribution, 0) >= 0
+                    and code not in ('bank_authentication_failed', 'bank_code_mismatch')) as matched on true
             where holder is not null
             group by holder, card_hash
             returning clearance_id
@@ -114,13 +116,22 @@ internal sealed class ClearanceStore(NpgsqlDataSource database, IOptions<FraudOp
     public static async Task EndForFraudAsync(
         NpgsqlConnection connection, string[] paymentIds, DateTimeOffset now, CancellationToken cancellation)
     {
-        const string Sql =
-            "select clearance_id from clearances where holder = any(@holders) or card_hash = any(@cards)";
+        // A clearance of an earlier fraud must not hide a new one with the same device, address, mailbox or phone.
+        const string Sql = $"""
+            select clearance_id from clearances where holder = any(@holders) or card_hash = any(@cards)
+            union
+            select clearance_id from clearances c
+            where {IsActive} and reasons::text like '%fraud%'
+                and devices || addresses
+                    || (select {IdentifierQuery.Values} from decisions d where d.payment_id = c.payment_id)
+                    && array(
+                        select unnest({IdentifierQuery.Values}) from decisions d where payment_id = any(@paymentIds))
+            """;
 
         var payments = await PaymentReader.ReadManyAsync(connection, paymentIds, cancellation);
         var holders = payments.SelectMany(ClearanceQuery.GetHolders).ToArray();
         var cards = payments.Select(payment => payment.CardHash).ToArray();
-        var ids = await connection.QueryAsync<Guid>(Sql, new { holders, cards }, cancellation);
+        var ids = await connection.QueryAsync<Guid>(Sql, new { holders, cards, paymentIds, now }, cancellation);
         await EndAsync(connection, ids, "fraud", now, cancellation);
     }
 

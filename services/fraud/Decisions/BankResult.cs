@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Features;
 
@@ -53,6 +54,14 @@ internal sealed record BankResult
         }
         .Where(check => check.Value is not null)
         .ToDictionary(check => check.Name, check => check.Value!);
+
+    /// <summary>Returns whether a payment must be evaluated again because of this result.</summary>
+    public bool CanChange(RiskResult before) =>
+        before.Decision != FraudDecision.Block && (GetTexts().Count > 0 || (before.StepUp && EndsStepUp));
+
+    /// <summary>Returns the decision that applies. A held payment that was declined is never released.</summary>
+    public RiskResult Choose(RiskResult before, RiskResult after) =>
+        Succeeded == false && !before.StepUp && after.Decision < before.Decision ? before : after;
 
     /// <summary>Returns the facts that the payment would have had if this result had come with it.</summary>
     public PaymentFacts ApplyTo(PaymentFacts facts)

@@ -64,12 +64,14 @@ internal static class ClearanceQuery
 
         public required long MaxAmount { get; init; }
 
-        // Another device together with another address may be someone who has taken over the account.
         public bool Covers(PaymentAttempted payment) =>
             CardHash == payment.CardHash && payment.Amount.BaseAmount <= MaxAmount
             && GetHolders(payment).Contains(Holder)
-            && !(IsOther(payment.Source.DeviceId, Devices) && IsOther(GetAddress(payment), Addresses));
+            && IsFamiliar(payment.Source.DeviceId, GetAddress(payment));
 
-        private static bool IsOther(string? value, string[] known) => value is not null && !known.Contains(value);
+        // Without the cleared device or address, it may be someone who has taken over the account.
+        private bool IsFamiliar(string? device, string? address) =>
+            (device is not null && Devices.Contains(device)) || (address is not null && Addresses.Contains(address))
+            || (device is null && address is null && Devices is [] && Addresses is []);
     }
 }

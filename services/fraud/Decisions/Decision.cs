@@ -1,5 +1,6 @@
 using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
+using Ecom.Features;
 using Ecom.Fraud.Features;
 
 namespace Ecom.Fraud.Decisions;
@@ -33,7 +34,11 @@ internal sealed record Decision
     public bool StepUp { get; init; }
 
     /// <summary>Whether it is this decision, and not the bank, that keeps the payment from being paid.</summary>
-    public bool StopsPayment => Action == FraudDecision.Block && !StepUp && !Backfill && Succeeded != false;
+    public bool StopsPayment => Action == FraudDecision.Block && !Backfill && Succeeded != false;
+
+    /// <summary>What the payment adds to its alert's expected loss. A payment that was not taken adds 0.</summary>
+    public long ExpectedLoss =>
+        NeedsAlert && (Succeeded ?? Action != FraudDecision.Block) ? Risk?.ExpectedLoss ?? 0 : 0;
 
     /// <summary>The reasons, strongest first.</summary>
     public required IReadOnlyList<FraudReason> Reasons { get; init; }
@@ -136,6 +141,12 @@ internal sealed record Decision
         && (Action == FraudDecision.Block || Succeeded != false
             || Revisions is [] or [{ Decision: FraudDecision.Review, StepUp: false }, ..]
             || Revisions.Any(revision => revision.Conflicts.Contains("succeeded")));
+
+    public RiskResult ToResult() => new(Action, Score, Reasons) { Risk = Risk, StepUp = StepUp };
+
+    /// <summary>Returns the event of the payment as it is counted. This must be its first decision.</summary>
+    public ShopEvent ToCounted(ShopEvent attempt) =>
+        PaymentVector.ToCounted(attempt, Vector, StopsPayment, !Backfill && ToResult().IsStopped);
 
     /// <summary>Returns the decision as it was before any late result.</summary>
     public Decision GetFirst() => Revisions is not [var first, ..] ? this : this with

@@ -42,7 +42,7 @@ internal sealed class PendingPayment
     /// <summary>Whether the caller can still ask the customer for 3-D Secure.</summary>
     public bool CanStepUp
     {
-        get => field && Payment is { Authentication: null, Succeeded: null };
+        get => field && !BankResult.From(Payment).EndsStepUp;
         init;
     }
 

@@ -16,4 +16,7 @@ internal sealed record RiskResult(FraudDecision Decision, double Score, IReadOnl
 
     /// <summary>Whether to ask for 3-D Secure. The decision then applies if that is not possible.</summary>
     public bool StepUp { get; init; }
+
+    /// <summary>Whether the payment is stepped up, held or blocked.</summary>
+    public bool IsStopped => StepUp || Decision != FraudDecision.Allow;
 }

@@ -35,7 +35,7 @@ internal sealed record UncountedPaymentRow(string PaymentId, ShopEvent Event, bo
 
         // Count the payment as it first arrived, ignoring later differences, because a rebuild sees only that version.
         var first = pending.IsFirst
-            ? PaymentVector.ToCounted(pending.Event, decision.Vector, decision.StopsPayment)
+            ? decision.ToCounted(pending.Event)
             : PaymentVector.ToCounted(
                 (await PaymentReader.ReadRowsAsync(connection, [decision.PaymentId], cancellation))[0]);
         return new UncountedPaymentRow(

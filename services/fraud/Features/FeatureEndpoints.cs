@@ -1,5 +1,6 @@
 using Ecom.Features;
 using Ecom.Features.Online;
+using Ecom.Fraud.Payments;
 using Ecom.Hosting.Keys;
 using Ecom.OnlineState;
 using Ecom.Shops.Cleaning;
@@ -20,7 +21,7 @@ internal static class FeatureEndpoints
             .WithDescription(
                 "The entity is customer, card, device, ip, address, ipNetwork, email, phone, cardRange, stolenCard, "
                 + "emailDomain or terminal. Cards and phones are identified by their hash, and postal and e-mail "
-                + "addresses by their normalised hash.")
+                + "addresses by their exact or normalised hash.")
             .RequireScope(Scopes.Fraud);
 
     internal static string Unknown(string entity, IEnumerable<string> known) =>
@@ -30,6 +31,7 @@ internal static class FeatureEndpoints
         string entity,
         string id,
         CustomerIdCache ids,
+        PaymentReader payments,
         OnlineFeatures online,
         Generations generations,
         TimeProvider clock,
@@ -50,7 +52,10 @@ internal static class FeatureEndpoints
         id = CleanText.ForLookup(id);
         var isDegraded = generations.Active.IsLost;
         var current = kind == EntityKind.Customer ? await ids.ResolveAsync(id, cancellation) : id;
-        var states = await online.Active.ReadAsync([new EntityKey(kind, current)], cancellation);
+        var normalized =
+            kind is EntityKind.Address or EntityKind.Email ? await payments.FindNormalizedAsync(id, cancellation) : [];
+        var states = PaymentVector.MergeSpellings(await online.Active.ReadAsync(
+            [.. normalized.Append(current).Select(one => new EntityKey(kind, one))], cancellation));
         var at = clock.GetUtcNow();
         return TypedResults.Ok(new EntityFeaturesResponse
         {

@@ -84,12 +84,23 @@ internal static class PaymentVector
     }
 
     /// <summary>Returns the event of a stored payment as it is counted.</summary>
-    public static ShopEvent ToCounted(PaymentRow row) =>
-        ToEvent(row.ToPayment()) with { IsNewBuyer = row.NewBuyer, IsFamiliar = row.Familiar, IsBlocked = row.Blocked };
+    public static ShopEvent ToCounted(PaymentRow row) => ToEvent(row.ToPayment()) with
+    {
+        IsNewBuyer = row.NewBuyer,
+        IsFamiliar = row.Familiar,
+        IsBlocked = row.Blocked,
+        IsStopped = row.Stopped,
+    };
 
     /// <summary>Returns the event of a payment as it is counted, with what its assessment found.</summary>
-    public static ShopEvent ToCounted(ShopEvent attempt, IReadOnlyDictionary<string, double?> vector, bool isBlocked) =>
-        attempt with { IsNewBuyer = IsNewBuyer(vector), IsFamiliar = IsFamiliar(vector), IsBlocked = isBlocked };
+    public static ShopEvent ToCounted(
+        ShopEvent attempt, IReadOnlyDictionary<string, double?> vector, bool isBlocked, bool isStopped) => attempt with
+        {
+            IsNewBuyer = IsNewBuyer(vector),
+            IsFamiliar = IsFamiliar(vector),
+            IsBlocked = isBlocked,
+            IsStopped = isStopped,
+        };
 
     /// <summary>Returns whether the buyer had used the device or the address two or more days before.</summary>
     public static bool IsFamiliar(IReadOnlyDictionary<string, double?> vector) =>
@@ -171,8 +182,8 @@ internal static class PaymentVector
         return new NamedVector(Shape, values);
     }
 
-    // Joins the states of a normalised and an exact hash. A payment is counted under only one of them.
-    private static List<EntityState> MergeSpellings(IReadOnlyList<EntityState> states)
+    /// <summary>Joins the states of a normalised and an exact hash. A payment is counted under only one.</summary>
+    public static List<EntityState> MergeSpellings(IReadOnlyList<EntityState> states)
     {
         var merged = new List<EntityState>(states.Count);
         foreach (var state in states)

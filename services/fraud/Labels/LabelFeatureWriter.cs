@@ -63,9 +63,9 @@ internal sealed class LabelFeatureWriter(NpgsqlDataSource database, OnlineFeatur
         }
 
         var changes = SelectChanges(rows);
-        var payments = await PaymentReader.ReadManyAsync(
+        var payments = await PaymentReader.ReadRowsAsync(
             connection, [.. changes.Select(row => row.PaymentId).Distinct()], cancellation);
-        var counted = ToMessages(payments.Select(PaymentVector.ToEvent), changes);
+        var counted = ToMessages(payments.Select(PaymentVector.ToCounted), changes);
         await using var batch = new NpgsqlBatch(connection);
         RecentChangeStore.Record(batch, counted);
         if (batch.BatchCommands.Count > 0)

@@ -13,6 +13,8 @@ internal sealed class PaymentReader(NpgsqlDataSource database)
         payment_id, customer_id, anonymous_id, card_hash, device_id, ip_hash, base_amount, base_currency,
         attempted_at, succeeded, texts::text as texts, new_buyer, familiar, gift_cards,
         coalesce(was_blocked, decision = 'Block' and not backfill) as blocked,
+        not backfill and (step_up or step_up_result is not null
+            or coalesce(revisions -> 0 ->> 'decision', decision) <> 'Allow') as stopped,
         case when late_result ->> 'orderId' is null then order_id end as first_order_id,
         late_result ->> 'threeDsResult' as late_authentication, late_result ->> 'cvcResult' as late_code_check,
         late_result ->> 'avsResult' as late_address_check
@@ -22,6 +24,24 @@ internal sealed class PaymentReader(NpgsqlDataSource database)
     {
         return await database.ExecuteScalarAsync<long>(
             "select count(*) from decisions", null, cancellation, timeoutSeconds: 0);
+    }
+
+    /// <summary>Returns the other hashes under which an exact e-mail or postal address is counted.</summary>
+    public Task<List<string>> FindNormalizedAsync(string hash, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select normalized from decisions d
+            cross join lateral (values
+                (texts ->> 'email', texts ->> 'mailbox'),
+                (texts ->> 'shipping_address', texts ->> 'normalized_shipping_address')) as form (exact, normalized)
+            where {IdentifierQuery.Values} && array[@hash] and exact = @hash and normalized <> @hash
+            union
+            select texts ->> 'normalized_billing_address' from decisions
+            where texts ->> 'billing_address' = @hash and texts ->> 'shipping_address' is null
+                and texts ->> 'billing_address' <> texts ->> 'normalized_billing_address'
+            """;
+
+        return database.QueryAsync<string>(Sql, new { hash }, cancellation);
     }
 
     /// <summary>Reads a payment that has a decision.</summary>
@@ -134,6 +154,9 @@ internal sealed record PaymentRow
     public bool? Familiar { get; init; }
 
     public bool Blocked { get; init; }
+
+    /// <summary>Whether the first decision was a step-up, review or block.</summary>
+    public bool Stopped { get; init; }
 
     public long? GiftCards { get; init; }
 

@@ -2,6 +2,7 @@ using Ecom.Contracts.Customers;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Fraud.Features;
+using Ecom.Fraud.Labels;
 using Ecom.Fraud.Lists;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Recovery;
@@ -20,6 +21,7 @@ namespace Ecom.Fraud.Privacy;
 internal sealed class ErasureStore(
     NpgsqlDataSource database, OnlineFeatures online, ErasedIds erased, TimeProvider clock)
 {
+    private const int RecountBatchSize = 1_000;
     private const string GuestPayments =
         "select payment_id from decisions where customer_id is null and anonymous_id = @AnonymousId";
 
@@ -93,10 +95,13 @@ internal sealed class ErasureStore(
             payments = [.. payments, .. await connection.QueryAsync<string>(InPeriod, period, cancellation)];
         }
 
-        var paid = await PaymentReader.ReadManyAsync(connection, payments, cancellation);
+        ShopEvent[] paid =
+            [.. (await PaymentReader.ReadManyAsync(connection, payments, cancellation)).Select(PaymentVector.ToEvent)];
+        var personal = await FindPersonalAsync(connection, paid, cancellation);
         var former = await connection.QueryAsync<string>(
             $"{MergedCustomers.Erase} returning merged_id", new { customerId = message.CustomerId }, cancellation);
-        var keys = anonymous.Union(former).Append(message.CustomerId).Select(id => $"customer:{id}|").ToArray();
+        var keys = anonymous.Union(former).Append(message.CustomerId).Select(id => $"customer:{id}|")
+            .Concat(await FindUnsharedKeysAsync(connection, paid, cancellation)).ToArray();
         await DeletePaymentsAsync(connection, payments, keys, cancellation);
         await LeaveRingAsync(connection, message.CustomerId, cancellation);
         await RemoveFromListsAsync(
@@ -112,7 +117,8 @@ internal sealed class ErasureStore(
             [.. seen.Select(row => new EntityKey(Enum.Parse<EntityKind>(row.Kind), row.Entity))],
             message.CustomerId,
             cancellation);
-        await RemoveIdentifiersAsync([.. paid.Select(PaymentVector.ToEvent)], cancellation);
+        await RemoveIdentifiersAsync(paid, cancellation);
+        await RecountAsync(connection, personal, cancellation);
         foreach (var browser in shared)
         {
             await RecountAsync(connection, browser, message.CustomerId, cancellation);
@@ -121,7 +127,41 @@ internal sealed class ErasureStore(
         await transaction.CommitAsync(cancellation);
     }
 
-    // Mailboxes and phones are personal. The other entities may be shared, so they only lose what names the buyer.
+    // Mailboxes and phones are personal, and the fraud of a card would otherwise never expire.
+    private static async Task<HashSet<EntityKey>> FindPersonalAsync(
+        NpgsqlConnection connection, ShopEvent[] payments, CancellationToken cancellation)
+    {
+        var stolen = (await LabelFeatureWriter.GetDeltasAsync(connection, payments, cancellation))
+            .Select(delta => delta.Entity).Where(entity => entity.Kind == EntityKind.StolenCard).ToArray();
+        return
+        [
+            .. payments.SelectMany(PaymentVector.GetEntities)
+                .Where(entity => entity.Kind is EntityKind.Email or EntityKind.Phone),
+            .. stolen,
+            .. stolen.Select(card => card with { Kind = EntityKind.Card }),
+        ];
+    }
+
+    // Returns how the alert keys start that name a mailbox, phone or address of these payments only.
+    private static Task<List<string>> FindUnsharedKeysAsync(
+        NpgsqlConnection connection, ShopEvent[] payments, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select lower(kind) || ':' || id || '|' from unnest(@kinds, @ids) as entity (kind, id)
+            where 0 = (
+                select count(*) from decisions d
+                where {IdentifierQuery.Values} && array[id] and payment_id <> all(@own))
+            """;
+
+        var entities = payments.SelectMany(PaymentVector.GetEntities).Distinct()
+            .Where(entity => entity.Kind is EntityKind.Email or EntityKind.Phone or EntityKind.Address).ToArray();
+        var kinds = Array.ConvertAll(entities, entity => entity.Kind.ToString());
+        var ids = Array.ConvertAll(entities, entity => entity.Id);
+        var own = Array.ConvertAll(payments, payment => payment.Reference);
+        return connection.QueryAsync<string>(Sql, new { kinds, ids, own }, cancellation);
+    }
+
+    // Entities that may be shared only lose what names the buyer.
     private async Task RemoveIdentifiersAsync(ShopEvent[] payments, CancellationToken cancellation)
     {
         EventField[] personal = [EventField.Buyer, EventField.Purchase, EventField.Payment, EventField.Address];
@@ -134,13 +174,28 @@ internal sealed class ErasureStore(
         {
             await online.RemoveMemberAsync([.. holder.Distinct()], holder.Key, cancellation);
         }
+    }
 
-        await online.RemoveAsync(
-            [
-                .. payments.SelectMany(PaymentVector.GetEntities).Distinct()
-                    .Where(entity => entity.Kind is EntityKind.Email or EntityKind.Phone),
-            ],
-            cancellation);
+    // Replaces the state of entities with that of the remaining payments, as a rebuild would.
+    private async Task RecountAsync(
+        NpgsqlConnection connection, HashSet<EntityKey> entities, CancellationToken cancellation)
+    {
+        const string Sql = $"select payment_id from decisions d where {IdentifierQuery.Values} && @ids";
+
+        if (entities.Count == 0)
+        {
+            return;
+        }
+
+        var remaining = await connection.QueryAsync<string>(
+            Sql, new { ids = entities.Select(entity => entity.Id).ToArray() }, cancellation);
+        await online.RemoveAsync([.. entities], cancellation);
+        foreach (var ids in remaining.Chunk(RecountBatchSize))
+        {
+            var payments = await PaymentReader.ReadRowsAsync(connection, ids, cancellation);
+            var deltas = await GenerationWriter.FoldAsync(connection, payments, cancellation);
+            await online.ApplyAsync([.. deltas.Where(delta => entities.Contains(delta.Entity))], cancellation);
+        }
     }
 
     // Recounts the remaining guest payments of a shared browser. Its other events are restored by the next rebuild.

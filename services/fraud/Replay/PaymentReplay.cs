@@ -67,7 +67,7 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
     public NamedVector Observe(PaymentAttempted payment)
     {
         var vector = ComputeVector(payment);
-        Count(payment, vector, isBlocked: false);
+        Count(payment, vector, isBlocked: false, isStopped: false);
         return vector;
     }
 
@@ -82,30 +82,36 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
     public RiskResult Decide(PaymentAttempted payment, BankResult? bank = null, BankResult? afterStepUp = null)
     {
         var vector = ComputeVector(payment);
+        var known = BankResult.From(payment);
         var facts = new PaymentFacts
         {
             Vector = vector,
             Texts = PaymentFacts.GetTexts(payment),
-            CanStepUp = afterStepUp is not null,
+            CanStepUp = afterStepUp is not null && !known.EndsStepUp,
         };
-        var result = Evaluate(facts, payment.Amount.BaseAmount);
-        var isBlocked = result.Decision == FraudDecision.Block;
+        var first = Evaluate(facts, payment.Amount.BaseAmount);
+        var (result, isBlocked) = (first, first.Decision == FraudDecision.Block);
 
         // A blocked payment never reaches the bank.
-        if (!isBlocked && (result.StepUp ? afterStepUp : bank) is { } late)
+        if (!isBlocked && (first.StepUp ? afterStepUp : bank)?.Except(known) is { } late)
         {
-            result = Evaluate(late.ApplyTo(facts), payment.Amount.BaseAmount) with { StepUp = result.StepUp };
+            known = known.With(late);
+            if (late.CanChange(first))
+            {
+                result = known.Choose(first, Evaluate(late.ApplyTo(facts), payment.Amount.BaseAmount));
+            }
+
             payment = payment with
             {
-                Succeeded = late.Succeeded,
-                Authentication = late.ThreeDsResult,
-                CodeCheck = late.CvcResult,
-                AddressCheck = late.AvsResult,
+                Succeeded = known.Succeeded,
+                Authentication = known.ThreeDsResult,
+                CodeCheck = known.CvcResult,
+                AddressCheck = known.AvsResult,
             };
         }
 
-        Count(payment, vector, isBlocked);
-        return result;
+        Count(payment, vector, isBlocked && payment.Succeeded != false, first.IsStopped);
+        return result with { StepUp = first.StepUp };
     }
 
     private RiskResult Evaluate(PaymentFacts facts, long amount)
@@ -131,9 +137,9 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
             baselines: _baselines);
     }
 
-    private void Count(PaymentAttempted payment, NamedVector vector, bool isBlocked)
+    private void Count(PaymentAttempted payment, NamedVector vector, bool isBlocked, bool isStopped)
     {
-        var attempt = PaymentVector.ToCounted(PaymentVector.ToEvent(payment), vector, isBlocked);
+        var attempt = PaymentVector.ToCounted(PaymentVector.ToEvent(payment), vector, isBlocked, isStopped);
         _learner.Add(attempt, vector);
         Count([attempt]);
         _payments[payment.PaymentId] = attempt;

@@ -1,3 +1,4 @@
+using Ecom.Fraud.Alerts;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -8,7 +9,7 @@ internal sealed class PaymentEventReader(NpgsqlDataSource database, ExplanationR
 {
     // Several attempts to pay for one order share their case and verdict. Closing an alert also labels its payments,
     // which is not a second verdict.
-    private const string Sql = """
+    private const string Sql = $"""
         with payments as materialized (
             select payment_id, order_id, d.customer_id, anonymous_id, d.base_amount as amount, d.decision, d.score,
                 step_up, (d.risk ->> 'probability')::float8 as probability,
@@ -16,7 +17,7 @@ internal sealed class PaymentEventReader(NpgsqlDataSource database, ExplanationR
             from decisions d
             left join lateral (
                 select case_id, c.position as case_number, c.state, c.opened_at, a.closed_at,
-                    case when a.closed_by is distinct from 'bank-result' then a.outcome end as verdict
+                    case when a.closed_by is distinct from '{Outcome.ByBank}' then a.outcome end as verdict
                 from alert_payments p join alerts a using (alert_id) left join cases c using (case_id)
                 where p.payment_id = d.payment_id limit 1) flagged on true
             where payment_id = any(@Payments) or order_id = @Order or d.customer_id = coalesce(

@@ -104,9 +104,6 @@ internal static class RiskCombiner
         facts.CanStepUp && !facts.Texts.ContainsKey(Authentication)
         && facts.Texts.Keys.Any(name => name.StartsWith("card", StringComparison.Ordinal));
 
-    private static PaymentFacts Authenticate(PaymentFacts facts) => facts with
-    {
-        Vector = new Dictionary<string, double?>(facts.Vector) { [PaymentVector.Authenticated] = 1 },
-        Texts = new Dictionary<string, string>(facts.Texts) { [Authentication] = "authenticated" },
-    };
+    private static PaymentFacts Authenticate(PaymentFacts facts) =>
+        new BankResult { ThreeDsResult = "authenticated" }.ApplyTo(facts);
 }

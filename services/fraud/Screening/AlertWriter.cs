@@ -178,7 +178,7 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
             : await CaseWriter.OpenAsync(connection, alert.AlertId, suspicion, cancellation);
         alert = alert with { CaseId = caseId };
         var notification = AlertNotification.From(alert, suspicion.TraceParent);
-        await InsertAsync(connection, alert, suspicion.DedupBase, notification.Event.Body, cancellation);
+        await InsertAsync(connection, alert, suspicion, notification.Event.Body, cancellation);
         return ([notification], [caseEvent]);
     }
 
@@ -202,8 +202,8 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
                 score,
                 occurrences,
                 amount,
-                loss = open.ExpectedLoss + suspicion.ExpectedLoss,
-                risk = open.ReadRisk()?.ExpectedLoss > suspicion.ExpectedLoss
+                loss = open.ExpectedLoss + decision.ExpectedLoss,
+                risk = open.ReadRisk()?.ExpectedLoss > decision.Risk?.ExpectedLoss
                     ? open.Risk
                     : JsonSerializer.Serialize(decision.Risk),
                 LastAt = open.LastAt.UtcDateTime,
@@ -236,7 +236,7 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
     private static Task InsertAsync(
         NpgsqlConnection connection,
         FraudAlertRaised alert,
-        string dedupBase,
+        FlaggedPayment suspicion,
         string body,
         CancellationToken cancellation)
     {
@@ -246,7 +246,7 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
                 base_amount, base_currency, reason_codes, customer_id, device_id, card_hash, case_id,
                 ring_id, ring_customers, expected_loss, risk)
             values (
-                @AlertId, @PaymentId, @body, @RaisedAt, @dedupBase, @OccurredAt, @OccurredAt, @Severity, @Decision,
+                @AlertId, @PaymentId, @body, @RaisedAt, @DedupBase, @OccurredAt, @OccurredAt, @Severity, @Decision,
                 @Score, @BaseAmount, @BaseCurrency, @Codes, @CustomerId, @DeviceId, @CardHash,
                 @CaseId, @RingId, @RingCustomers, @ExpectedLoss, @risk)
             """;
@@ -259,7 +259,7 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
                 alert.PaymentId,
                 body,
                 RaisedAt = alert.RaisedAt.UtcDateTime,
-                dedupBase,
+                suspicion.DedupBase,
                 OccurredAt = alert.OccurredAt!.Value.UtcDateTime,
                 Severity = (short)alert.Severity!.Value,
                 Decision = alert.Decision.ToString(),
@@ -273,7 +273,7 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
                 alert.CaseId,
                 alert.RingId,
                 alert.RingCustomers,
-                alert.Risk?.ExpectedLoss,
+                suspicion.Decision.ExpectedLoss,
                 risk = JsonSerializer.Serialize(alert.Risk),
             },
             cancellation);
@@ -290,7 +290,7 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
         var (payment, at) = (suspicion.Payment, suspicion.Payment.AttemptedAt.UtcDateTime);
         return connection.ExecuteAsync(
             Sql,
-            new { payment.PaymentId, alertId, payment.Amount.BaseAmount, at, suspicion.ExpectedLoss },
+            new { payment.PaymentId, alertId, payment.Amount.BaseAmount, at, suspicion.Decision.ExpectedLoss },
             cancellation);
     }
 }

@@ -142,7 +142,7 @@ internal sealed class FraudEngine
             // Widely shared entities, such as the e-mail domain, have no lock, but the next payment must see this one.
             foreach (var shared in pending.IsErased ? [] : keys.Where(key => readers[key] > 1))
             {
-                states[shared].Add(PaymentVector.ToCounted(pending.Event, vector, pending.Decision!.StopsPayment));
+                states[shared].Add(pending.Decision!.ToCounted(pending.Event));
             }
         }
     }

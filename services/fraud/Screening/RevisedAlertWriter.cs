@@ -21,7 +21,7 @@ namespace Ecom.Fraud.Screening;
 internal sealed class RevisedAlertWriter(
     AlertWriter alerts, CaseStore cases, RingStore rings, Outbox outbox, IOptions<FraudOptions> options)
 {
-    private const string By = "bank-result";
+    private const string By = Outcome.ByBank;
 
     /// <returns>The decision with its alert, or null if the team's work takes precedence over it.</returns>
     public async Task<Decision?> TryUpdateAsync(
@@ -44,9 +44,8 @@ internal sealed class RevisedAlertWriter(
             return revised with { AlertId = await RaiseAsync(connection, pending, revised, cancellation) };
         }
 
-        var (alert, caseState) = await LockAsync(connection, revised.PaymentId, cancellation);
-        if ((alert.State != AlertState.Open && alert.ClosedBy != By)
-            || (isMilder && caseState == CaseState.Investigating))
+        var (alert, isTaken) = await LockAsync(connection, revised, cancellation);
+        if ((alert.State != AlertState.Open && alert.ClosedBy != By) || (isMilder && isTaken))
         {
             return null;
         }
@@ -54,6 +53,23 @@ internal sealed class RevisedAlertWriter(
         await UpdatePaymentAsync(connection, alert, revised, cancellation);
         await PublishAsync(connection, await UpdateAsync(connection, alert, revised, cancellation), cancellation);
         return revised with { AlertId = alert.AlertId };
+    }
+
+    /// <summary>Updates what a payment adds to the expected loss of its alert.</summary>
+    public static async Task UpdateLossAsync(
+        NpgsqlConnection connection, Decision revised, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update alerts
+            set expected_loss = expected_loss + coalesce(
+                @ExpectedLoss - (select expected_loss from alert_payments where payment_id = @PaymentId), 0)
+            where alert_id = @AlertId;
+            update alert_payments set expected_loss = @ExpectedLoss where payment_id = @PaymentId;
+            """;
+
+        var (alert, _) = await LockAsync(connection, revised, cancellation);
+        await connection.ExecuteAsync(
+            Sql, new { alert.AlertId, revised.PaymentId, revised.ExpectedLoss }, cancellation);
     }
 
     private async Task<Guid?> RaiseAsync(
@@ -79,23 +95,26 @@ internal sealed class RevisedAlertWriter(
     }
 
     // Cases are locked before alerts. A merge can move the payment or its alert while this waits.
-    private static async Task<(AlertRow Alert, string? CaseState)> LockAsync(
-        NpgsqlConnection connection, string paymentId, CancellationToken cancellation)
+    private static async Task<(AlertRow Alert, bool IsTaken)> LockAsync(
+        NpgsqlConnection connection, Decision revised, CancellationToken cancellation)
     {
         const string OfPayment = "alert_id = (select alert_id from alert_payments where payment_id = @paymentId)";
+        const string LockCase = $"""
+            select case_id, state <> 'closed' and not ({CaseWriter.IsUntouched}) from cases
+            where case_id = (select case_id from alerts where {OfPayment})
+            for update
+            """;
 
+        var (paymentId, now) = (revised.PaymentId, revised.Revisions[^1].At.UtcDateTime);
         while (true)
         {
-            var (caseId, state) = await connection.QuerySingleOrDefaultAsync<(Guid?, string?)>(
-                $"select case_id, state from cases where case_id = (select case_id from alerts where {OfPayment}) "
-                + "for update",
-                new { paymentId },
-                cancellation);
+            var (caseId, isTaken) = await connection.QuerySingleOrDefaultAsync<(Guid?, bool)>(
+                LockCase, new { paymentId, now }, cancellation);
             var alert = await connection.QuerySingleAsync<AlertRow>(
                 $"select {AlertRow.Columns} from alerts where {OfPayment} for update", new { paymentId }, cancellation);
             if (alert.MergedInto is null && alert.CaseId == caseId)
             {
-                return (alert, state);
+                return (alert, isTaken);
             }
         }
     }
@@ -105,22 +124,19 @@ internal sealed class RevisedAlertWriter(
         NpgsqlConnection connection, AlertRow alert, Decision revised, CancellationToken cancellation)
     {
         const string Sql = """
-            update decisions set decision = @decision, order_id = @OrderId where payment_id = @PaymentId;
-            update alerts
-            set expected_loss = expected_loss + coalesce(
-                    @loss - (select expected_loss from alert_payments where payment_id = @PaymentId), 0),
-                risk = @risk
-            where alert_id = @AlertId;
-            update alert_payments set expected_loss = @loss where payment_id = @PaymentId;
+            update decisions set decision = @decision, order_id = @OrderId, succeeded = @Succeeded
+            where payment_id = @PaymentId;
+            update alerts set risk = @risk where alert_id = @AlertId;
             """;
 
+        var decision = revised.Action.ToString();
         var loss = revised.NeedsAlert ? revised.Risk?.ExpectedLoss ?? 0 : 0;
         var risk = alert.Occurrences > 1 && alert.ReadRisk()?.ExpectedLoss > loss
             ? alert.Risk
             : JsonSerializer.Serialize(revised.Risk);
         return connection.ExecuteAsync(
             Sql,
-            new { alert.AlertId, revised.PaymentId, revised.OrderId, decision = $"{revised.Action}", loss, risk },
+            new { alert.AlertId, revised.PaymentId, revised.OrderId, revised.Succeeded, decision, risk },
             cancellation);
     }
 
@@ -188,7 +204,7 @@ internal sealed class RevisedAlertWriter(
             set state = case when @isOpen then 'open' else 'closed' end, outcome = @Outcome, note = null,
                 closed_at = case when not @isOpen then @UpdatedAt end, closed_by = case when not @isOpen then @By end,
                 snoozed_until = null, snoozed_severity = null, changed_at = @UpdatedAt, version = version + 1
-            where case_id = @CaseId and case when @isOpen then state = 'closed'
+            where case_id = @CaseId and case when @isOpen then state = 'closed' and closed_by = @By
                 else state = 'open' and dedup_base is not null and not exists (
                     select from alerts
                     where case_id = @CaseId and merged_into is null and closed_by is distinct from @By) end
@@ -212,10 +228,37 @@ internal sealed class RevisedAlertWriter(
             }
         }
 
-        var notification = AlertNotification.From(update);
         await EventLogStore.LockAsync(connection, cancellation);
+        if (isOpen && await LeaveClosedCaseAsync(connection, update, cancellation) is { } opened)
+        {
+            (update, changed) = (update with { CaseId = opened.CaseId }, [opened]);
+        }
+
+        var notification = AlertNotification.From(update);
         await EventLogStore.AddAsync(
             connection, [notification.Event, .. changed.Select(CaseWriter.ToEvent)], cancellation);
         await outbox.AddAsync(connection, [notification.Message], cancellation);
+    }
+
+    // A case that the team has closed keeps its outcome, so an alert that is open again gets a new one.
+    private static Task<CaseEvent?> LeaveClosedCaseAsync(
+        NpgsqlConnection connection, FraudAlertUpdated update, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            with opened as (
+                insert into cases (case_id, dedup_base, customer_id, device_id, opened_at, changed_at)
+                select @next, dedup_base, customer_id, device_id, @UpdatedAt, @UpdatedAt from alerts
+                where alert_id = @AlertId and (select state = 'closed' from cases where case_id = @CaseId)
+                returning case_id, version, state, opened_at as at
+            ), moved as (
+                update alerts set case_id = opened.case_id from opened
+                where alerts.case_id = @CaseId and @AlertId in (alert_id, merged_into)
+            )
+            select *, @AlertId as alert_id, @By as by, '{CaseAction.Open}' as change from opened
+            """;
+
+        var next = PaymentIds.Case($"{update.AlertId}:{update.Version}");
+        return connection.QuerySingleOrDefaultAsync<CaseEvent>(
+            Sql, new { next, update.AlertId, update.CaseId, update.UpdatedAt, By }, cancellation);
     }
 }

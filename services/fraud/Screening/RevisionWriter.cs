@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rules;
@@ -12,8 +11,7 @@ namespace Ecom.Fraud.Screening;
 
 /// <summary>Revises stored decisions when results from the bank arrive.</summary>
 /// <remarks>
-/// It uses the rules, model and costs of the first decision, so that only the result can change the decision. Call it
-/// on the connection that holds the payments' locks.
+/// It uses the rules, model and costs of the first decision. Call it on the connection that holds the payments' locks.
 /// </remarks>
 internal sealed class RevisionWriter(
     CurrentRules rules,
@@ -38,9 +36,10 @@ internal sealed class RevisionWriter(
                 continue;
             }
 
-            var revised = await EvaluateAsync(recorded, cancellation);
-            if (revised.Action == before.Action && revised.NeedsAlert == before.NeedsAlert
-                && (!revised.NeedsAlert || revised.Risk == before.Risk))
+            var revised = await EvaluateAsync(connection, pending, recorded, cancellation);
+            var changesAlert = revised.Action != before.Action || revised.NeedsAlert != before.NeedsAlert
+                || (revised.NeedsAlert && revised.Risk != before.Risk);
+            if (!changesAlert && revised.ExpectedLoss == before.ExpectedLoss)
             {
                 simple.Add((pending, revised));
                 continue;
@@ -48,8 +47,17 @@ internal sealed class RevisionWriter(
 
             // The alert belongs to the result's trace, not to the batch's.
             Activity.Current = pending.Trace;
-            revised = await alerts.TryUpdateAsync(connection, pending, revised, cancellation)
-                ?? recorded.Revise(new(before.Action, before.Score, before.Reasons) { Risk = before.Risk });
+            if (changesAlert)
+            {
+                revised = await alerts.TryUpdateAsync(connection, pending, revised, cancellation)
+                    ?? recorded.Revise(before.ToResult() with { StepUp = false });
+            }
+
+            if (before.AlertId is not null)
+            {
+                await RevisedAlertWriter.UpdateLossAsync(connection, revised, cancellation);
+            }
+
             await CommitAsync(connection, [(pending, revised)], cancellation);
             outbox.WakeRelay();
         }
@@ -60,12 +68,12 @@ internal sealed class RevisionWriter(
         }
     }
 
-    private async Task<Decision> EvaluateAsync(Decision decision, CancellationToken cancellation)
+    private async Task<Decision> EvaluateAsync(
+        NpgsqlConnection connection, PendingPayment pending, Decision decision, CancellationToken cancellation)
     {
-        var newest = decision.Revisions[^1];
+        var (newest, before) = (decision.Revisions[^1], decision.ToResult());
         var checks = newest.Result.GetTexts();
-        if (decision.Action == FraudDecision.Block
-            || (checks.Count == 0 && !(decision.StepUp && newest.Result.EndsStepUp)))
+        if (!newest.Result.CanChange(before))
         {
             return decision;
         }
@@ -83,8 +91,18 @@ internal sealed class RevisionWriter(
         {
             Opinion = assessment?.Prediction ?? facts.Opinion,
             CanStepUp = facts.CanStepUp && decision.StepUp,
+
+            // A clearance that has ended does not help to release a payment.
+            ClearedReasons =
+                before.IsStopped ? [.. facts.ClearedReasons.Intersect(pending.ClearedReasons)] : facts.ClearedReasons,
         };
-        return decision.Revise(RiskCombiner.Decide(ruleSet, facts, policy, assessment));
+        var after = decision.BankResult.Choose(before, RiskCombiner.Decide(ruleSet, facts, policy, assessment));
+        if (before.IsStopped && after is { IsStopped: false, IsCleared: false })
+        {
+            after = await ReleaseCheck.FindObjectionAsync(connection, decision, current, cancellation) ?? after;
+        }
+
+        return decision.Revise(after);
     }
 
     private static async Task CommitAsync(

@@ -11,4 +11,7 @@ public sealed record FraudPayment
 
     /// <summary>The decision on the payment.</summary>
     public required FraudDecision Decision { get; init; }
+
+    /// <summary>Whether the bank authorised the payment; null if that was not reported.</summary>
+    public bool? Succeeded { get; init; }
 }

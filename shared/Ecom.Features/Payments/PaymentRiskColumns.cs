@@ -23,9 +23,9 @@ public static partial class PaymentRisk
             Differ(context.Payment.ShippingCountry, context.Payment.BillingCountry)) with
         { Kind = EntityKind.Address };
         yield return Plain("shipping_address_differs_from_billing", (in context) =>
-            Differ(
-                context.Payment.NormalizedShippingAddress ?? context.Payment.ShippingAddress,
-                context.Payment.NormalizedBillingAddress ?? context.Payment.BillingAddress)) with
+            context.Payment is { NormalizedShippingAddress: { } shipping, NormalizedBillingAddress: { } billing }
+                ? Differ(shipping, billing)
+                : Differ(context.Payment.ShippingAddress, context.Payment.BillingAddress)) with
         { Kind = EntityKind.Address };
     }
 

@@ -88,7 +88,8 @@ internal static class SignalDefinitions
             yield return Define(identifier, "first_buyers", "First buyers.", EventField.Buyer, identifier.Memory) with
             {
                 Aggregation = Aggregation.FirstSeen,
-                Filter = [new(EventField.IsBlocked, "false")],
+                Events = [ShopEventKind.PaymentAttempted, ShopEventKind.PaymentCleared],
+                Filter = [new(EventField.EarnsTrust, "true")],
                 MaxMembers = MaxFirstBuyers,
             };
         }

@@ -21,7 +21,7 @@ public sealed class EventRowTests(FeatureStoreFixture fixture) : IClassFixture<F
     private static readonly string[] _onlyForFraud =
     [
         "Mailbox", "Phone", "NormalizedBillingAddress", "NormalizedShippingAddress", "EmailIsDisposable", "IpIsProxy",
-        "IsNewBuyer", "IsFamiliar", "IsBlocked",
+        "IsNewBuyer", "IsFamiliar", "IsBlocked", "IsStopped",
     ];
 
     [Fact]

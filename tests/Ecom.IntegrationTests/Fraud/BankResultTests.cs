@@ -113,6 +113,8 @@ public sealed class BankResultTests(BankResultFixture fixture) : IClassFixture<B
     [Theory]
     [InlineData("close", """{"outcome":"suspected"}""")]
     [InlineData("investigate", "{}")]
+    [InlineData("lock", "{}")]
+    [InlineData("assign", """{"assignee":"analyst"}""")]
     public async Task Authentication_does_not_overrule_the_team(string action, string body)
     {
         await AssessAsync(Large);

@@ -3,6 +3,7 @@ using Ecom.Fraud.Cases;
 using Ecom.Fraud.Clearances;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Labels;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Reports;
 using Ecom.Fraud.Screening;
 using Xunit;
@@ -45,6 +46,7 @@ public sealed partial class FraudPlanTests
     [Fact]
     public async Task Verdicts_and_searches_read_only_their_own_payments()
     {
+        await AssertCheapAsync<PaymentReader>(payments => payments.FindNormalizedAsync("k39", default));
         await AssertCheapAsync<QueueReader>(queue => queue.ReadBudgetAsync(default));
         await AssertCheapAsync<BlockSuggestionReader>(offer => offer.ListAsync(GetId(Many + 1), default));
         await AssertCheapAsync<ClearanceStore>(store => store.ListAsync(new(Active: true), 0, Page, default));

@@ -52,7 +52,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
             var ring = RingFeatures.Compute(plan, options.Window);
             differing += Same(decision.Vector, Replayed(complete, shopEvent, ring)) ? 0 : 1;
             differingIfLost += Same(decision.Vector, Replayed(incomplete, shopEvent, ring)) ? 0 : 1;
-            shopEvent = PaymentVector.ToCounted(shopEvent, decision.Vector, decision.StopsPayment);
+            shopEvent = decision.ToCounted(shopEvent);
             complete.Add(shopEvent);
             if (i != 5)
             {
@@ -108,7 +108,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         foreach (var payment in payments)
         {
             var decision = await Engine.DecideAsync(payment, Arrival.Request, CancellationToken.None);
-            memory.Add(PaymentVector.ToCounted(PaymentVector.ToEvent(payment), decision.Vector, decision.StopsPayment));
+            memory.Add(decision.ToCounted(PaymentVector.ToEvent(payment)));
         }
 
         foreach (var dispute in disputes)

@@ -78,6 +78,25 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
     }
 
     [Fact]
+    public async Task Late_results_use_the_first_model_and_publish_no_second_score()
+    {
+        await ServeAsync(161, PlantedFraudModel.Create(10_000, 0.2, 0.001, _now.AddDays(-10)));
+        var first = await DecideAsync("late-result-1", Suspicious);
+        await ServeAsync(162, Model());
+        var engine = fixture.Second.Services.GetRequiredService<FraudEngine>();
+
+        var held = await engine.ReviseAsync(first.PaymentId, new() { CvcResult = "match" }, Arrival.Bus, default);
+        var released = await engine.ReviseAsync(
+            first.PaymentId, new() { ThreeDsResult = "authenticated" }, Arrival.Request, default);
+
+        Assert.Equal((FraudDecision.Review, "model", first.Risk), (held!.Action, held.Risk!.Source, held.Risk));
+        Assert.Equal((FraudDecision.Allow, true), (released!.Action, released.Risk!.LiabilityShift));
+        Assert.True(await IsSameAsync(first.PaymentId));
+        var only = await fixture.ReceiveAsync<PaymentScored>(scored => scored.PaymentId == first.PaymentId);
+        Assert.Equal((FraudDecision.Review, 161), (only.Decision, only.ModelVersion));
+    }
+
+    [Fact]
     public async Task A_challenger_is_scored_and_has_no_effect()
     {
         await ServeAsync(201, Model());

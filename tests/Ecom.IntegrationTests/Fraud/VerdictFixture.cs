@@ -14,7 +14,10 @@ namespace Ecom.IntegrationTests.Fraud;
 public sealed class VerdictFixture : FraudFixture
 {
     private static readonly string[] _codes =
-        ["odd", "odd_too", "other", "address_many", "bin_many", "network_many", "shop_many"];
+    [
+        "odd", "odd_too", "other", "address_many", "bin_many", "network_many", "shop_many", "mailbox_many",
+        "device_fraud_history", "unverified", "bank_code_mismatch",
+    ];
 
     protected override Dictionary<string, string?> Settings { get; } = CreateSettings();
 
@@ -69,11 +72,15 @@ public sealed class VerdictFixture : FraudFixture
         foreach (var code in _codes)
         {
             settings[$"Fraud:Rules:{code}:When"] = $"terminal == \"{code}\"";
+            settings[$"Fraud:Rules:{code}:Enabled"] = "true";
             settings[$"Fraud:Rules:{code}:Points"] = "5";
             settings[$"Fraud:Rules:{code}:Group"] = code.Split('_')[0];
             settings[$"Fraud:Rules:{code}:Text"] = $"Matched {code}.";
         }
 
+        settings["Fraud:Rules:unverified:When"] += " and coalesce(is_authenticated, 0) == 0";
+        settings["Fraud:Rules:bank_code_mismatch:When"] = "code_check_failed == 1";
+        settings["Fraud:Rules:bank_code_mismatch:Action"] = "Review";
         settings["Fraud:Alerts:SurgeAlerts"] = "6";
         settings["Fraud:Costs:ReviewsPerDay"] = "2";
 

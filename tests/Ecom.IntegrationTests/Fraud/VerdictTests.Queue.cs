@@ -118,6 +118,20 @@ public sealed partial class VerdictTests
     }
 
     [Theory]
+    [InlineData("address", "shippingAddress", "shipping_address", "5 Elm St, Bath", "address")]
+    [InlineData("address", "billingAddress", "billing_address", "6 Elm St, Bath", "address")]
+    [InlineData("email", "email", "email", "ex.act+1@gmail.com", "mailbox")]
+    public async Task Features_are_found_by_the_exact_hash(
+        string entity, string field, string text, string value, string prefix)
+    {
+        var texts = (await shop.PayAsync("none", new JsonObject { [field] = value }))["texts"]!;
+
+        Assert.NotEqual($"{texts[text]}", $"{texts["mailbox"] ?? texts[$"normalized_{text}"]}");
+        var features = (await shop.GetAsync($"features/{entity}/{texts[text]}"))["features"]!;
+        Assert.Equal(1, (double?)features[$"{prefix}_payments_14d"]);
+    }
+
+    [Theory]
     [InlineData("card", "cardNumber", "4242 4242 4242 4242", "4242424242424242")]
     [InlineData("email", "email", "found@gmail.com", "fo.und+1@gmail.com")]
     public async Task Payments_alerts_and_cases_are_found_by(string entity, string field, string sent, string value)

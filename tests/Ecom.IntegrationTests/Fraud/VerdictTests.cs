@@ -28,7 +28,7 @@ public sealed partial class VerdictTests(VerdictFixture shop) : IClassFixture<Ve
     {
         await shop.CloseAsync(await shop.PayAsync("odd", Buyer), Genuine);
 
-        var next = await shop.PayAsync("odd", Buyer, new { amount = 30_000, deviceId = _id });
+        var next = await shop.PayAsync("odd", Buyer, new { amount = 30_000 });
         Assert.Equal("Allow", (string?)next["decision"]);
         Assert.Equal(["odd", "model:"], next["clearedReasons"]!.AsArray().GetValues<string>());
         Assert.False(await IsFlaggedAsync("odd_too", Buyer));
@@ -37,6 +37,77 @@ public sealed partial class VerdictTests(VerdictFixture shop) : IClassFixture<Ve
         Assert.True(await IsFlaggedAsync("odd", Buyer, new { cardFingerprint = "another" }));
         Assert.True(await IsFlaggedAsync("odd", Buyer, new { customerId = "colleague" }));
         Assert.True(await IsFlaggedAsync("odd", Buyer, new { deviceId = _id, shippingAddress = "9 Far Road, Hull" }));
+    }
+
+    [Theory]
+    [InlineData("own", "7 New Road", false)]
+    [InlineData("new", "7 Own Road", false)]
+    [InlineData("new", null, true)]
+    [InlineData(null, "7 New Road", true)]
+    [InlineData(null, null, true)]
+    public async Task A_clearance_needs_its_device_or_its_address(string? device, string? address, bool isFlagged)
+    {
+        object From(string? name, string? shippingAddress) =>
+            new { deviceId = name is null ? null : name + _id, shippingAddress };
+        await shop.CloseAsync(await shop.PayAsync("odd", Buyer, From("own", "7 Own Road")), Genuine);
+
+        Assert.Equal(isFlagged, await IsFlaggedAsync("odd", Buyer, From(device, address)));
+    }
+
+    [Fact]
+    public async Task A_clearance_hides_neither_another_wrong_code_nor_another_fraud_on_its_device()
+    {
+        var device = new { deviceId = _id };
+        await shop.CloseAsync(await shop.PayAsync("device_fraud_history", Buyer, device, _wrongCode), Genuine);
+        Assert.False(await IsFlaggedAsync("device_fraud_history", Buyer, device));
+        Assert.True(await IsFlaggedAsync("none", Buyer, device, _wrongCode));
+
+        await LabelAsync(await shop.PayAsync("none", device), fraud: true);
+
+        Assert.True(await IsFlaggedAsync("device_fraud_history", Buyer, device));
+    }
+
+    [Fact]
+    public async Task A_case_is_not_cleared_with_a_payment_that_the_analyst_has_not_seen()
+    {
+        var caseId = await shop.GetCaseAsync(await shop.PayAsync("odd", Buyer));
+        await shop.PayAsync("odd", Buyer);
+        var (cases, with) = (new[] { new { caseId, payments = 1 } }, new { outcome = Genuine });
+
+        await shop.PostAsync("cases/bulk", new { action = "close", cases, with });
+        await shop.PostAsync($"cases/{caseId}/close", new { outcome = Genuine, version = 1, payments = 1 }, 409);
+        await shop.PostAsync($"cases/{caseId}/close", new { outcome = Confirmed, version = 1, payments = 1 });
+    }
+
+    [Fact]
+    public async Task An_erasure_removes_the_mailbox_from_a_case_that_remains()
+    {
+        var own = await shop.PayAsync("mailbox_many", Buyer, new { deviceId = _id, email = $"{_id}@example.com" });
+        await shop.PayAsync("odd", new { deviceId = _id });
+        var count = $"select count(*) from cases where dedup_base ~ '{own["texts"]!["mailbox"]}'";
+        Assert.Equal(1, await shop.QueryAsync(count));
+
+        await EraseAsync(_id);
+
+        Assert.Equal((0, 1), (await shop.QueryAsync(count), await shop.QueryAsync("select count(*) from cases")));
+    }
+
+    [Fact]
+    public async Task An_erasure_forgets_the_customers_frauds_and_keeps_those_of_others()
+    {
+        var shared = new { cardFingerprint = _id, email = $"{_id}@example.com", phone = "+44 7700 900123" };
+        string[] customers = [$"a{_id}", $"b{_id}"];
+        foreach (var customerId in customers)
+        {
+            await LabelAsync(await shop.PayAsync("none", shared, new { customerId }), fraud: true);
+        }
+
+        foreach (var (customer, frauds) in customers.Zip(["1 1 1", "0 0 0"]))
+        {
+            await EraseAsync(customer);
+            var features = new JsonArray((await shop.PayAsync("none", shared))["features"]!.DeepClone());
+            Assert.Equal([frauds], Read(features, "card_known_frauds", "mailbox_known_frauds", "phone_known_frauds"));
+        }
     }
 
     [Theory]
@@ -107,15 +178,7 @@ public sealed partial class VerdictTests(VerdictFixture shop) : IClassFixture<Ve
         await shop.First.Services.GetRequiredService<MergeStore>().MergeAsync(_id, current, default);
         Assert.False(await IsFlaggedAsync("bin_many", Buyer, new { customerId = current }));
         Assert.Single((await shop.GetAsync($"customers/{current}/export"))["clearances"]!.AsArray());
-        var erased = new CustomerErased
-        {
-            EventId = Guid.NewGuid(),
-            CustomerId = current,
-            AnonymousIds = [],
-            RequestedAt = TimeProvider.System.GetUtcNow(),
-            PartitionKey = current,
-        };
-        await shop.First.Services.GetRequiredService<ErasureStore>().EraseAsync(erased, default);
+        await EraseAsync(current);
 
         Assert.Empty((await shop.GetAsync("clearances")).AsArray());
         Assert.Equal(0, await shop.QueryAsync($"select count(*) from alert_events where body ~ '{own["paymentId"]}'"));
@@ -176,4 +239,14 @@ public sealed partial class VerdictTests(VerdictFixture shop) : IClassFixture<Ve
 
     private async Task<bool> IsFlaggedAsync(string rule, params object[] details) =>
         (string?)(await shop.PayAsync(rule, details))["decision"] != "Allow";
+
+    private Task EraseAsync(string customer) => shop.First.Services.GetRequiredService<ErasureStore>().EraseAsync(
+        new CustomerErased
+        {
+            EventId = Guid.NewGuid(),
+            CustomerId = customer,
+            RequestedAt = TimeProvider.System.GetUtcNow(),
+            PartitionKey = customer,
+        },
+        default);
 }

@@ -172,7 +172,7 @@ public sealed class GradedDecisionTests
 
     private static PaymentFacts Facts(long amount = 10_000, string? authentication = null)
     {
-        var vector = new Dictionary<string, double?> { ["amount"] = amount };
+        var vector = new Dictionary<string, double?> { ["amount"] = amount, ["is_authenticated"] = null };
         var texts = new Dictionary<string, string> { ["card"] = "c1" };
         if (authentication is not null)
         {

@@ -31,7 +31,7 @@ internal sealed class SignalShop
             var payment = change(Create(++_count), at);
             var states = PaymentVector.GetEntities(payment).Select(Memory.Find).OfType<EntityState>();
             vector = PaymentVector.Compute(payment, [.. states], [], baselines: Baselines);
-            Last = PaymentVector.ToCounted(payment, vector, payment.IsBlocked == true);
+            Last = PaymentVector.ToCounted(payment, vector, payment.IsBlocked == true, payment.IsStopped == true);
             Memory.Add(Last);
             Learner.Add(Last, vector);
         }

@@ -30,6 +30,9 @@ public sealed record FraudCase(
     long ExpectedLoss,
     string? LinkedBy)
 {
+    /// <summary>The author of the changes that follow from a bank result.</summary>
+    public const string Bank = "bank-result";
+
     /// <summary>The outcomes of cases and alerts, with their names.</summary>
     public static IReadOnlyList<(string Value, string Text)> Outcomes { get; } =
     [
@@ -49,7 +52,7 @@ public sealed record FraudCase(
         : DeviceId is not null ? $"Device {DeviceId}"
         : "Guest checkout";
 
-    public string Status => SnoozedUntil is null ? NameOutcome(Outcome) ?? Format.Words(State) : "Snoozed";
+    public string Status => SnoozedUntil is null ? NameOutcome(Outcome, ClosedBy) ?? Format.Words(State) : "Snoozed";
 
     public Tone SeverityTone => Severity switch
     {
@@ -69,5 +72,10 @@ public sealed record FraudCase(
         _ => kind.Replace('_', ' '),
     };
 
-    public static string? NameOutcome(string? outcome) => Outcomes.FirstOrDefault(one => one.Value == outcome).Text;
+    public static string? NameOutcome(string? outcome, string? by = null) => (outcome, by) switch
+    {
+        ("false_positive", Bank) => "Released after bank checks",
+        ("inconclusive", Bank) => "Declined by the bank",
+        _ => Outcomes.FirstOrDefault(one => one.Value == outcome).Text,
+    };
 }
