@@ -40,7 +40,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     {
         var (complete, incomplete) = (new FeatureMemory(FraudFeatures.Set), new FeatureMemory(FraudFeatures.Set));
         var (options, rings) = (new RingOptions(), new RingMemory(new RingOptions()));
-        var (differing, differingIfLost) = (0, 0);
+        var (differing, differingIfLost, counted) = (0, 0, new ShopEvent[40]);
         await fixture.First.Services.GetRequiredService<OnlineFeatures>()
             .RemoveAsync([new EntityKey(EntityKind.Shop, ShopEvent.Shop)], CancellationToken.None);
         for (var i = 0; i < 40; i++)
@@ -52,7 +52,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
             var ring = RingFeatures.Compute(plan, options.Window);
             differing += Same(decision.Vector, Replayed(complete, shopEvent, ring)) ? 0 : 1;
             differingIfLost += Same(decision.Vector, Replayed(incomplete, shopEvent, ring)) ? 0 : 1;
-            shopEvent = decision.ToCounted(shopEvent);
+            counted[i] = shopEvent = decision.ToCounted(shopEvent);
             complete.Add(shopEvent);
             if (i != 5)
             {
@@ -65,8 +65,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
                     Guid.NewGuid(), $"live-{i - 2}", i % 8 == 3, "analyst", null, payment.AttemptedAt.AddMinutes(5));
                 await Labels.RecordAsync(label, CancellationToken.None);
                 await CountedAsync(label.PaymentId);
-                var known = PaymentVector.ToLabelEvent(
-                    PaymentVector.ToEvent(Payment("live", i - 2)), label.Fraud, label.KnownAt);
+                var known = PaymentVector.ToLabelEvent(counted[i - 2], label.Fraud, label.KnownAt);
                 complete.Add(known);
                 incomplete.Add(known);
             }
