@@ -9,7 +9,8 @@ internal static class ReasonTopics
     /// <summary>How long and how well the shop knows the buyer.</summary>
     public const string Familiarity = "familiarity";
 
-    public const string Authentication = "authentication";
+    /// <summary>How many cards, buyers, devices or payments belong together.</summary>
+    public const string Volume = "volume";
 
     // The first topic with a part of the feature's name applies.
     private static readonly (string Topic, string[] Parts)[] _topics =
@@ -20,12 +21,13 @@ internal static class ReasonTopics
         ("country", ["countr", "travel"]),
         (Familiarity,
             ["since_", "_days", "is_new", "is_guest", "settled", "established", "familiar", "_labels"]),
-        (Authentication, ["authenticat"]),
+        ("authentication", ["authenticat"]),
+        ("time", ["is_night", "hour_of_day"]),
         ("address check", ["address_check"]),
         ("code check", ["code_check"]),
         ("declines", ["failures", "failed_checks"]),
         ("refunds", ["refund"]),
-        ("volume",
+        (Volume,
             ["ring_", "_cards", "_customers", "_buyers", "_devices", "_addresses", "_payments", "_purchases"]),
     ];
 

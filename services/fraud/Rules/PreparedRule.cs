@@ -46,6 +46,9 @@ internal sealed class PreparedRule
 
     public CompiledRule Compiled { get; }
 
+    /// <summary>The features in the condition and in the reason text.</summary>
+    public IEnumerable<string> Features => Compiled.Features.Concat(_placeholders.Select(feature => feature.Name));
+
     public bool IsGraded => _points is not null;
 
     /// <summary>Whether the condition reads the model's output.</summary>

@@ -67,10 +67,10 @@ internal sealed class RuleSet
     /// <summary>The minimum weight at which a single rule blocks a payment, regardless of its action.</summary>
     public double BlockAt => _content.BlockAt;
 
-    /// <summary>Returns the features in the conditions of the rules that gave reasons against a payment.</summary>
+    /// <summary>Returns the features of the rules that gave reasons against a payment.</summary>
     public IEnumerable<string> GetFeatures(IReadOnlyList<FraudReason> reasons) => _rules
         .Where(rule => reasons.Any(reason => reason.Code == rule.Named.Code && reason.Contribution is not < 0))
-        .SelectMany(rule => rule.Compiled.Features);
+        .SelectMany(rule => rule.Features);
 
     /// <summary>Restores a stored rule set. Returns null if it uses features that no longer exist.</summary>
     public static RuleSet? FromJson(string json)

@@ -27,7 +27,7 @@ internal sealed class Assessment(
     private static readonly string[] _crowds = ["email_domain_", "network_", "card_range_", "shop_"];
 
     private static readonly string[] _incidental =
-        ["is_weekend", "hour_of_day", "card_is_debit", "ring_age", "address_check_partial", "order_is_repeated"];
+        ["is_weekend", "hour_of_day", "card_is_debit", "ring_age", "_partial", "_repeated", "_authenticated_share"];
 
     public ModelPrediction Prediction => prediction;
 
@@ -68,7 +68,8 @@ internal sealed class Assessment(
             return value >= RareScore;
         }
 
-        if (_incidental.Contains(name) || _crowds.Any(crowd => name.StartsWith(crowd, StringComparison.Ordinal)))
+        if (_incidental.Any(part => name.EndsWith(part, StringComparison.Ordinal))
+            || _crowds.Any(crowd => name.StartsWith(crowd, StringComparison.Ordinal)))
         {
             return name == "email_domain_frauds_30d" && ExceedsChance(value, Read("email_domain_payments_30d"));
         }
@@ -84,12 +85,14 @@ internal sealed class Assessment(
             return value != usual && value == (name == PaymentVector.Authenticated ? 0 : 1);
         }
 
-        if (topic is ReasonTopics.Familiarity or ReasonTopics.Authentication)
+        if (topic == ReasonTopics.Familiarity)
         {
             return value < MaxFamiliarity * usual;
         }
 
-        usual = name.Contains("_over_", StringComparison.Ordinal) ? Math.Max(1, usual) : usual;
+        // A count or ratio of 1 is ordinary, whatever the median.
+        var isRatio = name.Contains("_over_", StringComparison.Ordinal);
+        usual = isRatio || topic == ReasonTopics.Volume ? Math.Max(1, usual) : usual;
         var tail = bins.Shares[(bins.FindBin(value) + 1)..].ToArray().Sum();
         return topic == ReasonTopics.KnownFraud
             ? value > 0

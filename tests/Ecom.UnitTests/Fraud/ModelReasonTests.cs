@@ -19,6 +19,9 @@ public sealed class ModelReasonTests
     [InlineData("mailbox_cards_unusual", 0, 0.8, false)]
     [InlineData("mailbox_cards_unusual", 0, 4, true)]
     [InlineData("amount_over_customer_max", 0.4, 1.04, false)]
+    [InlineData("ip_customers_1d", 0, 1, false)]
+    [InlineData("ip_customers_1d", 0, 5, true)]
+    [InlineData("mailbox_authenticated_share", 0.3, 0, false)]
     [InlineData("is_weekend", 0, 1, false)]
     public void Only_a_value_that_stands_out_is_a_reason(string feature, double usual, double value, bool isReason) =>
         Assert.Equal(

@@ -6,6 +6,7 @@ using Ecom.Fraud.Replay;
 using Ecom.Lab.Evaluate.Fraud.Decisions;
 using Ecom.Simulator;
 using Ecom.Simulator.Situations;
+using Ecom.Testing;
 
 namespace Ecom.UnitTests.Fraud;
 
@@ -21,7 +22,10 @@ public sealed class SituationTests
     public async Task No_hard_customer_is_blocked_and_every_hard_attack_is_caught_by_its_fifth_payment(
         bool stepUp, bool withModel)
     {
-        var decided = await DecideAsync(Families.Hard, stepUp, withModel ? await DemoFraudModel.TrainAsync() : null);
+        // Like the demo's model, it has seen few frauds. It is almost certain that every amount above 50 is fraud.
+        var model = PlantedFraudModel.Create(5_000, above: 0.999, below: 0.001, DateTimeOffset.UnixEpoch, frauds: 70);
+
+        var decided = await DecideAsync(Families.Hard, stepUp, withModel ? model : null);
 
         Assert.Equal([false, true], decided.Select(one => one.InEmptyShop).Distinct());
         Assert.Equal(stepUp, decided.Any(one => one.Payments.Any(payment => payment.SteppedUp)));
