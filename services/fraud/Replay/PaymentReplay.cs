@@ -8,6 +8,7 @@ using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Rings;
+using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
 
 namespace Ecom.Fraud.Replay;

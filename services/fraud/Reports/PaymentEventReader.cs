@@ -13,7 +13,8 @@ internal sealed class PaymentEventReader(NpgsqlDataSource database, ExplanationR
         with payments as materialized (
             select payment_id, order_id, d.customer_id, anonymous_id, d.base_amount as amount, d.decision, d.score,
                 step_up, (d.risk ->> 'probability')::float8 as probability,
-                model_version, succeeded, backfill as imported, attempted_at, decided_at, flagged.*
+                model_version, succeeded, backfill as imported, attempted_at, decided_at,
+                flagged.case_id, case_number, flagged.state, opened_at, closed_at, verdict
             from decisions d
             left join lateral (
                 select case_id, c.position as case_number, c.state, c.opened_at, a.closed_at,

@@ -263,6 +263,7 @@ internal sealed class EventGroupWriter(
                     CodeCheck = payment.CodeCheck,
                     AddressCheck = payment.AddressCheck,
                     Succeeded = payment.Succeeded,
+                    PartitionKey = payment.PartitionKey,
                 };
                 yield return new OutboxMessage(read.EventId, result, read.TraceParent);
             }

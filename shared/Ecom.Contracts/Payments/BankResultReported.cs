@@ -23,4 +23,7 @@ public sealed record BankResultReported
 
     /// <summary>Whether the processor accepted the payment; null if not reported.</summary>
     public bool? Succeeded { get; init; }
+
+    /// <summary>As in <see cref="PaymentAttempted.PartitionKey"/>.</summary>
+    public string? PartitionKey { get; init; }
 }

@@ -2,6 +2,7 @@ using Ecom.Contracts.Fraud;
 using Ecom.Fraud;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Replay;
+using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
 
 namespace Ecom.UnitTests.Fraud;

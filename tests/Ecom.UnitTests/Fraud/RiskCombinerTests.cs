@@ -1,5 +1,6 @@
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
 using Ecom.Testing;
 

@@ -1,9 +1,9 @@
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
-using Ecom.Fraud.Rules;
+using Ecom.Fraud.Scoring;
 
-namespace Ecom.Fraud.Scoring;
+namespace Ecom.Fraud.Rules;
 
 /// <summary>Turns the evidence of the rules and the model into a decision.</summary>
 /// <remarks>
