@@ -13,6 +13,7 @@ using Xunit.Abstractions;
 namespace Ecom.IntegrationTests.EndToEnd;
 
 /// <summary>Restores a shop from its backup on new servers after the old ones are lost.</summary>
+[Trait("Category", "System")]
 public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
 {
     private const int Kill = 9;

@@ -11,7 +11,7 @@ using Xunit.Abstractions;
 namespace Ecom.IntegrationTests.EndToEnd;
 
 /// <summary>The short form of <c>./ecom bench faults</c>, with the services as they were built in Release.</summary>
-[Trait("Length", "Long")]
+[Trait("Category", "System")]
 public sealed class FaultTests(ITestOutputHelper output)
 {
     [Fact]

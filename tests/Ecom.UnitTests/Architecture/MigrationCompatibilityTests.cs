@@ -120,7 +120,8 @@ public sealed class MigrationCompatibilityTests
     private static bool ReadsAllColumns(string code, string table) =>
         code.Contains(table, StringComparison.Ordinal) && Is(
             code,
-            $@"select \*(,[^;""]*?)?\s+from {table}\b|\b{table}\.\*|(update|into|from) {table}\b[^;""]*returning \*");
+            $@"select \*(,((?!\sfrom )[^;""])*?)?\s+from {table}\b|\b{table}\.\*"
+            + $@"|(update|into|from) {table}\b[^;""]*returning \*");
 
     private static bool Is(string text, string pattern) => Regex.IsMatch(text, pattern);
 
