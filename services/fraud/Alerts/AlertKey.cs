@@ -17,13 +17,19 @@ internal static class AlertKey
     // All model reasons share one code, whichever feature contributed most.
     private const string Model = "model";
 
+    // With fewer points, a reason only adds to others and often matches by chance.
+    private const double MinStrongPoints = 3;
+
     private static readonly string[] _kinds = ["customer", "card", "device", "ip"];
     private static readonly string[] _sharedKinds = ["ipnetwork", "address", "shop"];
 
     /// <summary>Returns the entity and leading reason of a payment, such as "device:d-7|device_ring".</summary>
     /// <remarks>Falls back to another entity if that one is missing, and to the payment id if there is none.</remarks>
     public static string GetBase(
-        PaymentAttempted payment, IReadOnlyList<FraudReason> reasons, IReadOnlyDictionary<string, EntityKind> entities)
+        PaymentAttempted payment,
+        IReadOnlyList<FraudReason> reasons,
+        IReadOnlyDictionary<string, EntityKind> entities,
+        bool isSpecific = false)
     {
         var code = reasons.Count == 0 ? NoReason
             : reasons[0].Code.StartsWith(ModelReasons.Prefix, StringComparison.Ordinal) ? Model
@@ -31,7 +37,10 @@ internal static class AlertKey
 
         // A rule about the whole shop also flags bystanders. With alerts of their own, they can be decided one by one.
         var named = code is NoReason or Model ? null : FindKind(reasons[0], entities);
-        var preferred = named is null or "shop" ? FindConfigured(code, entities) : named;
+        var preferred = named is null or "shop" || (IsBroad(named) && !IsStrong(reasons[0]))
+            ? FindConfigured(code, entities)
+            : named;
+        preferred = isSpecific && IsBroad(preferred) ? null : preferred;
         foreach (var kind in _kinds.Prepend(preferred ?? _kinds[0]))
         {
             if (GetId(payment, kind) is { } id)
@@ -56,6 +65,13 @@ internal static class AlertKey
     /// </summary>
     public static bool IsSharedEntity(string dedupBase) =>
         _sharedKinds.Any(kind => dedupBase.StartsWith($"{kind}:", StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Returns whether a kind of entity, or that of a key, is one that unrelated attacks share.</summary>
+    public static bool IsBroad(string? kindOrKey) => kindOrKey?.Split(':')[0] is "ipnetwork" or "bin" or "shop";
+
+    /// <summary>Returns whether a reason is a rule that could nearly hold a payment alone.</summary>
+    public static bool IsStrong(FraudReason reason) =>
+        !ModelReasons.Includes(reason) && reason.Contribution is null or >= MinStrongPoints;
 
     /// <summary>Returns the public key, which includes the start of the window.</summary>
     public static string Create(string dedupBase, DateTimeOffset windowStart) => string.Create(

@@ -10,9 +10,20 @@ namespace Ecom.Fraud.Cases;
 /// <param name="LinkedBy">The kind of link that found them.</param>
 /// <param name="Links">The links to store for the payment.</param>
 /// <param name="Surge">The payment's leading reason, if unusually many unrelated payments have it.</param>
-internal sealed record LinkedCases(Guid[] CaseIds, string? LinkedBy, CaseLink[] Links, string? Surge = null);
+internal sealed record LinkedCases(Guid[] CaseIds, string? LinkedBy, CaseLink[] Links, string? Surge = null)
+{
+    /// <summary>Whether the attack has an identifier of its own, so that broad links do not apply to it.</summary>
+    public bool IsSpecific { get; init; }
+
+    /// <summary>Earlier alerts of a specific attack that are in broad cases, and move to the payment's case.</summary>
+    public (Guid AlertId, Guid CaseId)[] Misplaced { get; init; } = [];
+}
 
 /// <summary>Stores the links of flagged payments, and finds the cases that share them.</summary>
+/// <remarks>
+/// A network, a card range and the whole shop are broad links, which unrelated attacks share. They only group payments
+/// that have no specific cause, such as a device or an address.
+/// </remarks>
 internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
 {
     // Linked cases are merged as payments arrive, so the newest few payments lead to all of them.
@@ -21,6 +32,7 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
 
     private readonly AlertOptions _options = options.Value.Alerts;
     private readonly TimeSpan _campaignWindow = options.Value.Rings.CampaignWindow;
+    private readonly TimeSpan _addressWindow = options.Value.Rings.Window;
 
     public async Task<LinkedCases> FindAsync(
         NpgsqlConnection connection, FlaggedPayment flagged, CancellationToken cancellation)
@@ -31,20 +43,41 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
         var found = (
             from link in links.Identifiers
             from row in rows[link.Key]
-            where IsLinked(link, row)
-            select (link.Kind, row.CaseId)).ToArray();
-        return found.Length > 0 || flagged.Campaign is not null
-            ? new LinkedCases(
-                [.. found.Select(one => one.CaseId).Distinct()],
-                found.FirstOrDefault().Kind,
-                links.Identifiers)
+            where IsLinked(link, row) && !(link.IsBroad && row.IsSpecific)
+            select new Match(link, row)).ToArray();
+        if (IsSpecific(links, found, flagged.Campaign is not null))
+        {
+            var own = Array.FindAll(found, one => !one.Link.IsBroad);
+            if (own.Length == 0 && flagged.Campaign is null)
+            {
+                // A wave of account takeovers has a specific reason for each payment, and is still one attack.
+                var alone = await FindSurgeAsync(connection, links with { ShopWide = null }, at, cancellation);
+                return alone with { IsSpecific = alone.Surge is null };
+            }
+
+            return ToCases(Array.FindAll(own, one => !one.Row.IsBroad), links.Identifiers) with
+            {
+                IsSpecific = true,
+                LinkedBy = FindCommonKind(own),
+                Misplaced =
+                [
+                    .. own.Where(one => one.Row.IsBroad && !AlertKey.IsBroad(one.Row.DedupBase))
+                        .Select(one => (one.Row.AlertId, one.Row.CaseId)),
+                ],
+            };
+        }
+
+        var convincing = Array.FindAll(found, one => IsConvincing(one, found));
+        return convincing.Length > 0 || flagged.Campaign is not null
+            ? ToCases(convincing, links.Identifiers)
             : await FindSurgeAsync(connection, links, at, cancellation);
 
         // The first payments of an attack are flagged before the count of what they share stands out.
         bool IsLinked(CaseLink link, Row row) => !link.IsPublic || (link.IsCause, row.IsCause) switch
         {
             (false, false) => false,
-            var causes when causes is (true, true) || link.Kind == "address" => at - row.At < _campaignWindow,
+            _ when link.Kind == "address" => at - row.At < _addressWindow,
+            (true, true) => at - row.At < _campaignWindow,
             _ => (at - row.At).Duration() < _options.DedupWindow
                 && links.Reasons.Any(reason => row.ReasonCodes.Contains(reason.Value)),
         };
@@ -67,14 +100,46 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
             },
             cancellation);
 
+    private static bool IsSpecific(CaseLinks links, Match[] found, bool isRing)
+    {
+        if (found.Any(one => !one.Link.IsBroad && one.Row.IsSpecific))
+        {
+            return true;
+        }
+
+        // An attack on a network or card range stays one case when it starts to reuse a device or card.
+        if (links.Lead is "ipnetwork" or "bin"
+            || found.Any(one => one.Link is { IsBroad: true, IsStrong: true } && one.Row.LinkedBy == one.Link.Kind))
+        {
+            return false;
+        }
+
+        return isRing || links.HasSpecificLead || found.Any(one => one.Link is { IsBroad: false, IsCause: true });
+    }
+
+    // Two payments share a network or card range by chance, so a weak reason needs a third.
+    private static bool IsConvincing(Match match, Match[] found) =>
+        !match.Link.IsBroad || match.Link.IsStrong || match.Row.LinkedBy == match.Link.Kind
+        || (!match.Row.IsBroad && found.Count(other => other.Link == match.Link && other.Row.IsCause) >= 2);
+
+    // The case is named after the link that covers most of its payments. A surge has no such link.
+    private static LinkedCases ToCases(Match[] found, CaseLink[] links) => new(
+        [.. found.Select(one => one.Row.CaseId).Distinct()],
+        found.Any(one => one.Row.LinkedBy == CaseLinks.Shop.Kind) ? CaseLinks.Shop.Kind : FindCommonKind(found),
+        links);
+
+    private static string? FindCommonKind(Match[] found) =>
+        found.GroupBy(one => one.Link.Kind).MaxBy(kind => kind.Count())?.Key;
+
     // Only payments that share no identifier with a case get here and store their reasons. Any other attack therefore
     // counts once towards a surge.
     private async Task<LinkedCases> FindSurgeAsync(
         NpgsqlConnection connection, CaseLinks links, DateTimeOffset at, CancellationToken cancellation)
     {
         var window = _options.DedupWindow;
+        var shop = links.ShopWide ?? CaseLinks.Shop;
         var rows = await ReadAsync(
-            connection, [.. links.Reasons, CaseLinks.Shop], at + window, 2 * _options.SurgeAlerts, cancellation);
+            connection, [.. links.Reasons, shop], at + window, 2 * _options.SurgeAlerts, cancellation);
         var surging = new List<CaseLink>();
         foreach (var reason in links.Reasons.Where(reason => GetRecent(reason).Count() >= _options.SurgeAlerts))
         {
@@ -85,19 +150,20 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
         }
 
         var surge = surging.Find(reason => reason.IsCause)?.Value;
-        if (surge is null && !links.IsShopWide)
+        if (surge is null && links.ShopWide is null)
         {
             return new LinkedCases([], null, [.. links.Identifiers, .. links.Reasons]);
         }
 
-        var members = surging.Append(CaseLinks.Shop).SelectMany(GetRecent).Where(row => row.IsCause);
+        var members = surging.Append(shop).SelectMany(GetRecent).Where(row => row.IsCause);
         return new LinkedCases(
             [.. members.Select(row => row.CaseId).Distinct()],
             CaseLinks.Shop.Kind,
-            [.. links.Identifiers, .. links.Reasons, CaseLinks.Shop],
+            [.. links.Identifiers, .. links.Reasons, shop],
             surge);
 
-        IEnumerable<Row> GetRecent(CaseLink link) => rows[link.Key].Where(row => row.At > at - window);
+        IEnumerable<Row> GetRecent(CaseLink link) => rows[link.Key].Where(row => row.At > at - window
+            && (!row.IsSpecific || (links.HasSpecificLead && link != shop && row.LinkedBy is null)));
     }
 
     // Compares with the same time on the quieter of the last two days, because one of them may have had an attack.
@@ -124,15 +190,17 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
     {
         // With "key = wanted", PostgreSQL expects few rows and would sort all those of a common key.
         const string Sql = """
-            select wanted as key, is_cause, at, case_id, reason_codes
+            select wanted as key, is_cause, at, alert_id, dedup_base, case_id, reason_codes, linked_by, is_specific
             from unnest(@keys) as wanted
             cross join lateral (
                 select payment_id, is_cause, at from case_links where key >= wanted and (key, at) < (wanted, @before)
                 order by key desc, at desc limit @limit) as link
             cross join lateral (
-                select case_id, reason_codes, state from alert_payments p join alerts using (alert_id)
+                select alert_id, dedup_base, case_id, reason_codes, state
+                from alert_payments p join alerts using (alert_id)
                 where p.payment_id = link.payment_id limit 1) as alert
-            where state = 'open' and case_id is not null
+            cross join lateral (select linked_by, is_specific from cases where case_id = alert.case_id limit 1) as c
+            where state = 'open'
             """;
 
         var keys = Array.ConvertAll(links, link => link.Key);
@@ -140,6 +208,8 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
             Sql, new { keys, before = before.UtcDateTime, limit }, cancellation);
         return rows.ToLookup(row => row.Key);
     }
+
+    private sealed record Match(CaseLink Link, Row Row);
 
     private sealed record Row
     {
@@ -152,5 +222,15 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
         public required Guid CaseId { get; init; }
 
         public required string[] ReasonCodes { get; init; }
+
+        public required Guid AlertId { get; init; }
+
+        public required string? DedupBase { get; init; }
+
+        public required string? LinkedBy { get; init; }
+
+        public required bool IsSpecific { get; init; }
+
+        public bool IsBroad => AlertKey.IsBroad(LinkedBy);
     }
 }

@@ -18,39 +18,73 @@ internal static class CaseWriter
     /// with the same entity and reason, the same customer or device, or an alert of one of the rings.
     /// </summary>
     /// <remarks>A case that someone has started on takes in the others, and is never merged away.</remarks>
-    /// <returns>The remaining case, or null if there is none, and the events to log.</returns>
-    public static async Task<(Guid? CaseId, IReadOnlyList<NewEvent> Events)> ConsolidateAsync(
+    /// <returns>The remaining case or null, the misplaced alerts that may move to it, and the events to log.</returns>
+    public static async Task<(Guid? CaseId, Guid[] Movable, IReadOnlyList<NewEvent> Events)> ConsolidateAsync(
         NpgsqlConnection connection, FlaggedPayment suspicion, LinkedCases linked, CancellationToken cancellation)
     {
         // With a plain "order by case_id", PostgreSQL may scan all cases in that order.
         const string Lock = $"""
-            select case_id, position, {IsUntouched} and dedup_base is not null
+            select case_id, position, {IsUntouched} and dedup_base is not null, linked_by
             from cases
             where state in ('open', 'investigating')
-                and (dedup_base = @DedupBase or customer_id = @CustomerId or device_id = @DeviceId
+                and (dedup_base = @DedupBase and not (@isBroad and is_specific)
+                    or customer_id = @CustomerId or device_id = @DeviceId
                     or case_id = any(@linked || array(select case_id from alerts where ring_id = any(@Rings))))
             order by case_id::text
             for update
             """;
         const string Move = """
             update alerts set case_id = @into where case_id = any(@others);
-            update cases set linked_by = @LinkedBy
-            where case_id = @into and @LinkedBy::text <> 'customer'
-                and (linked_by is null or linked_by <> 'shop' and (@LinkedBy = 'shop' or cardinality(@others) > 0));
+            update cases set linked_by = @linkedBy, is_specific = (is_specific or @IsSpecific) and not @isBroad
+            where case_id = @into;
             """;
 
-        var found = await connection.QueryAsync<(Guid CaseId, long Position, bool IsUntouched)>(
-            Lock, ToParameters(suspicion, linked.CaseIds), cancellation);
-        if (found.Count == 0)
+        var locked = await connection.QueryAsync<(Guid CaseId, long Position, bool IsUntouched, string? LinkedBy)>(
+            Lock, ToParameters(suspicion, linked), cancellation);
+        Guid[] movable =
+        [
+            .. linked.Misplaced.Where(alert => locked.Any(one => one.CaseId == alert.CaseId && one.IsUntouched))
+                .Select(alert => alert.AlertId),
+        ];
+        var found = locked.Where(one => !(linked.IsSpecific && AlertKey.IsBroad(one.LinkedBy))).ToArray();
+        if (found.Length == 0)
         {
-            return (null, []);
+            return (null, movable, []);
         }
 
-        var into = found.MinBy(one => (one.IsUntouched, one.Position)).CaseId;
+        var (into, _, _, known) = found.MinBy(one => (one.IsUntouched, one.Position));
         Guid[] others = [.. found.Where(one => one.IsUntouched && one.CaseId != into).Select(one => one.CaseId)];
-        await connection.ExecuteAsync(Move, new { into, others, linked.LinkedBy }, cancellation);
+
+        // A case is named after its broadest link, because a narrower one holds for only some of its payments.
+        var linkedBy = (others.Length > 0 ? [linked.LinkedBy, known] : new[] { known, linked.LinkedBy })
+            .Where(kind => kind is not (null or "customer"))
+            .MaxBy(kind => (kind == CaseLinks.Shop.Kind, AlertKey.IsBroad(kind)));
+        var isBroad = AlertKey.IsBroad(linkedBy);
+        await connection.ExecuteAsync(Move, new { into, others, linkedBy, linked.IsSpecific, isBroad }, cancellation);
         var now = suspicion.Decision.DecidedAt;
-        return (into, others.Length == 0 ? [] : await MergeAsync(connection, into, others, now, cancellation));
+        return (into, movable, others.Length == 0 ? [] : await MergeAsync(connection, into, others, now, cancellation));
+    }
+
+    /// <summary>Moves open alerts out of their locked cases. A case that has none left is merged.</summary>
+    public static async Task<IReadOnlyList<NewEvent>> MoveAsync(
+        NpgsqlConnection connection, Guid into, Guid[] alerts, DateTimeOffset now, CancellationToken cancellation)
+    {
+        // The event log is already locked, so waiting for an alert could deadlock.
+        const string Sql = """
+            with moved as (
+                select alert_id, case_id from alerts where alert_id = any(@alerts) and state = 'open'
+                for update skip locked)
+            update alerts set case_id = @into from moved where alerts.alert_id = moved.alert_id
+            returning moved.case_id
+            """;
+
+        if (alerts.Length == 0)
+        {
+            return [];
+        }
+
+        var left = await connection.QueryAsync<Guid>(Sql, new { into, alerts }, cancellation);
+        return await MergeAsync(connection, into, [.. left], now, cancellation);
     }
 
     /// <summary>Records that a new alert joins a locked case.</summary>
@@ -79,15 +113,17 @@ internal static class CaseWriter
         NpgsqlConnection connection,
         Guid alertId,
         FlaggedPayment suspicion,
+        LinkedCases linked,
         CancellationToken cancellation)
     {
         const string Open = """
-            insert into cases (case_id, dedup_base, customer_id, device_id, opened_at, changed_at)
-            values (@caseId, @DedupBase, @CustomerId, @DeviceId, @now, @now)
+            insert into cases (
+                case_id, dedup_base, customer_id, device_id, opened_at, changed_at, is_specific, linked_by)
+            values (@caseId, @DedupBase, @CustomerId, @DeviceId, @now, @now, @IsSpecific, nullif(@ownLink, 'customer'))
             returning case_id, version, state
             """;
 
-        var row = await connection.QuerySingleAsync<Row>(Open, ToParameters(suspicion), cancellation);
+        var row = await connection.QuerySingleAsync<Row>(Open, ToParameters(suspicion, linked), cancellation);
         return ToEvent(row, CaseAction.Open, alertId, suspicion);
     }
 
@@ -153,9 +189,12 @@ internal static class CaseWriter
         }))];
     }
 
-    private static object ToParameters(FlaggedPayment suspicion, params Guid[] linked) => new
+    private static object ToParameters(FlaggedPayment suspicion, LinkedCases linked) => new
     {
-        linked,
+        linked = linked.CaseIds.Union(linked.Misplaced.Select(alert => alert.CaseId)).ToArray(),
+        linked.IsSpecific,
+        ownLink = linked.IsSpecific ? linked.LinkedBy : null,
+        isBroad = AlertKey.IsBroad(suspicion.DedupBase),
         caseId = PaymentIds.Case(suspicion.Payment.PaymentId),
         suspicion.DedupBase,
         suspicion.Payment.CustomerId,

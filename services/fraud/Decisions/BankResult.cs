@@ -59,10 +59,6 @@ internal sealed record BankResult
     public bool CanChange(RiskResult before) =>
         before.Decision != FraudDecision.Block && (GetTexts().Count > 0 || (before.StepUp && EndsStepUp));
 
-    /// <summary>Returns the decision that applies. A held payment that was declined is never released.</summary>
-    public RiskResult Choose(RiskResult before, RiskResult after) =>
-        Succeeded == false && !before.StepUp && after.Decision < before.Decision ? before : after;
-
     /// <summary>Returns the facts that the payment would have had if this result had come with it.</summary>
     public PaymentFacts ApplyTo(PaymentFacts facts)
     {

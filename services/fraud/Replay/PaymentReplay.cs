@@ -99,7 +99,8 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
             known = known.With(late);
             if (late.CanChange(first))
             {
-                result = known.Choose(first, Evaluate(late.ApplyTo(facts), payment.Amount.BaseAmount));
+                var after = Evaluate(late.ApplyTo(facts), payment.Amount.BaseAmount);
+                result = ReleasePolicy.Choose(config.Rules, known, first, after);
             }
 
             payment = payment with

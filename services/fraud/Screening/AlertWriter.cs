@@ -73,10 +73,17 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
         await LockAsync(connection, suspicion, cancellation);
         var linked = await links.FindAsync(connection, suspicion, cancellation);
         suspicion = linked.Surge is { } code ? suspicion with { DedupBase = AlertKey.ForSurge(code) } : suspicion;
-        var (caseId, merges) = await CaseWriter.ConsolidateAsync(connection, suspicion, linked, cancellation);
-        var (notifications, caseEvents) = await FindOpenAsync(connection, suspicion, cancellation) is { } open
+        if (linked.IsSpecific && AlertKey.IsBroad(suspicion.DedupBase))
+        {
+            var key = AlertKey.GetBase(payment, decision.Reasons, _options.Entities, isSpecific: true);
+            suspicion = suspicion with { DedupBase = key };
+        }
+
+        var (caseId, movable, merges) = await CaseWriter.ConsolidateAsync(connection, suspicion, linked, cancellation);
+        var open = movable.Length == 0 ? await FindOpenAsync(connection, suspicion, cancellation) : null;
+        var (notifications, caseEvents) = open is not null
             ? ([await JoinAsync(connection, open.Open, suspicion, cancellation), .. open.Merged], open.Cases)
-            : await RaiseNewAsync(connection, suspicion, caseId, cancellation);
+            : await RaiseNewAsync(connection, suspicion, linked, caseId, movable, cancellation);
         var alertId = notifications[0].Event.AlertId!.Value;
         await AddPaymentAsync(connection, alertId, suspicion, cancellation);
         await CaseLinkStore.AddAsync(connection, suspicion, linked.Links, cancellation);
@@ -149,6 +156,7 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
             select {AlertRow.Columns} from alerts
             where dedup_base = @dedupBase and state = 'open' and window_start > @from and window_start < @to
                 and occurrences < @MaxPayments
+                and not (@isBroad and (select is_specific from cases where case_id = alerts.case_id) is true)
             order by abs(extract(epoch from window_start - @at))
             limit 1
             for update
@@ -160,6 +168,7 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
             new
             {
                 dedupBase,
+                isBroad = AlertKey.IsBroad(dedupBase),
                 at = at.UtcDateTime,
                 AlertRow.MaxPayments,
                 from = (at - window).UtcDateTime,
@@ -169,17 +178,23 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
     }
 
     private async Task<(AlertNotification[] Alerts, IReadOnlyList<NewEvent> Cases)> RaiseNewAsync(
-        NpgsqlConnection connection, FlaggedPayment suspicion, Guid? existingCase, CancellationToken cancellation)
+        NpgsqlConnection connection,
+        FlaggedPayment suspicion,
+        LinkedCases linked,
+        Guid? existingCase,
+        Guid[] movable,
+        CancellationToken cancellation)
     {
         var alert = suspicion.ToAlert(_options);
         await LockEventsAsync(connection, suspicion, cancellation);
         var (caseId, caseEvent) = existingCase is { } id
             ? await CaseWriter.JoinAsync(connection, id, alert.AlertId, suspicion, cancellation)
-            : await CaseWriter.OpenAsync(connection, alert.AlertId, suspicion, cancellation);
+            : await CaseWriter.OpenAsync(connection, alert.AlertId, suspicion, linked, cancellation);
         alert = alert with { CaseId = caseId };
         var notification = AlertNotification.From(alert, suspicion.TraceParent);
         await InsertAsync(connection, alert, suspicion, notification.Event.Body, cancellation);
-        return ([notification], [caseEvent]);
+        var merges = await CaseWriter.MoveAsync(connection, caseId, movable, alert.RaisedAt, cancellation);
+        return ([notification], [caseEvent, .. merges]);
     }
 
     private async Task<AlertNotification> JoinAsync(

@@ -96,7 +96,8 @@ internal sealed class RevisionWriter(
             ClearedReasons =
                 before.IsStopped ? [.. facts.ClearedReasons.Intersect(pending.ClearedReasons)] : facts.ClearedReasons,
         };
-        var after = decision.BankResult.Choose(before, RiskCombiner.Decide(ruleSet, facts, policy, assessment));
+        var after = ReleasePolicy.Choose(
+            ruleSet, decision.BankResult, before, RiskCombiner.Decide(ruleSet, facts, policy, assessment));
         if (before.IsStopped && after is { IsStopped: false, IsCleared: false })
         {
             after = await ReleaseCheck.FindObjectionAsync(connection, decision, current, cancellation) ?? after;

@@ -16,7 +16,8 @@ public sealed class VerdictFixture : FraudFixture
     private static readonly string[] _codes =
     [
         "odd", "odd_too", "other", "address_many", "bin_many", "network_many", "shop_many", "mailbox_many",
-        "device_fraud_history", "unverified", "bank_code_mismatch",
+        "device_fraud_history", "unverified", "bank_code_mismatch", "bin_weak", "shop_weak", "sharing_cards",
+        "declines_many", "goods_large", "trust",
     ];
 
     protected override Dictionary<string, string?> Settings { get; } = CreateSettings();
@@ -78,6 +79,12 @@ public sealed class VerdictFixture : FraudFixture
             settings[$"Fraud:Rules:{code}:Text"] = $"Matched {code}.";
         }
 
+        // These two add a few points to "odd" and "other".
+        settings["Fraud:Rules:bin_weak:When"] = "card_bin == \"499999\"";
+        settings["Fraud:Rules:shop_weak:When"] = "amount == 10001";
+        settings["Fraud:Rules:bin_weak:Points"] = settings["Fraud:Rules:shop_weak:Points"] = "2.6";
+        settings["Fraud:Rules:trust:When"] = "amount == 10002 and code_check == \"match\"";
+        settings["Fraud:Rules:trust:Points"] = "-4";
         settings["Fraud:Rules:unverified:When"] += " and coalesce(is_authenticated, 0) == 0";
         settings["Fraud:Rules:bank_code_mismatch:When"] = "code_check_failed == 1";
         settings["Fraud:Rules:bank_code_mismatch:Action"] = "Review";

@@ -14,6 +14,21 @@ namespace Ecom.IntegrationTests.Fraud;
 /// <content>How the bank's results and the team's work affect each other.</content>
 public sealed partial class VerdictTests
 {
+    [Theory]
+    [InlineData("sharing_cards", null, "Review")]
+    [InlineData("declines_many", "attempted", "Review")]
+    [InlineData("sharing_cards", "authenticated", "Allow")]
+    [InlineData("goods_large", null, "Allow")]
+    public async Task Passed_card_checks_do_not_release_a_card_test(string rule, string? threeDsResult, string expected)
+    {
+        var held = await shop.PayAsync(rule, Buyer, new { amount = 10_002 });
+        var result = new { succeeded = true, cvcResult = "match", avsResult = "match", threeDsResult };
+
+        var revised = await shop.PostAsync($"decisions/{held["paymentId"]}/bank-result", result);
+
+        Assert.Equal(("Review", expected), ($"{held["decision"]}", $"{revised["decision"]}"));
+    }
+
     private static readonly object _authenticated = new { threeDsResult = "authenticated" };
     private static readonly object _wrongCode = new { cvcResult = "mismatch" };
     private static readonly object _canStepUp = new { canStepUp = true };
