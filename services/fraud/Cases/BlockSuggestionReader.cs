@@ -21,8 +21,8 @@ internal sealed class BlockSuggestionReader(NpgsqlDataSource database, TimeProvi
         with flagged as materialized (
             select payment_id, customer_id, card_hash, device_id, texts, attempted_at,
                 coalesce(late_result ->> 'avsResult', texts ->> 'address_check') as address_check,
-                succeeded is not false and 0 < (
-                    select count(*) from case_links where payment_id = d.payment_id and key like 'shop:%') as is_surge
+                succeeded is not false and ((select linked_by from cases where case_id = @caseId) = 'shop' or 0 < (
+                    select count(*) from case_links where payment_id = d.payment_id and key ^@ 'shop:')) as is_surge
             from decisions d
             where payment_id = any(array(
                 select p.payment_id from alerts join alert_payments p using (alert_id) where case_id = @caseId))

@@ -37,11 +37,11 @@ internal sealed record Case
 
     /// <summary>
     /// What links the payments of different buyers: card, email, phone, device, address, ip, ipnetwork, bin, or shop
-    /// for an attack that reuses nothing. Null if nothing does.
+    /// for an attack that reuses nothing. For a counter, it is the feature that it counts per. Null if nothing does.
     /// </summary>
     public required string? LinkedBy { get; init; }
 
-    /// <summary>The reason for which the alert with the highest score was raised. Null if there is no alert.</summary>
+    /// <summary>The leading reason of the payment with the highest score. Null if there is no alert.</summary>
     public required string? Reason { get; init; }
 
     /// <summary>The number of customers in the ring that the case is about, or null if it is not about one.</summary>

@@ -35,10 +35,11 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
     private readonly TimeSpan _addressWindow = options.Value.Rings.Window;
 
     public async Task<LinkedCases> FindAsync(
-        NpgsqlConnection connection, FlaggedPayment flagged, CancellationToken cancellation)
+        NpgsqlConnection connection, FlaggedPayment flagged, CaseLink[] counted, CancellationToken cancellation)
     {
         var at = flagged.Payment.AttemptedAt;
         var links = CaseLinks.From(flagged.Payment, flagged.Reasons, _options.Entities);
+        links = links with { Identifiers = [.. links.Identifiers, .. counted] };
         var rows = await ReadAsync(connection, links.Identifiers, at + _campaignWindow, MaxPayments, cancellation);
         var found = (
             from link in links.Identifiers
@@ -137,9 +138,9 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
         NpgsqlConnection connection, CaseLinks links, DateTimeOffset at, CancellationToken cancellation)
     {
         var window = _options.DedupWindow;
-        var shop = links.ShopWide ?? CaseLinks.Shop;
+        CaseLink[] shop = links.ShopWide is null ? [] : [links.ShopWide];
         var rows = await ReadAsync(
-            connection, [.. links.Reasons, shop], at + window, 2 * _options.SurgeAlerts, cancellation);
+            connection, [.. links.Reasons, .. shop], at + window, 2 * _options.SurgeAlerts, cancellation);
         var surging = new List<CaseLink>();
         foreach (var reason in links.Reasons.Where(reason => GetRecent(reason).Count() >= _options.SurgeAlerts))
         {
@@ -155,15 +156,15 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
             return new LinkedCases([], null, [.. links.Identifiers, .. links.Reasons]);
         }
 
-        var members = surging.Append(shop).SelectMany(GetRecent).Where(row => row.IsCause);
+        var members = surging.Concat(shop).SelectMany(GetRecent).Where(row => row.IsCause);
         return new LinkedCases(
             [.. members.Select(row => row.CaseId).Distinct()],
             CaseLinks.Shop.Kind,
-            [.. links.Identifiers, .. links.Reasons, shop],
+            [.. links.Identifiers, .. links.Reasons, .. shop],
             surge);
 
         IEnumerable<Row> GetRecent(CaseLink link) => rows[link.Key].Where(row => row.At > at - window
-            && (!row.IsSpecific || (links.HasSpecificLead && link != shop && row.LinkedBy is null)));
+            && (!row.IsSpecific || (links.HasSpecificLead && link != links.ShopWide && row.LinkedBy is null)));
     }
 
     // Compares with the same time on the quieter of the last two days, because one of them may have had an attack.

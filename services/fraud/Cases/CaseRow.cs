@@ -25,7 +25,7 @@ internal sealed record CaseRow
         c.locked_until, c.snoozed_until, c.snoozed_severity, c.merged_into, c.note, c.version, c.opened_at,
         c.changed_at, c.closed_at, c.closed_by, a.alert_count, a.payment_count, a.severity, a.base_amount,
         a.base_currency, a.ring_customers, a.expected_loss, c.linked_by, (
-            select body::jsonb #>> '{reasons,0,text}' from alerts
+            select coalesce(top_reason, body::jsonb #>> '{reasons,0,text}') from alerts
             where alerts.case_id = c.case_id and alerts.merged_into is null
             order by score desc, alerts.position limit 1) as reason
         """;

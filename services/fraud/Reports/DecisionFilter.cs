@@ -33,7 +33,7 @@ internal sealed record DecisionFilter
     [FromQuery(Name = "case")]
     public Guid? Case { get; init; }
 
-    /// <summary>Returns only the payments that the customers of this case, or of its ring, made outside it.</summary>
+    /// <summary>Returns only payments outside this case that share its customers, ring or causes.</summary>
     [FromQuery(Name = "relatedToCase")]
     public Guid? RelatedToCase { get; init; }
 

@@ -38,6 +38,16 @@ internal sealed class DecisionListReader(NpgsqlDataSource database, TimeProvider
 
     private const string OfCase = "select p.payment_id from alerts join alert_payments p using (alert_id)";
 
+    // The payments with a card, device or other identifier because of which the case's payments were flagged.
+    private const string SharingCause = $"""
+        array(
+            select payment_id from decisions d
+            where {IdentifierQuery.Values} && array(
+                select distinct substr(key, strpos(key, ':') + 1) from case_links
+                where payment_id = any(array({OfCase} where case_id = @RelatedToCase)) and is_cause
+                    and split_part(key, ':', 1) in ('card', 'email', 'phone', 'device', 'address')))
+        """;
+
     // One flagged payment does not make a whole ring relevant, and would be lost among its payments.
     private const string Matching = $"""
         from decisions d
@@ -50,13 +60,13 @@ internal sealed class DecisionListReader(NpgsqlDataSource database, TimeProvider
             and (@Rule::text is null or reasons <> '[]' and @Rule = any({RuleCodes}))
             and (@Case::uuid is null or payment_id = any(array({OfCase} where case_id = @Case)))
             and (@RelatedToCase::uuid is null or payment_id not in ({OfCase} where case_id = @RelatedToCase)
-                and customer_id = any(array(
+                and (payment_id = any({SharingCause}) or customer_id = any(array(
                     select customer_id from cases where case_id = @RelatedToCase
                     union
                     select r.customer_id from alerts join ring_customers r using (ring_id)
                     where case_id = @RelatedToCase and occurrences > 1
                     union
-                    select customer_id from decisions where payment_id in ({OfCase} where case_id = @RelatedToCase))))
+                    select customer_id from decisions where payment_id in ({OfCase} where case_id = @RelatedToCase)))))
             and (@Ring::uuid is null
                 or customer_id = any(array(select customer_id from ring_customers where ring_id = @Ring)))
             and (@Imported::boolean is null or backfill = @Imported)

@@ -4,9 +4,11 @@ using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Cases;
+using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
+using Ecom.Fraud.Rules;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Options;
@@ -21,7 +23,8 @@ namespace Ecom.Fraud.Screening;
 /// Flagged payments are serialized here across replicas, so the second of two concurrent payments finds the first one's
 /// alert and case.
 /// </remarks>
-internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<FraudOptions> options)
+internal sealed class AlertWriter(
+    Outbox outbox, CaseLinkStore links, CurrentRules rules, CounterCache counters, IOptions<FraudOptions> options)
 {
     // Adds one payment to an open alert.
     private const string JoinOpen = $"""
@@ -29,7 +32,7 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
         set severity = @severity, decision = @hardest, score = @score, occurrences = @occurrences,
             base_amount = @amount, version = version + 1, last_at = greatest(@LastAt, @at),
             reason_codes = array(select distinct unnest(@codes)), dedup_base = @DedupBase,
-            expected_loss = @loss, risk = @risk,
+            expected_loss = @loss, risk = @risk, top_reason = coalesce(@reason, top_reason),
             ring_id = coalesce(@ringId, ring_id), ring_customers = coalesce(@ringCustomers, ring_customers)
         where alert_id = @AlertId
         returning {AlertRow.Columns}
@@ -71,7 +74,7 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
             TraceParent = Activity.Current is { Recorded: true } current ? current.Id : null,
         };
         await LockAsync(connection, suspicion, cancellation);
-        var linked = await links.FindAsync(connection, suspicion, cancellation);
+        var linked = await links.FindAsync(connection, suspicion, GetCounterLinks(decision), cancellation);
         suspicion = linked.Surge is { } code ? suspicion with { DedupBase = AlertKey.ForSurge(code) } : suspicion;
         if (linked.IsSpecific && AlertKey.IsBroad(suspicion.DedupBase))
         {
@@ -133,6 +136,22 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
             "select pg_advisory_xact_lock(@all), pg_advisory_xact_lock(@key)",
             new { all = LockStore.GetKey("alerts"), key = LockStore.GetKey($"alert:{suspicion.DedupBase}") },
             cancellation);
+
+    // A rule with one of the shop's counters is about the value that it counts per, such as a coupon.
+    private CaseLink[] GetCounterLinks(Decision decision)
+    {
+        var features = rules.Snapshot.Active.GetFeatures(
+            [.. decision.Reasons.Where((reason, index) => index == 0 || AlertKey.IsStrong(reason))]);
+        var payment = new CountedPayment(decision.PaymentId, default, decision.CustomerId, 0, null, decision.Texts);
+        return
+        [
+            .. from per in counters.Current.Counters.Where(one => features.Contains(one.Feature))
+                   .Select(one => one.Per).Distinct()
+               let value = payment.Find(per)
+               where value is not null
+               select new CaseLink(per, $"{LockStore.GetKey(value):x}", IsCause: true),
+        ];
+    }
 
     private async Task<MergedAlerts?> FindOpenAsync(
         NpgsqlConnection connection, FlaggedPayment suspicion, CancellationToken cancellation)
@@ -217,6 +236,7 @@ internal sealed class AlertWriter(Outbox outbox, CaseLinkStore links, IOptions<F
                 score,
                 occurrences,
                 amount,
+                reason = decision.Score >= open.Score && suspicion.Reasons is [var first, ..] ? first.Text : null,
                 loss = open.ExpectedLoss + decision.ExpectedLoss,
                 risk = open.ReadRisk()?.ExpectedLoss > decision.Risk?.ExpectedLoss
                     ? open.Risk

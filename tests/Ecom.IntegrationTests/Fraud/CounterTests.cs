@@ -71,6 +71,10 @@ public sealed class CounterTests(DefaultFixture fixture) : IClassFixture<Default
             (await _admin.CallAsync("GET decisions/verification"))["items"]!.AsArray(),
             one => Assert.True((bool)one!["same"]!));
         Assert.Contains("the rule shared", (await _team.CallAsync("DELETE counters/accounts", null, 409)).ToString());
+
+        var alert = await _team.CallAsync($"GET alerts/{(await PayAsync("old-5", "gil", "OLD"))["alertId"]}");
+        var shared = await _team.CallAsync($"GET cases/{alert["caseId"]}");
+        Assert.Equal((2, "field(\"coupon\")"), ((int)shared["payments"]!, (string?)shared["linkedBy"]));
     }
 
     [Fact]

@@ -54,6 +54,7 @@ public sealed partial class VerdictTests
     [Fact]
     public async Task A_slow_attack_on_one_address_is_one_case()
     {
+        var allowed = await shop.PayAsync("none", new { shippingAddress = $"1 {_id} Road" });
         foreach (var (at, rule) in "odd other address_many odd".Split(' ').Index())
         {
             var attemptedAt = TimeProvider.System.GetUtcNow().AddDays((3 * at) - 10);
@@ -61,7 +62,38 @@ public sealed partial class VerdictTests
         }
 
         await AssertCasesAsync("4 address");
+        var related = await shop.GetAsync($"decisions?relatedToCase={await GetLargestCaseAsync()}");
+        Assert.Equal([$"{allowed["paymentId"]}"], Read(related, "paymentId"));
     }
+
+    [Fact]
+    public async Task A_surge_collects_only_its_own_reason_and_none_of_its_buyers_is_blocked_by_default()
+    {
+        await shop.PayAsync("shop_many");
+        foreach (var at in Enumerable.Range(0, 7))
+        {
+            await shop.PayAsync("odd", new { deviceId = _id + at });
+        }
+
+        await AssertCasesAsync("1 ", "7 shop");
+        var offered = await shop.GetAsync($"cases/{await GetLargestCaseAsync()}/block-suggestions");
+        Assert.Equal(Enumerable.Repeat("surge", 7), Read(offered, "warning"));
+    }
+
+    [Fact]
+    public async Task A_ring_is_listed_with_the_reason_of_its_riskiest_payment()
+    {
+        foreach (var (at, rule) in "none none odd other odd_too".Split(' ').Index())
+        {
+            var cardBin = rule == "other" ? "499999" : null;
+            await shop.PayAsync(rule, new { customerId = _id + at, deviceId = _id, cardBin });
+        }
+
+        Assert.Equal(["1 Matched other."], Read(await shop.GetAsync("cases/queue"), "alerts", "reason"));
+    }
+
+    private async Task<string> GetLargestCaseAsync() =>
+        $"{(await shop.GetAsync("cases/queue?sort=-payments"))[0]!["caseId"]}";
 
     private async Task AssertCasesAsync(params string[] expected) =>
         Assert.Equal(expected, Read(await shop.GetAsync("cases/queue?sort=payments"), "payments", "linkedBy"));

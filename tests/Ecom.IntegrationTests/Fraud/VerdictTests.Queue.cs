@@ -14,7 +14,7 @@ public sealed partial class VerdictTests
     [InlineData("shippingAddress", "2 Mill Lane, York", "odd other address_many odd_too", "address")]
     [InlineData("cardBin", "400000", "bin_many bin_many bin_many", "bin")]
     [InlineData("ip", "203.0.113.#", "network_many network_many", "ipnetwork")]
-    [InlineData("customerId", "new-#", "odd odd odd odd odd odd odd shop_many odd", "shop")]
+    [InlineData("customerId", "new-#", "odd odd odd odd odd odd odd odd", "shop")]
     [InlineData("email", "#@example.com", "mailbox_many mailbox_many mailbox_many mailbox_many mailbox_many"
         + " mailbox_many mailbox_many mailbox_many", "shop")]
     public async Task An_attack_is_one_case_without_the_bystander(string field, string value, string rules, string link)

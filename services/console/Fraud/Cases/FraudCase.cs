@@ -68,7 +68,8 @@ public sealed record FraudCase(
         "phone" => "phone number",
         "ip" => "IP address",
         "ipnetwork" => "network",
-        "bin" => "card range",
+        "bin" or "card_bin" => "card range",
+        _ when kind.Split('"') is [_, var name, _] => name,
         _ => kind.Replace('_', ' '),
     };
 

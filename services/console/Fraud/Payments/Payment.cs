@@ -23,9 +23,13 @@ public sealed record Payment(
 {
     public bool IsSteppedUp => StepUpState is "pending" or "abandoned";
 
-    public string Status => NameStatus(Decision, IsSteppedUp);
+    /// <summary>Whether the bank declined a payment that would otherwise be held, so that no order waits.</summary>
+    public bool IsDeclinedHold => Decision == "Review" && Succeeded == false;
 
-    public Tone Tone => IsSteppedUp ? Tone.Info
+    public string Status => IsDeclinedHold ? "Declined" : NameStatus(Decision, IsSteppedUp);
+
+    public Tone Tone => IsDeclinedHold ? Tone.Neutral
+        : IsSteppedUp ? Tone.Info
         : Decision switch { "Block" => Tone.Bad, "Review" => Tone.Warning, _ => Tone.Good };
 
     public string? Outcome => Fraud switch { true => "Fraud", false => "Genuine", null => null };

@@ -24,6 +24,8 @@ public sealed record ResultCounts(
 {
     public long Stopped => Held + Blocked;
 
+    public long StepUpsPending => SteppedUp - StepUpsCompleted - StepUpsFailed - StepUpsSkipped - StepUpsAbandoned;
+
     public long Unknown => Stopped - FraudStopped - GenuineStopped;
 
     // Genuine payments get their label late, so a share of the labelled ones would flatter every rule.
