@@ -85,7 +85,8 @@ internal static class ListedText
             + "A larger network needs an entry for each of these.",
         "billing_address" or "shipping_address" => "Required: an address as one string.",
         "email" => "Required: an e-mail address.",
-        "phone" => "Required: a phone number with its calling code, such as +44 7700 900123.",
+        "phone" => "Required: a phone number with its calling code, such as +44 7700 900123. "
+            + "A national number needs a country in the shop's settings.",
         "card_country" or "ip_country" or "billing_country" or "shipping_country" =>
             "Required: an ISO 3166 code of a country, such as GB.",
         "card_bin" => "Required: the first six to eight digits of a card's number.",

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Ecom.Fraud.Counters;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Syntax;
@@ -6,7 +7,7 @@ using Ecom.Shops.Cleaning;
 namespace Ecom.Fraud.Rules;
 
 /// <summary>Checks the fields and counters in rules against the shop's definitions.</summary>
-internal static class CounterMatching
+internal static partial class CounterMatching
 {
     /// <summary>Returns a diagnostic for each field or counter that is unknown or used as another type.</summary>
     public static IEnumerable<Diagnostic> Validate(CompiledCondition condition, CounterSet known)
@@ -21,6 +22,14 @@ internal static class CounterMatching
             }
         }
     }
+
+    /// <summary>Returns a message for each field or counter in a reason text that is unknown.</summary>
+    public static IEnumerable<string> ValidateText(string text, CounterSet known) =>
+        Placeholder().Matches(text).Select(one => FindProblem(ToMeasure(one), [], known)?.Message).OfType<string>();
+
+    /// <summary>Replaces the fields and counters in a reason text with the values of their features.</summary>
+    public static string FillText(string text, Func<string, string> getValue) =>
+        Placeholder().Replace(text, one => getValue(ToMeasure(one).Feature));
 
     /// <summary>Returns the first field or counter of a stored rule that no longer fits, as a message.</summary>
     public static string? FindProblem(RuleDefinition rule, CounterSet known) =>
@@ -38,7 +47,8 @@ internal static class CounterMatching
 
     /// <summary>Returns the feature names of a rule's fields, counters and event counts.</summary>
     public static IEnumerable<string> GetMeasures(RuleDefinition rule) =>
-        rule.Expressions.SelectMany(text => Measure.FindAll(text)).Select(measure => measure.Feature);
+        rule.Expressions.SelectMany(text => Measure.FindAll(text))
+            .Concat(Placeholder().Matches(rule.Text).Select(ToMeasure)).Select(measure => measure.Feature);
 
     public static string DescribeUnknown(string kind, string name, IEnumerable<string> known)
     {
@@ -66,4 +76,9 @@ internal static class CounterMatching
                 => ("type", $"The field '{field.Name}' is a {field.Type}, not a {used.ToString().ToLowerInvariant()}."),
             _ => null,
         };
+
+    private static Measure ToMeasure(Match match) => new(match.Groups["kind"].Value, match.Groups["name"].Value);
+
+    [GeneratedRegex("""\{ *(?<kind>field|counter)\( *["'“]?(?<name>[^{}()"'”]*)["'”]? *\) *\}""")]
+    private static partial Regex Placeholder();
 }

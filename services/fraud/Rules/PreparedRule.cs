@@ -90,6 +90,10 @@ internal sealed class PreparedRule
                 StringComparison.Ordinal);
         }
 
+        text = CounterMatching.FillText(text, name => slots.Facts.Vector.GetValueOrDefault(name) is { } number
+            ? Format(number, isMoney: false)
+            : slots.Facts.Texts.GetValueOrDefault(name) ?? "unknown");
+
         // Adding 0.0 removes -0.0, which jsonb cannot store. A result must be identical when it is read back.
         return new FraudReason
         {

@@ -40,7 +40,7 @@ internal static class RuleEndpoints
         group.MapPost("/validate", ValidateRule)
             .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(ValidateRule))
-            .WithSummary("Validates a condition.")
+            .WithSummary("Validates a condition, or the points of a graded rule.")
             .WithDescription(
                 "The response has either the errors with their positions, or the condition in text and JSON form "
                 + "with its evaluation cost.");
@@ -136,6 +136,12 @@ internal static class RuleEndpoints
             problems["points"] = [.. invalid.Diagnostics.Select(diagnostic => diagnostic.ToString())];
         }
 
+        if (!problems.ContainsKey("text")
+            && await linter.LintTextAsync(definition.Text, cancellation) is { Length: > 0 } textErrors)
+        {
+            problems["text"] = textErrors;
+        }
+
         if (problems.Count > 0)
         {
             return TypedResults.ValidationProblem(
@@ -156,11 +162,6 @@ internal static class RuleEndpoints
             problems["when"] = [.. condition.Diagnostics.Select(diagnostic => diagnostic.ToString())];
         }
 
-        if (RuleMatching.Validate(definition.Text) is { Count: > 0 } textErrors)
-        {
-            problems.TryAdd("text", [.. textErrors]);
-        }
-
         if (!RuleCode.IsValid(request.Code))
         {
             problems["code"] = [RuleCode.Requirement];
@@ -174,10 +175,19 @@ internal static class RuleEndpoints
         return problems;
     }
 
-    private static async Task<Ok<ValidationResponse>> ValidateRule(
-        ConditionRequest request, RuleLinter linter, CancellationToken cancellation) => TypedResults.Ok(
-        ValidationResponse.From(
-            await linter.LintAsync(CompiledCondition.Compile(request.When, request.Expression), cancellation)));
+    private static async Task<Results<Ok<ValidationResponse>, ValidationProblem>> ValidateRule(
+        ConditionRequest request, RuleLinter linter, CancellationToken cancellation)
+    {
+        if (request is { Points: not null } and not { When: null, Expression: null })
+        {
+            return ApiErrors.Field("points", "Send either a condition or points.");
+        }
+
+        var compiled = request.Points is { } points
+            ? CompiledCondition.CompilePoints(points)
+            : CompiledCondition.Compile(request.When, request.Expression);
+        return TypedResults.Ok(ValidationResponse.From(await linter.LintAsync(compiled, cancellation)));
+    }
 
     private static async Task<Results<Ok<Explanation>, ValidationProblem, ProblemHttpResult>> ExplainRule(
         ExplainRequest request, RuleStore store, DecisionStore decisions, CancellationToken cancellation)

@@ -24,4 +24,8 @@ internal sealed class RuleLinter(ListStore lists, CounterCache counters, Shop sh
         ];
         return problems.Length == 0 ? condition : condition with { Rule = null, Diagnostics = problems };
     }
+
+    /// <summary>Returns a message for each unknown placeholder in a reason text.</summary>
+    public async Task<string[]> LintTextAsync(string text, CancellationToken cancellation) =>
+        [.. RuleMatching.Validate(text), .. CounterMatching.ValidateText(text, await counters.ReadAsync(cancellation))];
 }

@@ -21,6 +21,9 @@ internal sealed record ConditionRequest
 
     /// <summary>The condition as JSON. Provide either this or <see cref="When"/>.</summary>
     public JsonElement? Expression { get; init; }
+
+    /// <summary>The points of a graded rule, to validate instead of a condition.</summary>
+    public string? Points { get; init; }
 }
 
 /// <summary>The result of compiling a condition.</summary>

@@ -5,8 +5,9 @@ using Ecom.Shops.Tables;
 
 namespace Ecom.Shops.Cleaning;
 
-/// <summary>Gives all spellings of a postal address one form: flat, house number, words and postcode.</summary>
+/// <summary>Gives the spellings of a postal address one form: flat, house number, street and postcode.</summary>
 /// <remarks>
+/// Without a postcode, a single house number or a clear street, all words take the place of the street.
 /// The parts are joined without spaces, so an address that is written out in this order equals its letters and digits,
 /// which is what the exact hash covers. Hashes of this form are stored, so it must not change.
 /// </remarks>
@@ -33,30 +34,61 @@ public static partial class PostalAddresses
     /// <summary>Returns the normal form of an address, which is empty if it has no letters or digits.</summary>
     public static string Normalize(string address)
     {
-        var text = RemoveCountry(Fold(CleanText.Truncate(address, CleanText.MaxDescriptionLength)));
+        address = CleanText.Truncate(address, CleanText.MaxDescriptionLength).ToLowerInvariant();
+        address = FlatBeforeSlash().Replace(address, "flat ${id}, ");
+        var text = RemoveCountry(Fold(address));
         var flats = new List<string>();
-        text = Flat().Replace(SpaceInNumber().Replace(NumberWord().Replace(text, ""), ""), flat =>
+        text = Flat().Replace(CleanNumbers(text), flat =>
         {
             flats.Add($"flat{flat.Groups["id"].Value}");
             return "";
         }).Replace('#', ' ').Trim();
 
-        var postcode = "";
+        var (postcode, postcodeAt) = ("", -1);
         if (Postcode().Matches(text) is [.., var last])
         {
             postcode = string.Concat(last.Groups["code"].Value.Where(char.IsAsciiLetterOrDigit));
-            text = text.Remove(last.Index, last.Length);
+            (text, postcodeAt) = (text.Remove(last.Index, last.Length), last.Index);
         }
 
         // With numbers in several places, as in "12 Route 66", their order matters.
         if (HouseNumber().Matches(text) is [var house])
         {
+            var end = house.Index + house.Value.TrimEnd().Length;
+            var words = end > postcodeAt ? null : new AddressWords(
+                ToWords(text[..house.Index]),
+                ToWords(house.Value),
+                ToWords(text[end..postcodeAt]),
+                ToWords(text[postcodeAt..]),
+                FindBreaks(address));
+            if (words?.FindStreet(isPostcodeExact: postcode is [>= 'a', ..]) is { } street)
+            {
+                return Join([.. flats, .. words.House, .. street, postcode]);
+            }
+
             text = $"{house.Value} {text.Remove(house.Index, house.Length)}";
         }
 
-        var words = StreetSuffix().Replace(text, " $0").Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            .Select(word => _words.GetValueOrDefault(word) ?? UmlautE().Replace(word, ""));
-        return Join([.. flats, .. words, postcode]);
+        return Join([.. flats, .. ToWords(text), postcode]);
+    }
+
+    private static string CleanNumbers(string text) => SpaceInNumber().Replace(NumberWord().Replace(text, ""), "");
+
+    private static string[] ToWords(string text) =>
+    [
+        .. StreetSuffix().Replace(text, " $0").Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Select(word => _words.GetValueOrDefault(word) ?? UmlautE().Replace(word, "")),
+    ];
+
+    // Returns the last word of each line with the first word of the next, as a word alone may occur twice.
+    private static HashSet<(string, string)> FindBreaks(string address)
+    {
+        string[][] lines =
+        [
+            .. address.Split(',', ';', '\n').Select(line => ToWords(Flat().Replace(CleanNumbers(Fold(line)), "")))
+                .Where(words => words.Length > 0),
+        ];
+        return [.. lines.Zip(lines.Skip(1), (line, next) => (line[^1], next[0]))];
     }
 
     // Returns lower-case words without accents, separated by single spaces. Numbers such as 1/12 stay one word.
@@ -129,6 +161,11 @@ public static partial class PostalAddresses
         @"(?:\b(?:flat|flt|apartment|apt|unit|suite|ste|wohnung|whg|appartement|appart|appt|app|apartamento|apto"
         + @"|appartamento|interno|int|bus) (?:# ?)?|# ?)(?<id>[a-z]?\d[\d/]*[a-z]?|[a-z])\b")]
     private static partial Regex Flat();
+
+    // "2/14 High Street" is flat 2, whereas "2-14" is a range of houses and "Ringstraße 2/14" is house 2.
+    [GeneratedRegex(
+        @"(?<=^(?:\D*[,\n])? *)(?:(?:flat|unit|apt) )?(?<id>\d+[a-z]?) ?/ ?(?=\d+[a-z]?,? +\p{L}{2})")]
+    private static partial Regex FlatBeforeSlash();
 
     // British, Canadian, ZIP+4, plain digits, and after a house number: Dutch, Polish, Portuguese and Swedish.
     [GeneratedRegex(

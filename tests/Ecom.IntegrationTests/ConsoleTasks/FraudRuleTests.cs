@@ -71,13 +71,14 @@ public sealed class FraudRuleTests(DemoShop shop)
         await tab.Page.GetByLabel("Strength").SelectOptionAsync("points");
         await tab.FillAsync("Points", "log(amont)");
         await tab.FillAsync("Group", "Known devices");
-        await tab.Button("Save draft").ClickAsync();
         await tab.SeeAsync("Did you mean 'amount'?");
         await tab.CheckLayoutAsync("fraud-rule-points");
         await tab.FillAsync("Points", "log(amount)");
+        await tab.SeeAsync("The points are valid.");
         await tab.Button("Save draft").ClickAsync();
 
         await tab.SeeAsync("log(amount)", tab.Card("Version 2"));
+        await tab.SeeAsync("log(amount)", tab.Card("Versions"));
         var rule = (await _analyst.GetAsync("fraud", $"/v1/rules/{_name}/versions/2"))["rule"]!;
         Assert.Equal(("known_devices", "Score"), ((string?)rule["group"], (string?)rule["action"]));
     }

@@ -52,7 +52,7 @@ public sealed class CounterTests(DefaultFixture fixture) : IClassFixture<Default
             code = "shared",
             when = "counter(\"accounts\") >= 3 and field(\"coupon\") == \"OLD\"",
             points = "2 * counter(\"accounts\") * field(\"seats\")",
-            text = "{value} accounts used the coupon.",
+            text = """{value} accounts spent {counter("spent")} with {field("coupon")}.""",
         };
         await _team.CallAsync("POST rules", rule, 201);
         var test = await _team.CallAsync(
@@ -65,7 +65,7 @@ public sealed class CounterTests(DefaultFixture fixture) : IClassFixture<Default
         var decision = await PayAsync("old-4", "dan", "OLD");
 
         Assert.Equal((3, 15_000, 1), Read(decision));
-        Assert.Equal("3 accounts used the coupon.", (string?)decision["reasons"]![0]!["text"]);
+        Assert.Equal("3 accounts spent 15000 with OLD.", (string?)decision["reasons"]![0]!["text"]);
         Assert.Equal((3, 15_000, 1), Read(await _admin.CallAsync("GET decisions/old-4")));
         Assert.All(
             (await _admin.CallAsync("GET decisions/verification"))["items"]!.AsArray(),
@@ -137,6 +137,8 @@ public sealed class CounterTests(DefaultFixture fixture) : IClassFixture<Default
             ("rules", new { when = "counter(\"acounts\") > 1" }, "when", "Did you mean 'accounts'?"),
             ("rules", new { when = "field(\"coupon\") > 1" }, "when", "is a text, not a number"),
             ("rules", new { when = "true", points = "field(\"loyalty\")" }, "points", "no field 'loyalty'"),
+            ("rules", new { when = "true", text = "{field(\"cupon\")}" }, "text", "Did you mean 'coupon'?"),
+            ("rules/validate", new { when = "true", points = "1" }, "points", "either a condition or points"),
         ];
         foreach (var (call, body, field, cause) in requests)
         {
@@ -144,6 +146,16 @@ public sealed class CounterTests(DefaultFixture fixture) : IClassFixture<Default
         }
 
         Assert.Contains("the counter spent", (await _team.CallAsync("DELETE fields/coupon", null, 409)).ToString());
+    }
+
+    [Fact]
+    public async Task Points_are_validated_without_saving_a_rule()
+    {
+        var valid = await _team.CallAsync("POST rules/validate", new { points = "2 * counter(\"accounts\")" });
+        var misspelt = await _team.CallAsync("POST rules/validate", new { points = "2*amont" });
+
+        Assert.True((bool)valid["valid"]!);
+        Assert.Contains("Did you mean 'amount'?", (string?)misspelt["diagnostics"]![0]!["message"]);
     }
 
     [Fact]

@@ -67,7 +67,7 @@ public sealed class LookupTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task An_entry_matches_every_spelling_and_one_with_only_an_exact_hash_still_matches()
+    public async Task An_entry_matches_other_spellings_and_one_with_only_an_exact_hash_still_matches()
     {
         await using var fraud = await StartFraudAsync();
         var personal = fraud.Services.GetRequiredService<PersonalData>();
@@ -77,6 +77,8 @@ public sealed class LookupTests(Backends backends) : IClassFixture<Backends>, IA
         await AddAsync("email", hash: personal.Email("dot.ted@gmail.com")!.Hash);
         await AddAsync("shipping_address", "1/12 Mill Rd");
         await AddAsync("shipping_address", hash: personal.Address("1 High Street, Leeds")!.Hash);
+        await AddAsync("shipping_address", hash: personal.Address("2 Old Street, York YO1 7HH")!.Hash);
+        await AddAsync("shipping_address", "Flat 2, 14 Quince Street, Leeds LS1 4AB");
         await AddAsync("phone", "07700 900123");
         var newest = await fraud.Services.GetRequiredService<ChangeLogStore>().ReadNewestAsync(default);
         await Eventually.BeTrueAsync(() => fraud.Services.GetRequiredService<CurrentRules>().Snapshot.Change >= newest);
@@ -87,7 +89,8 @@ public sealed class LookupTests(Backends backends) : IClassFixture<Backends>, IA
             ("email", "dot.ted@gmail.com", true), ("email", "name@example.com", false),
             ("emailHash", personal.Email("na.me+1@gmail.com")!.Hash, true),
             ("shippingAddress", "1/12 Mill Road", true), ("shippingAddress", "11/2 Mill Rd", false),
-            ("shippingAddress", "1 High St, Leeds, UK", true),
+            ("shippingAddress", "1 High St, Leeds, UK", true), ("shippingAddress", "2 Old Street, York YO1 7HH", true),
+            ("shippingAddress", "2/14 Quince St, LS1 4AB", true), ("shippingAddress", "3/14 Quince St, LS1 4AB", false),
             ("phone", "0044 7700 900123", true), ("phone", "0000000", false),
         ];
         foreach (var (field, value, isBlocked) in payments)

@@ -22,22 +22,30 @@ public sealed class NormalFormTests
         Assert.All(spellings, text => Assert.Equal(_personal.Email(normal)!.Hash, _personal.Mailbox(text)));
 
     [Theory]
-    [InlineData("1highstreetleedsls14ab", "1 High Street, Leeds, LS1 4AB", "1 HIGH ST. LS14AB Leeds",
+    [InlineData("1highstreetls14ab", "1 High Street, Leeds, LS1 4AB", "1 HIGH ST. LS14AB Leeds",
         "No. 1, High St, Leeds LS1 4AB, England, U.K.", "#1 High St Leeds ls1 4ab United Kingdom")]
     [InlineData("flat2b12highstreet", "Flat 2B, 12 High Street", "12 High St, Apt. #2 b", "12 High St #2b")]
     [InlineData("flat2/12highstreet", "Unit 2, 12 High Street", "12 High St apt2", "Flat No. 2, 12 High St")]
     [InlineData("4streetjohnsroadstreetalbans", "4 St. John's Rd, St Albans", "4 Saint Johns Road, Saint Albans")]
-    [InlineData("1600northfifthavenuechicagoil60601", "1600 N. 5th Ave, Chicago, IL 60601-1234, USA",
+    [InlineData("1600northfifthavenue60601", "1600 N. 5th Ave, Chicago, IL 60601-1234, USA",
         "1600 North Fifth Avenue 60601 Chicago IL")]
-    [InlineData("5amullerstreetkoln50667", "Müllerstraße 5a, 50667 Köln", "Mueller Str. 5 A, D-50667 Koeln, DE",
+    [InlineData("5amullerstreet50667", "Müllerstraße 5a, 50667 Köln", "Mueller Str. 5 A, D-50667 Koeln, DE",
         "5a Mullerstrasse, Koln 50667, Deutschland", "Müllerstr.5a 50667 Köln")]
-    [InlineData("12bisboulevardstreetetienneparis75002", "12 bis, bd St-Étienne, 75002 Paris, France",
-        "12bis Boulevard Saint Etienne Paris 75002")]
+    [InlineData("12bisboulevardstreetetienne75002", "12 bis, bd St-Étienne, 75002 Paris, France",
+        "12bis Boulevard Saint Etienne, Paris 75002")]
     [InlineData("7/3callealcalaizquierdamadrid28014", "C/ Alcalá, nº 7, 3º izq., 28014 Madrid, España",
         "Calle Alcala 7 3 izquierda Madrid 28014")]
-    [InlineData("12kerkstreetamsterdam1017gc", "Kerkstraat 12, 1017 GC Amsterdam", "Kerkstr. 12 Amsterdam 1017GC NL")]
-    [InlineData("3placedanteroma00185", "P.zza Dante, n. 3 - 00185 Roma, Italia", "Piazza Dante 3 00185 Roma")]
-    [InlineData("5ringstreetwien1010", "Ringstraße 5, 1010 Wien, Österreich", "Ringstr. 5, Wien 1010")]
+    [InlineData("12kerkstreet1017gc", "Kerkstraat 12, 1017 GC Amsterdam", "Kerkstr. 12 Amsterdam 1017GC NL")]
+    [InlineData("3placedante00185", "P.zza Dante, n. 3 - 00185 Roma, Italia", "Piazza Dante 3 00185 Roma")]
+    [InlineData("5ringstreet1010", "Ringstraße 5, 1010 Wien, Österreich", "Ringstr. 5, Wien 1010")]
+    [InlineData("flat2/14quincestreetls14ab", "Flat 2, 14 Quince Street, Leeds LS1 4AB", "2/14 Quince St LS1 4AB",
+        "Flat 2, 14 Quince Street, Leeds, West Yorkshire, LS1 4AB", "Ann Lee, 2/14 Quince Street, Leeds LS1 4AB",
+        "Dr J Lane Flat 2 14 Quince St Leeds West Yorkshire LS1 4AB", "Unit 2/14 Quince St, LS1 4AB, Leeds",
+        "c/o Smith, 14 Quince St, Apt 2, West Yorkshire LS1 4AB", "XKQ 14 Quince St #2 Leeds LS1 4AB")]
+    [InlineData("4streetjohnsroadal11aa", "4 St John's Rd, St Albans, AL1 1AA", "4 St Johns Road St Albans AL1 1AA")]
+    [InlineData("4leedsroadls14ab", "4 Leeds Road, Leeds, LS1 4AB", "Ann Lee 4 Leeds Rd LS1 4AB")]
+    [InlineData("4broadwayal11aa", "Ann Lee, 4 Broadway, St Albans AL1 1AA", "4 Broadway AL1 1AA")]
+    [InlineData("5lindenweg50667", "Jan Roth, Lindenweg 5, 50667 Köln", "Lindenweg 5, Köln, NRW, 50667")]
     public void Spellings_of_an_address_have_one_form(string normal, params string[] spellings) =>
         Assert.All(spellings, text => Assert.Equal(normal, PostalAddresses.Normalize(text)));
 
@@ -53,10 +61,22 @@ public sealed class NormalFormTests
         Assert.Distinct(addresses.Select(PostalAddresses.Normalize));
 
     [Theory]
-    [InlineData("1 High Street, London, SW1A 1AA")]
-    [InlineData("22 Queen's Avenue, Lincoln, LN1 1AA")]
-    [InlineData("1600 Pennsylvania Avenue, Washington, DC 20500")]
-    public void An_address_that_is_written_out_keeps_its_hash(string address) =>
+    [InlineData("Leeds LS1 4AB", "14 Mill St", "14a Mill St", "15 Mill St", "2/14 Mill St", "3/14 Mill St",
+        "14/2 Mill St", "2-14 Mill St", "14 Mill Rd", "14 Mill Lane", "14 Mill Lane Close", "Top Flat, 14 Mill St",
+        "Basement, 14 Mill St", "Room 1, 14 Mill St", "14 Mill St, Room 2", "14 Mill St, Block A", "14 Mill Villas",
+        "14 Mill St, Block B", "Rose Cottage, Mill St", "Ivy Cottage, Mill St", "14 Mill Cottages")]
+    [InlineData("Chicago IL 60601", "1 Main St", "1 Main St N", "1 Main St S", "1 N St Louis St", "1 N St Clair St",
+        "1 County Road K", "1 County Road J", "1 Main St Apt PH", "1 Main St 4K", "PO Box 1", "PO Box 2")]
+    [InlineData("75002 Paris", "2 rue St Denis", "2 rue St Martin", "2 rue St Denis, gauche", "2 av St Denis")]
+    [InlineData("St. Gallen 9000", "Ringstr. 5", "Hauptstr. 5", "Am Markt 5", "Am Bach 5", "Am Bach 5, EG links")]
+    public void Homes_in_one_postcode_stay_different(string town, params string[] homes) =>
+        Assert.Distinct(homes.Select(home => PostalAddresses.Normalize($"{home}, {town}")));
+
+    [Theory]
+    [InlineData("1 High Street, SW1A 1AA")]
+    [InlineData("22 Queen's Avenue, Lincoln")]
+    [InlineData("1600 Pennsylvania Avenue, 20500")]
+    public void An_address_in_normal_form_keeps_its_hash(string address) =>
         Assert.Equal(_personal.Address(address)!.Hash, _personal.NormalizedAddress(address));
 
     [Theory]

@@ -58,7 +58,8 @@ internal sealed record RuleField(string Name, string? Unit, string Description);
 
 internal sealed record ConditionCheck(ConditionError[] Diagnostics);
 
-internal sealed record ConditionError(string Message, int Line, int Column);
+/// <summary>An error in a condition or formula.</summary>
+public sealed record ConditionError(string Message, int Line, int Column);
 
 internal sealed record RuleDetails(ShadowCounts? Shadow);
 
