@@ -281,6 +281,7 @@ public sealed partial class FraudPlanTests(Backends backends) : PlanTests(backen
         await AssertCheapAsync<RecentChangeStore>(recent => recent.PruneAsync(default));
         await AssertCheapAsync<PaymentReader>(ledger => ledger.ReadUncountedAsync(_now, Page, default));
         await AssertCheapAsync<LabelStore>(labels => labels.MatureAsync(TimeSpan.FromDays(30), Page, default));
+        await RefreshCachesAsync();
         await AssertCheapAsync<LabelFeatureWriter>(labels => labels.CountAsync(0, Page, default));
         await AssertCheapAsync<LabelFeatureWriter>(labels => labels.ReadNewestAsync(default));
         await AssertCheapAsync<ImportQueueStore>(
