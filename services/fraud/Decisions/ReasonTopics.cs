@@ -26,6 +26,7 @@ internal static class ReasonTopics
         ("address check", ["address_check"]),
         ("code check", ["code_check"]),
         ("declines", ["failures", "failed_checks"]),
+        (Volume, ["_spellings"]),
         ("refunds", ["refund"]),
         (Volume,
             ["ring_", "_cards", "_customers", "_buyers", "_devices", "_addresses", "_payments", "_purchases"]),

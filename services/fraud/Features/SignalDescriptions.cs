@@ -36,7 +36,8 @@ internal static class SignalDescriptions
         var limit = vector.GetValueOrDefault(row.LimitName) ?? double.NaN;
         return $"{ReasonFormat.Number(count)} {(count == 1 ? row.Counted.One : row.Counted.Many)} "
             + $"{row.Identifier.Phrase} within {PaymentSignals.DescribeWindow(window)}; "
-            + $"in this shop more than {ReasonFormat.Number(limit)} is rare.";
+            + (row.Identifier.IsWide ? "at the shop's current traffic," : "in this shop")
+            + $" more than {ReasonFormat.Number(limit)} is rare.";
     }
 
     public static string Sentence(Signal signal, double value) => (signal.Unit, value) switch

@@ -29,6 +29,18 @@ internal static class GradedRules
     private const string Diverted = $"({Elsewhere} or {GiftCards})";
     private const string ToCardholder = $"(address_check == \"match\" and {ToBilling} and not {GiftCards})";
 
+    // A card tester wants the bank's response and not the goods, so it does not matter where they go.
+    private const string Tiny = $"{Size} < 0.15";
+    private const string Harmless = $"({ToCardholder} and not {Tiny})";
+    private const string AtHome = $"({OwnDevice} and {OwnAddress} and {ToBilling}"
+        + $" and not ({GiftCards} or {Tiny} or address_check_failed >= 1))";
+
+    // The account or mailbox is older than its use of this device.
+    private const string StrangeDevice = "(buyer_is_new <= 0 and coalesce(device_known_days, ip_known_days)"
+        + $" < min(2, coalesce(customer_age_days, mailbox_age_days, 0)) and not {TrustedDevice})";
+
+    private const string Purchases = "coalesce(card_purchases_1d_with_this, customer_purchases_1d_with_this)";
+
     // A card that is reused in a ring with at most two cards for every three customers.
     private const string FewCards =
         "(card_buyers_30d_with_this >= 2 and ring_cards_with_this * 3 <= ring_customers_with_this * 2)";
@@ -52,7 +64,10 @@ internal static class GradedRules
     };
 
     public static IEnumerable<KeyValuePair<string, RuleOptions>> Create() =>
-        [.. KnownFrauds(), .. BankChecks(), .. Sharing(), .. Bursts(), .. Declines(), .. Orders(), .. Trust()];
+    [
+        .. KnownFrauds(), .. Holds(), .. BankChecks(), .. Sharing(), .. Bursts(), .. Declines(), .. Orders(),
+        .. Trust(),
+    ];
 
     // A misused account or device returns to its owner, so its evidence fades. A stolen card stays stolen.
     private static Dictionary<string, RuleOptions> KnownFrauds() => new()
@@ -67,6 +82,18 @@ internal static class GradedRules
         ["phone_fraud_history"] = FraudHistory("phone", "with this phone number"),
         ["device_fraud_history"] = FraudHistory("device", "on this device", TrustedDevice),
         ["address_fraud_history"] = FraudHistory("address", "with delivery to this address", TrustedAddress),
+    };
+
+    // Where more than three buyers meet, the counts take over, so that bystanders do not keep each other held.
+    private static Dictionary<string, RuleOptions> Holds() => new()
+    {
+        ["card_still_held"] = Held("card", "with this card"),
+        ["customer_still_held"] = Held("customer", "with this account"),
+        ["mailbox_still_held"] = Held("mailbox", "with this mailbox"),
+        ["device_still_held"] = Held("device", "on this device", "device_buyers_30d_with_this <= 3"),
+        ["address_still_held"] = Held("address", "to this address",
+            $"{Elsewhere} and address_buyers_30d_with_this <= 3 and address_settled_payments <= 0"
+            + $" and not ({TrustedAddress} or card_open_holds >= 1)"),
     };
 
     // Customers mistype a code and try again, and they move house without telling their bank.
@@ -85,27 +112,34 @@ internal static class GradedRules
     // An account, mailbox or phone belongs to one person. Families, offices and stores share everything else.
     private static Dictionary<string, RuleOptions> Sharing() => new()
     {
-        ["customer_many_cards"] = Count("sharing", "customer_cards_unusual", "12", "Many cards for one customer.",
-            $"not {TrustedDevice}"),
-        ["mailbox_many_cards"] = Count("sharing", CardsOrBuyers("mailbox"), "12.5", "A reused mailbox.",
-            $"not {TrustedDevice}"),
+        ["customer_many_cards"] = Count("sharing", "customer_cards_unusual",
+            $"if({AtHome}, 0.8 * customer_cards_unusual, 12)", "Many cards for one customer.", $"not {TrustedDevice}"),
+        ["mailbox_many_cards"] = Count("sharing", CardsOrBuyers("mailbox"),
+            $"if({AtHome}, 0.8 * mailbox_cards_unusual, 12.5)", "A reused mailbox.", $"not {TrustedDevice}"),
         ["phone_many_cards"] = Count("sharing", CardsOrBuyers("phone"), $"if({Authenticated}, 3, 10)",
-            "A reused phone number.", $"not {TrustedDevice}", Strangers("phone")),
+            "A reused phone number.", $"not ({TrustedDevice} or {AtHome} or phone_cards_30d_with_this == 1)",
+            Strangers("phone")),
         ["device_many_cards"] = Count(
             "sharing",
             $"{CardsOrBuyers("device")} - {Household("device")}",
-            $"if({Authenticated}, if({Diverted}, 6, 2), if({ToCardholder} and device_payments_10m < 4"
-            + $" and {Size} >= 0.15, 2 + log(max(1, {Size})) + is_night, 11))",
+            $"if({Authenticated}, if({Diverted}, 6, 2), if({Harmless} and device_failures_1h < 2,"
+            + $" 2 + log(max(1, {Size})) + 0.5 * is_night, 11))",
             "A shared device.",
-            $"not {TrustedDevice}",
+            $"not ({TrustedDevice} or {AtHome})",
             Strangers("device")),
         ["address_many_cards"] = Count(
             "sharing",
             $"{CardsOrBuyers("address")} - if({ToBilling} and not address_check_failed >= 1, 0.7, 0)",
             $"if({ToCardholder}, 1.5, if({Authenticated}, 3.5, 9))",
             "A shared delivery address.",
-            $"not {TrustedAddress}",
-            Strangers("address")),
+            $"not ({TrustedAddress} or {AtHome} or address_cards_30d_with_this == 1)",
+            $"{Strangers("address")} * {Unverified("address", "30d")}"),
+        ["address_and_device_shared"] = Rule(
+            null,
+            $"address_buyers_30d_with_this >= 3 and device_buyers_unusual >= 2 and {Elsewhere}"
+            + $" and not ({TrustedAddress} or {TrustedDevice})",
+            $"0.5 * {Strangers("address")}",
+            "Besides the device, the delivery address is shared: {value} buyers used it within 30 days."),
         ["card_many_buyers"] = Count(
             "sharing",
             $"max(0.9 * card_buyers_unusual, card_devices_unusual) - {Household("card")}",
@@ -115,11 +149,13 @@ internal static class GradedRules
         ["ip_many_cards"] = Count(
             "sharing",
             CardsOrBuyers("ip"),
-            $"if({Size} < 0.15 or ip_payments_1m >= 3, 6, if({Diverted} or ip_payments_10m >= 4, 3,"
-            + $" if({Abroad}, 1.5, 0)))",
+            $"if({Tiny} or ip_payments_1m >= 3, 6,"
+            + $" if({Diverted} or (ip_payments_10m >= 3 and not {ShippingDiffers} == 0),"
+            + $" {Growing("2.5", "ip_cards_1h_with_this / 3")},"
+            + $" if(ip_payments_10m >= 4, 2.5, if({Abroad}, 1.5, 0))))",
             "A shared IP address.",
-            $"not ({TrustedIp} or {TrustedDevice})",
-            Strangers("ip"),
+            $"not ({TrustedIp} or {TrustedDevice} or {Harmless} or {AtHome})",
+            $"{Strangers("ip")} * {Unverified("ip", "7d")}",
             slope: 4),
     };
 
@@ -134,7 +170,8 @@ internal static class GradedRules
             "{value} new customers of one day share devices, cards or an IP address."),
         ["network_many_cards"] = Crowd("network", Diverted, "Many cards from one network."),
         ["bin_many_cards"] = Crowd("card_range", $"{Diverted} or {Abroad}", "Many cards of one range."),
-        ["shop_many_gift_cards"] = Count("sharing", "shop_gift_payments_unusual", "2", "A run on gift cards.",
+        ["shop_many_gift_cards"] = Count("sharing", "shop_gift_payments_unusual",
+            Growing("2", "shop_gift_payments_unusual / 2"), "A run on gift cards.",
             $"{GiftCards} and card_payments_30d <= 0"),
         ["shop_many_new_buyers"] = Count("sharing", "shop_new_buyers_unusual / 2", "2.5", "A wave of new buyers.",
             $"shop_new_buyers_10m >= 5 and {NewBuyer} and {Abroad} and not {Authenticated}"),
@@ -144,6 +181,13 @@ internal static class GradedRules
             $"if({Authenticated} or {ToCardholder}, 1, 0.7 * card_purchases_unusual + log(max(0.5, {Size})))",
             "Many orders with one card.",
             $"not (card_failures_1h >= 2 or {OwnDevice})"),
+        ["card_repeated_risk"] = Rule(
+            "sharing",
+            $"{Purchases} >= 2 and ({GiftCards}"
+            + $" or ({Elsewhere} and not {OwnAddress} and ({StrangeDevice} or address_check_failed >= 1)))"
+            + $" and not ({Authenticated} or {OwnDevice} or {TrustedDevice} or card_failures_1h >= 1)",
+            $"1.5 * log({Purchases} - 0.5)",
+            "The buyer keeps ordering: {value} purchases within a day."),
     };
 
     private static Dictionary<string, RuleOptions> Declines() => new()
@@ -178,23 +222,18 @@ internal static class GradedRules
     // Each of these is common among genuine customers, so it takes several, or a large order, to hold a payment.
     private static Dictionary<string, RuleOptions> Orders() => new()
     {
-        ["customer_takeover"] = Rule(
-            "goods",
-            $"buyer_is_new <= 0 and coalesce(device_known_days, ip_known_days) < 2"
-            + $" and not ({TrustedDevice} or {TrustedAddress})"
-            + $" and ({GiftCards} or ({Elsewhere} and not {OwnAddress}))",
-            $"min(4, 1.5 + 1.3 * log(max(1, min({Size}, coalesce(amount_over_customer_habit, {Size})))))",
-            "A returning customer on a new device or connection orders gift cards, or goods to a new address."),
+        ["customer_takeover"] = Takeover($"{Elsewhere} and not {OwnAddress}", "1.5", "goods to a new address"),
+        ["customer_takeover_gift_cards"] = Takeover(GiftCards, "2.1", "gift cards"),
         ["customer_large_amount"] = Rule(
             "goods",
             $"amount_over_customer_habit >= 4 and {Size} >= 2 and (device_known_days < 2 or card_known_days < 2)",
             "min(2.5, log(amount_over_customer_habit))",
-            "With a new device or card, the customer pays {value} times their usual amount."),
+            "The customer pays {value} times their usual amount."),
         ["order_sent_elsewhere"] = Rule(
             "goods",
-            $"{Elsewhere} and ({NewBuyer} or card_known_days < 1) and not {TrustedAddress}",
+            $"{Elsewhere} and ({NewBuyer} or card_known_days < 2) and not {TrustedAddress}",
             $"min(3.2, 0.9 + log(max(1, {Size})))",
-            "The buyer or card is new, and goods for {amount} do not go to the billing address."),
+            "Goods for {amount} do not go to the billing address, and the buyer has no history with this card."),
         ["order_gift_cards"] = Rule("goods", $"{GiftCards} and not {OwnCard}",
             $"min(3.5, 2.2 + 0.5 * log(max(1, {Size})))", "Gift cards are bought with a card that is new here."),
         ["order_at_night"] = Rule("goods",
@@ -222,22 +261,17 @@ internal static class GradedRules
         ["trust_authenticated"] = Rule("verified", Authenticated, "-2", "The buyer passed 3-D Secure."),
         ["trust_billing_address"] = Rule(
             "verified",
-            $"{ToCardholder} and not (code_check_failed >= 1 or authentication_failed >= 1)",
+            $"{Harmless} and not (code_check_failed >= 1 or authentication_failed >= 1)",
             "-1",
             "The goods go to the billing address, which the bank has confirmed."),
-        ["trust_returning_customer"] = Rule(
-            null,
-            $"{OwnDevice} or (({OwnAddress} or {OwnCard}) and not {Diverted}"
-            + $" and ({ShippingDiffers} == 0 or is_missing(device)))",
-            $"-min(if({OwnCard}, 2.5, 1), 1 + 0.7 * log(1 + coalesce(customer_settled_payments, 0)))",
-            "The customer has paid with this device, card or address before, without a fraud."),
-        ["trust_known_place"] = Rule(
-            "verified",
-            $"({TrustedAddress} or {TrustedDevice} or {TrustedIp} or address_established_buyers >= 5"
-            + " or (address_buyers_30d_with_this >= 3 and address_familiar_share >= 0.2))"
-            + " and not (code_check_failed >= 1 or address_check_failed >= 1 or authentication_failed >= 1)",
-            "-1.5",
-            "The address or device is known to be shared, such as that of a store, office or campus."),
+        ["trust_own_device"] = Returning(OwnDevice, "device"),
+        ["trust_own_card"] = Returning(OwnCard, "card"),
+        ["trust_own_address"] = Returning(OwnAddress, "address"),
+        ["trust_known_place"] = KnownPlace(
+            $"{TrustedAddress} or address_established_buyers >= 5"
+            + " or (address_buyers_30d_with_this >= 3 and address_familiar_share >= 0.2)",
+            "The address is known to be shared, such as that of a store, office or campus."),
+        ["trust_staff"] = KnownPlace($"{TrustedDevice} or {TrustedIp}", "The order comes from the shop's premises."),
     };
 
     // One fraud says little about a device or address that many people use.
@@ -248,6 +282,37 @@ internal static class GradedRules
             : $" * if(max({identifier}_buyers_30d_with_this, {identifier}_established_buyers)"
                 + $" > 4 * {identifier}_known_frauds, {Strangers(identifier)}, 1)"),
         $"Known frauds {where}: {{value}}.");
+
+    // The owner of a misused account can still pay from their own device, and a retry is no new attempt at fraud.
+    private static RuleOptions Held(string identifier, string where, string? condition = null) => Rule(
+        "held",
+        $"{identifier}_open_holds >= 1" + (condition is null ? "" : $" and {condition}")
+        + $" and not ({Authenticated} or {Harmless} or {AtHome} or ({OwnDevice} and {OwnCard}) or {TrustedDevice}"
+        + $" or (card_failures_1h >= 1 and not {Diverted}))",
+        "3",
+        $"Recent purchases {where} that were stopped and have not been cleared: {{value}}.");
+
+    // Whoever takes over an account gets its saved card, but not the card's security code.
+    private static RuleOptions Takeover(string goods, string points, string text) => Rule(
+        "goods",
+        $"{StrangeDevice} and {goods} and not {TrustedAddress}",
+        $"min(4, {points} + 1.3 * log(max(1, min({Size}, coalesce(amount_over_customer_habit, {Size}))))"
+        + $" - if({OwnCard} and code_check == \"match\", 0.6, 0))",
+        $"A returning customer orders {text} from a device that is not known as theirs.");
+
+    private static RuleOptions Returning(string condition, string what) => Rule(
+        "returning",
+        condition == OwnDevice
+            ? condition
+            : $"{condition} and not {Diverted} and ({ShippingDiffers} == 0 or is_missing(device))",
+        $"-min(if({OwnCard}, 2.5, 1), 1 + 0.7 * log(1 + coalesce(customer_settled_payments, 0)))",
+        $"The customer has used this {what} before, without a fraud.");
+
+    private static RuleOptions KnownPlace(string condition, string text) => Rule(
+        "verified",
+        $"({condition}) and not (code_check_failed >= 1 or address_check_failed >= 1 or authentication_failed >= 1)",
+        "-1.5",
+        text);
 
     private static RuleOptions Declined(string identifier, string text) => Count(
         "declines",
@@ -271,7 +336,7 @@ internal static class GradedRules
     private static RuleOptions Crowd(string identifier, string sign, string text) => Count(
         "sharing",
         $"{identifier}_cards_unusual",
-        $"if({Size} < 0.1, 5.8, 2)",
+        $"if({Size} < 0.1, 5.8, {Growing("2", $"{identifier}_cards_unusual / 2")})",
         text,
         $"({sign} or ({Size} < 0.1 and {NewBuyer}))"
         + $" and not ({Authenticated} or {OwnDevice} or {TrustedIp} or {TrustedDevice})",
@@ -289,6 +354,15 @@ internal static class GradedRules
     private static string Strangers(string identifier) =>
         $"if({GiftCards}, 1, max(0, if({identifier}_established_buyers >= 5, 0.5, 1)"
         + $" - 4 * coalesce({identifier}_familiar_share, 0)))";
+
+    // Two or more purchases that passed 3-D Secure vouch for a place. They do not vouch for each other.
+    private static string Unverified(string identifier, string window) =>
+        $"if({identifier}_authenticated_share * ({identifier}_purchases_{window}_with_this - 1) > 1.5"
+        + $" and not {Authenticated}, max(0, 1 - 2 * {identifier}_authenticated_share), 1)";
+
+    // A fixed limit below the threshold would let an attack of any size through.
+    private static string Growing(string points, string ratio) =>
+        $"{points} + if({Authenticated} or {ToCardholder}, 0, 2.5 * log(max(1, {ratio})))";
 
     // The points grow with how unusual a count is, from where chance stops explaining it.
     private static RuleOptions Count(

@@ -52,8 +52,9 @@ internal static class RiskCombiner
             ? model?.Reasons(rules.GetFeatures(byRules.Reasons)) ?? []
             : [];
         var reasons = byModel?.Decision > byRules.Decision
-            ? modelReasons.Concat(byRules.Reasons)
-            : byRules.Reasons.Concat(modelReasons);
+            || (stepUp && decision == FraudDecision.Allow && modelLeads)
+            ? Rank(modelReasons.Concat(byRules.Reasons), byModel!, estimate)
+            : byRules.Reasons.Concat(modelReasons.Where(reason => reason.Code != Assessment.OverallCode));
         reasons = decision != FraudDecision.Allow || stepUp || isCleared
             ? reasons.OrderBy(reason => reason.Contribution < 0)
             : reasons.Where(reason => reason.Contribution is null || (reason.Contribution > 0 && byRules.Points > 0));
@@ -78,6 +79,14 @@ internal static class RiskCombiner
             },
         };
     }
+
+    // Orders reasons by the log-odds that they added. Rules with weights have none to compare.
+    private static IEnumerable<FraudReason> Rank(
+        IEnumerable<FraudReason> reasons, ModelPrediction model, double? estimate) => estimate is not { } byRules
+        ? reasons
+        : reasons.OrderByDescending(reason => ModelReasons.Includes(reason)
+            ? (reason.Contribution * (model.Credibility ?? 1)) ?? (LogOdds.From(model.Score) - LogOdds.From(byRules))
+            : Math.Max(0, reason.Contribution ?? 0));
 
     // Returns the prediction as it counts, or null if it does not.
     private static ModelPrediction? AdjustModel(

@@ -12,6 +12,9 @@ namespace Ecom.Fraud.Scoring;
 internal sealed class Assessment(
     ModelPrediction prediction, ServedModel served, IReadOnlyDictionary<string, double?> vector, double[] contributions)
 {
+    /// <summary>The code of the reason that is given when no fact stands out.</summary>
+    public const string OverallCode = ModelReasons.Prefix + "score";
+
     private const int MaxReasons = 4;
     private const double MinContribution = 0.05;
 
@@ -26,15 +29,19 @@ internal sealed class Assessment(
     // Many unrelated customers share these, so their plain counts mostly measure popularity.
     private static readonly string[] _crowds = ["email_domain_", "network_", "card_range_", "shop_"];
 
+    // Ages in days are 0 for every newcomer, and many shops send payments without orders.
     private static readonly string[] _incidental =
-        ["is_weekend", "hour_of_day", "card_is_debit", "ring_age", "_partial", "_repeated", "_authenticated_share"];
+    [
+        "is_weekend", "hour_of_day", "card_is_debit", "ring_age", "_partial", "_repeated", "_authenticated_share",
+        "_days", "_since_first_order_365d",
+    ];
 
     public ModelPrediction Prediction => prediction;
 
     private FraudReason Overall => new()
     {
-        Code = ModelReasons.Prefix + "score",
-        Text = "Taken as a whole, the payment resembles earlier frauds in this shop.",
+        Code = OverallCode,
+        Text = "The model stopped this payment for many small signs. None of them stands out.",
         Value = prediction.Score,
         Threshold = 0,
     };

@@ -10,6 +10,10 @@ internal static class CountScore
     // Fewer than this many buyers or cards may be the start of a slow attack.
     private const int MinEstablished = 4;
 
+    // A rush brings other buyers than usual, so chance explains this share of it. Banks are fewer than networks.
+    private const double MinRangeShare = 0.015;
+    private const double MinShare = 0.002;
+
     // By how much a busy short, medium and long window exceeds the identifier's average.
     private static readonly double[] _peaks = [12, 3, 1];
 
@@ -96,7 +100,8 @@ internal static class CountScore
 
         // In a shop without history, any card range may be the popular one.
         var doubt = others * 2 / (10 + allBefore);
-        return ((ownBefore + 1) / (allBefore - ownBefore + 5) * rest) + doubt;
+        var chance = own.Identifier.Kind == EntityKind.CardRange ? MinRangeShare : MinShare;
+        return (Math.Max(chance, (ownBefore + 1) / (allBefore - ownBefore + 5)) * rest) + doubt;
     }
 
     private static double ExpectDeclines(

@@ -18,6 +18,9 @@ public sealed record Identifier(
     /// <summary>How long its payments are remembered.</summary>
     internal TimeSpan Memory => TimeSpan.FromDays(IsWide || Kind == EntityKind.Ip ? 90 : 365);
 
+    /// <summary>Whether its stopped payments are remembered.</summary>
+    internal bool HasHolds => !IsWide && Kind is not (EntityKind.Ip or EntityKind.Phone);
+
     internal int MaxMembers => IsWide ? 25 : 100;
 }
 

@@ -39,6 +39,7 @@ internal sealed class IdentifierHistory
         }
 
         ReadFirstBuyers();
+        ReadHolds();
     }
 
     public Identifier Identifier { get; }
@@ -62,6 +63,9 @@ internal sealed class IdentifierHistory
     public double KnownDays { get; private set; }
 
     public double EstablishedBuyers { get; private set; }
+
+    /// <summary>The recent purchases that were stopped since one was last authenticated or found genuine.</summary>
+    public double OpenHolds { get; private set; }
 
     /// <summary>Whether it has so few frauds that its past says what is normal for it.</summary>
     public bool IsReputable => Frauds <= MaxFraudShare * Payments;
@@ -168,6 +172,22 @@ internal sealed class IdentifierHistory
                 FraudAgeDays = Tiles.IndexOf(TileLevel.Day, _payment.AtMs) - days.Indexes[at];
             }
         }
+    }
+
+    private void ReadHolds()
+    {
+        if (!Identifier.HasHolds || _state?.PartialAt(_features["held"][0].Slot) is null)
+        {
+            return;
+        }
+
+        var (from, to) = (_payment.AtMs - (long)SignalDefinitions.HoldLasts.TotalMilliseconds, _payment.AtMs);
+        var releasedAt = _state.Seen(_features["authenticated"][0], from, to)
+            .Concat(_state.Seen(_features["released"][0], from, to)).Max(one => (long?)one.Value);
+        OpenHolds = _state.Seen(_features["held"][0], (releasedAt + 1) ?? from, to).Count();
+
+        // A thief's device must not become the customer's own because the first order got through.
+        KnownDays = OpenHolds > 0 && KnownDays < SignalDefinitions.SettledAfter.TotalDays ? 0 : KnownDays;
     }
 
     private void ReadFirstBuyers()

@@ -212,6 +212,14 @@ public static class PaymentSignals
                 "fraud_age_days", "days", $"Days since the last fraud {phrase} became known", own => own.FraudAgeDays);
         }
 
+        if (identifier.HasHolds)
+        {
+            // A model must not learn from the decisions that it made itself.
+            var holds = Create("open_holds", "number", $"Recent purchases {phrase} that were stopped and not cleared",
+                own => own.OpenHolds);
+            yield return holds with { Signal = holds.Signal with { IsDetail = true } };
+        }
+
         Column Create(string name, string unit, string text, Func<IdentifierHistory, double> read) => new(
             new($"{identifier.Name}_{name}", unit, text, identifier),
             context => context[kind] is { } own ? read(own) : double.NaN);

@@ -9,12 +9,16 @@ internal static class SignalDefinitions
     /// <summary>The age from which an undisputed payment earns trust.</summary>
     public static readonly TimeSpan SettledAfter = TimeSpan.FromDays(14);
 
+    /// <summary>How long a stopped payment counts against the next ones.</summary>
+    public static readonly TimeSpan HoldLasts = TimeSpan.FromDays(3);
+
     public static IEnumerable<FeatureDefinition> Create() =>
     [
         .. CountTable.Rows.Select(row => row.Definition),
         .. CountTable.Identifiers.SelectMany(one => one.IsWide ? DefineTraffic(one) : DefineTrust(one)),
         .. CountTable.Identifiers.Where(one => one.Kind is not (EntityKind.CardRange or EntityKind.Shop))
             .SelectMany(DefineReputation),
+        .. CountTable.Identifiers.Where(one => one.HasHolds).SelectMany(DefineHolds),
     ];
 
     public static FeatureDefinition Define(Identifier identifier, Counted counted, params TimeSpan[] windows) =>
@@ -71,6 +75,19 @@ internal static class SignalDefinitions
             };
         }
     }
+
+    private static IEnumerable<FeatureDefinition> DefineHolds(Identifier identifier) =>
+    [
+        Define(identifier, "held", "Stopped purchases.", EventField.Purchase, HoldLasts) with
+        {
+            Filter = [new(EventField.EarnsTrust, "false")],
+        },
+        Define(identifier, "released", "Stopped purchases that were genuine.", EventField.Purchase, HoldLasts) with
+        {
+            Events = [ShopEventKind.PaymentCleared],
+            Filter = [new(EventField.EarnsTrust, "true")],
+        },
+    ];
 
     private static IEnumerable<FeatureDefinition> DefineReputation(Identifier identifier)
     {

@@ -91,7 +91,7 @@ public sealed class GradedDecisionTests
 
     [Theory]
     [InlineData("Score", 0.99, FraudDecision.Block, 0.99, "model:score r0")]
-    [InlineData("Block", 0.99, FraudDecision.Block, 0.99, "r0 model:score")]
+    [InlineData("Block", 0.99, FraudDecision.Block, 0.99, "r0")]
     [InlineData("Allow", 0.99, FraudDecision.Allow, 0.25, "r0")]
     [InlineData("Review", 0.01, FraudDecision.Review, 0.25, "r0")]
     [InlineData("Score", 0.1, FraudDecision.Review, 0.5, "model:score r0")]
@@ -115,6 +115,11 @@ public sealed class GradedDecisionTests
         Assert.Equal((FraudDecision.Allow, 0.047), (alone.Decision, Math.Round(alone.Risk!.Probability, 3)));
         Assert.Equal((FraudDecision.Review, 0.119), (supported.Decision, Math.Round(supported.Risk!.Probability, 3)));
     }
+
+    [Fact]
+    public void A_model_that_only_tips_the_balance_is_listed_after_the_stronger_rule() => Assert.Equal(
+        ["r0", "model:score"],
+        Decide(Facts(), Model(0.5, frauds: 250), Graded("3")).Reasons.Select(reason => reason.Code));
 
     [Fact]
     public void Beside_weighted_rules_a_model_with_few_frauds_holds_by_itself() =>
