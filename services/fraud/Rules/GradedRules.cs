@@ -52,6 +52,9 @@ internal static class GradedRules
     // A buyer's own declines have their own rules, which allow for retries.
     private const string Newcomer = $"{NewBuyer} and not mailbox_failures_1h >= 2";
 
+    // A run of small declines says nothing about a large order.
+    private const string LikeTheDeclines = $"({Size} < 1 or 2 * shop_small_failures_10m < shop_failures_10m)";
+
     // When the banks decline returning customers too, declines say little.
     private const string NoOutage = "min(1, max(0, 1.6 - 3 * coalesce(shop_outage, 0)))";
 
@@ -100,7 +103,8 @@ internal static class GradedRules
     private static Dictionary<string, RuleOptions> BankChecks() => new()
     {
         ["bank_authentication_failed"] = Rule(null, "authentication_failed >= 1",
-            $"if({OwnCard}, if({OwnDevice} and is_declined >= 1, 2, 8), 6.5)", "The buyer failed 3-D Secure."),
+            $"if(is_declined >= 1 and (({OwnCard} and {OwnDevice}) or {Harmless}), 2, if({OwnCard}, 8, 6.5))",
+            "The buyer failed 3-D Secure."),
         ["bank_code_mismatch"] = Rule(null, "code_check_failed >= 1",
             $"if({Authenticated} or {OwnCard} or is_declined >= 1, 2, 5.5)",
             "The bank says that the card's security code is wrong."),
@@ -113,9 +117,9 @@ internal static class GradedRules
     private static Dictionary<string, RuleOptions> Sharing() => new()
     {
         ["customer_many_cards"] = Count("sharing", "customer_cards_unusual",
-            $"if({AtHome}, 0.8 * customer_cards_unusual, 12)", "Many cards for one customer.", $"not {TrustedDevice}"),
+            $"if({AtHome}, customer_cards_unusual - 2, 12)", "Many cards for one customer.", $"not {TrustedDevice}"),
         ["mailbox_many_cards"] = Count("sharing", CardsOrBuyers("mailbox"),
-            $"if({AtHome}, 0.8 * mailbox_cards_unusual, 12.5)", "A reused mailbox.", $"not {TrustedDevice}"),
+            $"if({AtHome}, max(0, mailbox_cards_unusual - 2), 12.5)", "A reused mailbox.", $"not {TrustedDevice}"),
         ["phone_many_cards"] = Count("sharing", CardsOrBuyers("phone"), $"if({Authenticated}, 3, 10)",
             "A reused phone number.", $"not ({TrustedDevice} or {AtHome} or phone_cards_30d_with_this == 1)",
             Strangers("phone")),
@@ -166,12 +170,13 @@ internal static class GradedRules
             $"ring_new_customers_1d_with_this >= 3 and ({FewCards} or ({Abroad} and not billing_country == ip_country))"
             + $" and not ({Authenticated} or {ToCardholder} or {TrustedDevice} or {TrustedIp}"
             + $" or (address_buyers_30d_with_this >= 2 and not {Diverted}))",
-            $"if({FewCards}, min(7, 1 + ring_new_customers_1d_with_this), 2.2) * {Strangers("ip")}",
+            $"if({FewCards}, min(7, 1 + ring_new_customers_1d_with_this), if({ToBilling}, 1, 2.2))"
+            + $" * {Strangers("ip")}",
             "{value} new customers of one day share devices, cards or an IP address."),
         ["network_many_cards"] = Crowd("network", Diverted, "Many cards from one network."),
         ["bin_many_cards"] = Crowd("card_range", $"{Diverted} or {Abroad}", "Many cards of one range."),
         ["shop_many_gift_cards"] = Count("sharing", "shop_gift_payments_unusual",
-            Growing("2", "shop_gift_payments_unusual / 2"), "A run on gift cards.",
+            Growing("2", "shop_gift_payments_unusual / 3"), "A run on gift cards.",
             $"{GiftCards} and card_payments_30d <= 0"),
         ["shop_many_new_buyers"] = Count("sharing", "shop_new_buyers_unusual / 2", "2.5", "A wave of new buyers.",
             $"shop_new_buyers_10m >= 5 and {NewBuyer} and {Abroad} and not {Authenticated}"),
@@ -183,10 +188,10 @@ internal static class GradedRules
             $"not (card_failures_1h >= 2 or {OwnDevice})"),
         ["card_repeated_risk"] = Rule(
             "sharing",
-            $"{Purchases} >= 2 and ({GiftCards}"
+            $"{Purchases} >= 3 and ({GiftCards}"
             + $" or ({Elsewhere} and not {OwnAddress} and ({StrangeDevice} or address_check_failed >= 1)))"
             + $" and not ({Authenticated} or {OwnDevice} or {TrustedDevice} or card_failures_1h >= 1)",
-            $"1.5 * log({Purchases} - 0.5)",
+            $"2 * log({Purchases} - 1.5)",
             "The buyer keeps ordering: {value} purchases within a day."),
     };
 
@@ -212,7 +217,8 @@ internal static class GradedRules
         ["shop_declines"] = Count(
             "declines",
             "shop_failures_unusual",
-            $"if(not {Authenticated} and ({Size} < 0.4 or shop_failures_10m >= 0.75 * shop_payments_10m), 6, 2)",
+            $"if(not {Authenticated} and ({Size} < 0.4 or (shop_failures_10m >= 0.75 * shop_payments_10m"
+            + $" and {LikeTheDeclines})), 6, if({LikeTheDeclines}, 2, 0))",
             "Possible card testing across the shop.",
             $"{Newcomer} and (shop_failures_10m >= 3 or ({Size} < 0.1 and shop_failures_3h >= 3))",
             NoOutage,
@@ -223,7 +229,7 @@ internal static class GradedRules
     private static Dictionary<string, RuleOptions> Orders() => new()
     {
         ["customer_takeover"] = Takeover($"{Elsewhere} and not {OwnAddress}", "1.5", "goods to a new address"),
-        ["customer_takeover_gift_cards"] = Takeover(GiftCards, "2.1", "gift cards"),
+        ["customer_takeover_gift_cards"] = Takeover(GiftCards, "1.8", "gift cards"),
         ["customer_large_amount"] = Rule(
             "goods",
             $"amount_over_customer_habit >= 4 and {Size} >= 2 and (device_known_days < 2 or card_known_days < 2)",
@@ -297,7 +303,7 @@ internal static class GradedRules
         "goods",
         $"{StrangeDevice} and {goods} and not {TrustedAddress}",
         $"min(4, {points} + 1.3 * log(max(1, min({Size}, coalesce(amount_over_customer_habit, {Size}))))"
-        + $" - if({OwnCard} and code_check == \"match\", 0.6, 0))",
+        + $" - if({OwnCard} and code_check == \"match\", 0.4, 0))",
         $"A returning customer orders {text} from a device that is not known as theirs.");
 
     private static RuleOptions Returning(string condition, string what) => Rule(
@@ -317,7 +323,7 @@ internal static class GradedRules
     private static RuleOptions Declined(string identifier, string text) => Count(
         "declines",
         $"max({identifier}_failures_unusual, 0.8 * {identifier}_failed_checks_unusual)",
-        $"if({Authenticated}, 2, 7)",
+        $"if({Authenticated} or (({AtHome} or {Harmless}) and not card_failed_checks_1h >= 3), 2, 7)",
         text,
         $"not {TrustedDevice}",
         NoOutage);

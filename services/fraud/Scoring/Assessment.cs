@@ -16,7 +16,7 @@ internal sealed class Assessment(
     public const string OverallCode = ModelReasons.Prefix + "score";
 
     private const int MaxReasons = 4;
-    private const double MinContribution = 0.05;
+    private const double MinContribution = 0.25;
 
     // A value stands out if it differs from the median by this factor and few training payments went further.
     private const double MinFactor = 1.5;

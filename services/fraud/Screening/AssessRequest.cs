@@ -234,7 +234,7 @@ internal sealed record AssessRequest
             CardCountry = Countries.Code(CardCountry) ?? range?.Country,
             EmailDomain = email?.Derived ?? EmailDomain,
             EmailHash = EmailHash ?? email?.Hash,
-            MailboxHash = personal.Mailbox(Email),
+            MailboxHash = personal.Mailbox(Email, CustomerId ?? card ?? PaymentId!),
             EmailIsDisposable = EmailIsDisposable ?? lookups.IsDisposable(email?.Derived ?? EmailDomain),
             PhoneHash = personal.Phone(Phone, lookups.GetPhoneCountry(Countries.Code(BillingCountry))),
             IpIsProxy = IpIsProxy ?? isProxy,

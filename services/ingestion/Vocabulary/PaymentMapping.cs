@@ -107,7 +107,7 @@ internal sealed class PaymentMapping(
         {
             EmailDomain = email?.Derived,
             EmailHash = email?.Hash,
-            MailboxHash = personal.Mailbox(emailText),
+            MailboxHash = personal.Mailbox(emailText, payment.CustomerId ?? payment.CardHash ?? payment.PaymentId),
             EmailIsDisposable = sent.Flag("email_is_disposable") ?? lookups.IsDisposable(email?.Derived),
             PhoneHash = Checked(sent, "phone", text => personal.Phone(text, phoneCountry)),
             BillingAddressHash = personal.Address(billing)?.Hash,

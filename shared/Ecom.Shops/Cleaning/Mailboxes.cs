@@ -40,6 +40,10 @@ public static class Mailboxes
         }
     }
 
+    /// <summary>Returns whether a lower-case address is what staff enter for a customer who has none.</summary>
+    internal static bool IsPlaceholder(string address) => Remove(address.Split('@')[0], ".-_")
+        is "noemail" or "nomail" or "none" or "noreply" or "donotreply" or "unknown" or "placeholder";
+
     private static string RemoveTag(string name, char mark) =>
         name.IndexOf(mark, StringComparison.Ordinal) is > 0 and var start ? name[..start] : name;
 

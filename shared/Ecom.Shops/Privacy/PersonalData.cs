@@ -46,6 +46,14 @@ public sealed class PersonalData(byte[] key)
     public string? Mailbox(string? text) => Derive(text, plain =>
         ParseEmail(plain) is { } address ? Hash(PersonalKind.Email, Mailboxes.Normalize(address)) : null);
 
+    /// <summary>Returns the mailbox of a payer. Payers who give the same placeholder do not share one.</summary>
+    /// <param name="text">The e-mail address.</param>
+    /// <param name="payer">Something else that identifies the payer, such as the hash of the card.</param>
+    public string? Mailbox(string? text, string payer) =>
+        text is not null && ParseEmail(text) is { } address && Mailboxes.IsPlaceholder(address)
+            ? Hash(PersonalKind.Email, $"{address} {payer}")
+            : Mailbox(text);
+
     /// <summary>Returns the hash that all spellings of a postal address share, or null if it is empty.</summary>
     public string? NormalizedAddress(string? text) => Derive(text, plain =>
         PostalAddresses.Normalize(plain) is { Length: > 0 } address ? Hash(PersonalKind.Address, address) : null);

@@ -37,6 +37,17 @@ public sealed class PaymentReplayTests
     }
 
     [Theory]
+    [InlineData("failed", 1, 1)]
+    [InlineData("failed", 4, 0)]
+    [InlineData("authenticated", 1, 0)]
+    public void A_hold_stays_open_for_three_days_unless_it_is_authenticated(string result, double day, double holds)
+    {
+        _replay.Decide(Payment(0), afterStepUp: new() { ThreeDsResult = result });
+
+        Assert.Equal(holds, _replay.Observe(Payment(day))["card_open_holds"]);
+    }
+
+    [Theory]
     [InlineData("street", null, 0)]
     [InlineData("road", null, 1)]
     [InlineData("str", "st", 0)]

@@ -10,6 +10,24 @@ public sealed class SignalTests
 
     private readonly SignalShop _shop = new();
 
+    [Fact]
+    public void A_hold_suspends_recent_trust_until_it_is_cleared()
+    {
+        static ShopEvent Same(ShopEvent one, int _) => one with { Customer = "same", Device = "same" };
+
+        _shop.Pay(Same);
+        _shop.Wait(5);
+        _shop.Pay((one, at) => Same(one, at) with { IsStopped = true });
+        var held = _shop.Last;
+
+        var before = _shop.Pay(Same);
+        _shop.Memory.Add(PaymentVector.ToLabelEvent(held, fraud: false, _shop.Now));
+        var after = _shop.Pay(Same);
+
+        Assert.Equal((1, 0), (before["device_open_holds"], before["device_known_days"]));
+        Assert.Equal((0, 5), (after["device_open_holds"], after["device_known_days"]));
+    }
+
     [Theory]
     [InlineData(2, 5, 1, "2 cards were used with this mailbox within an hour; in this shop more than 2 is rare.")]
     [InlineData(8, 5, 7, "8 cards were used with this mailbox within an hour; in this shop more than 2 is rare.")]

@@ -22,6 +22,12 @@ public sealed class NormalFormTests
         Assert.All(spellings, text => Assert.Equal(_personal.Email(normal)!.Hash, _personal.Mailbox(text)));
 
     [Theory]
+    [InlineData("No-Email@shop.example", false)]
+    [InlineData("noemi@shop.example", true)]
+    public void Payers_do_not_share_a_placeholder(string email, bool isShared) =>
+        Assert.Equal(isShared, _personal.Mailbox(email, "one") == _personal.Mailbox(email, "other"));
+
+    [Theory]
     [InlineData("1highstreetls14ab", "1 High Street, Leeds, LS1 4AB", "1 HIGH ST. LS14AB Leeds",
         "No. 1, High St, Leeds LS1 4AB, England, U.K.", "#1 High St Leeds ls1 4ab United Kingdom")]
     [InlineData("flat2b12highstreet", "Flat 2B, 12 High Street", "12 High St, Apt. #2 b", "12 High St #2b")]
