@@ -72,7 +72,8 @@ internal sealed class Assessment(
         var (value, usual, topic) = (Read(name), bins.Quantile(0.5), ReasonTopics.Find(name));
         if (name.EndsWith("_unusual", StringComparison.Ordinal))
         {
-            return value >= RareScore;
+            // Other buyers' gift cards say nothing about an order without any.
+            return value >= RareScore && (name != "shop_gift_payments_unusual" || Read("gift_card_share") > 0);
         }
 
         if (_incidental.Any(part => name.EndsWith(part, StringComparison.Ordinal))

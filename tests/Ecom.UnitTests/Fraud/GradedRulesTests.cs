@@ -44,6 +44,15 @@ public sealed class GradedRulesTests
         Assert.Equal(FraudDecision.Review, Decide(trusted with { Vector = Facts(("card_known_frauds", 1)).Vector }));
     }
 
+    [Theory]
+    [InlineData("card_open_holds", 0, FraudDecision.Allow)]
+    [InlineData("card_open_holds", 1, FraudDecision.Review)]
+    [InlineData("card_purchases_1d_with_this", 2, FraudDecision.Allow)]
+    [InlineData("card_purchases_1d_with_this", 7, FraudDecision.Review)]
+    public void A_mildly_risky_order_is_held_after_a_hold_or_when_it_is_repeated(
+        string feature, double value, FraudDecision expected) =>
+        Assert.Equal(expected, Decide(Facts(("gift_card_share", 1), (feature, value))));
+
     private static FraudDecision Decide(PaymentFacts facts) =>
         RiskCombiner.Decide(_config.Rules, facts, _config.Costs).Decision;
 
