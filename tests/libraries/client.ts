@@ -25,7 +25,7 @@ if (recommended.error) throw new Error(JSON.stringify(recommended.error));
 
 console.log(JSON.stringify({
   paymentId: exactly<string>()(assessed.data.paymentId),
-  decision: exactly<"Allow" | "Review" | "Block">()(assessed.data.decision),
+  decision: exactly<"Allow" | "Review" | "Block" | "StepUp">()(assessed.data.decision),
   isProbability: exactly<number>()(assessed.data.score) <= 1,
   invalid: Object.keys(incomplete.error?.errors ?? {}),
   products: recommended.data.items.map((item) => exactly<string>()(item.productId)).sort(),

@@ -51,6 +51,8 @@ internal static class SentFields
         ForPayment("addressCheck", "mismatch", new("address_check", "mismatch"), ("address_check_failed", "1")),
         ForPayment("codeCheck", "match", new("code_check", "match"), ("code_check_failed", "0")),
         ForPayment("authentication", "failed", new("authentication", "failed"), ("is_authenticated", "0")),
+        ForEvent("own field of a payment", new("PaymentAttempted.fields.channel", "kiosk-7"),
+            Place.Nowhere("Fraud stores it with the decision."), Place.Nowhere("Only rules and counters use it.")),
 
         ForEvent("name of a custom event", new("Quiz.name", "Quiz"), new("Quiz.name", "Quiz"),
             Place.Nowhere("Only the names that the shop chose are counted.")),
