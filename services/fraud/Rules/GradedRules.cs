@@ -127,7 +127,7 @@ internal static class GradedRules
             "sharing",
             $"{CardsOrBuyers("device")} - {Household("device")}",
             $"if({Authenticated}, if({Diverted}, 6, 2), if({Harmless} and device_failures_1h < 2,"
-            + $" 2 + log(max(1, {Size})) + 0.5 * is_night, 11))",
+            + $" 1.5 + 1.2 * log(max(1, {Size})) + 0.5 * is_night, 11))",
             "A shared device.",
             $"not ({TrustedDevice} or {AtHome})",
             Strangers("device")),
