@@ -134,4 +134,7 @@ public enum EventField
     /// "false" (text).
     /// </summary>
     EarnsTrust,
+
+    /// <summary>Whether the first decision was a step-up, review or block, as "true" or "false" (text).</summary>
+    IsStopped,
 }

@@ -311,6 +311,7 @@ public sealed record ShopEvent
         EventField.IsNewBuyer => ToText(IsNewBuyer),
         EventField.IsFamiliar => ToText(IsFamiliar),
         EventField.IsBlocked => ToText(IsBlocked == true),
+        EventField.IsStopped => ToText(IsStopped == true),
         EventField.EarnsTrust => ToText(Kind == ShopEventKind.PaymentCleared
             ? IsStopped == true
             : IsBlocked != true && (IsStopped != true || Authentication == "authenticated")),

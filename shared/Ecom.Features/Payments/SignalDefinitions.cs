@@ -80,7 +80,7 @@ internal static class SignalDefinitions
     [
         Define(identifier, "held", "Stopped purchases.", EventField.Purchase, HoldLasts) with
         {
-            Filter = [new(EventField.EarnsTrust, "false")],
+            Filter = [new(EventField.IsStopped, "true")],
         },
         Define(identifier, "released", "Stopped purchases that were genuine.", EventField.Purchase, HoldLasts) with
         {

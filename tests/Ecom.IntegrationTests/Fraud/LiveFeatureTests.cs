@@ -107,15 +107,12 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         foreach (var payment in payments)
         {
             var decision = await Engine.DecideAsync(payment, Arrival.Request, CancellationToken.None);
-            memory.Add(decision.ToCounted(PaymentVector.ToEvent(payment)));
-        }
-
-        foreach (var dispute in disputes)
-        {
-            memory.Add(PaymentVector.ToLabelEvent(
-                PaymentVector.ToEvent(payments.Single(payment => payment.PaymentId == dispute.PaymentId)),
-                LabelStore.IsFraud(dispute),
-                dispute.DisputedAt));
+            var counted = decision.ToCounted(PaymentVector.ToEvent(payment));
+            memory.Add(counted);
+            foreach (var dispute in disputes.Where(one => one.PaymentId == payment.PaymentId))
+            {
+                memory.Add(PaymentVector.ToLabelEvent(counted, LabelStore.IsFraud(dispute), dispute.DisputedAt));
+            }
         }
 
         var store = fixture.Second.Services.GetRequiredService<OnlineFeatures>().Active;
