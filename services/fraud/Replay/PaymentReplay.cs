@@ -9,7 +9,6 @@ using Ecom.Fraud.Features;
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Rules;
-using Ecom.Fraud.Scoring;
 
 namespace Ecom.Fraud.Replay;
 

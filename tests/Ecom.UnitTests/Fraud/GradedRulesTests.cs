@@ -3,7 +3,6 @@ using Ecom.Fraud;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Replay;
 using Ecom.Fraud.Rules;
-using Ecom.Fraud.Scoring;
 
 namespace Ecom.UnitTests.Fraud;
 

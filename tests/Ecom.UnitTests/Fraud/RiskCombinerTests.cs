@@ -1,6 +1,5 @@
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Decisions;
-using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
 using Ecom.Testing;
 
