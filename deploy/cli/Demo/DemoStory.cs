@@ -43,11 +43,10 @@ internal sealed class DemoStory(SystemClient client, TimeProvider clock)
     // Returns the recommended product that the customer clicks, or null if there is none.
     private async Task<JsonNode?> VisitAsync(CancellationToken cancellation)
     {
-        var popular = await client.GetAsync<JsonNode>("recommendation", "/v1/recommendations", cancellation);
+        var popular = await RecommendAsync("", cancellation);
         var seen = $"{(popular["items"].Rows() is [var first, ..] ? first["productId"] : null)}";
         var query = $"productId={Uri.EscapeDataString(seen)}&customerId={CustomerId}";
-        var list = await client.GetAsync<JsonNode>(
-            "recommendation", $"/v1/recommendations?placement=product&{query}", cancellation);
+        var list = await RecommendAsync($"placement=product&{query}", cancellation);
         if (list["items"].Rows() is not [var item, ..])
         {
             return null;
@@ -63,7 +62,23 @@ internal sealed class DemoStory(SystemClient client, TimeProvider clock)
         return (await client.GetAsync("ingestion", path, cancellation)).Rows()[0];
     }
 
-    // The default rules hold the payment of a new customer who is abroad and ships to a third country.
+    // On a busy machine, Redis can time out, and the list then comes without the model.
+    private async Task<JsonNode> RecommendAsync(string query, CancellationToken cancellation)
+    {
+        const int MaxAttempts = 20;
+        for (var attempt = 1; ; attempt++)
+        {
+            var list = await client.GetAsync<JsonNode>("recommendation", $"/v1/recommendations?{query}", cancellation);
+            if ((bool?)list["degraded"] != true || attempt == MaxAttempts)
+            {
+                return list;
+            }
+
+            await Task.Delay(TimeSpan.FromSeconds(1), cancellation);
+        }
+    }
+
+    // With the failed address check, the default rules hold this payment whatever the product costs.
     private async Task<string?> PayAsync(long amount, string currency, CancellationToken cancellation)
     {
         var payment = new
@@ -78,6 +93,7 @@ internal sealed class DemoStory(SystemClient client, TimeProvider clock)
             IpCountry = "ES",
             BillingCountry = "GB",
             ShippingCountry = "IE",
+            AvsResult = "mismatch",
             Succeeded = true,
         };
         return (string?)(await client.PostAsync("fraud", "/v1/assess", payment, cancellation))!["alertId"];

@@ -48,7 +48,7 @@ public sealed class OrderTests(DemoShop shop)
         string[] facts =
         [
             "the email campaign “gifts” on mobile", "“gift voucher” and found nothing", "came from model version",
-            "internet connection in ES", "It contained 3 ×", "confirmed as genuine", "Lost in the post",
+            "another billing address", "It contained 3 ×", "confirmed as genuine", "Lost in the post",
         ];
         await Task.WhenAll(facts.Select(fact => tab.SeeAsync(fact, story)));
         await tab.CheckLayoutAsync("order");
