@@ -164,9 +164,16 @@ internal sealed class RunningShop : IAsyncDisposable
             .Select(parts => new EntityKey(Enum.Parse<EntityKind>(parts[0], ignoreCase: true), parts[1]));
         var states = await Task.WhenAll(entities.Select(async entity =>
             (entity, Fields: StoredStates.FieldsFrom(await store.ReadStoredAsync(entity, default), readFrom))));
-        return states.SelectMany(state => state.Fields.Select(field =>
-            $"{prefix}: {state.entity.Kind} {state.entity.Id} {field.Key} {field.Value}"));
+        var skipped = set.Definitions.Where(DependsOnArrival).Select(definition => definition.Name).ToHashSet();
+        return states.SelectMany(state => state.Fields
+            .Where(field => !skipped.Contains(field.Key.Split(':')[0]))
+            .Select(field => $"{prefix}: {state.entity.Kind} {state.entity.Id} {field.Key} {field.Value}"));
     }
+
+    // Like a decision, these counts record what was known when a payment arrived, and queues overtake each other.
+    private static bool DependsOnArrival(FeatureDefinition definition) => definition.Filter.Any(filter => filter.Field
+        is EventField.IsNewBuyer or EventField.IsFamiliar or EventField.IsBlocked or EventField.IsStopped
+        or EventField.EarnsTrust);
 
     /// <summary>Every key of the services in Redis.</summary>
     public async Task<IReadOnlyList<string>> KeysAsync()
