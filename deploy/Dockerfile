@@ -6,31 +6,22 @@
 ARG POSTGRES_VERSION=15
 
 # The output runs on any processor, so the compiler never needs emulation.
-FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0 AS sources
+FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 # The code checks are off, so that a new rule or advisory cannot stop the installation of a released version.
 ENV DOTNET_TieredPGO=0 PUBLISH_OPTIONS="-c Release -v q --nologo -p:RunAnalyzers=false -p:NuGetAudit=false"
 WORKDIR /src
 COPY Directory.* BannedSymbols.txt .editorconfig global.json Ecom.sln ./
 COPY shared shared
 COPY services services
-
-FROM sources AS build-cli
 COPY deploy/cli deploy/cli
 COPY deploy/compose/redis.sh deploy/compose/bi-role.sql deploy/compose/
 COPY deploy/settings deploy/settings
 COPY deploy/helm/settings deploy/helm/settings
-RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked \
-    dotnet publish deploy/cli $PUBLISH_OPTIONS -o /out \
-    && printf '#!/bin/sh\nexec dotnet /app/ecom-cli.dll "$@"\n' > /out/ecom \
-    && chmod 755 /out/ecom \
-    && chmod -R a+rX /out
-
-FROM sources AS build-services
-COPY deploy/services.slnf deploy/
+COPY deploy/product.slnf deploy/
 # The start script gives every image the same entry point. Only training needs the native library for deep models.
 RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked \
     set -e; \
-    dotnet publish deploy/services.slnf $PUBLISH_OPTIONS; \
+    dotnet publish deploy/product.slnf $PUBLISH_OPTIONS; \
     mkdir /out /data; \
     for file in services/*/*.csproj; do \
         project=$(basename "$file" .csproj); \
@@ -40,6 +31,9 @@ RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked
         chmod 755 "$out/start"; \
     done; \
     mv artifacts/torch /out/training/torch; \
+    mv artifacts/publish/Ecom.Cli/release /out/cli; \
+    printf '#!/bin/sh\nexec dotnet /app/ecom-cli.dll "$@"\n' > /out/cli/ecom; \
+    chmod 755 /out/cli/ecom; \
     chmod -R a+rX /out; \
     rm -r artifacts
 
@@ -50,7 +44,7 @@ FROM postgres:$POSTGRES_VERSION AS cli
 COPY --from=runtime /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 COPY --from=runtime /usr/share/zoneinfo /usr/share/dotnet-zoneinfo
 COPY --from=runtime /usr/share/dotnet /usr/share/dotnet
-COPY --from=build-cli /out /app
+COPY --from=build /out/cli /app
 ENV PATH=/app:/usr/share/dotnet:$PATH HOME=/tmp SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt \
     TZDIR=/usr/share/dotnet-zoneinfo DOTNET_RUNNING_IN_CONTAINER=true
 WORKDIR /tmp
@@ -64,9 +58,9 @@ RUN apt-get update -qq \
     && apt-get install -qq -y --no-install-recommends libgomp1 \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /app
-COPY --from=build-services --chown=1654:1654 /data /data
+COPY --from=build --chown=1654:1654 /data /data
 ARG SERVICE
-COPY --from=build-services /out/$SERVICE .
+COPY --from=build /out/$SERVICE .
 # The image has no Kerberos library, which Npgsql would otherwise try to load.
 ENV ASPNETCORE_HTTP_PORTS=8080 Storage__Path=/data PGGSSENCMODE=disable
 EXPOSE 8080

@@ -63,7 +63,8 @@ internal static class TestCommand
             {
                 // Install and start the servers during the build, since that is mostly waiting.
                 report("building everything");
-                var building = ReleaseBuild.RunAsync(Path.Combine(Repository.Root, "Ecom.sln"), cancellation);
+                var building = ReleaseBuild.RunAsync(
+                    Path.Combine(Repository.Root, "Ecom.sln"), cancellation, analyze: true);
                 var starting = unit ? null : TestInfrastructure.StartAsync(report, cancellation);
                 await Task.WhenAll(building, starting ?? Task.CompletedTask);
                 addresses = starting is null ? null : await starting;

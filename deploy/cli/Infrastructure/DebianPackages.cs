@@ -22,9 +22,7 @@ internal static class DebianPackages
     /// <summary>Also installs Node.js.</summary>
     public const string Npm = "npm";
 
-    private const string PostgresPackage = "postgresql";
-    private const string RedisPackage = "redis-server";
-    private const string RabbitMqPackage = "rabbitmq-server";
+    private const string Script = "install-packages.sh";
 
     /// <summary>
     /// Returns the program folder of the given or the newest PostgreSQL major version; null if there is none.
@@ -50,38 +48,20 @@ internal static class DebianPackages
     public static async Task EnsureAsync(
         IEnumerable<string> wanted, Action<string> report, CancellationToken cancellation)
     {
-        StartPolicy.Restore();
-        var missing = wanted.Select(GetPackage).Where(package => !IsInstalled(package)).ToArray();
-        if (missing.Length == 0)
+        var start = new ProcessStartInfo(
+            "bash", ["-c", DeploymentFiles.ReadText(Script), Script, .. wanted.Select(GetPackage)]);
+        var result = await ExternalCommand.TryRunAsync(start, ReportProgress, cancellation);
+        if (result.ExitCode != 0)
         {
-            return;
+            throw new SetupException(ExternalCommand.Tail(result.Output));
         }
 
-        var install = $"apt-get update && apt-get install --no-install-recommends {string.Join(' ', missing)}";
-        if (!Environment.IsPrivilegedProcess || !File.Exists("/usr/bin/apt-get"))
+        void ReportProgress(string line)
         {
-            throw new SetupException(
-                $"Missing: {string.Join(", ", missing)}. On Debian, run as root:\n  {install}\n"
-                + "or give the addresses of running servers in ECOM_POSTGRES, ECOM_REDIS and ECOM_RABBITMQ.");
-        }
-
-        report($"installing {string.Join(", ", missing)} (about a minute)");
-        StartPolicy.ForbidStarts();
-        try
-        {
-            await AptAsync(["update", "-q"], report, cancellation);
-            await AptAsync(["install", "-q", "-y", "--no-install-recommends", .. missing], report, cancellation);
-        }
-        finally
-        {
-            StartPolicy.Restore();
-        }
-
-        var still = missing.Where(package => !IsInstalled(package)).ToArray();
-        if (still.Length > 0)
-        {
-            throw new SetupException(
-                $"Still missing after the installation: {string.Join(", ", still)}. Try:\n  {install}");
+            if (line.Split(' ') is ["installing", ..] or ["Setting", "up", ..])
+            {
+                report(line.ToLowerInvariant());
+            }
         }
     }
 
@@ -98,42 +78,9 @@ internal static class DebianPackages
 
     private static string GetPackage(string server) => server switch
     {
-        PostgresServer.Name => PostgresPackage,
-        RedisServer.Name => RedisPackage,
-        RabbitMqServer.Name => RabbitMqPackage,
+        PostgresServer.Name => "postgresql",
+        RedisServer.Name => "redis-server",
+        RabbitMqServer.Name => "rabbitmq-server",
         _ => server,
     };
-
-    private static bool IsInstalled(string package) => package switch
-    {
-        PostgresPackage => PostgresPrograms() is not null,
-        RedisPackage => File.Exists(RedisProgram),
-        RabbitMqPackage => File.Exists(RabbitMqProgram),
-        PgBouncer => File.Exists(PgBouncerProgram),
-        _ => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':')
-            .Any(folder => File.Exists(Path.Combine(folder, package))),
-    };
-
-    private static async Task AptAsync(string[] arguments, Action<string> report, CancellationToken cancellation)
-    {
-        var start = new ProcessStartInfo("apt-get", ["-o", "DPkg::Lock::Timeout=300", .. arguments])
-        {
-            Environment = { ["DEBIAN_FRONTEND"] = "noninteractive", ["LC_ALL"] = "C.UTF-8" },
-        };
-        var result = await ExternalCommand.TryRunAsync(
-            start,
-            line =>
-            {
-                if (line.StartsWith("Setting up ", StringComparison.Ordinal))
-                {
-                    report(line.ToLowerInvariant());
-                }
-            },
-            cancellation);
-        if (result.ExitCode != 0)
-        {
-            throw new SetupException(
-                $"apt-get {string.Join(' ', arguments)} failed:\n{ExternalCommand.Tail(result.Output)}");
-        }
-    }
 }

@@ -35,8 +35,7 @@ internal sealed class Packager(PackOptions options, Release release, Action<stri
         if (!options.Built)
         {
             report("building");
-            await ReleaseBuild.RunAsync(FullPath("deploy/services.slnf"), cancellation);
-            await ReleaseBuild.RunAsync(FullPath("deploy/cli"), cancellation);
+            await ReleaseBuild.RunAsync(ReleaseBuild.Product, cancellation);
         }
 
         report("packing");
@@ -89,7 +88,7 @@ internal sealed class Packager(PackOptions options, Release release, Action<stri
         await ExternalCommand.RunAsync(
             "dotnet",
             [
-                "publish", FullPath("deploy/services.slnf"), "-c", "Release", "--no-build", "-v", "q", "--nologo",
+                "publish", ReleaseBuild.Product, "-c", "Release", "--no-build", "-v", "q", "--nologo",
                 "-nodeReuse:false", "-p:UseAppHost=false",
             ],
             cancellation);

@@ -34,17 +34,27 @@ internal static class SourceStamp
         }
 
         const string StampFile = "build.stamp";
-        var stamp = Compute(_sources.Select(source => Path.Combine(Repository.Root, source)));
+        string[] sources = [.. _sources.Select(source => Path.Combine(Repository.Root, source))];
+        var stamp = Compute(sources);
         var built = ServiceDefinition.All.All(service => File.Exists(ServicePrograms.BuiltProgram(service)));
         if (built && instance.Load<string>(StampFile) == stamp)
         {
             return;
         }
 
-        report("building the services");
-        await ReleaseBuild.RunAsync(Path.Combine(Repository.Root, "deploy", "services.slnf"), cancellation);
+        if (!WereBuiltWithCommand(sources))
+        {
+            report("building the services");
+            await ReleaseBuild.RunAsync(ReleaseBuild.Product, cancellation);
+        }
+
         instance.Save(StampFile, stamp);
     }
+
+    // ./ecom leaves this file for one run of the command. Its time is that of the start of the build.
+    private static bool WereBuiltWithCommand(string[] sources) =>
+        new FileInfo(Path.Combine(AppContext.BaseDirectory, "built-with-services")) is { Exists: true } marker
+        && sources.SelectMany(ListFiles).All(file => file.LastWriteTimeUtc <= marker.LastWriteTimeUtc);
 
     private static IEnumerable<FileInfo> ListFiles(string path)
     {
