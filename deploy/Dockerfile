@@ -17,11 +17,13 @@ COPY deploy/cli deploy/cli
 COPY deploy/compose/redis.sh deploy/compose/bi-role.sql deploy/compose/
 COPY deploy/settings deploy/settings
 COPY deploy/helm/settings deploy/helm/settings
+COPY deploy/deep deploy/deep
 COPY deploy/product.slnf deploy/
 # The start script gives every image the same entry point. Only training needs the native library for deep models.
 RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked \
     set -e; \
     dotnet publish deploy/product.slnf $PUBLISH_OPTIONS; \
+    dotnet build deploy/deep -t:LayOutTorch $PUBLISH_OPTIONS; \
     mkdir /out /data; \
     for file in services/*/*.csproj; do \
         project=$(basename "$file" .csproj); \

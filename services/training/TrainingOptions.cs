@@ -47,7 +47,7 @@ internal sealed class TrainingOptions
 
     /// <summary>
     /// The folder of the libtorch files for deep models. The default is null, which uses <c>torch</c> next to the
-    /// program or else the build's output location.
+    /// program or else downloads them into the checkout.
     /// </summary>
     public string? TorchPath { get; init; }
 

@@ -5,12 +5,25 @@ namespace Ecom.Algorithms.Deep;
 
 /// <summary>Trains networks on one thread, because more would not give identical bytes for a seed.</summary>
 /// <param name="directory">The directory of libtorch; see <see cref="TorchRuntime.Load"/>.</param>
-/// <param name="onStage">Called after each epoch.</param>
+/// <param name="onStage">Called before a download and after each epoch.</param>
 public sealed class NetworkTrainer(string? directory = null, Action<string>? onStage = null) : INetworkTrainer
 {
+    /// <summary>Whether <see cref="TryLoad"/> gives up instead of downloading libtorch for the first time.</summary>
+    public bool IsOptional { get; init; }
+
     /// <inheritdoc/>
     public string? TryLoad()
     {
+        if (directory is null && TorchRuntime.NeedsDownload)
+        {
+            if (IsOptional && !TorchRuntime.IsInstalled)
+            {
+                return "libtorch is not installed, and the first run of vae or ncf downloads it";
+            }
+
+            onStage?.Invoke("downloading libtorch");
+        }
+
         try
         {
             TorchRuntime.Load(directory);

@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Runtime.InteropServices;
 using TorchSharp;
 
@@ -13,11 +12,19 @@ public static class TorchRuntime
 {
     private const string Library = "libLibTorchSharp.so";
     private static readonly Lock _gate = new();
+    private static readonly string _shipped = Path.Combine(AppContext.BaseDirectory, "torch");
     private static bool _loaded;
+
+    /// <summary>Whether libtorch was shipped with the program or has been downloaded.</summary>
+    public static bool IsInstalled => Directory.Exists(_shipped) || TorchDownload.Default.IsComplete;
+
+    /// <summary>Whether <see cref="Load"/> downloads libtorch if it is given no directory.</summary>
+    public static bool NeedsDownload => !Directory.Exists(_shipped) && TorchDownload.Default.IsNeeded;
 
     /// <summary>Loads libtorch once per process.</summary>
     /// <param name="directory">
-    /// The directory of its files; null tries the <c>torch</c> folder next to the program, then the build output.
+    /// The directory of its files; null tries the <c>torch</c> folder next to the program, then the checkout, into
+    /// which it is downloaded if necessary.
     /// </param>
     /// <param name="threads">The number of threads for tensor operations, at least 1.</param>
     /// <exception cref="TorchUnavailableException">
@@ -30,7 +37,12 @@ public static class TorchRuntime
         {
             if (!_loaded)
             {
-                LoadFirst(directory is null ? DefaultDirectories() : [directory]);
+                if (directory is null && NeedsDownload)
+                {
+                    TorchDownload.Default.Run();
+                }
+
+                LoadFirst(directory is null ? [_shipped, TorchDownload.Default.Folder] : [directory]);
                 _loaded = true;
             }
 
@@ -59,22 +71,15 @@ public static class TorchRuntime
             }
         }
 
-        throw new TorchUnavailableException(string.Join(' ', reasons));
-    }
-
-    /// <summary>The folders that are tried when none is configured.</summary>
-    public static string[] DefaultDirectories()
-    {
-        var built = typeof(TorchRuntime).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
-            .First(one => one.Key == "TorchDirectory").Value!;
-        return [Path.Combine(AppContext.BaseDirectory, "torch"), built];
+        throw new TorchUnavailableException(
+            $"Deep models need libtorch, which cannot be loaded here: {string.Join(' ', reasons)} It runs on Linux x64 "
+            + "with glibc 2.29 or newer. In a checkout, delete artifacts/torch to download it again. Without one, run "
+            + "\"dotnet package download Ecom.Deep --source FOLDER --output .local/packages\" in the shop's folder, "
+            + "with the FOLDER that \"pack --deep\" filled, then \"ecom up\". Or set Training:TorchPath to the folder "
+            + "of its files. All other trainers work without it.");
     }
 }
 
-/// <summary>libtorch cannot be loaded.</summary>
-/// <param name="reason">The loader's error message.</param>
-public sealed class TorchUnavailableException(string reason) : Exception(
-    $"Deep models need libtorch, which cannot be loaded here: {reason} It runs on Linux x64 with glibc 2.29 or newer. "
-    + "In a checkout, build shared/Ecom.Algorithms.Deep. Without one, run \"dotnet package download Ecom.Deep --source "
-    + "FOLDER --output .local/packages\" in the shop's folder, with the FOLDER that \"pack --deep\" filled, then "
-    + "\"ecom up\". Or set Training:TorchPath to the folder of its files. All other trainers work without it.");
+/// <summary>libtorch cannot be downloaded or loaded.</summary>
+/// <param name="message">The cause and the remedy.</param>
+public sealed class TorchUnavailableException(string message) : Exception(message);

@@ -9,12 +9,13 @@ internal sealed record Dependency(string Name, string Version, string Folder, st
 /// <summary>Reads what NuGet has restored for the projects that are shipped.</summary>
 internal sealed class Dependencies(string root)
 {
-    // Only the last project lists libtorch.
+    // Ecom.Deep lists libtorch, and is restored only when it is needed.
     private readonly JsonNode[] _assets =
     [
-        .. ServiceDefinition.All.Select(service => service.Assembly).Concat(["Ecom.Cli", "Ecom.Algorithms.Deep"])
-            .Select(project => Path.Combine(root, "artifacts", "obj", project, "project.assets.json"))
-            .Select(path => JsonNode.Parse(File.ReadAllBytes(path))!),
+        .. from project in ServiceDefinition.All.Select(service => service.Assembly).Concat(["Ecom.Cli", "Ecom.Deep"])
+           let path = Path.Combine(root, "artifacts", "obj", project, "project.assets.json")
+           where project != "Ecom.Deep" || File.Exists(path)
+           select JsonNode.Parse(File.ReadAllBytes(path))!,
     ];
 
     /// <summary>The known vulnerabilities, or the reason why they could not be looked up.</summary>
@@ -30,8 +31,8 @@ internal sealed class Dependencies(string root)
         from library in assets["libraries"]!.AsObject()
         where (string?)library.Value!["type"] == "package"
         let identity = library.Key.Split('/')
-        let folder = assets["packageFolders"]!.AsObject()
-            .Select(cache => Path.Combine(cache.Key, $"{library.Value!["path"]}")).First(Directory.Exists)
+        from folder in assets["packageFolders"]!.AsObject()
+            .Select(cache => Path.Combine(cache.Key, $"{library.Value!["path"]}")).Where(Directory.Exists).Take(1)
         select new Dependency(
             identity[0], identity[1], folder, [.. library.Value!["files"]!.AsArray().GetValues<string>()]);
 }

@@ -22,7 +22,7 @@ internal sealed class TorchCheck(TrainingProcess processes, IOptions<TrainingOpt
 
     private static async Task<HealthCheckResult> ProbeAsync(TrainingProcess processes, string? path)
     {
-        if (string.IsNullOrEmpty(path) && !TorchRuntime.DefaultDirectories().Any(Directory.Exists))
+        if (string.IsNullOrEmpty(path) && !TorchRuntime.IsInstalled)
         {
             return HealthCheckResult.Healthy("libtorch is not installed. Only the trainers vae and ncf need it.");
         }

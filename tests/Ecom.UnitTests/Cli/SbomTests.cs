@@ -22,5 +22,7 @@ public sealed class SbomTests
     public void The_additions_describe_the_versions_in_use() => Guard.Holds(
         JsonNode.Parse(Repository.Read(Sbom.AdditionsFile))!.AsObject().Select(entry => entry.Key)
             .Except(new Dependencies(Repository.Root).Packages.Select(package => $"{package.Name}@{package.Version}"))
+            .Except(JsonNode.Parse(Repository.Read("deploy/deep/packages.lock.json"))!["dependencies"]![0]!.AsObject()
+                .Select(package => $"{package.Key}@{package.Value!["resolved"]}"))
             .Select(package => $"{package} is no longer used. Update its entry in {Sbom.AdditionsFile}."));
 }

@@ -79,7 +79,7 @@ internal sealed class BlendTrainer : RecommenderTrainer
         var own = (BlendOptions)options;
         var tuned = own.Settled?.Blend
             ?? throw new InvalidOperationException("A blend must be tuned before it is fitted.");
-        Libtorch.LoadFor(tuned.Members);
+        Libtorch.LoadFor(tuned.Members, data.OnStage);
         return tuned.Fit(data.ToTrainingSet(), threads, own.Seed, cancellation);
     }
 

@@ -10,15 +10,18 @@ internal static class Libtorch
     /// <summary>Name of <see cref="TrainingOptions.TorchPath"/> in the training process.</summary>
     public const string PathVariable = "Training__TorchPath";
 
-    public static NetworkTrainer CreateTrainer(Action<string>? onStage = null) =>
-        new(Environment.GetEnvironmentVariable(PathVariable) is { Length: > 0 } path ? path : null, onStage);
+    public static NetworkTrainer CreateTrainer(Action<string>? onStage = null, bool isOptional = false) =>
+        new(Environment.GetEnvironmentVariable(PathVariable) is { Length: > 0 } path ? path : null, onStage)
+        {
+            IsOptional = isOptional,
+        };
 
     /// <summary>Removes a blend's neural members if libtorch cannot be loaded. Returns null if none is left.</summary>
     public static TunedConfig? RemoveUnavailable(TunedConfig? tuned, Action<string> report)
     {
         if (tuned?.Blend is not { } blend
             || !blend.Members.Any(member => member.NeedsLibtorch())
-            || CreateTrainer().TryLoad() is null)
+            || CreateTrainer(report).TryLoad() is null)
         {
             return tuned;
         }
@@ -33,9 +36,9 @@ internal static class Libtorch
     }
 
     /// <exception cref="TrainingException">A method needs libtorch, and it cannot be loaded.</exception>
-    public static void LoadFor(IEnumerable<MethodConfig> methods)
+    public static void LoadFor(IEnumerable<MethodConfig> methods, Action<string>? report)
     {
-        if (methods.Any(method => method.NeedsLibtorch()) && CreateTrainer().TryLoad() is { } error)
+        if (methods.Any(method => method.NeedsLibtorch()) && CreateTrainer(report).TryLoad() is { } error)
         {
             throw new TrainingException(error);
         }

@@ -26,7 +26,7 @@ internal sealed class MethodTrainer<TOptions>(string name) : RecommenderTrainer
         CancellationToken cancellation)
     {
         // Fail before spending a long time reading data.
-        Libtorch.LoadFor([MethodConfig.Create(name)]);
+        Libtorch.LoadFor([MethodConfig.Create(name)], stage => progress.Report(0, stage));
         return base.TrainAsync(task, source, artefact, progress, cancellation);
     }
 
@@ -50,7 +50,7 @@ internal sealed class MethodTrainer<TOptions>(string name) : RecommenderTrainer
     {
         // As the champion in another trainer's run, this may be the first use of libtorch.
         var config = ToConfig(options);
-        Libtorch.LoadFor([config]);
+        Libtorch.LoadFor([config], data.OnStage);
         return config.Fit(data.ToTrainingSet(), threads, options.Seed, cancellation);
     }
 

@@ -97,7 +97,7 @@ internal sealed record RecommenderData
         Products)
     {
         Attributes = Attributes,
-        Networks = Libtorch.CreateTrainer(OnStage),
+        Networks = Libtorch.CreateTrainer(OnStage, isOptional: true),
     };
 
     /// <summary>Sums events into a customers × products matrix.</summary>

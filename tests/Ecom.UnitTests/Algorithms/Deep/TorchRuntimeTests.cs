@@ -1,23 +1,24 @@
-using System.Reflection;
 using Ecom.Algorithms.Deep;
 using Ecom.Build;
 
 namespace Ecom.UnitTests.Algorithms.Deep;
 
 /// <summary>
-/// Tests that libtorch loads after the build, even with an older system C++ library, and the error when it does not.
+/// Tests that libtorch loads, even with an older system C++ library, and the error when it does not.
 /// </summary>
 public sealed class TorchRuntimeTests
 {
     private static readonly string[] _system = ["/lib/x86_64-linux-gnu", "/usr/lib/x86_64-linux-gnu", "/usr/lib64"];
 
-    private static string Directory => typeof(TorchRuntime).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
-        .Single(one => one.Key == "TorchDirectory").Value!;
+    public TorchRuntimeTests() => TorchRuntime.Load();
+
+    private static string Directory => TorchDownload.Default.Folder;
 
     private static byte[] Library => File.ReadAllBytes(Path.Combine(Directory, "libLibTorchSharp.so"));
 
     [Fact]
-    public void Libtorch_loads_from_where_the_build_laid_it_out() => TorchRuntime.Load();
+    public void Libtorch_is_downloaded_only_once() =>
+        Assert.Equal((true, false), (TorchRuntime.IsInstalled, TorchRuntime.NeedsDownload));
 
     [Fact]
     public void An_invalid_library_is_reported_with_a_remedy_and_the_next_location_is_tried()
