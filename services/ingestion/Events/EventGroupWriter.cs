@@ -70,6 +70,7 @@ internal sealed class EventGroupWriter(
         var (entries, messages) = Compose(accepted, products, links);
         await LogWriter.AppendAsync(connection, entries, cancellation);
         var final = ResolveOutcomes(events, leaders, outcomes);
+        await EventKeyStore.RedirectAsync(connection, GetRepeats(events, final), cancellation);
         messages.AddRange(GetBankResults(events, final));
         await outbox.AddAsync(connection, messages, cancellation);
 
@@ -171,9 +172,6 @@ internal sealed class EventGroupWriter(
             outcomes[i] = orders.Apply(events[i], options.Value.KeepLogDays);
         }
 
-        var duplicates = open.Where(i => outcomes[i]?.Status == OutcomeStatus.Duplicate);
-        await EventKeyStore.RedirectAsync(
-            connection, [.. duplicates.Select(i => (events[i], outcomes[i]!.EventId))], cancellation);
         await EventKeyStore.ReleaseAsync(
             connection, [.. open.Where(i => outcomes[i]?.Rejection is not null).Select(i => events[i])], cancellation);
     }
@@ -242,6 +240,14 @@ internal sealed class EventGroupWriter(
             }
         }
     }
+
+    // Returns the duplicates that can have another message id than their original.
+    private static IEnumerable<(ReadEvent, Guid)> GetRepeats(
+        IReadOnlyList<ReadEvent> events, EventOutcome[] outcomes) =>
+        events.Zip(outcomes)
+            .Where(one => one.Second.Status == OutcomeStatus.Duplicate
+                && (one.First.BusinessId is not null || OrderBook.GetIds(one.First).Length > 0))
+            .Select(one => (one.First, one.Second.EventId));
 
     // A payment counts once, but a repeat can bring what the bank said in the meantime.
     private static IEnumerable<OutboxMessage> GetBankResults(IReadOnlyList<ReadEvent> events, EventOutcome[] outcomes)

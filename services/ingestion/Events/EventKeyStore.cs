@@ -80,18 +80,25 @@ internal static class EventKeyStore
         return events.Count == 0 ? Task.CompletedTask : connection.ExecuteAsync(Sql, Parameters(events), cancellation);
     }
 
-    /// <summary>Points the message keys of duplicates at their originals, so that a retry gets the same id.</summary>
+    /// <summary>Points the new keys of duplicates at their originals, so that a retry gets the same id.</summary>
     public static Task RedirectAsync(
-        NpgsqlConnection connection, (ReadEvent Read, Guid Original)[] duplicates, CancellationToken cancellation)
+        NpgsqlConnection connection,
+        IEnumerable<(ReadEvent Read, Guid Original)> duplicates,
+        CancellationToken cancellation)
     {
+        // A duplicate of an event in the same batch has not claimed its message id.
         const string Sql = """
-            insert into message_keys (client, message_id, event_id)
-            select * from unnest(@Clients, @MessageIds, @EventIds)
-            on conflict (client, message_id) do update set event_id = excluded.event_id
+            insert into message_keys (client, message_id, event_id, original_id)
+            select * from unnest(@Clients, @MessageIds, @EventIds, @Originals) order by 1, 2
+            on conflict (client, message_id) do update set original_id = excluded.original_id
+            where message_keys.event_id = excluded.event_id;
+            update business_keys set event_id = (@Originals)[array_position(@EventIds, event_id)]
+            where kind = any(@Kinds) and id = any(@BusinessIds) and event_id = any(@EventIds)
             """;
 
-        var keys = Parameters([.. duplicates.Select(one => one.Read with { EventId = one.Original })]);
-        return duplicates.Length == 0 ? Task.CompletedTask : connection.ExecuteAsync(Sql, keys, cancellation);
+        var distinct = duplicates.DistinctBy(one => (one.Read.Client, one.Read.MessageKey)).ToArray();
+        var keys = Parameters([.. distinct.Select(one => one.Read)], [.. distinct.Select(one => one.Original)]);
+        return distinct.Length == 0 ? Task.CompletedTask : connection.ExecuteAsync(Sql, keys, cancellation);
     }
 
     // Most batches contain only interactions, for which a simpler statement costs half as much.
@@ -126,28 +133,32 @@ internal static class EventKeyStore
     {
         const string Sql = """
             select i.event_id, coalesce(
+                m.original_id,
                 case i.kind
                     when 'OrderPlaced' then (select event_id from order_keys where order_id = i.id)
                     when 'PaymentAttempted' then (select event_id from payment_keys where payment_id = i.id)
                     else (select event_id from business_keys b where b.kind = i.kind and b.id = i.id)
                 end,
-                (select event_id from message_keys m where m.client = i.client and m.message_id = i.message_id))
-                as first_event_id
+                m.event_id) as first_event_id
             from unnest(@Clients, @MessageIds, @EventIds, @Kinds, @BusinessIds)
                 as i (client, message_id, event_id, kind, id)
+            left join lateral (
+                select event_id, original_id from message_keys where client = i.client and message_id = i.message_id
+                limit 1) as m on true
             """;
 
         var rows = await connection.QueryAsync<Row>(Sql, Parameters(events), cancellation);
         return rows.ToDictionary(row => row.EventId, row => row.FirstEventId);
     }
 
-    private static object Parameters(IReadOnlyCollection<ReadEvent> events) => new
+    private static object Parameters(IReadOnlyCollection<ReadEvent> events, Guid[]? originals = null) => new
     {
         Clients = events.Select(e => e.Client).ToArray(),
         MessageIds = events.Select(e => e.MessageKey).ToArray(),
         EventIds = events.Select(e => e.EventId).ToArray(),
         Kinds = events.Select(e => e.Kind).ToArray(),
         BusinessIds = events.Select(e => e.BusinessId).ToArray(),
+        Originals = originals,
     };
 
     private sealed record Row

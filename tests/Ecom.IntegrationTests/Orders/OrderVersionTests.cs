@@ -234,19 +234,56 @@ public sealed class OrderVersionTests(IngestionFixture ingestion) : IClassFixtur
         Assert.Single(export.GetProperty("orders").EnumerateArray());
     }
 
-    [Fact]
-    public async Task A_repeated_order_and_its_retry_get_the_first_event_id()
+    [Theory]
+    [InlineData(null, 1)]
+    [InlineData(null, 3)]
+    [InlineData(1, 1)]
+    [InlineData(1, 3)]
+    public async Task A_repeated_order_keeps_the_first_event_id_whatever_happens_to_it(int? version, int batchSize)
     {
-        var order = JsonNode.Parse(new SampleOrder("resent-order").Version(1, "a"))!;
+        var order = new SampleOrder($"resent-{version}-{batchSize}");
+        var first = order.Version(version, "aa");
+        var repeat = WithNewMessageId(first);
+        string[] sent = [first, repeat, repeat];
         var ids = new HashSet<Guid>();
-        foreach (var messageId in new[] { "resent-1", "resent-2", "resent-2" })
+        foreach (var batch in sent.Chunk(batchSize))
         {
-            order["messageId"] = messageId;
-            var reply = await SendAsync([order.ToJsonString()]);
-            ids.Add(reply.Body.GetProperty("results")[0].GetProperty("eventId").GetGuid());
+            ids.UnionWith(await GetEventIdsAsync(batch));
         }
 
-        Assert.Equal((await LoggedAsync<OrderPlaced>("resent-order")).Single().EventId, Assert.Single(ids));
+        foreach (var change in new[] { order.Version(2, "aab"), order.Refund(3, "a"), order.Cancel(4) })
+        {
+            Assert.Equal("accepted", (await SendAsync([change])).GetStatus(0));
+            ids.UnionWith(await GetEventIdsAsync(repeat, first));
+        }
+
+        Assert.Equal((await LoggedAsync<OrderPlaced>(order.Id)).Single().EventId, Assert.Single(ids));
+    }
+
+    [Fact]
+    public async Task A_refund_that_another_system_has_reported_keeps_the_first_event_id()
+    {
+        var order = new SampleOrder("resent-refund");
+        var repeat = WithNewMessageId(order.Refund(2, more: new { total = 10 }));
+        var first = (await GetEventIdsAsync(Paid(order), ShopRefund(order, 2, 10)))[1];
+
+        foreach (var message in new[] { repeat, repeat, WithNewMessageId(repeat) })
+        {
+            Assert.Equal(first, Assert.Single(await GetEventIdsAsync(message)));
+        }
+    }
+
+    private static string WithNewMessageId(string json)
+    {
+        var message = JsonNode.Parse(json)!;
+        message["messageId"] = $"{message["messageId"]} again";
+        return message.ToJsonString();
+    }
+
+    private async Task<Guid[]> GetEventIdsAsync(params string[] events)
+    {
+        var reply = await SendAsync(events);
+        return [.. events.Select((_, i) => reply.Result(i).GetProperty("eventId").GetGuid())];
     }
 
     private static string Paid(SampleOrder order) =>
