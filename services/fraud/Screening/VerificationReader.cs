@@ -49,6 +49,7 @@ internal sealed class VerificationReader(
         Score = decision.Score,
         Backfill = decision.Backfill,
         Degraded = decision.Degraded,
+        DegradedBecause = decision.DegradedBecause,
         DecidedBy = decision.DecidedBy,
         ModelVersion = decision.Prediction?.Version,
         Same = await IsSameAsync(decision, cancellation),
@@ -139,6 +140,9 @@ internal sealed record VerifiedDecision
 
     /// <summary>Whether the decision was made while the online state was incomplete.</summary>
     public required bool Degraded { get; init; }
+
+    /// <summary>Why the decision is degraded: redis_unavailable or rebuilding. Null if it is not.</summary>
+    public required string? DegradedBecause { get; init; }
 
     public required string DecidedBy { get; init; }
 

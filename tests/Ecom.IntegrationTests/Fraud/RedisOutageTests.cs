@@ -64,6 +64,7 @@ public sealed class RedisOutageTests(Backends backends) : IClassFixture<Backends
         Assert.Equal("Block", (string?)blocked["decision"]);
         Assert.NotNull(blocked["alertId"]);
         await _client.GetStringAsync("/health/ready?brief=true");
+        Assert.Contains("\"redis_unavailable\"", await _client.GetStringAsync("/v1/decisions/verification"));
         Assert.Contains("ecom_fraud_cause=\"redis_unavailable\"", await _client.GetStringAsync("/metrics"));
         Assert.All((await Get<VerificationReader>().VerifyAsync("", 9, default)).Items, one => Assert.True(one.Same));
         Assert.Equal(

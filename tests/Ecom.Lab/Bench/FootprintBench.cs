@@ -21,11 +21,7 @@ internal sealed class FootprintBench(InstanceDirectory instance)
     {
         var ready = cold ? await RestartAsync(report, cancellation) : (double?)null;
         var services = ServiceDefinition.All.Select(service => service.Name).ToHashSet();
-        if (services.Except(ProcessTree.Read(instance).Select(group => group.Key)).ToArray() is { Length: > 0 } down)
-        {
-            throw new SetupException($"{string.Join(", ", down)} does not run. Run ./ecom up.");
-        }
-
+        RunningSystem.Require(instance.Root);
         report("waiting until the system is idle, then measuring");
         return ToResult(services, await new CpuMeter(instance).IdleAsync(cancellation), ready);
     }

@@ -304,10 +304,11 @@ internal static class BenchCommand
         var cold = new Option<bool>("--cold") { Description = "Stops everything first and times the start." };
         var json = Json();
         var command = new Command("footprint", "Memory and CPU use when idle.") { cold, json };
-        command.SetAction((parsed, cancellation) => RunAsync(
+        command.SetAction((parsed, cancellation) => ShowAsync(
+            async report =>
             [
-                context => new FootprintBench(context.Instance).RunAsync(
-                    parsed.GetValue(cold), context.Report, cancellation),
+                await new FootprintBench(new InstanceDirectory(Repository.MainInstance)).RunAsync(
+                    parsed.GetValue(cold), report, cancellation),
             ],
             parsed.GetValue(json),
             cancellation));
@@ -359,7 +360,7 @@ internal static class BenchCommand
     public static async Task<int> RunAsync(
         IEnumerable<Func<Context, Task<BenchResult>>> benches, string? json, CancellationToken cancellation)
     {
-        var instance = new InstanceDirectory(Repository.MainInstance);
+        var instance = RunningSystem.Require();
         using var client = new SystemClient(instance);
         var target = IngestionTarget.Resolve(null, null, "simulator", instance);
         return await ShowAsync(

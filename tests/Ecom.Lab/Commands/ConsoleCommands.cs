@@ -27,7 +27,7 @@ internal static class ConsoleCommands
         var command = new Command("console", "The load time of every page, and memory with 20 open tabs.") { json };
         command.SetAction(async (parsed, cancellation) =>
         {
-            var instance = new InstanceDirectory(Repository.MainInstance);
+            var instance = RunningSystem.Require();
             using var client = new SystemClient(instance);
             return await BenchCommand.ShowAsync(
                 async report => [await new ConsoleBench(client, instance).RunAsync(report, cancellation)],
@@ -47,7 +47,7 @@ internal static class ConsoleCommands
 
     private static async Task TakeScreenshotsAsync(Action<string> report, CancellationToken cancellation)
     {
-        using var client = new SystemClient(new InstanceDirectory(Repository.MainInstance));
+        using var client = new SystemClient(RunningSystem.Require());
         await using var browser = await ConsoleBrowser.StartAsync(client, report, cancellation);
         var tab = await browser.OpenTabAsync();
         foreach (var (name, path, link) in _pictures)

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
 using Ecom.Cli.Commands;
 using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Bench;
@@ -20,9 +21,11 @@ internal static class FaultsCommand
 
     private static readonly Option<int> _rate = Integer("--rate", "Events offered a second.", 800);
 
-    private static readonly Option<int> _maxSeconds = Integer(
-        "--max-seconds", "The longest that a recovery may take (deprecated name: --most-seconds).", 30,
-        "--most-seconds");
+    private static readonly Option<int?> _maxSeconds = new("--max-seconds", "--most-seconds")
+    {
+        Description = "Fails the run if a recovery takes longer (deprecated name: --most-seconds).",
+        Validators = { RequirePositive },
+    };
 
     private static readonly Option<int> _seed = Integer("--seed", "The same seed gives the same stream.", 1);
 
@@ -104,20 +107,18 @@ internal static class FaultsCommand
         return result!.IsClean ? 0 : 1;
     }
 
-    private static Option<int> Integer(string name, string description, int value, params string[] aliases)
+    private static Option<int> Integer(string name, string description, int value) => new(name)
     {
-        var option = new Option<int>(name, aliases)
+        Description = $"{description} Default {value}.",
+        DefaultValueFactory = _ => value,
+        Validators = { RequirePositive },
+    };
+
+    private static void RequirePositive(OptionResult result)
+    {
+        if (result.Tokens is [var given] && int.TryParse(given.Value, out var number) && number < 1)
         {
-            Description = $"{description} Default {value}.",
-            DefaultValueFactory = _ => value,
-        };
-        option.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() < 1)
-            {
-                result.AddError($"{name} must be at least 1.");
-            }
-        });
-        return option;
+            result.AddError($"{result.Option.Name} must be at least 1.");
+        }
     }
 }

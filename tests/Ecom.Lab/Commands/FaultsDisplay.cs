@@ -9,13 +9,15 @@ namespace Ecom.Lab.Commands;
 /// <summary>Formats the result of a fault injection run for the terminal and as a benchmark result.</summary>
 internal static class FaultsDisplay
 {
+    private const int TargetSeconds = 30;
+
     public static void Show(FaultReport result)
     {
         var faults = new Table().Border(TableBorder.Rounded).AddColumns("fault", "serves after s", "recovered, s", "");
         foreach (var fault in result.Faults)
         {
-            faults.AddRow(
-                fault.Fault, Number(fault.Seconds), Number(fault.RecoveredSeconds), Markup.Escape(fault.Failure ?? ""));
+            var note = fault.Failure ?? (fault.Seconds > TargetSeconds ? $"over the target of {TargetSeconds} s" : "");
+            faults.AddRow(fault.Fault, Number(fault.Seconds), Number(fault.RecoveredSeconds), Markup.Escape(note));
         }
 
         AnsiConsole.Write(faults);
@@ -59,7 +61,7 @@ internal static class FaultsDisplay
         Ratio = 0,
         Targets = result.Faults
             .Select(fault => KeyValuePair.Create(
-                $"{fault.Fault}Seconds", new BenchTarget(30, 15, AtLeast: false)))
+                $"{fault.Fault}Seconds", new BenchTarget(TargetSeconds, 15, AtLeast: false)))
             .Concat(ComparisonTargets(result.Comparison))
             .ToDictionary(),
         Notes = result.Findings.Lines,

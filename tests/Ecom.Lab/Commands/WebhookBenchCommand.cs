@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Bench;
 using static Ecom.Lab.Commands.BenchOptions;
 
@@ -20,7 +19,7 @@ internal static class WebhookBenchCommand
         };
         command.SetAction(async (parsed, cancellation) =>
         {
-            using var client = new SystemClient(new InstanceDirectory(Repository.MainInstance));
+            using var client = new SystemClient(RunningSystem.Require());
             var (bench, duration) = (new WebhookBench(client), TimeSpan.FromSeconds(parsed.GetValue(seconds)));
             return await BenchCommand.ShowAsync(
                 async report => [await bench.RunAsync(parsed.GetValue(rate), duration, report, cancellation)],

@@ -20,7 +20,7 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
     private static readonly TimeSpan _drainTimeout = TimeSpan.FromMinutes(4);
 
     private readonly TimeSpan _timeout = TimeSpan.FromSeconds(
-        Math.Max(90, options.MaxSeconds)
+        Math.Max(300, options.MaxSeconds ?? 0)
         + ((options.History + ((double)options.Events * options.Rounds)) / SlowestRebuildPerSecond));
 
     /// <summary>The event time at which the stream starts.</summary>

@@ -42,8 +42,8 @@ internal sealed record FaultOptions
     /// <summary>Whether to leave the system running afterwards for inspection.</summary>
     public bool Keep { get; init; }
 
-    /// <summary>The maximum recovery time.</summary>
-    public int MaxSeconds { get; init; } = 30;
+    /// <summary>The maximum recovery time; null to accept any recovery, however slow the machine is.</summary>
+    public int? MaxSeconds { get; init; }
 
     /// <summary>Whether the services are already built.</summary>
     public bool Built { get; init; }

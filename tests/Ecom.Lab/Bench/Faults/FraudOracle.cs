@@ -29,10 +29,9 @@ internal sealed class FraudOracle(TrialSystem trial, TrialHistory history, IRead
                 Findings.NotBitEqual,
                 decision.Same == true ? 0 : 1,
                 () => $"the decision on {id} does not follow from its vector");
+            _findings.Add(Findings.Off, decision.LacksModel ? 1 : 0, () => $"{id} was decided without the model");
         }
 
-        var alone = decisions.Values.Count(decision => decision.ModelVersion is null);
-        _findings.Add(Findings.Off, alone, () => $"{alone} decisions without the model");
         var raising = decisions
             .Where(pair => pair.Value is { Decision: not "Allow", Backfill: false })
             .Select(pair => pair.Key)

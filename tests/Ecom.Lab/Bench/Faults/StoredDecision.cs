@@ -14,11 +14,17 @@ internal sealed record StoredDecision
     /// <summary>Whether it was made while the counters were incomplete.</summary>
     public required bool Degraded { get; init; }
 
+    public string? DegradedBecause { get; init; }
+
     /// <summary>The model version; null if no model was used.</summary>
     public required int? ModelVersion { get; init; }
 
     /// <summary>Whether it follows from the stored vector; null if that is unknown.</summary>
     public required bool? Same { get; init; }
+
+    /// <summary>Whether the model was wrongly left out. Only a probe's request goes on without Redis.</summary>
+    public bool LacksModel => ModelVersion is null
+        && !(DegradedBecause == "redis_unavailable" && PaymentId.StartsWith(Probes.Prefix, StringComparison.Ordinal));
 
     /// <summary>Reads all pages of decisions, including any duplicates for a payment.</summary>
     public static async Task<IReadOnlyList<StoredDecision>> ReadAllAsync(

@@ -40,10 +40,8 @@ public sealed class TorchDownloadTests
     }
 
     [Fact]
-    public void No_other_project_restores_libtorch() => Assert.EndsWith(
-        LockFile,
-        Assert.Single(
-            Repository.FilesBelow(Repository.Root, "packages.lock.json"),
-            file => Repository.Read(file).Contains("libtorch", StringComparison.Ordinal)),
-        StringComparison.Ordinal);
+    public void No_other_project_restores_libtorch() => Assert.Equal(
+        [LockFile],
+        Repository.FilesBelow(Repository.Root, "packages.lock.json")
+            .Where(file => Repository.Read(file).Contains("libtorch", StringComparison.Ordinal)));
 }

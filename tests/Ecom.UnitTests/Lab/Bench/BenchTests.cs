@@ -6,6 +6,16 @@ namespace Ecom.UnitTests.Lab.Bench;
 public sealed class BenchTests
 {
     [Fact]
+    public void A_system_that_is_not_running_is_reported_with_the_remedy()
+    {
+        using var tree = new PlantedTree();
+
+        var error = Assert.Throws<SetupException>(() => RunningSystem.Require(tree.Root));
+
+        Assert.Contains("./ecom up", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_batch_is_json_whose_events_have_ids_of_their_own()
     {
         var batch = new ViewBatch("run", size: 3, customers: 2);

@@ -47,6 +47,19 @@ public sealed class DecisionComparisonTests
         Assert.Equal(close, DecisionComparison.Create([.. broken], clean).IsClose);
     }
 
+    [Theory]
+    [InlineData("probe-1", "redis_unavailable", false)]
+    [InlineData("probe-1", "rebuilding", true)]
+    [InlineData("probe-1", null, true)]
+    [InlineData("p-1", "redis_unavailable", true)]
+    public void Only_a_request_without_redis_needs_no_model(string payment, string? cause, bool isWrong)
+    {
+        var decision = Decided(payment, "Allow") with { DegradedBecause = cause, ModelVersion = null };
+
+        Assert.Equal(isWrong, decision.LacksModel);
+        Assert.False((decision with { ModelVersion = 1 }).LacksModel);
+    }
+
     private static StoredDecision Decided(string payment, string decision, bool degraded = false) => new()
     {
         PaymentId = payment,
