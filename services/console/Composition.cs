@@ -1,5 +1,6 @@
 using Ecom.Console.Api;
 using Ecom.Console.Components;
+using Ecom.Console.Demo;
 using Ecom.Console.Health;
 using Ecom.Console.Keys;
 using Ecom.Console.Layout;
@@ -53,6 +54,7 @@ internal static class Composition
         builder.Services.AddSingleton<MetricStore>();
         builder.Services.AddHosted<SamplingJob>();
 
+        builder.Services.AddSingleton<DemoStore>();
         builder.Services.AddSingleton<SampleShopStore>();
         builder.AddSessions();
         builder.AddPages();
@@ -71,6 +73,7 @@ internal static class Composition
         app.MapMetricHistory();
         app.MapSessions();
         app.MapPeople();
+        app.MapDemo();
         app.MapSampleShop();
         app.MapStorefront();
         TokenIssuer.MapPublicKey(app);

@@ -30,6 +30,9 @@ internal sealed class EventLog(string tag, DateTimeOffset end, bool backfill)
     /// <summary>The time from which events are not marked as history.</summary>
     public DateTimeOffset LiveFrom { get; init; } = DateTimeOffset.MaxValue;
 
+    /// <summary>Returns whether the shop records an event with this name at this time.</summary>
+    public Func<string, DateTimeOffset, bool> IsRecorded { get; init; } = (_, _) => true;
+
     public IReadOnlyList<ShopEvent> InOrder()
     {
         var order = _events.Select((e, index) => (e, index)).ToArray();
@@ -80,7 +83,7 @@ internal sealed class EventLog(string tag, DateTimeOffset end, bool backfill)
     private void Add(
         string type, string name, Visit visit, DateTimeOffset at, string bodyName, Action<Utf8JsonWriter> body)
     {
-        if (at > end)
+        if (at > end || !IsRecorded(name, at))
         {
             return;
         }

@@ -23,7 +23,7 @@ internal sealed class RandomStream(int seed, string stream, int index = 0)
         return Math.Min(found < 0 ? ~found : found + 1, runningSums.Length - 1);
     }
 
-    // Knuth's product of uniforms: rates here are far below 30.
+    // Knuth's product of uniforms, which works for means of up to 700.
     public int Poisson(double mean)
     {
         var limit = Math.Exp(-mean);

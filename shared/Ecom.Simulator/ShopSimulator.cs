@@ -98,6 +98,23 @@ public static class ShopSimulator
         return shop.KeepsCatalogue ? history with { Products = shop.Products, Catalogue = [] } : history;
     }
 
+    /// <summary>Returns a product as an object for <c>PUT /v1/products/bulk</c>.</summary>
+    internal static ReadOnlyMemory<byte> Describe(
+        ShopProduct product, string currency, DateTimeOffset changedAt, bool isImported = false) =>
+        JsonSerializer.SerializeToUtf8Bytes(new Dictionary<string, object?>
+        {
+            ["product_id"] = product.ProductId,
+            ["name"] = product.Name,
+            ["brand"] = product.Brand,
+            ["category"] = product.Category,
+            ["price"] = product.Price,
+            ["cost"] = Math.Round(product.Price * CostShare, 2),
+            ["currency"] = currency,
+            ["stock"] = product.Stock,
+            ["active"] = true,
+            ["changed_at"] = changedAt.UtcDateTime,
+        }.Concat(isImported ? [] : ProductTexts.GetFields(product.Name!)).ToDictionary());
+
     // Runs that differ in size or seed must not produce the same event ids.
     private static string Fingerprint<T>(T options)
         where T : notnull =>
@@ -237,7 +254,7 @@ public static class ShopSimulator
             return new ShopHistory
             {
                 Products = products,
-                Catalogue = [.. products.Select(product => Describe(product, catalogueAt))],
+                Catalogue = [.. products.Select(product => Describe(product, _currency, catalogueAt, IsImported))],
                 Events = _log.InOrder(),
                 Truth = truth,
             };
@@ -263,20 +280,5 @@ public static class ShopSimulator
                 }),
             ];
         }
-
-        private ReadOnlyMemory<byte> Describe(ShopProduct product, DateTimeOffset changedAt) =>
-            JsonSerializer.SerializeToUtf8Bytes(new Dictionary<string, object?>
-            {
-                ["product_id"] = product.ProductId,
-                ["name"] = product.Name,
-                ["brand"] = product.Brand,
-                ["category"] = product.Category,
-                ["price"] = product.Price,
-                ["cost"] = Math.Round(product.Price * CostShare, 2),
-                ["currency"] = _currency,
-                ["stock"] = product.Stock,
-                ["active"] = true,
-                ["changed_at"] = changedAt.UtcDateTime,
-            }.Concat(IsImported ? [] : ProductTexts.GetFields(product.Name!)).ToDictionary());
     }
 }

@@ -31,15 +31,7 @@ internal sealed class Shopping(
     {
         // A separate random stream, so that the other draws are unaffected.
         var habits = new RandomStream(_sessions, log.Tag);
-        var session = new Session
-        {
-            Customer = customer,
-            Random = random,
-            Day = DateOnly.FromDateTime(start.UtcDateTime),
-            Clock = start,
-            Visit = new Visit(
-                VaryDevice(random.Pick(customer.Devices), habits), $"s-{log.Tag}-{++_sessions}", customer.Country),
-        };
+        var session = Begin(customer, start, random, habits);
         if (customer.RegisteredAt <= start && random.Chance(customer.Kind == CustomerKind.Loyal ? 0.8 : 0.4))
         {
             LogIn(session);
@@ -68,6 +60,73 @@ internal sealed class Shopping(
             Search(session, traffic.Pick(_vagueTerms), catalogue.Products.Count);
         }
     }
+
+    /// <summary>Simulates a visit that ends in an order, and returns its lines.</summary>
+    public IReadOnlyList<CartLine> Buy(Customer customer, DateTimeOffset start, RandomStream random, string? link)
+    {
+        var session = Land(customer, start, random, link, searchChance: 0.2);
+        for (var views = random.Geometric(2.6); views > 0 || session.Cart.Count == 0; views--)
+        {
+            ViewProduct(session, Choose(session), recommendation: null);
+        }
+
+        Order(session, isLarge: false);
+        return session.Cart;
+    }
+
+    /// <summary>Simulates a visit without an order. Most strangers leave after the first page.</summary>
+    public void Browse(Customer customer, DateTimeOffset start, RandomStream random, string? link)
+    {
+        var session = Land(customer, start, random, link, searchChance: 0.03);
+        if (customer.Id is null && random.Chance(0.7))
+        {
+            return;
+        }
+
+        var product = Choose(session);
+        log.Track(session.Visit, session.Clock, "Product Viewed", json => WriteProduct(json, session, product));
+        session.Wait(10, 90);
+        if (random.Chance(0.15))
+        {
+            PutIntoCart(session, product);
+            if (random.Chance(0.35))
+            {
+                checkout.Begin(session);
+            }
+        }
+    }
+
+    // Without a campaign's link, the visitor comes through one of the usual channels.
+    private Session Land(
+        Customer customer, DateTimeOffset start, RandomStream random, string? link, double searchChance)
+    {
+        var session = Begin(customer, start, random, habits: random);
+        session.Visit.CustomerId = customer.RegisteredAt <= start ? customer.Id : null;
+        var (name, path, referrer) = link is null ? random.Pick(_landings) : ("Offers", link, null);
+        log.Page(session.Visit, session.Clock, name, path, referrer);
+        session.Wait(3, 30);
+        if (random.Chance(searchChance))
+        {
+            var category = ChooseCategory(session);
+            var (query, results) = random.Chance(0.15)
+                ? (random.Pick(_notSold), 0)
+                : (catalogue.CategoryName(category)!.ToLowerInvariant(), catalogue.CategorySize(category));
+            Search(session, query, results);
+            session.Wait(3, 40);
+        }
+
+        return session;
+    }
+
+    private Session Begin(Customer customer, DateTimeOffset start, RandomStream random, RandomStream habits) => new()
+    {
+        Customer = customer,
+        Random = random,
+        Day = DateOnly.FromDateTime(start.UtcDateTime),
+        Clock = start,
+        Visit = new Visit(
+            VaryDevice(random.Pick(customer.Devices), habits), $"s-{log.Tag}-{++_sessions}", customer.Country),
+    };
 
     // Genuine customers also travel, use proxies and change phones, which resembles fraud.
     private static Device VaryDevice(Device device, RandomStream habits)
@@ -294,13 +353,16 @@ internal sealed class Shopping(
             CustomerKind.BargainHunter => calendar.PromotedDays.Contains(session.Day) ? 0.8 : 0.3,
             _ => 0.65,
         };
-        if (customer.Id is null || !random.Chance(buys))
+        if (customer.Id is not null && random.Chance(buys))
         {
-            return;
+            Order(session, isLarge);
         }
+    }
 
+    private void Order(Session session, bool isLarge)
+    {
         LogIn(session);
-        customer.Bought.AddRange(session.Cart.Select(line => line.Product));
+        session.Customer.Bought.AddRange(session.Cart.Select(line => line.Product));
         if (isLarge)
         {
             AddLargePurchase(session);

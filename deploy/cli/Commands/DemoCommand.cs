@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Text.Json;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Services;
-using Ecom.Simulator;
 using Ecom.Simulator.Fashion;
 using Spectre.Console;
 
@@ -48,7 +47,7 @@ internal static class DemoCommand
                 Data = parsed.GetValue(data),
                 KeepDates = parsed.GetValue(keepDates),
                 Json = parsed.GetValue(json),
-                Shop = new ShopOptions { Seed = parsed.GetValue(seed) },
+                Seed = parsed.GetValue(seed),
                 Fashion = parsed.GetValue(shop) == ShopOption.Fashion
                     ? new FashionOptions { Seed = parsed.GetValue(seed) }
                     : null,

@@ -18,16 +18,21 @@ internal sealed class Backlog(SystemClient client)
     private static readonly string[] _services =
         [.. ServiceDefinition.All.Select(service => service.Name).Where(name => name != "console")];
 
+    /// <summary>Receives the processed share of the largest backlog so far, while it is drained.</summary>
+    public Action<double>? OnProgress { get; init; }
+
     /// <summary>Waits until everything that was accepted is processed.</summary>
     /// <param name="report">Receives the remaining count and possible causes of delay, every few seconds.</param>
     /// <param name="cancellation">Stops waiting.</param>
     public async Task DrainAsync(Action<string> report, CancellationToken cancellation)
     {
-        var quiet = 0;
+        var (quiet, largest) = (0, 1L);
         for (var read = 1; ; read++)
         {
             var health = await ReadHealthAsync(cancellation);
             var left = health.Sum(CountWaiting);
+            largest = Math.Max(largest, left);
+            OnProgress?.Invoke(1 - ((double)left / largest));
             quiet = left == 0 ? quiet + 1 : 0;
             if (quiet == QuietReads)
             {

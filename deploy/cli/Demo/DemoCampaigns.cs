@@ -1,6 +1,6 @@
 namespace Ecom.Cli.Demo;
 
-/// <summary>Creates a running and a scheduled campaign. None is finished, because none can start in the past.</summary>
+/// <summary>Creates a finished, a running and a scheduled campaign.</summary>
 internal static class DemoCampaigns
 {
     public const string Audience = "Newsletter";
@@ -11,7 +11,7 @@ internal static class DemoCampaigns
         ("New arrivals", 8, 0.1, 0.2),
     ];
 
-    public static async Task AddAsync(SystemClient client, TimeProvider clock, CancellationToken cancellation)
+    public static async Task<string> WaitForAudienceAsync(SystemClient client, CancellationToken cancellation)
     {
         var audiences = await client.GetAsync("profiling", "/v1/audiences?limit=1000", cancellation);
         var audienceId = $"{audiences!["items"].Rows().First(one => $"{one["name"]}" == Audience)["audienceId"]}";
@@ -20,6 +20,28 @@ internal static class DemoCampaigns
             await Task.Delay(TimeSpan.FromMilliseconds(250), cancellation);
         }
 
+        return audienceId;
+    }
+
+    /// <summary>Returns the recipients of a campaign that lasts seconds, because none can start in the past.</summary>
+    public static async Task<string[]> StartFlashSaleAsync(
+        SystemClient client, string audienceId, CancellationToken cancellation)
+    {
+        var windowDays = TimeSpan.FromSeconds(20).TotalDays;
+        var plan = new { Name = "Flash sale", audienceId, windowDays, ControlShare = 0.5, BuyerRate = 0.01 };
+        var campaign = await client.PostAsync("profiling", "/v1/campaigns", plan, cancellation);
+        var path = $"/v1/campaigns/{campaign!["campaignId"]}/members?limit=1000";
+        var members = await client.GetAsync("profiling", path, cancellation);
+
+        // The newest customers come first, because many of the oldest have left.
+        return [.. members.Rows().Select(member => $"{member["customerId"]}").Where(HasOrdered).Reverse()];
+
+        static bool HasOrdered(string id) => !id.StartsWith("reader-", StringComparison.Ordinal);
+    }
+
+    public static async Task AddAsync(
+        SystemClient client, TimeProvider clock, string audienceId, CancellationToken cancellation)
+    {
         var saved = await client.GetAsync("profiling", $"/v1/campaigns?audienceId={audienceId}", cancellation);
         var names = saved!["items"].Rows().Select(one => $"{one["name"]}");
         foreach (var (name, inDays, controlShare, expectedLift) in _campaigns.ExceptBy(names, one => one.Name))

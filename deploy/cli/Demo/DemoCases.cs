@@ -23,7 +23,7 @@ internal static class DemoCases
             return;
         }
 
-        // Only guests and simulated customers are marked as fraudsters.
+        // Only guests and the accounts of the simulator's thieves are marked as fraudsters.
         if (waiting.Skip(1).FirstOrDefault(one => one["customerId"] is null) is { } guest)
         {
             await PostAsync(guest, "close", new { outcome = "confirmed_fraud", note = "The card was stolen." });
@@ -33,7 +33,8 @@ internal static class DemoCases
         var ofCustomers = waiting.Skip(1).Where(one => one["customerId"] is not null && one["amountAtRisk"] is not null)
             .OrderBy(one => (long?)one["amountAtRisk"]!["amount"])
             .ToArray();
-        if (isSimulated && ofCustomers is [_, .., var largest])
+        var ofThieves = ofCustomers.Where(one => $"{one["customerId"]}".StartsWith("x-", StringComparison.Ordinal));
+        if (isSimulated && ofThieves.LastOrDefault(one => one != ofCustomers[0]) is { } largest)
         {
             await PostAsync(largest, "close", new { outcome = "confirmed_fraud", note = "The cardholder denied it." });
         }

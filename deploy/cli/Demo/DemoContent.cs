@@ -6,37 +6,60 @@ internal static class DemoContent
     public static async Task AddAsync(
         SystemClient client, TimeProvider clock, bool isSimulated, CancellationToken cancellation)
     {
-        await DemoStock.AddAsync(client, clock, cancellation);
-        await DemoImport.AddAsync(client, clock, cancellation);
-        await DemoPricePlans.AddAsync(client, clock, cancellation);
-        await DemoPrices.AddAsync(client, clock, cancellation);
-        await DemoSettings.AddAsync(client, cancellation);
-        await DemoCases.AddAsync(client, isSimulated, cancellation);
+        await Task.WhenAll(AddPlansAsync(), AddOperationsAsync(), AddMarketingAsync());
         if (isSimulated)
         {
-            await DemoLegalHold.AddAsync(client, clock, cancellation);
-            await DemoLaunch.AddAsync(client, clock, cancellation);
-            await DemoCustomers.AddAsync(client, cancellation);
-            await DemoPrivacy.AddAsync(client, cancellation);
-            await DemoAudiences.AddBirthdaysAsync(client, cancellation);
-            await DemoSubscribers.AddAsync(client, clock, cancellation);
-        }
-
-        await DemoAudiences.AddAsync(client, cancellation);
-        await DemoDestination.AddAsync(client, cancellation);
-        await DemoRecommendations.AddAsync(client, clock, isSimulated, cancellation);
-        await DemoCampaigns.AddAsync(client, clock, cancellation);
-        await DemoSystem.AddAsync(client, cancellation);
-        if (isSimulated)
-        {
-            await new DemoRollout(client, clock).AddAsync(cancellation);
-            await DemoLists.AddAsync(client, clock, cancellation);
             await DemoStorefront.AddAsync(client, cancellation);
-            await DemoOrders.AddAsync(client, cancellation);
-            await new DemoStory(client, clock).AddAsync(cancellation);
         }
 
-        await AddConnectorAsync(client, clock, cancellation);
+        async Task AddPlansAsync()
+        {
+            await DemoStock.AddAsync(client, clock, Uninterrupted());
+            await DemoPricePlans.AddAsync(client, clock, Uninterrupted());
+            await DemoPrices.AddAsync(client, clock, Uninterrupted());
+            if (isSimulated)
+            {
+                await DemoOrders.AddAsync(client, cancellation);
+                await DemoLaunch.AddAsync(client, clock, cancellation);
+            }
+        }
+
+        async Task AddOperationsAsync()
+        {
+            await DemoSettings.AddAsync(client, cancellation);
+            await DemoImport.AddAsync(client, clock, Uninterrupted());
+            await DemoCases.AddAsync(client, isSimulated, Uninterrupted());
+            await DemoSystem.AddAsync(client, cancellation);
+            await AddConnectorAsync(client, clock, cancellation);
+            if (isSimulated)
+            {
+                await DemoLegalHold.AddAsync(client, clock, Uninterrupted());
+                await DemoCustomers.AddAsync(client, cancellation);
+                await DemoPrivacy.AddAsync(client, cancellation);
+                await DemoAudiences.AddBirthdaysAsync(client, Uninterrupted());
+                await DemoSubscribers.AddAsync(client, clock, cancellation);
+                await new DemoStory(client, clock).AddAsync(Uninterrupted());
+                await DemoLists.AddAsync(client, clock, Uninterrupted());
+            }
+        }
+
+        async Task AddMarketingAsync()
+        {
+            await DemoAudiences.AddAsync(client, cancellation);
+            await DemoDestination.AddAsync(client, Uninterrupted());
+            var audienceId = await DemoCampaigns.WaitForAudienceAsync(client, cancellation);
+            await DemoRecommendations.AddAsync(client, clock, isSimulated ? audienceId : null, Uninterrupted());
+            await Task.WhenAll(
+                DemoCampaigns.AddAsync(client, clock, audienceId, cancellation),
+                isSimulated ? new DemoRollout(client, clock).AddAsync(cancellation) : Task.CompletedTask);
+        }
+
+        // The next demo would skip a sample that has been begun, so Ctrl-C takes effect only before or after it.
+        CancellationToken Uninterrupted()
+        {
+            cancellation.ThrowIfCancellationRequested();
+            return CancellationToken.None;
+        }
     }
 
     /// <summary>Runs the first drift check of each model, which also compares the past weeks.</summary>
@@ -44,10 +67,8 @@ internal static class DemoContent
     {
         var models = (await client.GetAsync("training", "/v1/models", cancellation)).Rows();
         var served = models.Where(model => model["champion"] is not null).Select(model => $"{model["name"]}");
-        foreach (var name in served.Append("demand"))
-        {
-            await client.PostAsync("training", $"/v1/models/{name}/checks", null, cancellation);
-        }
+        await Task.WhenAll(served.Append("demand")
+            .Select(name => client.PostAsync("training", $"/v1/models/{name}/checks", null, cancellation)));
     }
 
     // None of these webhooks changes the shop's figures.

@@ -16,8 +16,7 @@ internal static class DemoDisplay
         "",
         Invariant($"The demo is ready after {summary.Seconds:N0} s, and keeps running."),
         "",
-        .. Section("Shop", Invariant(
-            $"{summary.History.Products:N0} products and {summary.History.Tally.Events:N0} events were loaded.")),
+        .. Section("Shop", [.. DescribeShop(summary)]),
         .. Section("Models", [.. DescribeModels(summary)]),
         .. Section("Recommendations", Describe(
             summary.Recommendations?["items"].Rows(),
@@ -42,6 +41,17 @@ internal static class DemoDisplay
             : Fit($"The API keys are in {summary.KeyFile}."),
         $"Next: ./ecom status, ./ecom simulate --live 600{(summary.KeyFile is null ? "" : ", ./ecom down")}",
     ];
+
+    private static IEnumerable<string> DescribeShop(DemoSummary summary)
+    {
+        yield return Invariant(
+            $"{summary.History.Products:N0} products and {summary.History.Tally.Events:N0} events were loaded.");
+        if (summary.IsImported)
+        {
+            yield return "The demo added invented data to your file: costs, stock, suppliers,";
+            yield return "competitors' prices, visits, fraud cases and the last two days of orders.";
+        }
+    }
 
     private static IEnumerable<string> DescribeModels(DemoSummary summary)
     {

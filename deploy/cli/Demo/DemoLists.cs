@@ -15,7 +15,8 @@ internal static class DemoLists
     {
         var list = await client.GetAsync<JsonNode>(
             "recommendation", "/v1/recommendations?placement=trending&count=5&preview=true", cancellation);
-        if (list["items"].Rows() is not [var usual, ..] items)
+        if (list["items"].Rows() is not [var usual, ..] items
+            || await client.GetAsync("ingestion", $"/v1/orders/{Regular}-1", cancellation) is not null)
         {
             return;
         }

@@ -13,8 +13,11 @@ internal sealed record DemoOptions
     /// <summary>Leaves the dates of the file as they are.</summary>
     public bool KeepDates { get; init; }
 
-    /// <summary>The simulated shop.</summary>
-    public ShopOptions Shop { get; init; } = new();
+    /// <summary>The random seed of the default shop, and of the days that are simulated on top of another.</summary>
+    public int Seed { get; init; } = 1;
+
+    /// <summary>A history as <c>simulate</c> sends it; null for the <see cref="GrowingShop"/>.</summary>
+    public ShopOptions? Shop { get; init; }
 
     /// <summary>The fashion shop, which is loaded instead of <see cref="Shop"/> if it is set.</summary>
     public FashionOptions? Fashion { get; init; }

@@ -15,12 +15,14 @@ internal static class DemoPricePlans
         }
 
         // The very best sellers are left to promotions and price advice.
-        if (await FindAsync((await ListAsync("/v1/forecasts?limit=20")).Skip(5)) is { } tested)
+        var bestSellers = await ListAsync("/v1/forecasts?limit=20");
+        if (await FindAsync(bestSellers.Skip(5)) is { } tested)
         {
             await client.PostAsync(Service, "/v1/price-tests", new { productId = tested["productId"] }, cancellation);
         }
 
         var stocked = (await ListAsync("/v1/stock-health?limit=500"))
+            .ExceptBy(bestSellers.Select(row => $"{row["productId"]}"), row => $"{row["productId"]}")
             .Where(row => (double?)row["daysOfCover"] is > 45 and < 300).OrderByDescending(row => (int?)row["stock"]);
         if (await FindAsync(stocked) is { } slow)
         {

@@ -2,51 +2,82 @@ using System.Text.Json.Nodes;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>Adds a placement, a pinned product, a past control group, an experiment, and their visitors.</summary>
+/// <summary>Adds a placement, a pinned product, an experiment, and their visitors.</summary>
 internal static class DemoRecommendations
 {
     private const string Service = "recommendation";
     private const string Experiment = "similar-products-in-the-cart";
     private const string Variant = "Similar products";
     private const string Owner = "Merchandising";
-    private const int MaxBatchSize = 500;
-    private const int ControlGroupVisitors = 260;
+    private const string Pin = "Product of the month";
+
+    // This is just enough to compare the sales of two groups, and the campaign and the experiment share them.
+    private const int Buyers = 13;
 
     private static readonly string[] _variantSources = ["similar", "popular"];
 
     private static readonly (string Placement, int Visitors, double ClickShare)[] _traffic =
-        [("cart", 400, 0.12), ("home", 150, 0.35), ("product", 100, 0.3), ("also-bought", 50, 0.3), ("email", 30, 0.3)];
+        [("cart", 300, 0.08), ("home", 60, 0.15), ("product", 40, 0.12), ("also-bought", 20, 0.1), ("email", 20, 0.1)];
 
-    /// <summary>Visitors place orders only in a simulated shop, so that an imported shop's sales stay true.</summary>
+    /// <summary>
+    /// Visitors place orders only if there is an audience for a flash sale, so that an imported shop gets none.
+    /// </summary>
     public static async Task AddAsync(
-        SystemClient client, TimeProvider clock, bool isSimulated, CancellationToken cancellation)
+        SystemClient client, TimeProvider clock, string? audienceId, CancellationToken cancellation)
     {
-        var experiments = await client.GetAsync(Service, "/v1/experiments", cancellation);
-        if (experiments.Rows().Any(one => (string?)one["plan"]!["placement"] == "cart"))
+        var experiments = (await client.GetAsync(Service, "/v1/experiments", cancellation)).Rows();
+        if (!experiments.Any(one => (string?)one["plan"]!["placement"] == "cart" && (string?)one["state"] != "draft"))
+        {
+            await AddUpsellAsync(client, cancellation);
+            await DraftExperimentAsync(client, cancellation);
+            await client.PostAsync(Service, $"/v1/experiments/{Experiment}/start", null, cancellation);
+        }
+
+        // The pin comes last, so it shows that the visitors have been here.
+        var rules = (await client.GetAsync(Service, "/v1/rules", cancellation)).Rows();
+        if (rules.Any(rule => (string?)rule["plan"]!["title"] == Pin))
         {
             return;
         }
-
-        await AddUpsellAsync(client, cancellation);
-        await DraftExperimentAsync(client, cancellation);
-        if (isSimulated)
-        {
-            await RunControlGroupAsync(client, clock, cancellation);
-        }
-
-        await client.PostAsync(Service, $"/v1/experiments/{Experiment}/start", null, cancellation);
 
         // A preview also makes the service load the experiment at once.
         var customers = await client.GetAsync<string[]>(Service, "/v1/recommendations/sample-customers", cancellation);
         var path = $"/v1/recommendations/preview?customerId={Uri.EscapeDataString(customers.FirstOrDefault(""))}";
         if ((await client.PostAsync(Service, path, new { }, cancellation)).Rows() is [.., var last] products)
         {
-            await PinAsync(client, $"{last["productId"]}", clock, cancellation);
-            var events = await VisitAsync(client, products, isSimulated, clock, cancellation);
-            foreach (var batch in events.Chunk(MaxBatchSize))
+            var recipients =
+                audienceId is null ? null : await DemoCampaigns.StartFlashSaleAsync(client, audienceId, cancellation);
+            var batch = await VisitAsync(client, products, recipients, clock, cancellation);
+            if (batch.Count > 0)
             {
                 await client.PostAsync("ingestion", "/v1/batch", new { batch }, cancellation);
             }
+
+            await PinAsync(client, $"{last["productId"]}", clock, cancellation);
+        }
+    }
+
+    /// <summary>Stops the experiment when it has its winner. If that takes too long, it keeps running.</summary>
+    public static async Task FinishExperimentAsync(SystemClient client, CancellationToken cancellation)
+    {
+        const string Path = $"/v1/experiments/{Experiment}";
+        const int MaxAttempts = 60;
+        for (var attempt = 0; attempt < MaxAttempts; attempt++)
+        {
+            var results = await client.GetAsync(Service, $"{Path}/results", cancellation);
+            if (results is null || (string?)results["state"] != "running")
+            {
+                return;
+            }
+
+            if ((string?)results["verdict"] == Variant)
+            {
+                var winner = Uri.EscapeDataString(Variant);
+                await client.PostAsync(Service, $"{Path}/stop?winner={winner}", null, cancellation);
+                return;
+            }
+
+            await Task.Delay(TimeSpan.FromMilliseconds(250), cancellation);
         }
     }
 
@@ -66,51 +97,18 @@ internal static class DemoRecommendations
         }
     }
 
-    // The group ends at once, so that nobody who tries the demo is in it.
-    private static async Task RunControlGroupAsync(
-        SystemClient client, TimeProvider clock, CancellationToken cancellation)
-    {
-        const string Route = "/v1/control-group";
-        var batch = new List<object>();
-        await client.PutAsync(Service, Route, new { Share = 0.5, Shows = "bestsellers" }, cancellation);
-        try
-        {
-            foreach (var number in Enumerable.Range(_traffic.Sum(one => one.Visitors), ControlGroupVisitors))
-            {
-                var anonymousId = $"demo-visitor-{number}";
-                var list = await client.GetAsync<JsonNode>(
-                    Service, $"/v1/recommendations?anonymousId={anonymousId}", cancellation);
-                if (number % (list["controlGroup"] is null ? 7 : 37) == 0 && list["items"].Rows() is [_, ..] items)
-                {
-                    var productId = $"{items[number % items.Count]["productId"]}";
-                    var properties = await CreateOrderAsync(client, number, productId, cancellation);
-                    var timestamp = clock.GetUtcNow();
-                    batch.Add(new { Event = "Order Completed", anonymousId, timestamp, properties });
-                }
-            }
-        }
-        finally
-        {
-            await client.PutAsync(Service, Route, new { Share = 0 }, CancellationToken.None);
-        }
-
-        if (batch.Count > 0)
-        {
-            await client.PostAsync("ingestion", "/v1/batch", new { batch }, cancellation);
-        }
-    }
-
     private static async Task DraftExperimentAsync(SystemClient client, CancellationToken cancellation)
     {
         var plan = new
         {
             Placement = "cart",
             Owner,
-            Hypothesis = "Similar products get more clicks than products that are bought together.",
+            Hypothesis = "Similar products get more clicks than products that are bought together. "
+                + "The demo measures each visitor for seconds, where a real shop would take a day.",
 
             // Visitors are measured when their window ends, and a demo cannot wait for a day.
             WindowHours = TimeSpan.FromSeconds(10).TotalHours,
-            PlannedVisitors = 400,
+            PlannedVisitors = 300,
             Arms = new object[]
             {
                 new { Name = "Bought together" },
@@ -125,7 +123,7 @@ internal static class DemoRecommendations
     {
         var plan = new
         {
-            Title = "Product of the month",
+            Title = Pin,
             Owner,
             ExpiresAt = clock.GetUtcNow().AddDays(30),
             Placements = new JsonArray("home"),
@@ -136,58 +134,66 @@ internal static class DemoRecommendations
         await client.PostAsync(Service, $"/v1/rules/{rule!["number"]}/activate", null, cancellation);
     }
 
-    // Requests a list for each visitor, and returns the events of those who react to it.
+    // Requests a list for each visitor, and returns the events of those who react to it. The recipients of the flash
+    // sale come first, and buy what they click.
     private static async Task<List<object>> VisitAsync(
         SystemClient client,
         IReadOnlyList<JsonNode> anchors,
-        bool withOrders,
+        string[]? recipients,
         TimeProvider clock,
         CancellationToken cancellation)
     {
-        var (events, random) = (new List<object>(), new Random(1));
+        var (events, random, sold) = (new List<object>(), new Random(1), new HashSet<string>());
+        var clicksDue = new Dictionary<string, double>();
         foreach (var (number, visit) in _traffic.SelectMany(one => Enumerable.Repeat(one, one.Visitors)).Index())
         {
+            var mayBuy = recipients is not null && sold.Count < Buyers;
+            var userId = mayBuy ? recipients!.ElementAtOrDefault(number) : null;
             var anonymousId = $"demo-visitor-{number}";
             var anchor = Uri.EscapeDataString($"{anchors[number % anchors.Count]["productId"]}");
-            var query = $"placement={visit.Placement}&anonymousId={anonymousId}&productId={anchor}";
+            var query = $"placement={visit.Placement}&anonymousId={anonymousId}&productId={anchor}"
+                + (userId is null ? "" : $"&customerId={Uri.EscapeDataString(userId)}");
             var list = await client.GetAsync<JsonNode>(Service, $"/v1/recommendations?{query}", cancellation);
-            var (items, timestamp) = (list["items"].Rows(), clock.GetUtcNow());
+            var (arm, timestamp) = ($"{list["arm"]}", clock.GetUtcNow());
 
-            // A visitor clicks below 1, and goes further the lower it is.
-            var reluctance = random.NextDouble() / (visit.ClickShare + ((string?)list["arm"] == Variant ? 0.2 : 0));
-            if (items.Count == 0 || reluctance >= 1)
+            // No product is sold twice, because the first buyer may have got the last one.
+            var items = list["items"].Rows().Where(item => !mayBuy || !sold.Contains($"{item["productId"]}")).ToArray();
+
+            // Clicks are evenly spaced, so that the verdict does not depend on luck.
+            clicksDue[arm] = clicksDue.GetValueOrDefault(arm) + visit.ClickShare + (arm == Variant ? 0.2 : 0);
+            if (items.Length == 0 || clicksDue[arm] < 1)
             {
                 continue;
             }
 
-            var productId = $"{items[random.Next(items.Count)]["productId"]}";
-            var click = new { product_id = productId, recommendation_id = (string?)list["recommendationId"] };
+            clicksDue[arm]--;
+            var product = items[random.Next(items.Length)];
+            var click = new { product_id = $"{product["productId"]}", recommendation_id = list["recommendationId"] };
             Track("Recommendation Clicked", click);
-            if (reluctance < 0.4)
+            if (mayBuy || random.NextDouble() < 0.25)
             {
                 Track("Product Added", click);
             }
 
-            if (withOrders && reluctance < 0.2)
+            if (mayBuy)
             {
-                Track("Order Completed", await CreateOrderAsync(client, number, productId, cancellation));
+                sold.Add(click.product_id);
+                Track("Order Completed", CreateOrder($"demo-{sold.Count}", product));
             }
 
             void Track(string name, object properties) =>
-                events.Add(new { Event = name, anonymousId, timestamp, properties });
+                events.Add(new { Event = name, userId, anonymousId, timestamp, properties });
         }
 
         return events;
     }
 
-    private static async Task<object> CreateOrderAsync(
-        SystemClient client, int number, string productId, CancellationToken cancellation)
+    // The simulator's currency has two decimal places, and its prices include 20 % VAT.
+    private static object CreateOrder(string id, JsonNode product)
     {
-        var path = $"/v1/products?id={Uri.EscapeDataString(productId)}";
-        var product = (await client.GetAsync("ingestion", path, cancellation)).Rows()[0];
-
-        // The simulator's currency has two decimal places.
-        object[] products = [new { product_id = productId, quantity = 1, price = (decimal?)product["price"] / 100 }];
-        return new { order_id = $"demo-{number}", currency = product["currency"], products };
+        var price = ((decimal?)product["price"]?["amount"] ?? 0) / 100;
+        object[] products = [new { product_id = product["productId"], quantity = 1, price }];
+        var currency = product["price"]?["currency"];
+        return new { order_id = id, currency, total = price, tax = decimal.Round(price / 6, 2), products };
     }
 }

@@ -8,7 +8,7 @@ internal sealed class DemoRollout(SystemClient client, TimeProvider clock)
     private const string Service = "recommendation";
     private const string Model = "/v1/models/recommendation";
     private const int Simplest = 1;
-    private const int Visitors = 400;
+    private const int Visitors = 300;
     private const int MaxAttempts = 600;
 
     public async Task AddAsync(CancellationToken cancellation)
@@ -24,15 +24,20 @@ internal sealed class DemoRollout(SystemClient client, TimeProvider clock)
         }
 
         var trial = new { Version = Simplest, Reason = "Best sellers may be all that we need." };
-        await client.PostAsync("training", $"{Model}/promote", trial, cancellation);
-        if (await WaitAsync(IsServedAsync, cancellation))
+        try
         {
-            await VisitAsync(cancellation);
-            await WaitAsync(async _ => await ReadChampionAsync(cancellation) == champion, cancellation);
+            await client.PostAsync("training", $"{Model}/promote", trial, CancellationToken.None);
+            if (await WaitAsync(IsServedAsync, cancellation))
+            {
+                await VisitAsync(cancellation);
+                await WaitAsync(async _ => await ReadChampionAsync(cancellation) == champion, cancellation);
+            }
         }
-
-        var resume = new { Version = champion, Immediate = true, Reason = "Resume automatic promotion." };
-        await client.PostAsync("training", $"{Model}/promote", resume, cancellation);
+        finally
+        {
+            var resume = new { Version = champion, Immediate = true, Reason = "Resume automatic promotion." };
+            await client.PostAsync("training", $"{Model}/promote", resume, CancellationToken.None);
+        }
 
         async Task<bool> IsTrueAsync(string resource, string field) =>
             (bool)(await client.GetAsync<JsonNode>(Service, $"/v1/rollouts/{resource}", cancellation))[field]!;
@@ -47,7 +52,7 @@ internal sealed class DemoRollout(SystemClient client, TimeProvider clock)
         foreach (var anonymousId in Enumerable.Range(0, Visitors).Select(number => $"demo-rollout-{number}"))
         {
             var list = await RecommendAsync($"anonymousId={anonymousId}", cancellation);
-            if (random.NextDouble() < (IsSimplest(list) ? 0.04 : 0.35) && list["items"].Rows() is [_, ..] items)
+            if (random.NextDouble() < (IsSimplest(list) ? 0.01 : 0.35) && list["items"].Rows() is [_, ..] items)
             {
                 var properties = new
                 {

@@ -18,16 +18,22 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
     // Each recommender must beat the champion and the baseline on held-out data, so the best one ends up serving.
     public static readonly IReadOnlyList<TrainingConfig> Models =
     [
-        new("popularity"), new("item-knn"), new("als"), new("blend", new { searchSeconds = 20 }), new("segments"),
+        new("popularity"), new("item-knn"), new("blend", new { searchSeconds = 3 }), new("segments"),
         new("purchases", MustSucceed: false),
         Fraud,
     ];
 
+    // A real shop has more data, and is worth a longer search.
+    private static readonly IReadOnlyList<TrainingConfig> _modelsForFile =
+        [.. Models.Select(one => one.Trainer == "blend" ? one with { Options = new { searchSeconds = 20 } } : one)];
+
     private readonly Installation _installation = options.Instance;
     private readonly string _stateFolder = options.Instance.ImportFolder;
 
+    private delegate Task<ImportReport> Transfer(Action<string, int, int> progress);
+
     /// <summary>
-    /// The fraud training configuration. Six months of a small shop contain few frauds, and half of the disputes take
+    /// The fraud training configuration. The payments of a small shop have few frauds, and half of the disputes take
     /// over a month, so it requires fewer frauds per split and uses small trees. The trainer chooses the split lengths.
     /// </summary>
     public static TrainingConfig Fraud => new(
@@ -44,33 +50,31 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         await Terminal.RunAsync("starting", report => StartAsync(report, cancellation));
 
         using var client = new SystemClient(_installation);
-        if (options.Fashion is not null)
+        await using var progress = new DemoProgress(client, options, clock);
+        await progress.StartAsync(cancellation);
+        Terminal.Write("The console is up. Open it with this link, and watch the shop load.");
+        Terminal.Write($"  {await SignInLink.CreateAsync(client, cancellation)}");
+
+        var simulation = CreateSimulation(progress.StartedAt);
+        var fashion = options.Fashion is null ? null : simulation.GenerateFashion(options.Fashion);
+        if (fashion is not null)
         {
             await FashionPlans.AddSuppliersAsync(client, cancellation);
         }
 
         await DemoLookups.AddAsync(client, cancellation);
-        var fashion = options.Fashion is null ? null : CreateSimulation().GenerateFashion(options.Fashion);
-        var history = await (fashion is null
-            ? LoadAsync(cancellation)
-            : SendFashionAsync(fashion, at => at < fashion.LiveFrom, cancellation));
-        await StepAsync("processing the history", report => new Backlog(client).DrainAsync(report, cancellation));
+        var (sendHistory, sendLastDays) = ChooseShop(simulation, fashion, progress.StartedAt, cancellation);
+        var backlog = new Backlog(client) { OnProgress = progress.Advance };
+        var history = await SendAsync("sending the history", upTo: 25, sendHistory);
+        await StepAsync("processing the history", upTo: 50, report => backlog.DrainAsync(report, cancellation));
         string? noFraudModel = null;
+        await StepAsync("training", upTo: 70, async report =>
+            noFraudModel = await TrainAsync(client, progress, report, cancellation));
 
-        // A simulated shop has too few frauds for a model to beat the default rules reliably.
-        var training = new TrainingRuns(client, "demo") { AlwaysServe = options.Data is null ? Fraud.Trainer : null };
-        await StepAsync("training", async report =>
-            noFraudModel = (await training.RunAsync(Models, report, cancellation))[Fraud.Trainer]);
-        await DemoContent.CheckModelsAsync(client, cancellation);
-
-        // A rule in shadow mode counts only the payments that follow it.
-        await DemoRules.AddAsync(client, cancellation);
-        var onTop = await (fashion is null
-            ? SendOnTopAsync(cancellation)
-            : SendFashionAsync(fashion, at => at >= fashion.LiveFrom, cancellation));
-        await StepAsync("deciding", async report =>
+        var onTop = await SendAsync("sending the last days", upTo: 72, sendLastDays);
+        await StepAsync("processing the last days", upTo: 76, report => backlog.DrainAsync(report, cancellation));
+        await StepAsync("preparing lists and forecasts", upTo: 82, async report =>
         {
-            await new Backlog(client).DrainAsync(report, cancellation);
             if (fashion is not null)
             {
                 await FashionPlans.AddAsync(client, fashion, clock, cancellation);
@@ -78,14 +82,42 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
 
             await new FirstDecisions(client).PrepareAsync(report, cancellation);
         });
-        await StepAsync("filling the console", _ =>
+        await StepAsync("adding sample work", upTo: 96, _ =>
             DemoContent.AddAsync(client, clock, isSimulated: options.Data is null, cancellation));
+        await StepAsync("collecting the results", upTo: 99, async report =>
+        {
+            // The other shops leave it to the user to apply the winner.
+            if (options is { Data: null, Fashion: null, Shop: null })
+            {
+                await DemoRecommendations.FinishExperimentAsync(client, cancellation);
+            }
+
+            await backlog.DrainAsync(report, cancellation);
+        });
 
         var shop = SavedShop.Load(_stateFolder)
             ?? throw new SetupException("The loaded shop was not saved: run the demo again.");
         var results = await new DemoResults(client).CollectAsync(
             history, onTop, shop, () => clock.GetElapsedTime(started).TotalSeconds, cancellation);
-        return results with { NoFraudModel = noFraudModel };
+        await progress.FinishAsync(cancellation);
+        return results with { NoFraudModel = noFraudModel, IsImported = options.Data is not null };
+
+        Task StepAsync(string title, int upTo, Func<Action<string>, Task> work) => Terminal.RunAsync(title, report =>
+        {
+            progress.Begin(title, upTo);
+            report(title);
+            return work(report);
+        });
+
+        Task<ImportReport> SendAsync(string title, int upTo, Transfer transfer)
+        {
+            progress.Begin(title, upTo);
+            return TransferDisplay.RunAsync(silent: false, show => transfer((stage, sent, all) =>
+            {
+                progress.Advance(all == 0 ? 0 : (double)sent / all);
+                show(stage, sent, all);
+            }));
+        }
     }
 
     private async Task StartAsync(Action<string> report, CancellationToken cancellation)
@@ -110,39 +142,73 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         report($"loading the demo into {client.Address("ingestion")}");
     }
 
-    private Task<ImportReport> LoadAsync(CancellationToken cancellation) =>
-        TransferDisplay.RunAsync(silent: false, async progress =>
-        {
-            if (options.Data is not { } file)
-            {
-                return await CreateSimulation().LoadHistoryAsync(
-                    options.Shop, rate: 0, progress, cancellation);
-            }
-
-            var target = IngestionTarget.Resolve(null, null, "importer", _installation);
-            var shop = await ShopSettingsLookup.FindAsync(target, cancellation);
-            return await new ShopImport(target, [file], _stateFolder, clock)
-                .RunAsync(shop, moveToPresent: !options.KeepDates, progress, cancellation);
-        });
-
-    private Task<ImportReport> SendOnTopAsync(CancellationToken cancellation) =>
-        TransferDisplay.RunAsync(silent: false, progress => CreateSimulation().RunOnTopAsync(
-            new OnTopOptions { Seed = options.Shop.Seed, Campaign = "anniversary" }, rate: 0, progress, cancellation));
-
-    private Task<ImportReport> SendFashionAsync(
-        FashionHistory shop, Func<DateTimeOffset, bool> isSelected, CancellationToken cancellation) =>
-        TransferDisplay.RunAsync(silent: false, progress =>
-            CreateSimulation().SendFashionAsync(shop, isSelected, rate: 0, progress, cancellation));
-
-    private SimulationRun CreateSimulation()
+    // The last days are sent after the training, so that the models decide on them.
+    private (Transfer History, Transfer LastDays) ChooseShop(
+        SimulationRun simulation, FashionHistory? fashion, DateTimeOffset end, CancellationToken cancellation)
     {
-        var target = IngestionTarget.Resolve(null, null, "simulator", _installation);
-        return new SimulationRun(IngestionGateway.Connect(target.Address, target.Key, clock), clock, _stateFolder);
+        if (fashion is not null)
+        {
+            return (
+                show => simulation.SendFashionAsync(fashion, at => at < fashion.LiveFrom, 0, show, cancellation),
+                show => simulation.SendFashionAsync(fashion, at => at >= fashion.LiveFrom, 0, show, cancellation));
+        }
+
+        if (options.Data is { } file)
+        {
+            return (show => ImportAsync(file, show, cancellation), SendOnTopAsync);
+        }
+
+        if (options.Shop is { } size)
+        {
+            return (show => simulation.LoadHistoryAsync(size, rate: 0, show, cancellation), SendOnTopAsync);
+        }
+
+        var (past, live) = GrowingShop.Generate(options.Seed, end);
+        return (
+            show => simulation.SendShopAsync(past, rate: 0, show, cancellation),
+            show => simulation.SendShopAsync(live, rate: 0, show, cancellation));
+
+        Task<ImportReport> SendOnTopAsync(Action<string, int, int> show) => simulation.RunOnTopAsync(
+            new OnTopOptions { Seed = options.Seed, Campaign = "anniversary" }, rate: 0, show, cancellation);
     }
 
-    private static Task StepAsync(string title, Func<Action<string>, Task> work) => Terminal.RunAsync(title, report =>
+    private async Task<ImportReport> ImportAsync(
+        string file, Action<string, int, int> progress, CancellationToken cancellation)
     {
-        report(title);
-        return work(report);
-    });
+        var target = IngestionTarget.Resolve(null, null, "importer", _installation);
+        var shop = await ShopSettingsLookup.FindAsync(target, cancellation);
+        return await new ShopImport(target, [file], _stateFolder, clock)
+            .RunAsync(shop, moveToPresent: !options.KeepDates, progress, cancellation);
+    }
+
+    // Returns the reason why there is no fraud model, or null.
+    private async Task<string?> TrainAsync(
+        SystemClient client, DemoProgress progress, Action<string> report, CancellationToken cancellation)
+    {
+        var training = new TrainingRuns(client, "demo")
+        {
+            // A simulated shop has too few frauds for a model to beat the default rules reliably.
+            AlwaysServe = options.Data is null ? Fraud.Trainer : null,
+            OnProgress = progress.Advance,
+        };
+        var errors = await training.RunAsync(options.Data is null ? Models : _modelsForFile, report, cancellation);
+
+        // A rule in shadow mode counts only the payments that follow it.
+        await Task.WhenAll(
+            DemoContent.CheckModelsAsync(client, cancellation), DemoRules.AddAsync(client, CancellationToken.None));
+        return errors[Fraud.Trainer];
+    }
+
+    // A repeated demo simulates up to the same time, so the events that have already arrived are duplicates.
+    private SimulationRun CreateSimulation(DateTimeOffset end)
+    {
+        var target = IngestionTarget.Resolve(null, null, "simulator", _installation);
+        var gateway = IngestionGateway.Connect(target.Address, target.Key, clock);
+        return new SimulationRun(gateway, new StoppedClock(end), _stateFolder);
+    }
+
+    private sealed class StoppedClock(DateTimeOffset now) : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => now;
+    }
 }

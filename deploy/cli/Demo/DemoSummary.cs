@@ -14,6 +14,9 @@ internal sealed record DemoSummary
     /// <summary>The events that the simulator added to the history.</summary>
     public required ImportReport OnTop { get; init; }
 
+    /// <summary>Whether the history is a file, to which the demo has added invented data.</summary>
+    public bool IsImported { get; init; }
+
     /// <summary>Ingestion's totals of all events it has accepted.</summary>
     public required JsonNode? Ingestion { get; init; }
 

@@ -27,7 +27,13 @@ internal sealed class SimulationRun(IngestionGateway gateway, TimeProvider time,
     {
         progress("Generating", 0, 0);
         var end = new DateTimeOffset(time.GetUtcNow().UtcDateTime.Date, TimeSpan.Zero);
-        var shop = ShopSimulator.Generate(options, end);
+        return await SendShopAsync(ShopSimulator.Generate(options, end), rate, progress, cancellation);
+    }
+
+    /// <summary>Sends a generated shop, and saves it so that the simulator can continue from it.</summary>
+    public async Task<ImportReport> SendShopAsync(
+        ShopHistory shop, double rate, Action<string, int, int> progress, CancellationToken cancellation)
+    {
         var report = await SendAsync("simulated history", shop.Catalogue, shop.Events, rate, progress, cancellation);
         SavedShop.Save(stateFolder, shop.AsImportedShop());
         return report;

@@ -11,6 +11,9 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
     /// <summary>A trainer whose version is promoted even if it fails the gate, unless there is a champion.</summary>
     public string? AlwaysServe { get; init; }
 
+    /// <summary>Receives the share of the configurations that have finished.</summary>
+    public Action<double>? OnProgress { get; init; }
+
     /// <summary>
     /// Runs the configurations in order, so that each is evaluated against any champion produced before it.
     /// </summary>
@@ -47,6 +50,7 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
             errors[config.Trainer] = error is not null && config.MustSucceed
                 ? throw new SetupException($"Training {config.Trainer}: {error}")
                 : error;
+            OnProgress?.Invoke((double)errors.Count / configs.Count);
         }
 
         return errors;

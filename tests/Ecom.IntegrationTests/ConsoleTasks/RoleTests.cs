@@ -62,7 +62,7 @@ public sealed partial class RoleTests(DemoShop shop)
     // Requests that are not GET, but only compute something or take in the shop's data.
     private static readonly string[] _notAudited =
     [
-        "SearchPeople", "PreviewErasure", "TestDestination",
+        "SearchPeople", "PreviewErasure", "TestDestination", "ReportDemoStatus",
         "SendAlias", "SendBatch", "SendCloudEvents", "SendGoogleEvents", "SendGroup", "SendIdentify", "SendPage",
         "SendScreen", "SendTrack", "PutProduct", "PutProducts", "PostFeedback", "Assess", "ReportBankResult",
         "ReceiveLogs", "ReceiveMetrics", "ReceiveTraces", "UploadImportFile", "SearchLookupFiles", "PreviewPurchase",

@@ -109,11 +109,13 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
         Assert.Equal(3, results["forecasts"]!.AsArray().Count);
         Assert.NotEmpty(results["fraudAlerts"]!.AsArray());
 
-        var link = Assert.Single(
-            stack.DemoOutput.Split(),
-            word => word.StartsWith($"{client.Address("console")}", StringComparison.Ordinal));
+        var links = stack.DemoOutput.Split()
+            .Where(word => word.StartsWith($"{client.Address("console")}", StringComparison.Ordinal))
+            .Where(word => !word.EndsWith("/shop", StringComparison.Ordinal))
+            .ToArray();
+        Assert.Equal(2, links.Length);
         using var http = new HttpClient();
-        using var page = await http.GetAsync(new Uri(link));
+        using var page = await http.GetAsync(new Uri(links[^1]));
         Assert.Equal(HttpStatusCode.OK, page.StatusCode);
         await InstalledConsole.AssertWorksAsync(client);
 

@@ -1,0 +1,272 @@
+namespace Ecom.Simulator;
+
+/// <summary>
+/// Simulates the general shop with the proportions of a real one: two years of orders, one year of payments, and four
+/// weeks of visits, of which one in forty ends in an order.
+/// </summary>
+/// <remarks>Equal arguments give equal bytes.</remarks>
+public sealed class GrowingShop
+{
+    private const int OrderDays = 730;
+    private const int PaymentDays = 365;
+    private const int VisitDays = 28;
+    private const int LiveDays = 2;
+    private const int VisitsPerOrder = 40;
+    private const double NewCustomersPerDay = 1.7;
+    private const string Currency = "GBP";
+
+    private readonly int _seed;
+    private readonly DateTimeOffset _end;
+    private readonly RandomStream _random;
+    private readonly (int First, int Second)[] _pairs;
+    private readonly Catalogue _catalogue;
+    private readonly ShopCalendar _calendar;
+    private readonly EventLog _log;
+    private readonly TruthLedger _truth;
+    private readonly CustomerGenerator _people;
+    private readonly Checkout _checkout;
+    private readonly Shopping _shopping;
+    private readonly List<Customer> _customers = [];
+    private readonly List<(DateTimeOffset At, IReadOnlyList<CartLine> Lines)> _orders = [];
+
+    private GrowingShop(int seed, DateTimeOffset end)
+    {
+        (_seed, _end, _random) = (seed, end, new RandomStream(seed, "growing"));
+
+        // A small shop lives on its best sellers.
+        var size = new ShopOptions();
+        ShopProduct[] products =
+        [
+            .. CatalogueGenerator.Products(seed, size.Products)
+                .Select(product => product with { Popularity = Math.Pow(product.Popularity, 1.5) }),
+        ];
+        _pairs = CatalogueGenerator.Pairs(seed, products, size.Pairs);
+        _catalogue = new Catalogue(products, _pairs);
+        _calendar = ShopCalendar.Plan(seed, CatalogueGenerator.Categories, DaysAgo(OrderDays), DaysAgo(0));
+        _log = new EventLog(new RandomStream(seed, $"{end:O}").Hex(5), end, backfill: true)
+        {
+            LiveFrom = end.AddDays(-LiveDays),
+            IsRecorded = IsRecorded,
+        };
+        _truth = new TruthLedger(end);
+        _people = new CustomerGenerator(seed, _catalogue, end.AddDays(-OrderDays), end);
+        _checkout = new Checkout(_catalogue, _calendar, _log, _truth, Currency);
+        _shopping = new Shopping(_catalogue, _calendar, _log, _truth, _checkout, recommendations: false, null);
+    }
+
+    /// <summary>Returns the history, and the last two days, which raise alerts and have the present stock.</summary>
+    /// <param name="seed">The random seed.</param>
+    /// <param name="end">The last instant: no event is later.</param>
+    public static (ShopHistory Past, ShopHistory Live) Generate(int seed, DateTimeOffset end) =>
+        new GrowingShop(seed, end.ToUniversalTime()).Run();
+
+    private (ShopHistory Past, ShopHistory Live) Run()
+    {
+        AddCustomers();
+        var places = Neighbourhood.AssignPlaces(_seed, _customers);
+        AddOrders();
+        AddVisits();
+        AddNewsletters();
+        AddAdvertising();
+        AddFraud();
+
+        var (stock, events) = (CountStock(), _log.InOrder());
+        var live = new ShopHistory
+        {
+            Products = [.. stock.Select(report => report.Product)],
+            Catalogue = [.. stock.Select(report => ShopSimulator.Describe(report.Product, Currency, report.At))],
+            Events = [.. events.Where(one => one.At >= _log.LiveFrom)],
+            Truth = _truth.Build(_customers, _catalogue, _calendar, _pairs, places),
+        };
+        var opening = live.Products.Select(product => ShopSimulator.Describe(
+            product with { Stock = product.Stock + 20 }, Currency, _end.AddDays(-OrderDays - 1)));
+        return (live with { Catalogue = [.. opening], Events = [.. events.SkipLast(live.Events.Count)] }, live);
+    }
+
+    // A registration has no name.
+    private bool IsRecorded(string name, DateTimeOffset at) => name switch
+    {
+        "" or "Order Completed" or "Order Cancelled" or "Order Refunded" or "Product Reviewed" => true,
+        "Payment Attempted" => Day(at) >= DaysAgo(PaymentDays),
+
+        // An earlier dispute could belong to a payment that was not recorded.
+        "Payment Disputed" => Day(at) >= DaysAgo(PaymentDays - 40),
+        _ => Day(at) >= DaysAgo(VisitDays),
+    };
+
+    private void AddCustomers()
+    {
+        foreach (var at in DrawTimes(OrderDays, NewCustomersPerDay))
+        {
+            // The manual's examples use the first customer.
+            var customer = _customers.Count == 0
+                ? _people.Person(_random, "c-00001", CustomerKind.Loyal, CustomerGenerator.Rate(CustomerKind.Loyal))
+                : _people.Registered(_customers.Count, "c");
+            var leavesAt = at.AddDays(_random.LogNormal(median: 200, sigma: 1));
+            customer.ActiveFrom = at;
+            customer.ChurnedAt = customer.Kind != CustomerKind.Loyal && leavesAt < _end ? leavesAt : null;
+            _customers.Add(customer);
+        }
+    }
+
+    private void AddOrders()
+    {
+        const double OrdersPerVisit = 0.08;
+        foreach (var customer in _customers)
+        {
+            var returns = DrawTimes(OrderDays, customer.VisitsPerDay * OrdersPerVisit);
+            foreach (var at in returns.Where(at => IsActive(customer, at)).Prepend(customer.ActiveFrom))
+            {
+                Buy(customer, at, link: null);
+            }
+        }
+    }
+
+    private void AddVisits()
+    {
+        var orders = _orders.Count(order => Day(order.At) >= DaysAgo(VisitDays) && Day(order.At) < DaysAgo(0));
+        var averageDays = Enumerable.Range(1, VisitDays).Sum(days => ShopCalendar.Arrival(DaysAgo(days)));
+        foreach (var at in DrawTimes(VisitDays, orders * VisitsPerOrder / averageDays))
+        {
+            _shopping.Browse(_random.Chance(0.03) ? PickCustomer(at) : CreateStranger(), at, _random, link: null);
+        }
+    }
+
+    // A flash sale takes place every week at the time of the end. The last one has only just begun, which leaves room
+    // for the visitors and buyers of a live campaign.
+    private void AddNewsletters()
+    {
+        const string Link = "/offers?utm_source=newsletter&utm_medium=email&utm_campaign=flash-sale";
+        for (var days = VisitDays; days >= 0; days -= 7)
+        {
+            var (visits, orders) = days == 0 ? (200, 0) : (_random.Int(300, 360), _random.Int(8, 11));
+            for (var visit = 0; visit < visits; visit++)
+            {
+                var at = _end.AddDays(-days).AddMinutes(-_random.Uniform(10, 60));
+                Follow(Link, at, buyer: visit < orders ? PickCustomer(at) : null);
+            }
+        }
+    }
+
+    // These ads are the cause of last week's change in sales.
+    private void AddAdvertising()
+    {
+        const string Link = "/offers?utm_source=search&utm_medium=cpc&utm_campaign=shopping-ads";
+        foreach (var (visit, at) in DrawTimes(days: 7, perDay: 100).Index())
+        {
+            Customer? buyer = null;
+            if (visit % VisitsPerOrder == 0)
+            {
+                buyer = _people.Person(_random, $"c-{_customers.Count + 1:00000}", CustomerKind.New, visitsPerDay: 0);
+                _customers.Add(buyer);
+            }
+
+            Follow(Link, at, buyer);
+        }
+    }
+
+    private void AddFraud()
+    {
+        var fraud = new FraudScenarios(_seed, _catalogue, _log, _truth, _checkout) { ChooseGoods = ChooseLoot };
+
+        // Thieves take over forgotten accounts, so no good customer is marked as fraud.
+        var forgotten = new Queue<Customer>(_customers.Where(one => one is { Bought.Count: 1, ChurnedAt: not null }));
+        void TakeOver(int index, DateTimeOffset at) => fraud.AccountTakeover(index, at, forgotten.Dequeue());
+
+        // Attacks are evenly spaced, so that each period of a model's training and test has some.
+        Repeat(fraud.StolenCard, everyDays: 14, liveHoursAgo: [3, 27, 41]);
+        Repeat(TakeOver, everyDays: 30, liveHoursAgo: [19]);
+        Repeat(fraud.Ring, everyDays: 150, liveHoursAgo: [30]);
+        Repeat(fraud.CardTesting, everyDays: 170, liveHoursAgo: [11]);
+        Repeat(fraud.MailboxAliases, everyDays: 110, liveHoursAgo: [7]);
+        Repeat(fraud.RangeTesting, everyDays: 130, liveHoursAgo: []);
+
+        // Without genuine strangers, a model would learn that everyone without an account is a thief.
+        foreach (var at in DrawTimes(PaymentDays, perDay: 0.6))
+        {
+            _checkout.PayByLink(_random, CreateStranger(), at);
+        }
+    }
+
+    private void Repeat(Action<int, DateTimeOffset> attack, int everyDays, int[] liveHoursAgo)
+    {
+        var past = Enumerable.Range(1, PaymentDays / everyDays)
+            .Select(number => ShopCalendar.At(DaysAgo(number * everyDays), _random));
+        foreach (var (index, at) in past.Concat(liveHoursAgo.Select(hours => _end.AddHours(-hours))).Index())
+        {
+            attack(index, at);
+        }
+    }
+
+    private void ChooseLoot(Session session, int lines)
+    {
+        var products = Enumerable.Range(0, lines).Select(_ => session.Random.Pick(_catalogue.MostExpensive));
+        session.Cart.AddRange(products.Distinct().Select(one => new CartLine(one, 1, _catalogue.Products[one].Price)));
+        _orders.Add((session.Clock, session.Cart));
+    }
+
+    // Three popular products that nobody has bought for some days are sold out. The others last up to four months.
+    private (ShopProduct Product, DateTimeOffset At)[] CountStock()
+    {
+        const int SalesDays = 90;
+        const int MinStock = 3;
+        var soldOutAt = _end.AddDays(-5);
+        var sales = _orders.Where(order => order.At > _end.AddDays(-SalesDays))
+            .SelectMany(order => order.Lines, (order, line) => (order.At, line.Product, line.Quantity))
+            .ToLookup(sale => sale.Product);
+
+        // The manual's examples order the first product.
+        var soldOut = sales.Where(product => product.All(sale => sale.At < soldOutAt.AddHours(-1)))
+            .Where(product => product.Key > 0)
+            .OrderByDescending(product => product.Count()).Take(3).Select(product => product.Key).ToHashSet();
+        return [.. _catalogue.Products.Select(Count)];
+
+        (ShopProduct, DateTimeOffset) Count(ShopProduct product, int index)
+        {
+            var dailyUnits = (double)sales[index].Sum(sale => sale.Quantity) / SalesDays;
+            var stock = MinStock + (int)(dailyUnits * _random.Uniform(0, 120));
+            return soldOut.Contains(index) ? (product, soldOutAt) : (product with { Stock = stock }, _end);
+        }
+    }
+
+    private void Follow(string link, DateTimeOffset at, Customer? buyer)
+    {
+        if (buyer is null)
+        {
+            _shopping.Browse(CreateStranger(), at, _random, link);
+        }
+        else
+        {
+            Buy(buyer, at, link);
+        }
+    }
+
+    private void Buy(Customer customer, DateTimeOffset at, string? link) =>
+        _orders.Add((at, _shopping.Buy(customer, at, _random, link)));
+
+    // Returns the arrivals of the last days and of today in order. They follow the seasons and the hours of the day.
+    private DateTimeOffset[] DrawTimes(int days, double perDay)
+    {
+        var times = new List<DateTimeOffset>();
+        for (var day = DaysAgo(days); day <= DaysAgo(0); day = day.AddDays(1))
+        {
+            for (var left = _random.Poisson(perDay * ShopCalendar.Arrival(day)); left > 0; left--)
+            {
+                times.Add(ShopCalendar.At(day, _random));
+            }
+        }
+
+        return [.. times.Where(at => at < _end).Order()];
+    }
+
+    private Customer PickCustomer(DateTimeOffset at) => _random.Pick(_customers.FindAll(one => IsActive(one, at)));
+
+    private Customer CreateStranger() => _people.Person(_random, id: null, CustomerKind.Occasional, visitsPerDay: 0);
+
+    private DateOnly DaysAgo(int days) => Day(_end).AddDays(-days);
+
+    private static bool IsActive(Customer customer, DateTimeOffset at) =>
+        at > customer.ActiveFrom.AddDays(1) && at < (customer.ChurnedAt ?? DateTimeOffset.MaxValue);
+
+    private static DateOnly Day(DateTimeOffset at) => DateOnly.FromDateTime(at.UtcDateTime);
+}

@@ -1,0 +1,58 @@
+using System.Globalization;
+using Ecom.Simulator;
+
+namespace Ecom.UnitTests.Simulator;
+
+/// <summary>The demo's shop is believable on any date and with any seed.</summary>
+public sealed class GrowingShopTests
+{
+    [Theory]
+    [InlineData(1, "2027-01-01T16:00:00Z")]
+    [InlineData(2, "2027-06-15T00:05:00Z")]
+    [InlineData(3, "2027-12-12T23:55:00Z")]
+    [InlineData(4, "2028-02-29T09:00:00Z")]
+    public void It_has_the_proportions_of_a_real_shop(int seed, string time)
+    {
+        var end = DateTimeOffset.Parse(time, CultureInfo.InvariantCulture);
+
+        var (past, live) = GrowingShop.Generate(seed, end);
+
+        ShopEvent[] events = [.. past.Events, .. live.Events];
+        var orders = Array.FindAll(events, one => one.Name == "Order Completed");
+        var visits = Array.FindAll(events, one => one.Type == "page");
+        Assert.InRange(events.Length, 15_000, 35_000);
+        Assert.InRange((end - orders[0].At).TotalDays, 720, 731);
+        Assert.InRange((end - visits[0].At).TotalDays, 27, 29);
+        Assert.InRange((double)orders.Count(order => order.At >= visits[0].At) / visits.Length, 0.02, 0.03);
+
+        // The summers before and after cancel out the growth.
+        var christmas = new DateTimeOffset(end.AddMonths(-5).Year - 1, 12, 20, 0, 0, 0, TimeSpan.Zero);
+        var summer = (CountMonthUntil(christmas.AddMonths(-5)) + CountMonthUntil(christmas.AddMonths(5))) / 2.0;
+        Assert.InRange(CountMonthUntil(christmas) / summer, 1.25, 2.5);
+
+        var frauds = events.Where(one => one.Name == "Payment Attempted" && live.Truth.FraudPayments.ContainsKey(
+            one.Parse().GetProperty("properties").GetProperty("payment_id").GetString()!));
+        var best = orders.GroupBy(order => order.CustomerId).OrderByDescending(own => own.Sum(GetTotal)).Take(25);
+        Assert.Empty(best.Select(own => own.Key).Intersect(frauds.Select(payment => payment.CustomerId)));
+
+        Assert.Equal(3, live.Products.Count(product => product.Stock <= 0));
+        Assert.Contains("c-00001", live.Truth.CustomerKinds.Keys);
+        Assert.Contains(live.Products, product => product is { ProductId: "p-0001", Stock: > 0 });
+
+        int CountMonthUntil(DateTimeOffset last) => orders.Count(one => one.At <= last && one.At > last.AddDays(-30));
+
+        static decimal GetTotal(ShopEvent order) =>
+            order.Parse().GetProperty("properties").GetProperty("total").GetDecimal();
+    }
+
+    [Fact]
+    public void A_repeated_run_gives_the_same_events_in_any_time_zone()
+    {
+        var end = new DateTimeOffset(2027, 5, 3, 22, 0, 0, TimeSpan.Zero);
+
+        Assert.Equal(Generate(end), Generate(end.ToOffset(TimeSpan.FromHours(8))));
+
+        static string[] Generate(DateTimeOffset end) =>
+            [.. GrowingShop.Generate(seed: 1, end).Live.Events.Select(one => one.Parse().GetRawText())];
+    }
+}
