@@ -14,6 +14,10 @@ public sealed class GrowingShop
     private const int VisitsPerOrder = 40;
     private const double NewCustomersPerDay = 1.7;
     private const string Currency = "GBP";
+    private const int BestSeller = 2;
+
+    // These products have been sold out for some days. The best seller is the cause of last week's change in sales.
+    private static readonly Dictionary<int, int> _soldOutDays = new() { [BestSeller] = 7, [13] = 3, [16] = 1 };
 
     private readonly int _seed;
     private readonly DateTimeOffset _end;
@@ -51,7 +55,10 @@ public sealed class GrowingShop
         _truth = new TruthLedger(end);
         _people = new CustomerGenerator(seed, _catalogue, end.AddDays(-OrderDays), end);
         _checkout = new Checkout(_catalogue, _calendar, _log, _truth, Currency);
-        _shopping = new Shopping(_catalogue, _calendar, _log, _truth, _checkout, recommendations: false, null);
+        _shopping = new Shopping(_catalogue, _calendar, _log, _truth, _checkout, recommendations: false, null)
+        {
+            IsSoldOut = IsSoldOut,
+        };
     }
 
     /// <summary>Returns the history, and the last two days, which raise alerts and have the present stock.</summary>
@@ -67,7 +74,6 @@ public sealed class GrowingShop
         AddOrders();
         AddVisits();
         AddNewsletters();
-        AddAdvertising();
         AddFraud();
 
         var (stock, events) = (CountStock(), _log.InOrder());
@@ -112,12 +118,19 @@ public sealed class GrowingShop
     private void AddOrders()
     {
         const double OrdersPerVisit = 0.08;
-        foreach (var customer in _customers)
+        var orders =
+            from customer in _customers
+            let returns = DrawTimes(OrderDays, customer.VisitsPerDay * OrdersPerVisit)
+            from at in returns.Where(time => IsActive(customer, time)).Prepend(customer.ActiveFrom)
+            orderby at
+            select (customer, at);
+        foreach (var (number, (customer, at)) in orders.Index())
         {
-            var returns = DrawTimes(OrderDays, customer.VisitsPerDay * OrdersPerVisit);
-            foreach (var at in returns.Where(at => IsActive(customer, at)).Prepend(customer.ActiveFrom))
+            // One buyer in five comes for the best seller, and leaves if it is sold out.
+            int? wanted = number % 5 == 4 ? BestSeller : null;
+            if (wanted is null || !IsSoldOut(BestSeller, Day(at)))
             {
-                Buy(customer, at, link: null);
+                Buy(customer, at, link: null, wanted);
             }
         }
     }
@@ -137,31 +150,22 @@ public sealed class GrowingShop
     private void AddNewsletters()
     {
         const string Link = "/offers?utm_source=newsletter&utm_medium=email&utm_campaign=flash-sale";
-        for (var days = VisitDays; days >= 0; days -= 7)
+        const int Weeks = 12;
+        for (var week = Weeks; week >= 0; week--)
         {
-            var (visits, orders) = days == 0 ? (200, 0) : (_random.Int(300, 360), _random.Int(8, 11));
-            for (var visit = 0; visit < visits; visit++)
+            var orders = week == 0 ? 0 : _random.Int(9, 13);
+            foreach (var visit in Enumerable.Range(0, _random.Int(400, 450)))
             {
-                var at = _end.AddDays(-days).AddMinutes(-_random.Uniform(10, 60));
-                Follow(Link, at, buyer: visit < orders ? PickCustomer(at) : null);
+                var at = _end.AddDays(-7 * week).AddMinutes(-_random.Uniform(10, 60));
+                if (visit < orders)
+                {
+                    Buy(PickCustomer(at), at, Link);
+                }
+                else
+                {
+                    _shopping.Browse(CreateStranger(), at, _random, Link);
+                }
             }
-        }
-    }
-
-    // These ads are the cause of last week's change in sales.
-    private void AddAdvertising()
-    {
-        const string Link = "/offers?utm_source=search&utm_medium=cpc&utm_campaign=shopping-ads";
-        foreach (var (visit, at) in DrawTimes(days: 7, perDay: 100).Index())
-        {
-            Customer? buyer = null;
-            if (visit % VisitsPerOrder == 0)
-            {
-                buyer = _people.Person(_random, $"c-{_customers.Count + 1:00000}", CustomerKind.New, visitsPerDay: 0);
-                _customers.Add(buyer);
-            }
-
-            Follow(Link, at, buyer);
         }
     }
 
@@ -200,49 +204,37 @@ public sealed class GrowingShop
 
     private void ChooseLoot(Session session, int lines)
     {
-        var products = Enumerable.Range(0, lines).Select(_ => session.Random.Pick(_catalogue.MostExpensive));
+        int[] available = [.. _catalogue.MostExpensive.Except(_soldOutDays.Keys)];
+        var products = Enumerable.Range(0, lines).Select(_ => session.Random.Pick(available));
         session.Cart.AddRange(products.Distinct().Select(one => new CartLine(one, 1, _catalogue.Products[one].Price)));
         _orders.Add((session.Clock, session.Cart));
     }
 
-    // Three popular products that nobody has bought for some days are sold out. The others last up to four months.
+    // Stock lasts up to four months, so that some products need reordering.
     private (ShopProduct Product, DateTimeOffset At)[] CountStock()
     {
         const int SalesDays = 90;
         const int MinStock = 3;
-        var soldOutAt = _end.AddDays(-5);
         var sales = _orders.Where(order => order.At > _end.AddDays(-SalesDays))
-            .SelectMany(order => order.Lines, (order, line) => (order.At, line.Product, line.Quantity))
+            .SelectMany(order => order.Lines)
             .ToLookup(sale => sale.Product);
-
-        // The manual's examples order the first product.
-        var soldOut = sales.Where(product => product.All(sale => sale.At < soldOutAt.AddHours(-1)))
-            .Where(product => product.Key > 0)
-            .OrderByDescending(product => product.Count()).Take(3).Select(product => product.Key).ToHashSet();
         return [.. _catalogue.Products.Select(Count)];
 
         (ShopProduct, DateTimeOffset) Count(ShopProduct product, int index)
         {
             var dailyUnits = (double)sales[index].Sum(sale => sale.Quantity) / SalesDays;
             var stock = MinStock + (int)(dailyUnits * _random.Uniform(0, 120));
-            return soldOut.Contains(index) ? (product, soldOutAt) : (product with { Stock = stock }, _end);
+            return _soldOutDays.TryGetValue(index, out var days)
+                ? (product, new DateTimeOffset(DaysAgo(days), new TimeOnly(1, 0), TimeSpan.Zero))
+                : (product with { Stock = stock }, _end);
         }
     }
 
-    private void Follow(string link, DateTimeOffset at, Customer? buyer)
-    {
-        if (buyer is null)
-        {
-            _shopping.Browse(CreateStranger(), at, _random, link);
-        }
-        else
-        {
-            Buy(buyer, at, link);
-        }
-    }
+    private void Buy(Customer customer, DateTimeOffset at, string? link, int? wanted = null) =>
+        _orders.Add((at, _shopping.Buy(customer, at, _random, link, wanted)));
 
-    private void Buy(Customer customer, DateTimeOffset at, string? link) =>
-        _orders.Add((at, _shopping.Buy(customer, at, _random, link)));
+    private bool IsSoldOut(int product, DateOnly day) =>
+        _soldOutDays.TryGetValue(product, out var days) && day >= DaysAgo(days);
 
     // Returns the arrivals of the last days and of today in order. They follow the seasons and the hours of the day.
     private DateTimeOffset[] DrawTimes(int days, double perDay)

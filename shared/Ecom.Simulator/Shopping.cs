@@ -27,6 +27,9 @@ internal sealed class Shopping(
 
     private int _sessions;
 
+    /// <summary>Returns whether a product cannot be put into a cart on a day.</summary>
+    public Func<int, DateOnly, bool> IsSoldOut { get; init; } = (_, _) => false;
+
     public void Run(Customer customer, DateTimeOffset start, RandomStream random)
     {
         // A separate random stream, so that the other draws are unaffected.
@@ -61,10 +64,17 @@ internal sealed class Shopping(
         }
     }
 
-    /// <summary>Simulates a visit that ends in an order, and returns its lines.</summary>
-    public IReadOnlyList<CartLine> Buy(Customer customer, DateTimeOffset start, RandomStream random, string? link)
+    /// <summary>Simulates a visit that ends in an order, possibly for a wanted product. Returns the lines.</summary>
+    public IReadOnlyList<CartLine> Buy(
+        Customer customer, DateTimeOffset start, RandomStream random, string? link, int? wanted)
     {
         var session = Land(customer, start, random, link, searchChance: 0.2);
+        if (wanted is { } product)
+        {
+            ViewProduct(session, product, recommendation: null);
+            PutIntoCart(session, product);
+        }
+
         for (var views = random.Geometric(2.6); views > 0 || session.Cart.Count == 0; views--)
         {
             ViewProduct(session, Choose(session), recommendation: null);
@@ -89,7 +99,7 @@ internal sealed class Shopping(
         if (random.Chance(0.15))
         {
             PutIntoCart(session, product);
-            if (random.Chance(0.35))
+            if (session.Cart.Count > 0 && random.Chance(0.35))
             {
                 checkout.Begin(session);
             }
@@ -278,7 +288,7 @@ internal sealed class Shopping(
 
     private void PutIntoCart(Session session, int product)
     {
-        if (session.Cart.Exists(line => line.Product == product))
+        if (IsSoldOut(product, session.Day) || session.Cart.Exists(line => line.Product == product))
         {
             return;
         }

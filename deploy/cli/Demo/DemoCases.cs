@@ -34,9 +34,9 @@ internal static class DemoCases
             .OrderBy(one => (long?)one["amountAtRisk"]!["amount"])
             .ToArray();
         var ofThieves = ofCustomers.Where(one => $"{one["customerId"]}".StartsWith("x-", StringComparison.Ordinal));
-        if (isSimulated && ofThieves.LastOrDefault(one => one != ofCustomers[0]) is { } largest)
+        if (isSimulated && ofThieves.FirstOrDefault(one => one != ofCustomers[0]) is { } thief)
         {
-            await PostAsync(largest, "close", new { outcome = "confirmed_fraud", note = "The cardholder denied it." });
+            await PostAsync(thief, "close", new { outcome = "confirmed_fraud", note = "The cardholder denied it." });
         }
 
         if (ofCustomers is [var mildest, ..])

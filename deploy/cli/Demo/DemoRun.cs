@@ -15,17 +15,13 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
     private const int LabelMaturityDays = 40;
     private const int MinimumFrauds = 10;
 
-    // Each recommender must beat the champion and the baseline on held-out data, so the best one ends up serving.
+    // Recent views by strangers are much of the data, so only a large test share contains enough returning buyers.
     public static readonly IReadOnlyList<TrainingConfig> Models =
-    [
-        new("popularity"), new("item-knn"), new("blend", new { searchSeconds = 3 }), new("segments"),
-        new("purchases", MustSucceed: false),
-        Fraud,
-    ];
+        [new("popularity"), new("blend", new { searchSeconds = 2, testShare = 0.5 }), .. OtherModels];
 
-    // A real shop has more data, and is worth a longer search.
+    // Each recommender must beat the champion and the baseline on held-out data, so the best one ends up serving.
     private static readonly IReadOnlyList<TrainingConfig> _modelsForFile =
-        [.. Models.Select(one => one.Trainer == "blend" ? one with { Options = new { searchSeconds = 20 } } : one)];
+        [new("popularity"), new("item-knn"), new("als"), new("blend", new { searchSeconds = 20 }), .. OtherModels];
 
     private readonly Installation _installation = options.Instance;
     private readonly string _stateFolder = options.Instance.ImportFolder;
@@ -43,6 +39,8 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
     {
         FallbackOptions = new { LabelMaturityDays, MinimumFrauds },
     };
+
+    private static TrainingConfig[] OtherModels => [new("segments"), new("purchases", MustSucceed: false), Fraud];
 
     public async Task<DemoSummary> RunAsync(CancellationToken cancellation)
     {
@@ -187,8 +185,8 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
     {
         var training = new TrainingRuns(client, "demo")
         {
-            // A simulated shop has too few frauds for a model to beat the default rules reliably.
-            AlwaysServe = options.Data is null ? Fraud.Trainer : null,
+            // A simulated shop is too small for a model to beat the default rules or the best sellers reliably.
+            AlwaysServe = options.Data is null ? [Fraud.Trainer, "blend"] : [],
             OnProgress = progress.Advance,
         };
         var errors = await training.RunAsync(options.Data is null ? Models : _modelsForFile, report, cancellation);

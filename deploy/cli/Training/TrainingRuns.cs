@@ -8,8 +8,8 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
 {
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>A trainer whose version is promoted even if it fails the gate, unless there is a champion.</summary>
-    public string? AlwaysServe { get; init; }
+    /// <summary>Trainers that are promoted even if they fail the gate, unless a real model is the champion.</summary>
+    public IReadOnlyList<string> AlwaysServe { get; init; } = [];
 
     /// <summary>Receives the share of the configurations that have finished.</summary>
     public Action<double>? OnProgress { get; init; }
@@ -34,7 +34,7 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
         {
             var run = await WaitAsync(runId, report, cancellation);
             var error = GetError(run, report);
-            if (config.Trainer == AlwaysServe && error is null)
+            if (AlwaysServe.Contains(config.Trainer) && error is null)
             {
                 await PromoteFirstAsync((string)run["model"]!, report, cancellation);
             }
@@ -84,7 +84,8 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
     private async Task PromoteFirstAsync(string model, Action<string> report, CancellationToken cancellation)
     {
         const string Reason = "It did not beat its baselines, and serves only to show how a model works.";
-        if (await client.GetAsync("training", $"/v1/models/{model}/champion", cancellation) is null
+        var champion = await client.GetAsync("training", $"/v1/models/{model}/champion", cancellation);
+        if ((champion is null || (string?)champion["kind"] == "popularity")
             && await client.GetAsync("training", $"/v1/models/{model}/challenger", cancellation) is { } challenger)
         {
             var version = (int)challenger["version"]!;

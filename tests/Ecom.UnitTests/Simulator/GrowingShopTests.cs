@@ -35,6 +35,12 @@ public sealed class GrowingShopTests
         var best = orders.GroupBy(order => order.CustomerId).OrderByDescending(own => own.Sum(GetTotal)).Take(25);
         Assert.Empty(best.Select(own => own.Key).Intersect(frauds.Select(payment => payment.CustomerId)));
 
+        // The best seller's orders stop, which is last week's change.
+        var soldOutAt = new DateTimeOffset(end.UtcDateTime.Date).AddDays(-7).AddHours(1);
+        var ofBestSeller = Array.FindAll(orders, order => order.Json.Span.IndexOf("p-0003"u8) >= 0);
+        Assert.InRange(ofBestSeller.Count(order => order.At > soldOutAt.AddDays(-7)), 5, 40);
+        Assert.True(ofBestSeller[^1].At < soldOutAt);
+
         Assert.Equal(3, live.Products.Count(product => product.Stock <= 0));
         Assert.Contains("c-00001", live.Truth.CustomerKinds.Keys);
         Assert.Contains(live.Products, product => product is { ProductId: "p-0001", Stock: > 0 });
