@@ -124,10 +124,12 @@ public sealed class GrowingShop
             from at in returns.Where(time => IsActive(customer, time)).Prepend(customer.ActiveFrom)
             orderby at
             select (customer, at);
-        foreach (var (number, (customer, at)) in orders.Index())
+        var newcomers = 0;
+        foreach (var (customer, at) in orders)
         {
-            // One buyer in five comes for the best seller, and leaves if it is sold out.
-            int? wanted = number % 5 == 4 ? BestSeller : null;
+            // Lately, three in four new customers come for the best seller, and leave if it is sold out.
+            var isNewcomer = at == customer.ActiveFrom && Day(at) > DaysAgo(120);
+            int? wanted = isNewcomer && ++newcomers % 4 > 0 ? BestSeller : null;
             if (wanted is null || !IsSoldOut(BestSeller, Day(at)))
             {
                 Buy(customer, at, link: null, wanted);

@@ -15,7 +15,8 @@ internal sealed class Backlog(SystemClient client)
     // A message is uncounted only briefly, while it moves from one place to the next.
     private static readonly TimeSpan _quietInterval = TimeSpan.FromMilliseconds(100);
 
-    private static readonly string[] _services =
+    /// <summary>The services whose messages count. By default, these are all that have any.</summary>
+    public IReadOnlyList<string> Services { get; init; } =
         [.. ServiceDefinition.All.Select(service => service.Name).Where(name => name != "console")];
 
     /// <summary>Receives the processed share of the largest backlog so far, while it is drained.</summary>
@@ -42,7 +43,7 @@ internal sealed class Backlog(SystemClient client)
             if (left > 0 && read % 8 == 0)
             {
                 report(string.Join(
-                    " · ", [$"{left:N0} messages are in flight", .. _services.Zip(health, Explain).OfType<string>()]));
+                    " · ", [$"{left:N0} messages are in flight", .. Services.Zip(health, Explain).OfType<string>()]));
             }
 
             await Task.Delay(left == 0 ? _quietInterval : _interval, cancellation);
@@ -61,7 +62,7 @@ internal sealed class Backlog(SystemClient client)
         : HealthNotes.From(health).Rebuild is { } progress ? $"{service}: {progress}" : null;
 
     private Task<JsonNode?[]> ReadHealthAsync(CancellationToken cancellation) =>
-        Task.WhenAll(_services.Select(service => client.TryReadBacklogAsync(service, cancellation)));
+        Task.WhenAll(Services.Select(service => client.TryReadBacklogAsync(service, cancellation)));
 
     internal static long CountWaiting(JsonNode? health) =>
         ServiceBacklog.CountUnsent(health) + ServiceBacklog.CountQueued(health);

@@ -40,7 +40,7 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         FallbackOptions = new { LabelMaturityDays, MinimumFrauds },
     };
 
-    private static TrainingConfig[] OtherModels => [new("segments"), new("purchases", MustSucceed: false), Fraud];
+    private static TrainingConfig[] OtherModels => [Fraud, new("segments"), new("purchases", MustSucceed: false)];
 
     public async Task<DemoSummary> RunAsync(CancellationToken cancellation)
     {
@@ -63,8 +63,11 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         await DemoLookups.AddAsync(client, cancellation);
         var (sendHistory, sendLastDays) = ChooseShop(simulation, fashion, progress.StartedAt, cancellation);
         var backlog = new Backlog(client) { OnProgress = progress.Advance };
-        var history = await SendAsync("sending the history", upTo: 25, sendHistory);
-        await StepAsync("processing the history", upTo: 50, report => backlog.DrainAsync(report, cancellation));
+        var history = await SendAsync("sending the history", upTo: 35, sendHistory);
+
+        // Fraud processes a history in order, which takes longest. The other models are trained meanwhile.
+        var others = new Backlog(client) { Services = [.. backlog.Services.Where(name => name != "fraud")] };
+        await StepAsync("processing the history", upTo: 40, report => others.DrainAsync(report, cancellation));
         string? noFraudModel = null;
         await StepAsync("training", upTo: 70, async report =>
             noFraudModel = await TrainAsync(client, progress, report, cancellation));
@@ -189,12 +192,20 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
             AlwaysServe = options.Data is null ? [Fraud.Trainer, "blend"] : [],
             OnProgress = progress.Advance,
         };
-        var errors = await training.RunAsync(options.Data is null ? Models : _modelsForFile, report, cancellation);
+        var models = (options.Data is null ? Models : _modelsForFile).Where(one => one.Trainer != Fraud.Trainer);
+        var fraud = TrainFraudAsync();
+        await Task.WhenAll(training.RunAsync([.. models], report, cancellation), fraud);
 
         // A rule in shadow mode counts only the payments that follow it.
         await Task.WhenAll(
             DemoContent.CheckModelsAsync(client, cancellation), DemoRules.AddAsync(client, CancellationToken.None));
-        return errors[Fraud.Trainer];
+        return await fraud;
+
+        async Task<string?> TrainFraudAsync()
+        {
+            await new Backlog(client) { Services = ["fraud"] }.DrainAsync(report, cancellation);
+            return (await training.RunAsync([Fraud], report, cancellation))[Fraud.Trainer];
+        }
     }
 
     // A repeated demo simulates up to the same time, so the events that have already arrived are duplicates.

@@ -85,7 +85,7 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
     {
         const string Reason = "It did not beat its baselines, and serves only to show how a model works.";
         var champion = await client.GetAsync("training", $"/v1/models/{model}/champion", cancellation);
-        if ((champion is null || (string?)champion["kind"] == "popularity")
+        if ((champion is null || (string?)champion["trainer"] == "popularity")
             && await client.GetAsync("training", $"/v1/models/{model}/challenger", cancellation) is { } challenger)
         {
             var version = (int)challenger["version"]!;
