@@ -6,7 +6,8 @@ internal static class DemoContent
     public static async Task AddAsync(
         SystemClient client, TimeProvider clock, bool isSimulated, CancellationToken cancellation)
     {
-        await Task.WhenAll(AddPlansAsync(), AddOperationsAsync(), AddMarketingAsync());
+        var operations = AddOperationsAsync();
+        await Task.WhenAll(operations, AddPlansAsync(), AddMarketingAsync());
         if (isSimulated)
         {
             await DemoStorefront.AddAsync(client, cancellation);
@@ -49,9 +50,13 @@ internal static class DemoContent
             await DemoDestination.AddAsync(client, Uninterrupted());
             var audienceId = await DemoCampaigns.WaitForAudienceAsync(client, cancellation);
             await DemoRecommendations.AddAsync(client, clock, isSimulated ? audienceId : null, Uninterrupted());
-            await Task.WhenAll(
-                DemoCampaigns.AddAsync(client, clock, audienceId, cancellation),
-                isSimulated ? new DemoRollout(client, clock).AddAsync(cancellation) : Task.CompletedTask);
+            await DemoCampaigns.AddAsync(client, clock, audienceId, cancellation);
+            if (isSimulated)
+            {
+                // The order story needs the champion's lists.
+                await operations;
+                await new DemoRollout(client, clock).AddAsync(cancellation);
+            }
         }
 
         // The next demo would skip a sample that has been begun, so Ctrl-C takes effect only before or after it.

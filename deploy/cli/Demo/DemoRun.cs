@@ -98,6 +98,9 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
 
         var shop = SavedShop.Load(_stateFolder)
             ?? throw new SetupException("The loaded shop was not saved: run the demo again.");
+
+        // In a repeated demo, the products are duplicates, which the report does not count.
+        history = history.Products > 0 ? history : history with { Products = shop.Products.Count };
         var results = await new DemoResults(client).CollectAsync(
             history, onTop, shop, () => clock.GetElapsedTime(started).TotalSeconds, cancellation);
         await progress.FinishAsync(cancellation);
