@@ -15,6 +15,7 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database)
         "@AnonymousIds || @Id || array(select anonymous_id from sign_ins where customer_id = @Id)";
 
     private const string Visitors = $"('c:' || @Id) || array(select distinct 'a:' || unnest({Browsers}))";
+    private const string OfVisitors = $"(visitor = any({Visitors}) or browser = any({Visitors}))";
     private const string Exposures =
         $"unnest({Visitors}) as visitor join exposures on unit = {ExposureStore.UnitOfVisitor}";
 
@@ -29,7 +30,7 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database)
                 'productId', product_id, 'lastEventAt', last_event(p), 'viewedAt', viewed_at, 'bought', bought,
                 'wished', wished, 'inCart', in_cart, 'hidden', hidden, 'rating', rating)
             from visitor_products p
-            where visitor = any({Visitors}) and {IsOwned("first_event(p)")} and {IsOwned("last_event(p)")}
+            where {OfVisitors} and {IsOwnHistory("first_event(p)")} and {IsOwnHistory("last_event(p)")}
             order by last_at, product_id
         ), 'orders', array(
             select json_build_object(
@@ -38,11 +39,11 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database)
                     select json_build_object('productIds', r.products, 'quantities', r.quantities, 'total', r.total)
                     from refunds r where r.order_id = o.order_id))
             from bought_orders o
-            where visitor = any({Visitors}) and {IsOwned("coalesce(placed_at, recorded_at)")}
+            where {OfVisitors} and {IsOwnHistory("coalesce(placed_at, recorded_at)")}
             order by placed_at, order_id
         ), 'searches', array(
             select json_build_object(case when is_category then 'category' else 'query' end, text, 'at', at)
-            from visitor_searches s where visitor = any({Visitors}) and {IsOwned("s.at")} order by at
+            from visitor_searches s where {OfVisitors} and {IsOwnHistory("s.at")} order by at
         ), 'controlGroupOrders', array(
             select json_build_object('at', o.at, 'spent', o.spent, 'inControlGroup', arm = 0)
             from {Exposures} join control_group_orders o using (experiment, unit)
@@ -83,6 +84,13 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database)
         await connection.AuditAsync($"customer:{subject.Id}", null, null, cancellation);
         return export;
     }
+
+    // A sign-in on a shared browser can have moved a guest's rows to that customer. They still name their browser.
+    // Only a request with a period is about such a guest.
+    private static string IsOwnHistory(string at) => $"""
+        ({IsOwned(at)}
+            or (browser = 'a:' || @Id and {at} >= @From and {at} < @Until and (isfinite(@From) or isfinite(@Until))))
+        """;
 
     // Whether the column "visitor" was the person at a time.
     private static string IsOwned(string at) => $"""

@@ -6,6 +6,7 @@ using Ecom.Client;
 using Ecom.Contracts.Customers;
 using Ecom.Hosting.Keys;
 using Ecom.Import.Customers;
+using Ecom.Recommendation.Visitors;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
@@ -17,7 +18,6 @@ using Xunit;
 namespace Ecom.IntegrationTests.Privacy;
 
 /// <summary>Privacy requests through all services that store personal data.</summary>
-[Trait("Category", "System")]
 public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixture>
 {
     [Theory]
@@ -55,6 +55,11 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
         ]);
         PrivacySubject gil = new() { OrderId = "o-gil" }, hal = new() { Email = "hal@example.org" };
         await desk.ExportAsync(new() { OrderId = "o-who", Guest = true }, "o-who");
+
+        // This happens by itself if Bo's sign-in reaches the service after the guests' orders.
+        await Eventually.ReadAsync(
+            () => Get<BrowserLinkStore>("recommendation").MergeAsync([("a:tablet", DateTimeOffset.UnixEpoch)], default),
+            changed => changed.Contains("c:bo"));
         await desk.ExportAsync(gil, "o-own");
         Assert.DoesNotMatch("o-(bo|hal|who)|\"bo\"", await desk.ExportAsync(gil, "o-gil"));
         await FailAsync(409, desk.Client.EraseAsync(new() { AnonymousId = "tablet" }));
