@@ -17,6 +17,9 @@ internal sealed class TrainingOptions
     [Range(1, 256)]
     public int Threads { get; init; } = Math.Max(1, Environment.ProcessorCount / 2);
 
+    /// <summary>Whether a training process yields the processor to other processes. Default true.</summary>
+    public bool LowPriority { get; init; } = true;
+
     /// <summary>
     /// The timeout after which a run is killed and fails. Default 4 hours, because a <c>vae</c> run fits twice, each
     /// fit takes up to half an hour on a million interactions, and its champion may need another.

@@ -7,6 +7,9 @@ namespace Ecom.Training.Runs;
 /// <summary>Lowers the priority of training, so that requests on the same machine run first.</summary>
 internal static class LowPriority
 {
+    /// <summary>Passes <see cref="TrainingOptions.LowPriority"/> to a training process.</summary>
+    public const string Variable = "Training__LowPriority";
+
     // About a tenth of the usual share of a busy processor, and all of an idle one.
     private const int Niceness = 10;
     private const int Attempts = 5;

@@ -21,7 +21,11 @@ internal static class TrainingChild
 
     public static async Task<int> RunAsync()
     {
-        await LowPriority.ApplyAsync();
+        if (Environment.GetEnvironmentVariable(LowPriority.Variable) != bool.FalseString)
+        {
+            await LowPriority.ApplyAsync();
+        }
+
         var progress = new TrainingProgress(Console.OpenStandardOutput());
         using var input = new StreamReader(Console.OpenStandardInput());
         var line = await input.ReadLineAsync();

@@ -74,6 +74,7 @@ internal sealed class TrainingProcess(
         start.Environment[Libtorch.PathVariable] = options.Value.TorchPath;
         // OpenMP threads would otherwise spin while waiting and take the cores from other processes.
         start.Environment.TryAdd("OMP_WAIT_POLICY", "passive");
+        start.Environment[LowPriority.Variable] = options.Value.LowPriority.ToString();
         start.Environment["DOTNET_GCHeapHardLimit"] =
             (options.Value.MemoryLimit * 1_048_576L).ToString("X", CultureInfo.InvariantCulture);
         return start;

@@ -18,6 +18,7 @@ public abstract partial class PollingCache(string what, TimeSpan interval, ILogg
 
     private readonly TaskCompletionSource _firstAttempt = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Outage _outage = new();
+    private readonly SharedTicks _ticks = new(interval);
 
     /// <summary>
     /// A sentence that names the stale state without the cause, or null if the last refresh succeeded.
@@ -44,6 +45,9 @@ public abstract partial class PollingCache(string what, TimeSpan interval, ILogg
         }
     }
 
+    /// <summary>Triggers a refresh now, or right after the current one ends.</summary>
+    internal void Wake() => _ticks.Wake();
+
     /// <summary>
     /// Loads and applies changes. An exception is logged once, and the method is called again at the next interval.
     /// </summary>
@@ -52,7 +56,6 @@ public abstract partial class PollingCache(string what, TimeSpan interval, ILogg
     /// <inheritdoc />
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var ticks = new SharedTicks(interval);
         do
         {
             try
@@ -75,7 +78,7 @@ public abstract partial class PollingCache(string what, TimeSpan interval, ILogg
             Cycles++;
             _firstAttempt.TrySetResult();
         }
-        while (await ticks.WaitAsync(stoppingToken));
+        while (await _ticks.WaitAsync(stoppingToken));
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot read {What}, keeping the last known state: {Reason}")]

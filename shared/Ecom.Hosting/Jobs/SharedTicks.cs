@@ -13,15 +13,33 @@ public sealed class SharedTicks(TimeSpan interval)
 
     private readonly long _intervalMs = Math.Max(1, (long)interval.TotalMilliseconds);
     private long _tickedAtMs = Environment.TickCount64;
+    private volatile TaskCompletionSource _woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Ends the current wait, or else the next one.</summary>
+    public void Wake() => _woken.TrySetResult();
 
     /// <summary>Waits for the next tick. Returns immediately if a tick has passed since the last wait.</summary>
     /// <returns>False if it was cancelled.</returns>
-    public async Task<bool> WaitAsync(CancellationToken cancellation)
+    public Task<bool> WaitAsync(CancellationToken cancellation) => WaitAsync(TimeSpan.MaxValue, cancellation);
+
+    /// <summary>Waits for the next tick, but no longer than a timeout.</summary>
+    /// <returns>False if it was cancelled.</returns>
+    public async Task<bool> WaitAsync(TimeSpan timeout, CancellationToken cancellation)
     {
         var dueMs = NextAfter(_tickedAtMs);
-        await Task.Delay(TimeSpan.FromMilliseconds(Math.Max(0, dueMs - Environment.TickCount64)), cancellation)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _tickedAtMs = Math.Max(dueMs, Environment.TickCount64);
+        var untilDue = TimeSpan.FromMilliseconds(Math.Max(0, dueMs - Environment.TickCount64));
+        using var timer = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        await Task.WhenAny(_woken.Task, Task.Delay(untilDue < timeout ? untilDue : timeout, timer.Token));
+        if (_woken.Task.IsCompleted)
+        {
+            await timer.CancelAsync();
+            _woken = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        }
+        else if (untilDue <= timeout)
+        {
+            _tickedAtMs = Math.Max(dueMs, Environment.TickCount64);
+        }
+
         return !cancellation.IsCancellationRequested;
     }
 

@@ -31,11 +31,12 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     private static readonly Histogram<double> _duration = _meter.CreateHistogram<double>(
         "ecom.jobs.duration", "s", "What a job did at one of its looks, if only to find nothing.");
 
+    private readonly SharedTicks _ticks = new(
+        JobIntervalOverride.Shorten(interval, Environment.GetEnvironmentVariable(JobIntervalOverride.Variable)));
+
     private readonly Outage _outage = new();
     private volatile Stopwatch? _runTimer;
     private Lease? _lease;
-    private Task<bool>? _tick;
-    private volatile TaskCompletionSource _woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>
     /// The maximum delay after a failure, so that an hourly job does not skip a run because of a short outage.
@@ -59,13 +60,11 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     protected abstract Task RunAsync(CancellationToken cancellation);
 
     /// <summary>Triggers a run now, or right after the current run ends.</summary>
-    protected void Wake() => _woken.TrySetResult();
+    protected internal void Wake() => _ticks.Wake();
 
     /// <inheritdoc />
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var ticks = new SharedTicks(
-            JobIntervalOverride.Shorten(interval, Environment.GetEnvironmentVariable(JobIntervalOverride.Variable)));
         do
         {
             try
@@ -94,27 +93,9 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
 
             Cycles++;
         }
-        while (await WaitAsync(ticks, stoppingToken));
+        while (await _ticks.WaitAsync(_outage.IsOngoing ? RetryAfter : TimeSpan.MaxValue, stoppingToken));
 
         await ReleaseLeaseAsync();
-    }
-
-    private async Task<bool> WaitAsync(SharedTicks ticks, CancellationToken stopping)
-    {
-        _tick ??= ticks.WaitAsync(stopping);
-        var woken = _outage.IsOngoing && interval > RetryAfter
-            ? Task.WhenAny(_woken.Task, Task.Delay(RetryAfter, stopping))
-            : _woken.Task;
-        if (await Task.WhenAny(_tick, woken) == _tick)
-        {
-            _tick = null;
-        }
-        else
-        {
-            _woken = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        }
-
-        return !stopping.IsCancellationRequested;
     }
 
     // An idle job has no span, so one is started for the failure to give the log entry a trace id.

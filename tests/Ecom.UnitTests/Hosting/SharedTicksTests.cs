@@ -5,6 +5,19 @@ namespace Ecom.UnitTests.Hosting;
 public sealed class SharedTicksTests
 {
     [Fact]
+    public async Task Waking_ends_one_wait_even_if_it_has_not_begun()
+    {
+        var ticks = new SharedTicks(TimeSpan.FromDays(1));
+        ticks.Wake();
+        Assert.True(await ticks.WaitAsync(default));
+
+        var second = ticks.WaitAsync(default);
+        Assert.False(second.IsCompleted);
+        ticks.Wake();
+        Assert.True(await second);
+    }
+
+    [Fact]
     public void Short_timers_tick_together_whenever_they_started()
     {
         var (half, full) = (new SharedTicks(TimeSpan.FromSeconds(0.5)), new SharedTicks(TimeSpan.FromSeconds(1)));
