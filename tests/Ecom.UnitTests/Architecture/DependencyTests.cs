@@ -84,9 +84,11 @@ public sealed partial class DependencyTests
         return [.. members.Select((_, i) => uses.Where(type => planted.BelongsTo(i, type.Type)).ToArray())];
     }
 
+    // The two exceptions find and load libtorch, and compute nothing.
     private static IEnumerable<string> Impure(IEnumerable<TypeUses> types) =>
         Seen(
-            types.Where(type => type.Project is "Ecom.Algorithms" or "Ecom.Algorithms.Deep" or "Ecom.Rules"),
+            types.Where(type => type.Project is "Ecom.Algorithms" or "Ecom.Algorithms.Deep" or "Ecom.Rules"
+                && type.Type is not ("Ecom.Algorithms.Deep.TorchRuntime" or "Ecom.Algorithms.Deep.TorchDownload")),
             _impure,
             "arrays and streams in, values out: input, output and clock belong to the caller.");
 

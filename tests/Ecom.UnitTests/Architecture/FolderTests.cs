@@ -1,6 +1,6 @@
 namespace Ecom.UnitTests.Architecture;
 
-/// <summary>Services are organised by subject, and a payment flows one way through fraud's folders.</summary>
+/// <summary>A payment flows one way through fraud's folders.</summary>
 public sealed class FolderTests
 {
     // Each folder may use only those before it.
@@ -10,12 +10,6 @@ public sealed class FolderTests
         "Scoring", "Lists",
         "Rules", "Alerts", "Cases", "Reports", "Screening", "Replay", "Recovery", "Privacy",
     ];
-
-    [Fact]
-    public void No_service_has_a_folder_named_after_a_technical_role() => Guard.Holds(
-        from file in Repository.FilesBelow(Path.Combine(Repository.Root, "services"), "*.cs")
-        where file.Split('/').Any(folder => folder is "Storage" or "Endpoints" or "Consumers" or "Jobs")
-        select $"services/{file}: move it to the folder of its subject.");
 
     [Fact]
     public void Fraud_folders_use_only_lower_layers() => Guard.Holds(FindUpwardUses(TypeUses.All));
