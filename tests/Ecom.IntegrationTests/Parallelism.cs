@@ -18,12 +18,11 @@ namespace Ecom.IntegrationTests;
 /// <remarks>An orderer is not enough: xunit queues all classes at once, and the thread pool picks the order.</remarks>
 public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(diagnostics)
 {
-    // Tests mostly wait for servers, so run more classes than there are cores, but not so many that the servers starve.
-    private const int MaxParallelClasses = 7;
-
     private static readonly Type[] _longest =
     [
-        typeof(FaultTests), typeof(PackageTests), typeof(BackupTests), typeof(ManualTests), typeof(BrokerTests),
+        typeof(FaultTests), typeof(PackageTests), typeof(ManualTests), typeof(NewShopTests), typeof(BackupTests),
+        typeof(Analytics.FashionChangeTests), typeof(Privacy.DeskTests), typeof(Recommendation.RolloutTests),
+        typeof(Destinations.DestinationFailureTests), typeof(Recommendation.FashionListTests), typeof(BrokerTests),
         typeof(RunTests), typeof(RetryTests), typeof(SimulatedRingTests), typeof(FeatureStore.RedisLossTests),
         typeof(FeatureStore.RedisClusterTests), typeof(RedisLossTests), typeof(KillTests),
         typeof(Recommendation.SeenTests), typeof(Recommendation.ServingTests), typeof(RegistryTests),
@@ -45,7 +44,7 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
 
     // The others follow with the most tests first.
     private static (int Place, int Tests) GetRank(IGrouping<ITestCollection, IXunitTestCase> tests) =>
-        (_longest.TakeWhile(type => type.FullName != tests.First().TestMethod.TestClass.Class.Name).Count(),
+        (_longest.TakeWhile(type => tests.All(test => test.TestMethod.TestClass.Class.Name != type.FullName)).Count(),
             -tests.Count());
 
     private sealed class Executor(AssemblyName name, ISourceInformationProvider sources, IMessageSink diagnostics)
@@ -77,18 +76,20 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
             var collections = TestCases
                 .GroupBy(test => test.TestMethod.TestClass.TestCollection, TestCollectionComparer.Instance)
                 .OrderBy(GetRank)
-                .ToLookup(collection => collection.Key.DisplayName is nameof(DemoShop) or nameof(ChartSystem)
-                    || collection.Key.DisplayName.EndsWith(nameof(NewShopTests), StringComparison.Ordinal));
-            var parallel = new ParallelOptions { MaxDegreeOfParallelism = MaxParallelClasses };
+                .ToLookup(collection => collection.Key.DisplayName is nameof(ChartSystem));
 
-            // The browser tests run alone, because a browser and all services keep a small machine busy.
-            await Parallel.ForEachAsync(collections[true], parallel, RunAsync);
-            await Parallel.ForEachAsync(collections[false], parallel, RunAsync);
+            // The chart's tests run alone, because their replicas keep a small machine busy.
+            await BusyCores.ForEachAsync(collections[true], RunAsync);
+            await BusyCores.ForEachAsync(collections[false], RunAsync);
             return summary;
 
-            async ValueTask RunAsync(IGrouping<ITestCollection, IXunitTestCase> collection, CancellationToken _)
+            async Task RunAsync(IGrouping<ITestCollection, IXunitTestCase> collection)
             {
-                var ran = await RunTestCollectionAsync(messageBus, collection.Key, collection, cancellationTokenSource);
+                var (name, stop) = (collection.Key, cancellationTokenSource);
+                var ran = await (name.DisplayName is nameof(DemoShop)
+                    ? new LaneRunner(name, collection, DiagnosticMessageSink, messageBus, TestCaseOrderer, stop)
+                        .RunAsync()
+                    : RunTestCollectionAsync(messageBus, name, collection, stop));
                 lock (summary)
                 {
                     summary.Aggregate(ran);

@@ -5,6 +5,8 @@ namespace Ecom.IntegrationTests;
 /// <summary>Configures the services and commands that tests start as separate processes.</summary>
 internal static class StartedPrograms
 {
+    public const string OptimisationDelay = "DOTNET_TC_CallCountingDelayMs";
+
     /// <summary>
     /// These processes run for a minute or two, and optimising their methods would take four times as long as running
     /// them. Tiered compilation is therefore delayed by an hour (milliseconds, in hexadecimal). Long loops are still
@@ -12,5 +14,5 @@ internal static class StartedPrograms
     /// </summary>
     [ModuleInitializer]
     internal static void DelayTieredCompilation() =>
-        Environment.SetEnvironmentVariable("DOTNET_TC_CallCountingDelayMs", "36EE80");
+        Environment.SetEnvironmentVariable(OptimisationDelay, "36EE80");
 }

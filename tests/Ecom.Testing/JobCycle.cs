@@ -5,21 +5,26 @@ using Microsoft.Extensions.Hosting;
 
 namespace Ecom.Testing;
 
-/// <summary>Lets a background job see the current state before a test asserts that it changed nothing.</summary>
+/// <summary>Runs a background job or refreshes a cache without waiting for its interval.</summary>
 public static class JobCycle
 {
-    /// <summary>Waits until the job has completed, on each replica, a cycle that began after this call.</summary>
+    /// <summary>Completes, on each replica, a cycle of the job that begins after this call.</summary>
     /// <typeparam name="TJob">A <see cref="LeasedJob"/> or a <see cref="PollingCache"/>.</typeparam>
-    public static Task WaitAsync<TJob>(params ServiceHost[] replicas)
+    public static Task RunAsync<TJob>(params ServiceHost[] replicas)
         where TJob : BackgroundService => Task.WhenAll(replicas.Select(
-            replica => WaitAsync(replica.Services.GetServices<IHostedService>().OfType<TJob>().Single())));
+            replica => RunAsync(replica.Services.GetServices<IHostedService>().OfType<TJob>().Single())));
 
-    /// <summary>Waits until the job has completed a cycle that began after this call.</summary>
-    public static Task WaitAsync(BackgroundService job)
+    /// <summary>Completes a cycle of the job that begins after this call.</summary>
+    public static async Task RunAsync(BackgroundService job)
     {
-        // The next cycle to complete may already have started.
-        var target = Count() + 2;
-        return Eventually.BeTrueAsync(() => Count() >= target);
+        // The first cycle to complete may already have started.
+        for (var cycle = 0; cycle < 2; cycle++)
+        {
+            var before = Count();
+            (job as LeasedJob)?.Wake();
+            (job as PollingCache)?.Wake();
+            await Eventually.BeTrueAsync(() => Count() > before);
+        }
 
         long Count() => job is LeasedJob leased ? leased.Cycles : ((PollingCache)job).Cycles;
     }

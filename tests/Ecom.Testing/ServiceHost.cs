@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Ecom.Hosting.Jobs;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.Telemetry;
 using MassTransit;
@@ -57,6 +58,9 @@ public sealed class ServiceHost : IAsyncDisposable
         {
             ContentRootPath = AppContext.BaseDirectory,
             EnvironmentName = "Testing",
+
+            // Otherwise each service watches every folder of the test program for changed settings.
+            Args = ["--hostBuilder:reloadConfigOnChange=false"],
         });
         builder.Configuration.AddInMemoryCollection(new Dictionary<string, string?>
         {
@@ -66,6 +70,7 @@ public sealed class ServiceHost : IAsyncDisposable
             ["Telemetry:SampleRatio"] = "1",
             // On a busy machine, a slow Redis must not degrade decisions.
             ["Fraud:RedisTimeout"] = "00:01:00",
+            ["Training:LowPriority"] = "false",
             // A test that needs training sets its address.
             ["Services:Training"] = AbsentService.Address,
         });
@@ -74,6 +79,9 @@ public sealed class ServiceHost : IAsyncDisposable
         builder.Logging.SetMinimumLevel(LogLevel.Warning);
         builder.Services.ConfigureOpenTelemetryMeterProvider(metrics => metrics.AddView(KeepSmall));
         add(builder);
+
+        // It would compact the heap of all services in this process.
+        builder.Services.Remove(builder.Services.FirstOrDefault(one => one.ImplementationType == typeof(IdleMemory))!);
         builder.Logging.AddProvider(new ServiceLog()).AddFilter<ServiceLog>("Ecom", LogLevel.Information);
         var app = builder.Build();
         map(app);

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Diagnostics;
+using System.Xml.Linq;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Pack;
 using Ecom.Cli.Services;
@@ -12,6 +13,7 @@ internal static class TestCommand
 {
     private const string UnitTests = "Ecom.UnitTests";
     private const string IntegrationTests = "Ecom.IntegrationTests";
+    private const int SlowestShown = 15;
 
     public static Command Create()
     {
@@ -55,7 +57,9 @@ internal static class TestCommand
             Terminal.Write($"The change affects {classes.Count} test classes. Long ones run only if edited.");
         }
 
-        var counts = new TestCounts(0, 0);
+        string[] projects = [.. new[] { UnitTests, IntegrationTests }
+            .Where(project => project == UnitTests ? !selection.IsSystem : !unit)];
+        TestCounts[] results;
         try
         {
             InfrastructureAddresses? addresses = null;
@@ -69,15 +73,8 @@ internal static class TestCommand
                 await Task.WhenAll(building, starting ?? Task.CompletedTask);
                 addresses = starting is null ? null : await starting;
             });
-            if (!selection.IsSystem)
-            {
-                counts += await TestAsync(UnitTests, selection, addresses: null, cancellation);
-            }
-
-            if (!unit)
-            {
-                counts += await TestAsync(IntegrationTests, selection, addresses, cancellation);
-            }
+            results = await Task.WhenAll(
+                projects.Select(project => TestAsync(project, selection, addresses, cancellation)));
         }
         finally
         {
@@ -87,22 +84,37 @@ internal static class TestCommand
             }
         }
 
+        ShowSlowest(projects);
+        var counts = results.Aggregate(new TestCounts(0, 0), (sum, next) => sum + next);
         Terminal.Write(counts.ToString());
         return counts is { Failed: 0, Passed: > 0 } ? 0 : 1;
+    }
+
+    private static string GetResultFile(string project) =>
+        Path.Combine(Repository.MainInstance, "test-results", project + ".trx");
+
+    private static void ShowSlowest(string[] projects)
+    {
+        Terminal.Write("The slowest classes, including the time that they waited for a processor:");
+        var files = projects.Select(GetResultFile).Where(File.Exists).Select(XDocument.Load);
+        foreach (var (name, tests, duration) in TrxResults.RankClasses(files).Take(SlowestShown))
+        {
+            Terminal.Write($"{duration.TotalSeconds,6:F0} s  {name} ({tests})");
+        }
     }
 
     private static async Task<TestCounts> TestAsync(
         string project, TestSelection selection, InfrastructureAddresses? addresses, CancellationToken cancellation)
     {
-        var results = Path.Combine(Repository.MainInstance, "test-results");
-        var trx = Path.Combine(results, project + ".trx");
+        var trx = GetResultFile(project);
+        var results = Path.GetDirectoryName(trx)!;
         Directory.CreateDirectory(results);
         File.Delete(trx);
         var start = new ProcessStartInfo("dotnet",
         [
-            "test", Path.Combine(Repository.Root, "tests", project), "-c", "Release", "--no-build", "--nologo",
+            "test", Path.Combine(Repository.Root, "artifacts", "bin", project, "release", project + ".dll"), "--nologo",
             "--logger", $"trx;LogFileName={project}.trx", "--results-directory", results,
-            "--blame-hang-timeout", selection.IsSystem ? "30m" : "10m", "--blame-hang-dump-type", "none",
+            "--blame-hang-timeout", selection.IsSystem ? "30m" : "20m", "--blame-hang-dump-type", "none",
             "--filter", selection.GetFilter(project),
 
             // Some unit tests wait for timers or for each other, so one extra thread keeps the cores busy.

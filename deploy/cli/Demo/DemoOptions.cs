@@ -1,4 +1,5 @@
 using Ecom.Cli.Services;
+using Ecom.Cli.Training;
 using Ecom.Simulator;
 using Ecom.Simulator.Fashion;
 
@@ -21,6 +22,9 @@ internal sealed record DemoOptions
 
     /// <summary>The fashion shop, which is loaded instead of <see cref="Shop"/> if it is set.</summary>
     public FashionOptions? Fashion { get; init; }
+
+    /// <summary>The models to train; null for those that suit the shop.</summary>
+    public IReadOnlyList<TrainingConfig>? Models { get; init; }
 
     /// <summary>The file for the results as JSON; null for none.</summary>
     public string? Json { get; init; }

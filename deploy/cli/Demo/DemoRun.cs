@@ -195,9 +195,10 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
             AlwaysServe = options.Data is null ? [Fraud.Trainer, "blend"] : [],
             OnProgress = progress.Advance,
         };
-        var models = (options.Data is null ? Models : _modelsForFile).Where(one => one.Trainer != Fraud.Trainer);
+        var models = (options.Models ?? (options.Data is null ? Models : _modelsForFile))
+            .ToLookup(one => one.Trainer == Fraud.Trainer);
         var fraud = TrainFraudAsync();
-        await Task.WhenAll(training.RunAsync([.. models], report, cancellation), fraud);
+        await Task.WhenAll(training.RunAsync([.. models[false]], report, cancellation), fraud);
 
         // A rule in shadow mode counts only the payments that follow it.
         await Task.WhenAll(
@@ -207,7 +208,7 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         async Task<string?> TrainFraudAsync()
         {
             await new Backlog(client) { Services = ["fraud"] }.DrainAsync(report, cancellation);
-            return (await training.RunAsync([Fraud], report, cancellation))[Fraud.Trainer];
+            return (await training.RunAsync([.. models[true]], report, cancellation)).Values.FirstOrDefault();
         }
     }
 

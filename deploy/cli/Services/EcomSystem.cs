@@ -292,7 +292,8 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         MemoryBytes = process is null ? 0 : InstanceProcesses.MemoryBytes(process.Id),
     };
 
-    private async Task<IReadOnlyDictionary<string, string>> CreateDatabaseAsync(
+    /// <summary>Creates the database if it is missing, and returns each service's connection string.</summary>
+    public async Task<IReadOnlyDictionary<string, string>> CreateDatabaseAsync(
         InfrastructureAddresses addresses, CancellationToken cancellation)
     {
         var strings = await ServiceDatabase.EnsureAsync(addresses.Postgres, Database, Owners, cancellation);

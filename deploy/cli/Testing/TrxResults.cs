@@ -26,6 +26,17 @@ internal static class TrxResults
         int Count(string name) => int.Parse(counters.Attribute(name)!.Value, CultureInfo.InvariantCulture);
     }
 
+    /// <summary>Lists the classes with the time that their tests took, slowest first.</summary>
+    /// <remarks>A test's own duration would leave out its setup, which often starts a service.</remarks>
+    public static IEnumerable<(string Name, int Tests, TimeSpan Duration)> RankClasses(IEnumerable<XDocument> files) =>
+        from result in files.Descendants()
+        where result.Name.LocalName == "UnitTestResult"
+        let method = result.Attribute("testName")!.Value.Split('(')[0]
+        let elapsed = (DateTimeOffset)result.Attribute("endTime")! - (DateTimeOffset)result.Attribute("startTime")!
+        group elapsed.Ticks by string.Join('.', method.Split('.')[..^1]) into tests
+        orderby tests.Sum() descending
+        select (tests.Key, tests.Count(), TimeSpan.FromTicks(tests.Sum()));
+
     /// <summary>The counts of one project's run.</summary>
     /// <param name="path">The result file, which is missing if the run was aborted.</param>
     /// <param name="exitCode">The exit code of <c>dotnet test</c>.</param>

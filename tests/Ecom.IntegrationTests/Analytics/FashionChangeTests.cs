@@ -7,7 +7,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.Analytics;
 
 /// <summary>The service reaches the same conclusions from a shop's messages as the analysis of its truth.</summary>
-[Trait("Category", "System")]
+[Trait("Length", "Long")]
 public sealed class FashionChangeTests(AnalyticsFixture analytics) : AnalyticsTest(analytics)
 {
     // In winter, London's days are the simulator's.

@@ -4,7 +4,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.Analytics;
 
 /// <summary>How often the analysis finds a planted incident. The method was developed on seeds below 100.</summary>
-[Trait("Category", "System")]
+[Trait("Length", "Long")]
 public sealed class PlantedCauseTests
 {
     private static readonly DateOnly _last = new(2025, 10, 19);

@@ -43,3 +43,7 @@ public sealed class ConsoleFixture : IAsyncLifetime
         await _backends.DisposeAsync();
     }
 }
+
+/// <summary>The classes that share one <see cref="ConsoleFixture"/>. Each test uses ids of its own.</summary>
+[CollectionDefinition(nameof(ConsoleFixture))]
+public sealed class SharedConsoleFixture : ICollectionFixture<ConsoleFixture>;

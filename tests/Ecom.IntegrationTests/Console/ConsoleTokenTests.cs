@@ -10,7 +10,8 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Console;
 
-public sealed class ConsoleTokenTests(ConsoleFixture fixture) : IClassFixture<ConsoleFixture>
+[Collection(nameof(ConsoleFixture))]
+public sealed class ConsoleTokenTests(ConsoleFixture fixture)
 {
     [Fact]
     public async Task A_token_works_only_unchanged_and_at_its_own_service()

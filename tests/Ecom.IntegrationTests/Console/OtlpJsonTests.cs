@@ -8,7 +8,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Console;
 
 /// <summary>Tests OTLP's JSON encoding and its format of errors.</summary>
-public sealed class OtlpJsonTests(ConsoleFixture console) : IClassFixture<ConsoleFixture>
+[Collection(nameof(ConsoleFixture))]
+public sealed class OtlpJsonTests(ConsoleFixture console)
 {
     private const string Json = "application/json";
     private const string Protobuf = "application/x-protobuf";

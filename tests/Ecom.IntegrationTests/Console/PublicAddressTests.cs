@@ -11,7 +11,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Console;
 
 /// <summary>The console behind a proxy that terminates TLS.</summary>
-public sealed class PublicAddressTests(ConsoleFixture fixture) : IClassFixture<ConsoleFixture>
+[Collection(nameof(ConsoleFixture))]
+public sealed class PublicAddressTests(ConsoleFixture fixture)
 {
     private const string Public = "https://console.shop.example";
 

@@ -7,7 +7,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>A marketer builds audiences over events and from reports, without writing a formula.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.People)]
 public sealed class AudienceBuilderTests(DemoShop shop)
 {
     private const string Quiz = "count_events(\"Quiz Finished\")";

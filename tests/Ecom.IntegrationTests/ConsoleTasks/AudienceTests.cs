@@ -6,7 +6,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>A marketer builds and changes audiences.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.People)]
 public sealed class AudienceTests(DemoShop shop)
 {
     private readonly TestCustomers _customers = new(shop);

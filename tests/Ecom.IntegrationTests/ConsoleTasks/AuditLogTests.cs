@@ -8,7 +8,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>The audit records of all services.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.People)]
 public sealed class AuditLogTests(DemoShop shop)
 {
     private readonly string _supplier = DemoShop.NewId("supplier");

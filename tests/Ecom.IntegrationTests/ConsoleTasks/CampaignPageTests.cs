@@ -8,7 +8,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>A marketer's way from a template through the mail tool to a campaign's result.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.People)]
 public sealed class CampaignPageTests(DemoShop shop)
 {
     private readonly TestCustomers _customers = new(shop);

@@ -12,7 +12,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>The carousel in a browser. Its server returns products that the real services would reject.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.People)]
 public sealed class CarouselTests(DemoShop shop) : IAsyncLifetime
 {
     private const string Markup = "\"><img src=x onerror=window.ran=1>";

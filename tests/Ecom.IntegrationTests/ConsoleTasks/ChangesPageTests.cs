@@ -7,7 +7,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>An owner goes from a change in sales to its cause, and from there to an action.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Planning)]
 public sealed class ChangesPageTests(DemoShop shop)
 {
     // These weeks lie long before the demo's history, so they have only this test's orders.
@@ -44,9 +44,9 @@ public sealed class ChangesPageTests(DemoShop shop)
     private async Task SellOutAsync()
     {
         var importer = shop.WithKey("importer");
-        await PutAsync("old-saucer", "Saucer", 500, _soldOutAt.AddDays(-30));
-        await PutAsync("old-teapot", Name, 84, _soldOutAt.AddDays(-30));
-        await PutAsync("old-teapot", Name, 0, _soldOutAt);
+        await PutAsync("past-saucer", "Saucer", 500, _soldOutAt.AddDays(-30));
+        await PutAsync("past-teapot", Name, 84, _soldOutAt.AddDays(-30));
+        await PutAsync("past-teapot", Name, 0, _soldOutAt);
         var batch =
             from day in Enumerable.Range(-28, 35)
             from number in Enumerable.Range(0, day < 0 ? 6 : 3)
@@ -57,7 +57,7 @@ public sealed class ChangesPageTests(DemoShop shop)
                 @event = "Order Completed",
                 anonymousId = id,
                 timestamp = _soldOutAt.AddDays(day + 0.5),
-                properties = new { order_id = id, product_id = number < 3 ? "old-saucer" : "old-teapot", price = 20 },
+                properties = new { order_id = id, product_id = number < 3 ? "past-saucer" : "past-teapot", price = 20 },
             };
         await importer.PostAsync("ingestion", "/v1/batch", new { batch, context = new { backfill = true } });
         await Eventually.ReadAsync(

@@ -5,7 +5,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>Step-ups and late bank results, as the fraud team sees them.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Fraud)]
 public sealed class CheckoutTests(DemoShop shop)
 {
     [Fact]

@@ -7,7 +7,7 @@ using static Ecom.IntegrationTests.Connectors.VendorSamples;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>An owner connects a shop and a payment provider.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Fraud)]
 public sealed class ConnectorPageTests(DemoShop shop)
 {
     private readonly string _name = DemoShop.NewId("shop");

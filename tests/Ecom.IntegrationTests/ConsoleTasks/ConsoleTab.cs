@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using Deque.AxeCore.Commons;
-using Deque.AxeCore.Playwright;
 using Ecom.Cli.Infrastructure;
 using Microsoft.Playwright;
 using Xunit;
@@ -40,9 +38,32 @@ public sealed class ConsoleTab : IAsyncDisposable
         }
         """;
 
-    private readonly ConcurrentQueue<string> _faults = [];
+    // The phone repeats only the rules whose result depends on the width or the theme.
+    private const string FindViolations = """
+        async isPhone => {
+            const runOnly = isPhone
+                ? ["color-contrast", "link-in-text-block", "scrollable-region-focusable", "button-name", "link-name"]
+                : undefined;
+            const options = { runOnly, resultTypes: ["violations"], selectors: false, preload: false, iframes: false };
+            return (await axe.run(options)).violations
+                .filter(violation => ["serious", "critical"].includes(violation.impact))
+                .map(violation => `${violation.id}: ${violation.nodes[0].html}`);
+        }
+        """;
 
-    private ConsoleTab(IPage page) => Page = page;
+    private static readonly string _axe = File.ReadAllText(
+        Path.Combine(Repository.Root, "tests", "libraries", "node_modules", "axe-core", "axe.min.js"));
+
+    private readonly ConcurrentQueue<string> _faults = [];
+    private readonly TestShop _shop;
+
+    private ConsoleTab(TestShop shop, IPage page)
+    {
+        (_shop, Page) = (shop, page);
+        page.Context.WebError += OnError;
+        page.Context.Console += OnMessage;
+        page.Context.Request += OnRequest;
+    }
 
     public IPage Page { get; }
 
@@ -52,34 +73,20 @@ public sealed class ConsoleTab : IAsyncDisposable
     /// <summary>The open dialog.</summary>
     public ILocator Dialog => Page.GetByRole(AriaRole.Dialog);
 
-    /// <summary>Opens a tab that has the given cookies, or is not signed in.</summary>
-    public static async Task<ConsoleTab> OpenAsync(TestShop shop, string? storageState = null)
+    /// <summary>Opens a tab that is not signed in.</summary>
+    public static async Task<ConsoleTab> OpenAsync(TestShop shop)
     {
-        var context = await shop.Browser.NewContextAsync(new()
+        if (!shop.IdlePages.TryPop(out var page))
         {
-            BaseURL = shop.Console.AbsoluteUri,
-            StorageState = storageState,
-            UserAgent = Ecom.Testing.Browser.UserAgent,
-            ViewportSize = new() { Width = 1400, Height = 900 },
-        });
-        context.SetDefaultTimeout(TimeoutMilliseconds);
-        var tab = new ConsoleTab(await context.NewPageAsync());
-        context.WebError += (_, error) => tab._faults.Enqueue(error.Error);
-        context.Console += (_, message) =>
-        {
-            if (message.Type == "error")
-            {
-                tab._faults.Enqueue($"{message.Text} ({message.Location})");
-            }
-        };
-        context.Request += (_, request) =>
-        {
-            if (new Uri(request.Url) is { Scheme: "http" or "https", IsLoopback: false })
-            {
-                tab._faults.Enqueue($"A request left the machine: {request.Url}");
-            }
-        };
-        return tab;
+            var context = await shop.Browser.NewContextAsync(
+                new() { BaseURL = shop.Console.AbsoluteUri, UserAgent = Ecom.Testing.Browser.UserAgent });
+            context.SetDefaultTimeout(TimeoutMilliseconds);
+            page = await context.NewPageAsync();
+        }
+
+        await page.SetViewportSizeAsync(1400, 900);
+        await page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Light });
+        return new ConsoleTab(shop, page);
     }
 
     /// <summary>Opens a page and waits until its data has loaded.</summary>
@@ -161,6 +168,11 @@ public sealed class ConsoleTab : IAsyncDisposable
     public async Task CheckLayoutAsync(string name)
     {
         await WaitUntilLoadedAsync();
+        if (await Page.EvaluateAsync<bool>("!window.axe"))
+        {
+            await Page.EvaluateAsync($"{_axe};0");
+        }
+
         var faults = new List<string>();
         foreach (var (width, scheme) in new[] { (390, ColorScheme.Dark), (1400, ColorScheme.Light) })
         {
@@ -168,11 +180,9 @@ public sealed class ConsoleTab : IAsyncDisposable
             await Page.EmulateMediaAsync(new() { ColorScheme = scheme });
             await Page.EvaluateAsync(FinishRendering);
             await SaveScreenshotAsync($"{name}-{width}");
-            faults.AddRange((await Page.EvaluateAsync<string[]>(FindCutContent)).Select(cut => $"{width}: {cut}"));
-            var axe = await Page.RunAxe(new AxeRunOptions { ResultTypes = [ResultType.Violations] });
-            faults.AddRange(axe.Violations
-                .Where(violation => violation.Impact is "serious" or "critical")
-                .Select(violation => $"{width}: {violation.Id}: {violation.Nodes[0].Html}"));
+            var cut = await Page.EvaluateAsync<string[]>(FindCutContent);
+            var violations = await Page.EvaluateAsync<string[]>(FindViolations, width == 390);
+            faults.AddRange(cut.Concat(violations).Select(fault => $"{width}: {fault}"));
         }
 
         Assert.True(faults.Count == 0, $"{name}:\n{string.Join('\n', faults)}");
@@ -184,9 +194,53 @@ public sealed class ConsoleTab : IAsyncDisposable
         await SaveScreenshotAsync($"last{new Uri(Page.Url).AbsolutePath.Replace('/', '-')}");
         string[] faults = [.. _faults.Where(fault =>
             ExpectedFault is null || !fault.Contains(ExpectedFault, StringComparison.Ordinal))];
-        await Page.Context.DisposeAsync();
+        await ReleaseAsync();
         Assert.False(hasCrashed, "The page failed. The console's log has the cause.");
         Assert.True(faults.Length == 0, string.Join('\n', faults));
+    }
+
+    // A page is used again if cookies are all that the test has left in it.
+    private async Task ReleaseAsync()
+    {
+        var context = Page.Context;
+        context.WebError -= OnError;
+        context.Console -= OnMessage;
+        context.Request -= OnRequest;
+        if (context.Pages.Count == 1 && _shop.Console.IsBaseOf(new Uri(Page.Url)) && await IsStorageEmptyAsync())
+        {
+            await Page.GotoAsync("about:blank");
+            await context.ClearCookiesAsync();
+            _shop.IdlePages.Push(Page);
+        }
+        else
+        {
+            await context.DisposeAsync();
+        }
+    }
+
+    // Unlike a plain evaluation, this survives a navigation that is under way.
+    private async Task<bool> IsStorageEmptyAsync()
+    {
+        var entries = await Page.WaitForFunctionAsync("() => String(localStorage.length + sessionStorage.length)");
+        return await entries.JsonValueAsync<string>() == "0";
+    }
+
+    private void OnError(object? sender, IWebError error) => _faults.Enqueue(error.Error);
+
+    private void OnMessage(object? sender, IConsoleMessage message)
+    {
+        if (message.Type == "error")
+        {
+            _faults.Enqueue($"{message.Text} ({message.Location})");
+        }
+    }
+
+    private void OnRequest(object? sender, IRequest request)
+    {
+        if (new Uri(request.Url) is { Scheme: "http" or "https", IsLoopback: false })
+        {
+            _faults.Enqueue($"A request left the machine: {request.Url}");
+        }
     }
 
     private Task SaveScreenshotAsync(string name) => Environment.GetEnvironmentVariable("ECOM_TEST_SCREENSHOTS") is null

@@ -11,7 +11,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>Reading reports about customers, finding one, and handling their privacy requests.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.People)]
 public sealed class CustomerTests(DemoShop shop)
 {
     private readonly TestCustomers _customers = new(shop);
@@ -102,7 +102,7 @@ public sealed class CustomerTests(DemoShop shop)
         }
     }
 
-    [Fact]
+    [Fact, Lane(Lane.Fraud)]
     public async Task An_analyst_sees_the_fraud_cases_of_a_customer()
     {
         var cases = await shop.As(Roles.Fraud).GetAsync("fraud", "/v1/cases");

@@ -1,14 +1,11 @@
 using Ecom.Cli.Demo;
-using Ecom.Cli.Import;
 using Ecom.Cli.Services;
-using Ecom.Cli.Training;
-using Ecom.Import.Sending;
 using Ecom.Simulator;
 using Xunit;
 
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
-/// <summary>The tests that share one demo shop. They run one after the other, in any order.</summary>
+/// <summary>The tests that share one demo shop. Each runs in its <see cref="Lane"/>, in any order.</summary>
 [CollectionDefinition(nameof(DemoShop))]
 public sealed class DemoShopTests : ICollectionFixture<DemoShop>;
 
@@ -24,26 +21,25 @@ public sealed class DemoShop() : TestShop("console", Environment.GetEnvironmentV
             ? new Uri(other)
             : base.GetAddress(service);
 
-    protected override async Task StartAsync()
+    protected override Task StartAsync()
     {
-        static void Log(string line)
+        var variables = new Dictionary<string, string>(Settings)
         {
-        }
+            // Unlike other started programs, these run long enough to gain from the usual optimisation.
+            [StartedPrograms.OptimisationDelay] = "64",
 
-        await base.StartAsync();
-        using var client = new SystemClient(Instance);
-        var gateway = IngestionGateway.Connect(
-            client.Address("ingestion"), ApiKeyFile.Read(Instance)["simulator"], TimeProvider.System);
-        var simulation = new SimulationRun(gateway, TimeProvider.System, Instance.Root);
-        await simulation.LoadHistoryAsync(new ShopOptions { Customers = 300 }, rate: 0, (_, _, _) => { }, default);
-        await new Backlog(client).DrainAsync(Log, default);
-        await new TrainingRuns(client, "demo").RunAsync(
-            [new("popularity"), new("item-knn"), new("segments"), new("purchases", MustSucceed: false)], Log, default);
-        await DemoContent.CheckModelsAsync(client, default);
-        await DemoRules.AddAsync(client, default);
-        await simulation.RunOnTopAsync(new OnTopOptions(), rate: 0, (_, _, _) => { }, default);
-        await new Backlog(client).DrainAsync(Log, default);
-        await new FirstDecisions(client).PrepareAsync(Log, default);
-        await DemoContent.AddAsync(client, TimeProvider.System, isSimulated: true, default);
+            // The tests' bare payments and made-up products look like broken tracking.
+            ["Training__EnforceDataChecks"] = "false",
+        };
+        var options = new DemoOptions
+        {
+            Instance = Instance,
+            Up = new UpOptions { Built = true, OwnServers = true, Variables = variables },
+            Shop = new ShopOptions { Customers = 300 },
+
+            // Without a fraud model, rules alone decide on the tests' payments.
+            Models = [new("popularity"), new("item-knn"), new("segments"), new("purchases", MustSucceed: false)],
+        };
+        return new DemoRun(options, TimeProvider.System).RunAsync(default);
     }
 }

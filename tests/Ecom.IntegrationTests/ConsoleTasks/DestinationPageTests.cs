@@ -4,7 +4,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.People)]
 public sealed class DestinationPageTests(DemoShop shop)
 {
     [Fact]

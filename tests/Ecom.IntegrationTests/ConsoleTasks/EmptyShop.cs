@@ -1,5 +1,13 @@
+using Ecom.IntegrationTests.Infrastructure;
+
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>A system that has just been installed and holds no data.</summary>
-/// <remarks>ECOM_TEST_EMPTY_SHOP names a folder in which it keeps running after the tests.</remarks>
-public sealed class EmptyShop() : TestShop("empty", Environment.GetEnvironmentVariable("ECOM_TEST_EMPTY_SHOP"));
+public sealed class EmptyShop() : TestShop("empty", keptFolder: null)
+{
+    private HostedSystem Services => field ??= new HostedSystem(Instance);
+
+    protected override Task StartAsync() => Services.StartAsync(Settings);
+
+    protected override Task RemoveAsync() => Services.DisposeAsync().AsTask();
+}

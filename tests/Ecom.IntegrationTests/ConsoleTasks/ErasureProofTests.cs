@@ -10,7 +10,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>Checks the manual's page on retention against what the system stores.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Alone)]
 public sealed class ErasureProofTests(DemoShop shop)
 {
     private static readonly string _manual =

@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Planning)]
 public sealed class ForecastPageTests(DemoShop shop)
 {
     [Fact]

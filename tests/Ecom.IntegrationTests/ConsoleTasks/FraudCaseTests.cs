@@ -6,7 +6,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>An analyst works on cases, and looks into payments and rings.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Fraud)]
 public sealed class FraudCaseTests(DemoShop shop)
 {
     private ShopApi Analyst => shop.As(Roles.Fraud);

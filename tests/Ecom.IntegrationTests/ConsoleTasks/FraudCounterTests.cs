@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>The fraud team's work on the shop's own fields and counters.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Fraud)]
 public sealed class FraudCounterTests(DemoShop shop)
 {
     private readonly string _name = DemoShop.NewId("code");

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Fraud)]
 public sealed class FraudLookupTests(DemoShop shop)
 {
     [Fact]

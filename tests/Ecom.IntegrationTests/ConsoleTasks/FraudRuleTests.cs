@@ -9,7 +9,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>The fraud team's work on rules and lists.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Fraud)]
 public sealed class FraudRuleTests(DemoShop shop)
 {
     private readonly string _name = DemoShop.NewId("test");

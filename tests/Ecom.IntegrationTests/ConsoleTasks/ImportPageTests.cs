@@ -7,7 +7,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>Corrects a mapping, downloads rejected rows and continues an upload in the console.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Planning)]
 public sealed class ImportPageTests(DemoShop shop)
 {
     [Fact]

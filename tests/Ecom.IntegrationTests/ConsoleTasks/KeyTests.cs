@@ -8,7 +8,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>An administrator manages API keys.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.People)]
 public sealed class KeyTests(DemoShop shop)
 {
     [Fact]

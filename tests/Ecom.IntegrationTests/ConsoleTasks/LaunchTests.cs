@@ -4,7 +4,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>The launches page.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Planning)]
 public sealed class LaunchTests(DemoShop shop)
 {
     [Fact]

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Planning)]
 public sealed class MarkdownTests(DemoShop shop)
 {
     [Fact]

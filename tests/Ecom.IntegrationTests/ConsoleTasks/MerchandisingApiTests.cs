@@ -7,7 +7,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>The operations behind the recommendation pages.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Recommendations)]
 public sealed class MerchandisingApiTests(DemoShop shop) : MerchandisingTest(shop)
 {
     [Fact]

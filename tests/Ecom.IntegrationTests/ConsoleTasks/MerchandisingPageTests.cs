@@ -7,7 +7,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>A merchandiser's tasks.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Recommendations)]
 public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(shop)
 {
     [Fact]

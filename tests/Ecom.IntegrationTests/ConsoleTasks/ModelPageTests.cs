@@ -8,7 +8,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>A data scientist's work on models, runs and features.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Recommendations)]
 public sealed class ModelPageTests(DemoShop shop)
 {
     private const string Recommender = "/v1/models/recommendation";
@@ -106,7 +106,7 @@ public sealed class ModelPageTests(DemoShop shop)
         await _scientist.AssertAuditedAsync("training", operation => operation.Path.Split('/')[2] == "runs");
     }
 
-    [Fact]
+    [Fact, Lane(Lane.Alone)]
     public async Task A_scientist_sees_drift_and_suspends_the_fraud_model()
     {
         await EnsureSuspendedFraudModelAsync();

@@ -12,7 +12,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>A shop's first steps on an empty system. They are one test because each builds on the last.</summary>
-[Trait("Category", "System")]
+[Trait("Length", "Long")]
 public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
 {
     private const int Receipts = 600;

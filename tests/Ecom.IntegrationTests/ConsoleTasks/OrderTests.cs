@@ -11,7 +11,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>Looking up what led to an order, and what became of it.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Fraud)]
 public sealed class OrderTests(DemoShop shop)
 {
     private readonly TestCustomers _customers = new(shop);

@@ -9,7 +9,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>An administrator decides who uses the console.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.People)]
 public sealed class PeopleTests(DemoShop shop)
 {
     private readonly string _email = $"{DemoShop.NewId("ann")}@shop.example";

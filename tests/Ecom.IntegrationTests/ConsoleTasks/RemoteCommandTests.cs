@@ -13,7 +13,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>Runs the command outside a checkout, with only its variables, through a proxy with path prefixes.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Alone)]
 public sealed class RemoteCommandTests(DemoShop shop) : IAsyncLifetime
 {
     private static readonly HttpClient _http = new();

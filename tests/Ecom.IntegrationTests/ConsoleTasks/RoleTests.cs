@@ -7,7 +7,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>Walks the operations of all services, to check who may use them and that changes are audited.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.People)]
 public sealed partial class RoleTests(DemoShop shop)
 {
     // Whose job an operation is. The first rule that matches "service METHOD path" counts. An administrator may do

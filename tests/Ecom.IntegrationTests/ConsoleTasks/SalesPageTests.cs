@@ -6,7 +6,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>The pages Today and Sales.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Planning)]
 public sealed class SalesPageTests(DemoShop shop)
 {
     // No test changes the campaign, so they share it.

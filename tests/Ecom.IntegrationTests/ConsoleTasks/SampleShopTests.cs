@@ -11,7 +11,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>The storefront that the demo opens.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Recommendations)]
 public sealed class SampleShopTests(DemoShop shop) : IDisposable
 {
     private readonly HttpClient _http =

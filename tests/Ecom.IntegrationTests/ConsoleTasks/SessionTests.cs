@@ -14,7 +14,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>How a sign-in starts, lasts and ends.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.People)]
 public sealed class SessionTests(DemoShop shop)
 {
     private const string NewPassword = "another long password";

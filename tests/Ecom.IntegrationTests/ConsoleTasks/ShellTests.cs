@@ -7,7 +7,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>The navigation around all pages.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Recommendations)]
 public sealed class ShellTests(DemoShop shop)
 {
     [Theory]

@@ -47,13 +47,15 @@ public sealed partial class SignInForms : IDisposable
     }
 
     /// <summary>Gives a browser the session.</summary>
-    public Task CopyToAsync(IPage page) => page.Context.AddCookiesAsync(Cookies.GetAllCookies().Select(
+    public Task CopyToAsync(IPage page) => page.Context.AddCookiesAsync(GetBrowserCookies());
+
+    public Microsoft.Playwright.Cookie[] GetBrowserCookies() => [.. Cookies.GetAllCookies().Select(
         cookie => new Microsoft.Playwright.Cookie
         {
             Name = cookie.Name,
             Value = cookie.Value,
             Url = Http.BaseAddress!.AbsoluteUri,
-        }));
+        })];
 
     public void Dispose() => Http.Dispose();
 

@@ -10,7 +10,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>Signs in through npm's oidc-provider.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.People)]
 public sealed class SingleSignOnTests(DemoShop shop) : IAsyncLifetime
 {
     private readonly OwnConsole _console = new(shop);

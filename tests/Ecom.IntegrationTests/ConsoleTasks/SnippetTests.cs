@@ -14,7 +14,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>The snippets that the console creates, in pages that stand in for a shop's.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.People)]
 public sealed partial class SnippetTests(DemoShop shop) : IAsyncLifetime
 {
     // What Shopify gives a custom pixel.

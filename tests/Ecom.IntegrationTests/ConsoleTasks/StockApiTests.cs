@@ -7,7 +7,7 @@ using static Ecom.IntegrationTests.ConsoleTasks.StockedProducts;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>The forecasting operations behind the stock pages.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Planning)]
 public sealed class StockApiTests(DemoShop shop)
 {
     private readonly ShopApi _planner = shop.As(Roles.Planner, 3);

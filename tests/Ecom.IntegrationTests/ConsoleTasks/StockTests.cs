@@ -9,7 +9,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>The everyday tasks of a planner.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Planning)]
 public sealed class StockTests(DemoShop shop)
 {
     private const string Markup = "<img src=x> sale";

@@ -11,7 +11,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>An operator repairs rejected events and failed messages.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Fraud)]
 public sealed class SystemRepairTests(DemoShop shop)
 {
     private const string Queue = "fraud-order-placed";

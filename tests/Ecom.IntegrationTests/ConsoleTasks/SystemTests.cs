@@ -9,10 +9,10 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>An operator checks the health and the metrics of the services.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Fraud)]
 public sealed class SystemTests(DemoShop shop)
 {
-    [Fact]
+    [Fact, Lane(Lane.Alone)]
     public async Task The_status_page_puts_trouble_first_and_folds_healthy_queues()
     {
         await SystemRepairTests.RejectAsync(shop);
@@ -32,7 +32,7 @@ public sealed class SystemTests(DemoShop shop)
         await Expect(tab.Card("Reasons")).ToBeVisibleAsync();
     }
 
-    [Fact]
+    [Fact, Lane(Lane.Alone)]
     public async Task A_rebuild_is_started_and_recorded()
     {
         await using var tab = await shop.OpenAsync(Roles.Ops, "/system");

@@ -10,7 +10,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>An operator finds and reads traces.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.People)]
 public sealed class SystemTraceTests(DemoShop shop)
 {
     internal const string Customer = "traced-customer";

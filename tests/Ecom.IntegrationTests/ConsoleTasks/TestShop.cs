@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Security.Claims;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
@@ -14,7 +15,7 @@ namespace Ecom.IntegrationTests.ConsoleTasks;
 /// <param name="keptFolder">A folder in which the shop keeps running between test runs, or null.</param>
 public abstract class TestShop(string folderName, string? keptFolder) : IAsyncLifetime
 {
-    private readonly Dictionary<string, string> _signIns = [];
+    private readonly ConcurrentDictionary<string, Lazy<Task<Cookie[]>>> _signIns = [];
     private IPlaywright _playwright = null!;
     private TokenIssuer _tokens = null!;
 
@@ -24,8 +25,24 @@ public abstract class TestShop(string folderName, string? keptFolder) : IAsyncLi
 
     public Uri Console => GetAddress("console");
 
+    /// <summary>Blank pages of earlier tests, which have the console's scripts and styles in their caches.</summary>
+    internal ConcurrentStack<IPage> IdlePages { get; } = [];
+
     internal InstanceDirectory Instance { get; } =
         new(keptFolder ?? Path.Combine(Repository.OwnTestInstances, folderName));
+
+    protected static IReadOnlyDictionary<string, string> Settings { get; } = new Dictionary<string, string>
+    {
+        ["Analytics__PeerTimeout"] = "00:01:00",
+        ["Console__LoginsPerMinute"] = "1000",
+        ["Fraud__Model__CheckInterval"] = "00:00:05",
+        ["Fraud__RedisTimeout"] = "00:01:00",
+        ["Fraud__Webhooks__AllowLoopback"] = "true",
+        ["Ingestion__Connectors__Network__AllowLoopback"] = "true",
+        ["Profiling__Webhooks__AllowLoopback"] = "true",
+        ["Recommendation__RedisTimeout"] = "00:01:00",
+        ["Training__LowPriority"] = "false",
+    };
 
     /// <summary>Returns the name under which services record a test user.</summary>
     public static string GetName(string role, int number = 1) => $"{role}{number}@shop.example";
@@ -68,7 +85,7 @@ public abstract class TestShop(string folderName, string? keptFolder) : IAsyncLi
 
         if (keptFolder is null)
         {
-            await EcomSystem.RemoveAsync(Instance.Root, default);
+            await RemoveAsync();
         }
     }
 
@@ -79,13 +96,9 @@ public abstract class TestShop(string folderName, string? keptFolder) : IAsyncLi
     public async Task<ConsoleTab> OpenAsync(string role, string path, int number = 1)
     {
         var name = GetName(role, number);
-        var tab = await ConsoleTab.OpenAsync(this, _signIns.GetValueOrDefault(name));
-        if (!_signIns.ContainsKey(name))
-        {
-            await SignInAsync(tab.Page, role, name);
-            _signIns[name] = await tab.Page.Context.StorageStateAsync();
-        }
-
+        var cookies = await _signIns.GetOrAdd(name, _ => new(() => SignInAsync(role, name))).Value;
+        var tab = await ConsoleTab.OpenAsync(this);
+        await tab.Page.Context.AddCookiesAsync(cookies);
         await tab.GoToAsync(path);
         return tab;
     }
@@ -118,7 +131,7 @@ public abstract class TestShop(string folderName, string? keptFolder) : IAsyncLi
     }
 
     // A shop that is kept between runs already has the person.
-    private async Task SignInAsync(IPage page, string role, string name)
+    private async Task<Cookie[]> SignInAsync(string role, string name)
     {
         using var forms = new SignInForms(Console);
         if (await forms.SignInAsync(name) != "/")
@@ -126,21 +139,10 @@ public abstract class TestShop(string folderName, string? keptFolder) : IAsyncLi
             await forms.SetPasswordAsync(await InviteAsync(name, role));
         }
 
-        await forms.CopyToAsync(page);
+        return forms.GetBrowserCookies();
     }
 
-    protected virtual async Task StartAsync()
-    {
-        var settings = new Dictionary<string, string>
-        {
-            ["Analytics__PeerTimeout"] = "00:01:00",
-            ["Console__LoginsPerMinute"] = "1000",
-            ["Fraud__Model__CheckInterval"] = "00:00:05",
-            ["Fraud__Webhooks__AllowLoopback"] = "true",
-            ["Ingestion__Connectors__Network__AllowLoopback"] = "true",
-            ["Profiling__Webhooks__AllowLoopback"] = "true",
-        };
-        await new EcomSystem(Instance).UpAsync(
-            new UpOptions { Built = true, OwnServers = true, Variables = settings }, _ => { }, default);
-    }
+    protected abstract Task StartAsync();
+
+    protected virtual Task RemoveAsync() => EcomSystem.RemoveAsync(Instance.Root, default);
 }

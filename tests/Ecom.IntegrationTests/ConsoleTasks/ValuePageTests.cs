@@ -10,7 +10,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>An owner reads what Ecom earned, and what work is waiting.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Planning)]
 public sealed partial class ValuePageTests(DemoShop shop)
 {
     private const string Experiment = "Similar products in the cart";

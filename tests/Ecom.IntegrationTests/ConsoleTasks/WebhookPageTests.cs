@@ -12,7 +12,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>An administrator connects another system by webhook.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Fraud)]
 public sealed class WebhookPageTests(DemoShop shop)
 {
     private readonly ConcurrentQueue<string?> _received = [];

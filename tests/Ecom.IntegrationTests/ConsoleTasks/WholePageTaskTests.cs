@@ -6,7 +6,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>People try a ranking, export a mailing and switch the control group on.</summary>
-[Collection(nameof(DemoShop))]
+[Collection(nameof(DemoShop)), Lane(Lane.Recommendations)]
 public sealed class WholePageTaskTests(DemoShop shop)
 {
     [Fact]

@@ -4,7 +4,6 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Destinations;
 
-[Trait("Category", "System")]
 public sealed class DestinationFailureTests(Backends backends) : DestinationFixture(backends)
 {
     [Fact]

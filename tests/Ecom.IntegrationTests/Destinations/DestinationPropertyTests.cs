@@ -8,7 +8,6 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Destinations;
 
-[Trait("Category", "System")]
 public sealed class DestinationPropertyTests(Backends backends) : DestinationFixture(backends)
 {
     private RecommendationHost _recommendation = null!;
@@ -30,7 +29,7 @@ public sealed class DestinationPropertyTests(Backends backends) : DestinationFix
         await WaitForValueAsync("c0", "ecom_product_1_name", "Product cup");
         await Task.WhenAll(Vendors.Select(tool => WaitForStatusAsync(tool, one => (int)one["rejectedUpdates"]! == 1)));
 
-        await JobCycle.WaitAsync<ProfileJob>(Service);
+        await JobCycle.RunAsync<ProfileJob>(Service);
         Array.ForEach(Vendors, tool => tool.Find("c9")!.RejectsUpdates = false);
         await ExecuteAsync("""
             update scorings set scored_at = now() + interval '1 day';

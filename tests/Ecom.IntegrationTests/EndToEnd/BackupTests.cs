@@ -4,6 +4,7 @@ using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Cli.Verify;
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Testing;
 using Npgsql;
 using StackExchange.Redis;
@@ -13,11 +14,9 @@ using Xunit.Abstractions;
 namespace Ecom.IntegrationTests.EndToEnd;
 
 /// <summary>Restores a shop from its backup on new servers after the old ones are lost.</summary>
-[Trait("Category", "System")]
+[Trait("Length", "Long")]
 public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
 {
-    private const int Kill = 9;
-
     private static readonly UpOptions _built = new() { Built = true, OwnServers = true };
 
     private readonly string _folder = Directory.CreateTempSubdirectory("ecom-").FullName;
@@ -33,7 +32,6 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
     public async Task Events_accepted_before_a_backup_under_load_are_restored_exactly_once()
     {
         var manifest = await BackUpUnderLoadAsync();
-        await EcomSystem.RemoveAsync(_lost.Root, default);
         await DamagedBackupsAreRejectedAsync();
         await AnInterruptedRestoreIsNotStartedAsync();
 
@@ -81,7 +79,6 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        await EcomSystem.RemoveAsync(_lost.Root, default);
         await EcomSystem.RemoveAsync(_fresh.Root, default);
         Directory.Delete(_folder, recursive: true);
     }
@@ -99,8 +96,8 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
 
     private async Task<BackupManifest> BackUpUnderLoadAsync()
     {
-        var system = new EcomSystem(_lost);
-        await system.UpAsync(_built, Log, default);
+        await using var system = new HostedSystem(_lost);
+        await system.StartAsync();
         var postgres = new PostgresServer(_lost, durable: true).ConnectionString;
         await CountTransactionsAsync(postgres);
         await EnableBiLoginAsync(postgres);
@@ -123,11 +120,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         var shop = SellAsync(selling.Token);
 
         // Their queues fill up, so the backup is taken with messages that no consumer has stored.
-        foreach (var service in new[] { "profiling", "forecasting", "analytics" })
-        {
-            await _lost.Processes.StopAsync(service, Kill, TimeSpan.Zero, default);
-        }
-
+        await system.StopAsync("profiling", "forecasting", "analytics");
         await Eventually.BeTrueAsync(() => Task.FromResult(Interlocked.Read(ref _sold) > 2_000));
         var files = new InstanceFiles(_lost);
         var full = new SystemBackup(files, postgres, TimeProvider.System) { FreeBytes = _ => 1_000 };

@@ -2,12 +2,10 @@ using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
-using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Cli.Training;
-using Ecom.Import.Sending;
-using Ecom.Simulator;
+using Ecom.IntegrationTests.ConsoleTasks;
 using Ecom.Testing;
 using Xunit;
 using Xunit.Abstractions;
@@ -19,19 +17,14 @@ namespace Ecom.IntegrationTests.EndToEnd;
 /// that the page shows. The quick start runs first, because other pages use its product, customer and payment.
 /// </summary>
 [Trait("Length", "Long")]
-public sealed class ManualTests(ITestOutputHelper output) : IAsyncLifetime
+[Collection(nameof(DemoShop)), Lane(Lane.Last)]
+public sealed class ManualTests(DemoShop shop, ITestOutputHelper output)
 {
     private const string QuickStart = "docs/start/quickstart.md";
 
     // Stops at an unset variable, and makes curl print the status line.
     private const string Prelude =
         """set -eu; curl() { command curl --silent --show-error --include --noproxy '*' --max-time 100 "$@"; }""";
-
-    private readonly InstanceDirectory _instance = new(Path.Combine(Repository.OwnTestInstances, "manual"));
-
-    public Task InitializeAsync() => Task.CompletedTask;
-
-    public Task DisposeAsync() => EcomSystem.RemoveAsync(_instance.Root, default);
 
     [Fact]
     public async Task Every_request_of_the_manual_gets_the_response_that_its_page_shows()
@@ -48,35 +41,23 @@ public sealed class ManualTests(ITestOutputHelper output) : IAsyncLifetime
             page => ManualExample.Parse(page, File.ReadAllText(Path.Combine(Repository.Root, page))).ToArray());
         Assert.NotEmpty(examples[QuickStart]);
 
-        await StartShopAsync();
+        await PrepareShopAsync();
 
         await Assert.AllAsync(pages, page => RunPageAsync(examples[page]));
     }
 
-    private async Task StartShopAsync()
+    private async Task PrepareShopAsync()
     {
-        // A page promotes the model that it trains, which fails if that has already happened automatically.
-        var settings = new Dictionary<string, string>
-        {
-            ["Training__AutoPromote"] = "false",
-            ["Fraud__Webhooks__AllowLoopback"] = "true",
-        };
-        await new EcomSystem(_instance).UpAsync(
-            new UpOptions { Built = true, OwnServers = true, Variables = settings }, Log, default);
-        using var client = new SystemClient(_instance);
-        var gateway = IngestionGateway.Connect(
-            client.Address("ingestion"), ApiKeyFile.Read(_instance)["simulator"], TimeProvider.System);
-        var simulation = new SimulationRun(gateway, TimeProvider.System, _instance.Root);
-        await simulation.LoadHistoryAsync(new ShopOptions { Customers = 150 }, rate: 0, (_, _, _) => { }, default);
+        const string Model = "/v1/models/recommendation";
+        using var client = new SystemClient(shop.Instance);
         await client.PostAsync("ingestion", "/v1/batch", new { batch = CreateOrdersAtTwoPrices() }, default);
         await new Backlog(client).DrainAsync(Log, default);
-        await new TrainingRuns(client, "manual").RunAsync([new("item-knn"), new("segments")], Log, default);
-        var first = new { version = 1, reason = "first version" };
-        await client.PostAsync("training", "/v1/models/recommendation/promote", first, default);
-        await client.PostAsync("training", "/v1/models/segments/promote", first, default);
         await new FirstDecisions(client).PrepareAsync(Log, default);
-        await new DemoStory(client, TimeProvider.System).AddAsync(default);
-        await DemoLists.AddAsync(client, TimeProvider.System, default);
+
+        // A page promotes the model that it trains, which must not happen automatically. A rollback pauses that.
+        var first = new { version = 1, immediate = true, reason = "A trial" };
+        await client.PostAsync("training", $"{Model}/promote", first, default);
+        await client.PostAsync("training", $"{Model}/rollback", new { first.reason }, default);
     }
 
     // Price advice needs sales at different prices. Whether the simulated shop has enough of them depends on the date.
@@ -103,9 +84,9 @@ public sealed class ManualTests(ITestOutputHelper output) : IAsyncLifetime
     {
         var variables = ServiceDefinition.All.ToDictionary(
             service => ToVariable(service.Name),
-            service => ServiceEnvironment.GetAddress(_instance, service).AbsoluteUri.TrimEnd('/'));
+            service => shop.GetAddress(service.Name).AbsoluteUri.TrimEnd('/'));
         variables["WEBHOOK_URL"] = $"{variables["CONSOLE"]}/webhook";
-        foreach (var (client, key) in ApiKeyFile.Read(_instance))
+        foreach (var (client, key) in ApiKeyFile.Read(shop.Instance))
         {
             variables[$"{ToVariable(client)}_KEY"] = key;
         }

@@ -24,7 +24,6 @@ public sealed partial class ModelFlowTests
     private int _sent;
 
     [Fact]
-    [Trait("Category", "System")]
     public async Task Drift_renews_the_model_broken_tracking_stops_training_and_a_bad_version_is_rolled_back()
     {
         await SendCatalogueAsync();
@@ -55,7 +54,7 @@ public sealed partial class ModelFlowTests
         var forced = await RollOutAsync(version: 3);
         Assert.Equal("rolled-back", (string?)forced["state"]);
         await WaitAsync(_training, $"{Model}/champion", champion => (int)champion["version"]! == 2);
-        await JobCycle.WaitAsync<CurrentModel>(_recommendation);
+        await JobCycle.RunAsync<CurrentModel>(_recommendation);
         Assert.All(await VisitAsync(), shown => Assert.Equal(2, shown.Model!.Version));
 
         string[] expected =

@@ -13,7 +13,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.FeatureStore;
 
 /// <summary>Tests how events are stored in history.</summary>
-public sealed class EventRowTests(FeatureStoreFixture fixture) : IClassFixture<FeatureStoreFixture>
+[Collection(nameof(FeatureStoreFixture))]
+public sealed class EventRowTests(FeatureStoreFixture fixture)
 {
     private static readonly DateTimeOffset _now = FeatureStoreFixture.Now;
 

@@ -81,3 +81,7 @@ public sealed class FeatureStoreFixture : IAsyncLifetime
         public override DateTimeOffset GetUtcNow() => Now;
     }
 }
+
+/// <summary>The classes that share one <see cref="FeatureStoreFixture"/>. Each test uses ids of its own.</summary>
+[CollectionDefinition(nameof(FeatureStoreFixture))]
+public sealed class SharedFeatureStoreFixture : ICollectionFixture<FeatureStoreFixture>;

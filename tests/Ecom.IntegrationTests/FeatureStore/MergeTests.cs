@@ -23,7 +23,7 @@ public sealed class MergeTests(FeatureStoreFixture fixture) : IClassFixture<Feat
                 person.Messages(person.Ids.Select(id => ShopMessages.Payment(person.At, id, person.Arrival, "d"))));
         }
 
-        await JobCycle.WaitAsync(fixture.First.Services.GetRequiredService<CustomerIdCache>());
+        await JobCycle.RunAsync(fixture.First.Services.GetRequiredService<CustomerIdCache>());
         await AssertOnlineAsync(people);
         Assert.Equal(["backward-current 4", "forward-current 4"], await ReadRowsAsync(new { entity = "customer", at }));
 

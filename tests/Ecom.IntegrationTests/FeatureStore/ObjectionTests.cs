@@ -6,7 +6,8 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-public sealed class ObjectionTests(FeatureStoreFixture fixture) : IClassFixture<FeatureStoreFixture>
+[Collection(nameof(FeatureStoreFixture))]
+public sealed class ObjectionTests(FeatureStoreFixture fixture)
 {
     private static readonly DateTimeOffset _start = FeatureStoreFixture.Now.AddDays(-2);
 

@@ -29,7 +29,7 @@ public sealed class RedisEvictionTests(Backends backends) : RedisLossFixture(bac
         await Eventually.BeTrueAsync(IsDegradedAsync);
         await WarnsAsync("Redis has evicted keys, and the rebuild is waiting for memory. Raise maxmemory.");
         await paused.EndAsync();
-        await JobCycle.WaitAsync<HistoryRebuild>(Store);
+        await JobCycle.RunAsync<HistoryRebuild>(Store);
         Assert.Null(Store.Services.GetRequiredService<Generations>().Building);
 
         await _redis.ExecuteAsync("CONFIG", "SET", "maxmemory", "1gb");

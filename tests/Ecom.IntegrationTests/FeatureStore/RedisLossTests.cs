@@ -335,6 +335,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     private async Task PositionAsync()
     {
         var last = await ScalarAsync("select last_value from positions");
+        await JobCycle.RunAsync(Store.Services.GetRequiredService<GenerationCheckpoints>());
         await using var redis = await ConnectAsync();
         await Eventually.ReadAsync(
             async () => (string?)await redis.GetDatabase().StringGetAsync(

@@ -9,7 +9,8 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-public sealed class SharedBrowserTests(FeatureStoreFixture fixture) : IClassFixture<FeatureStoreFixture>
+[Collection(nameof(FeatureStoreFixture))]
+public sealed class SharedBrowserTests(FeatureStoreFixture fixture)
 {
     [Theory]
     [InlineData("forward", 2)]

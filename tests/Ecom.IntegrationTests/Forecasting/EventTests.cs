@@ -24,8 +24,7 @@ public sealed class EventTests(Backends backends) : IClassFixture<Backends>, IAs
 
     public async Task InitializeAsync()
     {
-        _running = await StartAsync(backends);
-        await Shop.RestartAsync("Forecasting:RefreshInterval", "30.00:00:00");
+        _running = await StartAsync(backends, more: ("Forecasting:RefreshInterval", "30.00:00:00"));
         foreach (var (product, category) in new[] { ("tea", "Drinks / Tea"), ("cola", "Drinks"), ("pen", "Office") })
         {
             await Shop.PublishAsync(Shop.Product(product, stock: 100) with

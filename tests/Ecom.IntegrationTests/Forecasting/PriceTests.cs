@@ -26,8 +26,7 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
 
     public async Task InitializeAsync()
     {
-        _running = await StartAsync(backends);
-        await Shop.RestartAsync("Forecasting:RefreshInterval", "30.00:00:00");
+        _running = await StartAsync(backends, more: ("Forecasting:RefreshInterval", "30.00:00:00"));
         await Task.WhenAll(Enumerable.Range(0, Days).SelectMany(SoldOn).Select(Shop.PublishAsync));
 
         await Eventually.BeTrueAsync(async () => await Shop.CountAsync("order_lines") == _unitsByProduct.Count * Days);

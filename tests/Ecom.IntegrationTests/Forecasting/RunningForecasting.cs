@@ -5,6 +5,7 @@ using Ecom.Contracts;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Forecasting;
+using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Reorders;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -125,6 +126,7 @@ internal sealed class RunningForecasting : IAsyncDisposable
     {
         await PassAsync(0);
         using var run = await Service.CreateClient("ops").PostAsync("/v1/forecast-runs", null);
+        await JobCycle.RunAsync<ForecastJob>(Service);
         await PassAsync(0);
     }
 

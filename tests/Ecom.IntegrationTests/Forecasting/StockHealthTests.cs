@@ -11,8 +11,7 @@ public sealed class StockHealthTests(Backends backends) : IClassFixture<Backends
     [Fact]
     public async Task The_worst_stock_is_listed_first_and_the_export_keeps_text_as_text()
     {
-        await using var shop = await StartAsync(backends);
-        await shop.RestartAsync("Forecasting:RefreshInterval", "30.00:00:00");
+        await using var shop = await StartAsync(backends, more: ("Forecasting:RefreshInterval", "30.00:00:00"));
         string[] selling = ["gone", "leaves", "little", "much", "well"];
         foreach (var product in selling)
         {

@@ -57,7 +57,7 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
                 (await client.PostAsJsonAsync("/v1/assess", payment)).EnsureSuccessStatusCode();
             }
 
-            await JobCycle.WaitAsync<AlertRelayJob>(second);
+            await JobCycle.RunAsync<AlertRelayJob>(second);
             Assert.Empty(await team.ReadAsync(second));
         }
 

@@ -61,7 +61,7 @@ public sealed class CounterTests(DefaultFixture fixture) : IClassFixture<Default
         Assert.Equal(("old-3", "Review"), ((string?)sample["paymentId"], (string?)sample["wouldBe"]));
 
         await _admin.CallAsync("POST rules/shared/versions/1/activate");
-        await JobCycle.WaitAsync(Get<CurrentRules>());
+        await JobCycle.RunAsync(Get<CurrentRules>());
         var decision = await PayAsync("old-4", "dan", "OLD");
 
         Assert.Equal((3, 15_000, 1), Read(decision));

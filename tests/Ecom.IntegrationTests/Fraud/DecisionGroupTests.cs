@@ -11,7 +11,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Fraud;
 
 /// <summary>Concurrent payments are decided in a batch, with the same results as if each had arrived alone.</summary>
-public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<FraudFixture>
+[Collection(nameof(FraudFixture))]
+public sealed class DecisionGroupTests(FraudFixture fixture)
 {
     private readonly DateTimeOffset _now = TimeProvider.System.GetUtcNow().AddMinutes(-30);
 

@@ -126,3 +126,11 @@ public sealed class DefaultFixture : FraudFixture
 {
     protected override Dictionary<string, string?> Settings { get; } = [];
 }
+
+/// <summary>The classes that share one <see cref="FraudFixture"/>. Each test uses ids of its own.</summary>
+[CollectionDefinition(nameof(FraudFixture))]
+public sealed class SharedFraudFixture : ICollectionFixture<FraudFixture>;
+
+/// <summary>The classes that share one <see cref="DefaultFixture"/>. Each test uses ids of its own.</summary>
+[CollectionDefinition(nameof(DefaultFixture))]
+public sealed class SharedDefaultFixture : ICollectionFixture<DefaultFixture>;

@@ -5,7 +5,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Fraud;
 
 /// <summary>Tests overlapping reads of the generations.</summary>
-public sealed class GenerationReadingTests(FraudFixture fixture) : IClassFixture<FraudFixture>
+[Collection(nameof(FraudFixture))]
+public sealed class GenerationReadingTests(FraudFixture fixture)
 {
     [Theory]
     [InlineData(1, true)]

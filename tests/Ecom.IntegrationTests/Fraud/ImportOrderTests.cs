@@ -112,7 +112,7 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
         await PublishAsync([Payment("lost", "lost", -30)]);
         await AgeAsync(hours: 2, "true");
 
-        await JobCycle.WaitAsync<ImportJob>(fixture.First, fixture.Second);
+        await JobCycle.RunAsync<ImportJob>(fixture.First, fixture.Second);
         await QueryAsync<int>("update generations set lost_at = null; select 1");
         await WaitUntilAsync(waiting: 0);
 

@@ -213,7 +213,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
             Fraud = true,
             KnownAt = Payment("wait", 0).AttemptedAt.AddHours(1),
         }));
-        await JobCycle.WaitAsync<LabelJob>(fixture.First, fixture.Second);
+        await JobCycle.RunAsync<LabelJob>(fixture.First, fixture.Second);
         Assert.Equal(
             1, await ScalarAsync("select count(*) from labels where payment_id = 'wait-0' and counted is null"));
 

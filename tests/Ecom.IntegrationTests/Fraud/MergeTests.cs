@@ -31,14 +31,14 @@ public sealed class MergeTests(DefaultFixture fixture) : IClassFixture<DefaultFi
 
         await PostAsync("lists", new { name = "banned", entity = "customer", action = "Block", description = "No." });
         await PostAsync("lists/banned/entries", new { value = _person.Former, reason = "Chargebacks" });
-        await JobCycle.WaitAsync(Get<CurrentRules>());
+        await JobCycle.RunAsync(Get<CurrentRules>());
         Assert.Single((await GetAsync("rings"))["items"]!.AsArray());
 
         await fixture.PublishAsync(Guid.NewGuid(), _person.Merge(_person.Former, _person.Current));
         await fixture.PublishAsync(Guid.NewGuid(), _person.Merge(_person.Guest, _person.Former));
         await Eventually.ReadAsync(() => ReadAsync($"customer/{_person.Guest}", "payments_365d"), count => count == 3);
         await Get<FeatureWriter>().RecordAsync(order.EventId, ShopEvents.From(order), default);
-        await JobCycle.WaitAsync(Get<CurrentRules>());
+        await JobCycle.RunAsync(Get<CurrentRules>());
         var late = await PayAsync("late", _person.Guest);
 
         Assert.Equal((_person.Current, FraudDecision.Block), (late.CustomerId, late.Action));

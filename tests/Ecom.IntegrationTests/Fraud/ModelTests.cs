@@ -184,8 +184,8 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
         await FallbackAsync("Not before Monday.");
         Assert.Equal(HttpStatusCode.NoContent, await PostAsync("resume", 501, "The change is meant."));
         await FallbackAsync(null);
-        await JobCycle.WaitAsync<ModelJob>(fixture.First, fixture.Second);
-        await JobCycle.WaitAsync<CurrentModels>(fixture.First);
+        await JobCycle.RunAsync<ModelJob>(fixture.First, fixture.Second);
+        await JobCycle.RunAsync<CurrentModels>(fixture.First);
         Assert.Null(Models(fixture.First).Fallback);
     }
 
@@ -215,7 +215,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
         await fixture.PromoteAsync(602, model: null, TimeProvider.System.GetUtcNow());
         await Eventually.BeTrueAsync(async () => await ScalarAsync(
             "select version from model_roles where role = 'champion'") == 602);
-        await JobCycle.WaitAsync<CurrentModels>(fixture.First);
+        await JobCycle.RunAsync<CurrentModels>(fixture.First);
 
         Assert.Equal(601, (await DecideAsync("lost-1", Suspicious)).Prediction!.Version);
 
@@ -226,7 +226,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
         await fixture.PromoteAsync(604, model: null, TimeProvider.System.GetUtcNow());
         await Eventually.BeTrueAsync(async () => await ScalarAsync(
             "select version from model_roles where role = 'champion'") == 604);
-        await JobCycle.WaitAsync<CurrentModels>(fixture.First);
+        await JobCycle.RunAsync<CurrentModels>(fixture.First);
         Assert.Equal("Wrong.", (await DecideAsync("lost-2", Suspicious)).Fallback);
         var models = await _client.GetFromJsonAsync<JsonElement>("/v1/models");
         Assert.Equal(JsonValueKind.Null, models.GetProperty("champion").GetProperty("learntTo").ValueKind);

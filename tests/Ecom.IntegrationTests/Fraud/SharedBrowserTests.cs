@@ -12,7 +12,8 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-public sealed class SharedBrowserTests(DefaultFixture fixture) : IClassFixture<DefaultFixture>
+[Collection(nameof(DefaultFixture))]
+public sealed class SharedBrowserTests(DefaultFixture fixture)
 {
     private readonly HttpClient _client = fixture.First.CreateClient("admin");
 

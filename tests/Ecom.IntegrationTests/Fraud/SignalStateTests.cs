@@ -19,7 +19,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Fraud;
 
 /// <summary>Tests what the counts, known frauds and baselines store in Redis and PostgreSQL.</summary>
-public sealed class SignalStateTests(DefaultFixture fixture) : IClassFixture<DefaultFixture>
+[Collection(nameof(DefaultFixture))]
+public sealed class SignalStateTests(DefaultFixture fixture)
 {
     private readonly DateTimeOffset _now = TimeProvider.System.GetUtcNow();
 

@@ -96,7 +96,7 @@ public sealed partial class VerdictTests
         if (blocks)
         {
             await shop.PostAsync($"cases/{await shop.CloseAsync(other, Confirmed)}/block");
-            await JobCycle.WaitAsync(shop.First.Services.GetRequiredService<CurrentRules>());
+            await JobCycle.RunAsync(shop.First.Services.GetRequiredService<CurrentRules>());
         }
 
         Assert.Equal(result, await ReportAsync(waiting, _authenticated));

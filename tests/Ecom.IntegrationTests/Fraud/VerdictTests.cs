@@ -226,7 +226,7 @@ public sealed partial class VerdictTests(VerdictFixture shop) : IClassFixture<Ve
         await shop.PostAsync($"{path}/block", new { values = new JsonArray("own") }, 400);
         Assert.Equal(["blocked_devices_2 1"], Read(await shop.PostAsync($"{path}/block"), "list", "added"));
         Assert.Empty((await shop.PostAsync($"{path}/block")).AsArray());
-        await JobCycle.WaitAsync(shop.Second.Services.GetRequiredService<CurrentRules>());
+        await JobCycle.RunAsync(shop.Second.Services.GetRequiredService<CurrentRules>());
         Assert.False(await IsFlaggedAsync("none", victim, parcelShop));
 
         // A clearance does not override a block list.

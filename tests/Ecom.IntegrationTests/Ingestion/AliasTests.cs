@@ -3,7 +3,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Ingestion;
 
 /// <summary>An alias gives a customer the history of a browser, never that of another customer.</summary>
-public sealed class AliasTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
+[Collection(nameof(IngestionFixture))]
+public sealed class AliasTests(IngestionFixture ingestion)
 {
     [Theory]
     [InlineData("""{"type":"identify","userId":"ID","traits":{"country":"FR"}}""")]

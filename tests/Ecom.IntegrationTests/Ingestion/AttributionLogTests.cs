@@ -5,7 +5,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Ingestion;
 
 /// <summary>Campaigns, order details and search result counts are stored in the event log.</summary>
-public sealed class AttributionLogTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
+[Collection(nameof(IngestionFixture))]
+public sealed class AttributionLogTests(IngestionFixture ingestion)
 {
     [Fact]
     public async Task The_log_has_what_the_client_sends()
@@ -37,13 +38,13 @@ public sealed class AttributionLogTests(IngestionFixture ingestion) : IClassFixt
     {
         using var http = ingestion.Service.CreateClient("ingest");
         using var body = new StringContent("""
-            {"specversion":"1.0","id":"1","source":"/shop","type":"shop.page",
-             "data":{"userId":"cloud","url":"https://shop.example/?utm_medium=email","referrer":"https://b.example/"}}
+            {"specversion":"1.0","id":"campaign-1","source":"/shop","type":"shop.page",
+             "data":{"userId":"mailed","url":"https://shop.example/?utm_medium=email","referrer":"https://b.example/"}}
             """, null, "application/cloudevents+json");
 
         using var response = await http.PostAsync("/v1/events", body);
 
-        Assert.Equal("email b.example", await ReadAsync("cloud", "source.campaign.medium source.referrerHost"));
+        Assert.Equal("email b.example", await ReadAsync("mailed", "source.campaign.medium source.referrerHost"));
     }
 
     private async Task<string> ReadAsync(string customer, string paths)

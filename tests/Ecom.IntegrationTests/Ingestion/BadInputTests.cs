@@ -4,7 +4,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Ingestion;
 
 /// <summary>Each kind of invalid input gets its own status and problem details, and affects nothing else.</summary>
-public sealed class BadInputTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
+[Collection(nameof(IngestionFixture))]
+public sealed class BadInputTests(IngestionFixture ingestion)
 {
     [Theory]
     [InlineData("{")]

@@ -6,7 +6,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Ingestion;
 
 /// <summary>Tests bodies that are compressed, truncated, too large or in another encoding.</summary>
-public sealed class BodyTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
+[Collection(nameof(IngestionFixture))]
+public sealed class BodyTests(IngestionFixture ingestion)
 {
     private const string Key = "test-ingest";
 

@@ -4,7 +4,8 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-public sealed class BusinessKeyMigrationTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
+[Collection(nameof(IngestionFixture))]
+public sealed class BusinessKeyMigrationTests(IngestionFixture ingestion)
 {
     private const string Refund = """
         {"event":"Order Refunded","messageId":"ID","userId":"u","properties":{"refund_id":"r-1","total":1}}

@@ -3,7 +3,8 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-public sealed class ClientTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
+[Collection(nameof(IngestionFixture))]
+public sealed class ClientTests(IngestionFixture ingestion)
 {
     [Fact]
     public async Task A_storefront_gets_typed_results()

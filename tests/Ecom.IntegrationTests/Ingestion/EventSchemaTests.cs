@@ -5,7 +5,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Ingestion;
 
 /// <summary>A client generated from the OpenAPI document has types for events.</summary>
-public sealed class EventSchemaTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
+[Collection(nameof(IngestionFixture))]
+public sealed class EventSchemaTests(IngestionFixture ingestion)
 {
     [Theory]
     [InlineData("/v1/batch", "SentBatch", "batch")]

@@ -4,7 +4,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Ingestion;
 
 /// <summary>Events in Google's format and as CloudEvents.</summary>
-public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
+[Collection(nameof(IngestionFixture))]
+public sealed class FormatTests(IngestionFixture ingestion)
 {
     private const string Key = "test-ingest";
     private const string Google = $"/mp/collect?measurement_id=G-1&api_secret={Key}";

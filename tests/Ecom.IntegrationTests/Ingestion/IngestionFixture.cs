@@ -165,3 +165,7 @@ public sealed record Reply(int Status, string? MediaType, HttpResponseHeaders He
 
     public string? GetReason(int index) => Result(index).GetProperty("reason").GetString();
 }
+
+/// <summary>The classes that share one <see cref="IngestionFixture"/>. Each test uses ids of its own.</summary>
+[CollectionDefinition(nameof(IngestionFixture))]
+public sealed class SharedIngestionFixture : ICollectionFixture<IngestionFixture>;

@@ -6,7 +6,8 @@ namespace Ecom.IntegrationTests.Ingestion;
 /// <summary>
 /// Tests requests as the Segment and RudderStack libraries send them when configured with only an address and a key.
 /// </summary>
-public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
+[Collection(nameof(IngestionFixture))]
+public sealed class LibraryTests(IngestionFixture ingestion)
 {
     private const string Key = "test-ingest";
 

@@ -5,7 +5,8 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-public sealed class LogContinuationTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
+[Collection(nameof(IngestionFixture))]
+public sealed class LogContinuationTests(IngestionFixture ingestion)
 {
     [Fact]
     public async Task A_log_restored_with_higher_transaction_ids_is_readable_and_continues_after_its_cursors()

@@ -6,7 +6,8 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-public sealed class TracedEventsTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
+[Collection(nameof(IngestionFixture))]
+public sealed class TracedEventsTests(IngestionFixture ingestion)
 {
     private const int Sent = 12;
 

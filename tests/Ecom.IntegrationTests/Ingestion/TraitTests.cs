@@ -5,7 +5,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Ingestion;
 
 /// <summary>Customer traits are stored and exported, and dropped ones are reported.</summary>
-public sealed class TraitTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
+[Collection(nameof(IngestionFixture))]
+public sealed class TraitTests(IngestionFixture ingestion)
 {
     [Fact]
     public async Task Traits_and_consents_reach_log_and_export_and_the_response_lists_dropped_ones()

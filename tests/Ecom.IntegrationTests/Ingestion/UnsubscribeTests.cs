@@ -2,7 +2,8 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-public sealed class UnsubscribeTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
+[Collection(nameof(IngestionFixture))]
+public sealed class UnsubscribeTests(IngestionFixture ingestion)
 {
     [Theory]
     [InlineData("userId", "null", "marketing")]

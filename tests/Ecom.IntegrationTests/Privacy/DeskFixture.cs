@@ -1,16 +1,10 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using Ecom.Analytics;
 using Ecom.Client;
-using Ecom.FeatureStore;
-using Ecom.Fraud;
 using Ecom.Hosting.Keys;
-using Ecom.Ingestion;
-using Ecom.Profiling;
-using Ecom.Recommendation;
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -20,16 +14,8 @@ namespace Ecom.IntegrationTests.Privacy;
 /// <summary>The six services that store personal data, with the key file of an earlier release.</summary>
 public sealed class DeskFixture : IAsyncLifetime, IDisposable
 {
-    private static readonly Dictionary<string, (Action<WebApplicationBuilder> Add, Action<WebApplication> Map)> _all =
-        new()
-        {
-            ["ingestion"] = (builder => builder.AddIngestion(), app => app.MapIngestion()),
-            ["feature-store"] = (builder => builder.AddFeatureStore(), app => app.MapFeatureStore()),
-            ["recommendation"] = (builder => builder.AddRecommendation(), app => app.MapRecommendation()),
-            ["profiling"] = (builder => builder.AddProfiling(), app => app.MapProfiling()),
-            ["fraud"] = (builder => builder.AddFraud(), app => app.MapFraud()),
-            ["analytics"] = (builder => builder.AddAnalytics(), app => app.MapAnalytics()),
-        };
+    private static readonly string[] _all =
+        ["ingestion", "feature-store", "recommendation", "profiling", "fraud", "analytics"];
 
     private readonly Backends _backends = new();
     private readonly KeyFile _keys = new();
@@ -53,7 +39,7 @@ public sealed class DeskFixture : IAsyncLifetime, IDisposable
         }
 
         var (broker, redis) = (await _backends.CreateVirtualHostAsync(), await _backends.CreateRedisDatabaseAsync());
-        foreach (var name in _all.Keys)
+        foreach (var name in _all)
         {
             var database = await _backends.CreateDatabaseAsync(name.Replace('-', '_'));
             _settings[name] = new(StringComparer.OrdinalIgnoreCase)
@@ -69,7 +55,7 @@ public sealed class DeskFixture : IAsyncLifetime, IDisposable
             };
         }
 
-        await StartAsync([.. _all.Keys]);
+        await StartAsync(_all);
     }
 
     public async Task DisposeAsync()
@@ -87,7 +73,7 @@ public sealed class DeskFixture : IAsyncLifetime, IDisposable
     public async Task StartAsync(params string[] names)
     {
         var started = await Task.WhenAll(
-            names.Select(name => ServiceHost.StartAsync(_all[name].Add, _all[name].Map, _settings[name])));
+            names.Select(name => HostedSystem.StartServiceAsync(name, _settings[name])));
         foreach (var (name, host) in names.Zip(started))
         {
             Hosts[name] = host;
@@ -124,7 +110,7 @@ public sealed class DeskFixture : IAsyncLifetime, IDisposable
         var client = Client;
         var export = await Eventually.ReadAsync(
             () => client.ExportAsync(person),
-            one => _all.Keys.All(name =>
+            one => _all.All(name =>
                 $"{one.GetProperty("services").GetProperty(name)}".Contains(orderId, StringComparison.Ordinal)));
         return export.GetRawText();
     }

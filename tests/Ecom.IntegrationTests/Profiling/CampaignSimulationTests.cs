@@ -12,7 +12,7 @@ using Xunit.Abstractions;
 namespace Ecom.IntegrationTests.Profiling;
 
 /// <summary>The running service draws, measures and judges 1,000 campaigns that nobody sent.</summary>
-[Trait("Category", "System")]
+[Trait("Length", "Long")]
 public sealed class CampaignSimulationTests(Backends backends, ITestOutputHelper output) : ProfilingFixture(backends)
 {
     // On each of ten days, 15 % of the customers order. The amounts follow a Pareto distribution.

@@ -119,7 +119,7 @@ public sealed class EventConditionTests(Backends backends) : EventConditionFixtu
                     and xact_start < now() - interval '3 seconds'
                 """) > 0);
             Advance(45);
-            await JobCycle.WaitAsync<ProfileJob>(Service);
+            await JobCycle.RunAsync<ProfileJob>(Service);
             Assert.Equal(1, await CountAsync("audience_members"));
         }
 

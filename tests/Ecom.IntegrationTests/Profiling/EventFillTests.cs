@@ -16,7 +16,6 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 namespace Ecom.IntegrationTests.Profiling;
 
 /// <summary>After an upgrade, earlier events and the details of orders and products are read from the log.</summary>
-[Trait("Category", "System")]
 public sealed class EventFillTests(Backends backends) : EventConditionFixture(backends)
 {
     private readonly ConcurrentDictionary<string, LogPage> _pages = [];

@@ -38,7 +38,7 @@ public sealed class LongImportTests(Backends backends) : ProfilingFixture(backen
 
         await ReadProfileAsync("both", p => p.Orders == 2);
         await ReadProfileAsync("old", p => p is { Orders: 1, Views: 2 });
-        await JobCycle.WaitAsync<ProfileJob>(Service);
+        await JobCycle.RunAsync<ProfileJob>(Service);
         Assert.False(await IsBuiltAsync(redis, "old"));
     }
 

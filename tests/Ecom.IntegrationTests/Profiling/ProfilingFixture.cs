@@ -187,7 +187,7 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
     protected async Task DrainAsync()
     {
         await SettleAsync();
-        await JobCycle.WaitAsync<ProfileJob>(Service);
+        await JobCycle.RunAsync<ProfileJob>(Service);
         await _sentinel.WaitAsync(Service);
     }
 

@@ -14,7 +14,6 @@ using Xunit.Abstractions;
 namespace Ecom.IntegrationTests.Profiling;
 
 /// <summary>Sends raw events to ingestion, and compares the standard audiences with a recount of its log.</summary>
-[Trait("Category", "System")]
 public sealed class TemplateTests(Backends backends, IngestionFixture ingestion, ITestOutputHelper output)
     : ProfilingFixture(backends), IClassFixture<IngestionFixture>
 {

@@ -60,7 +60,7 @@ public sealed class FashionFixture : IAsyncLifetime
         await training;
         await Host.PublishAsync(await Training.ReceiveAsync<ModelPromoted>(_ => true));
         await Host.QueryAsync("placement=home", response => response.Model is not null);
-        await JobCycle.WaitAsync<CoPurchaseLists>(Host.Service);
+        await JobCycle.RunAsync<CoPurchaseLists>(Host.Service);
     }
 
     public async Task DisposeAsync()

@@ -8,7 +8,7 @@ using Xunit.Abstractions;
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Checks the lists of the fashion shop against its ground truth.</summary>
-[Trait("Category", "System")]
+[Trait("Length", "Long")]
 public sealed class FashionListTests : IClassFixture<FashionFixture>
 {
     private readonly FashionFixture _fashion;

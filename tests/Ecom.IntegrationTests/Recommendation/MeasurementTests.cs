@@ -46,12 +46,12 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
         // With too few responses, the measurement waits for more, for at most a day.
         await ServeAsync(shop, clock.Now, responses: 10, clicked: 1);
         clock.Now = _hour.AddHours(4).AddMinutes(35);
-        await JobCycle.WaitAsync<OutcomeJob>(shop.Service, second);
+        await JobCycle.RunAsync<OutcomeJob>(shop.Service, second);
         await sentinel.WaitAsync(shop.Service);
         Assert.Equal(2, heard.Count);
         clock.Now = _hour.AddHours(30);
         await Eventually.BeTrueAsync(() => Task.FromResult(heard.Count == 3));
-        await JobCycle.WaitAsync<OutcomeJob>(shop.Service, second);
+        await JobCycle.RunAsync<OutcomeJob>(shop.Service, second);
         await sentinel.WaitAsync(shop.Service);
 
         Assert.Equal([0.15, 0.015, 0.05], heard.Select(one => one.Metrics["clickThroughRate"]));

@@ -164,8 +164,8 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         _models!.Artefacts[sha] = artefact;
         await PublishAsync(ModelServer.Promotion(2, sha) with { PromotedAt = _now.AddSeconds(2) });
         await _messages.WaitAsync();
-        await JobCycle.WaitAsync<RefreshJob>(Service);
-        await JobCycle.WaitAsync<CurrentModel>(Service);
+        await JobCycle.RunAsync<RefreshJob>(Service);
+        await JobCycle.RunAsync<CurrentModel>(Service);
 
         await QueryAsync("anonymousId=v", a => a.Model is { Version: 1, Generation: 1 });
     }

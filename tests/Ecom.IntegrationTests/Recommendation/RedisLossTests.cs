@@ -101,7 +101,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         await _redis.EvictAsync("allkeys-lru");
 
         await Eventually.BeTrueAsync(() => Get<CurrentModel>().IsLost);
-        await JobCycle.WaitAsync<RefreshJob>(_host.Service);
+        await JobCycle.RunAsync<RefreshJob>(_host.Service);
         Assert.Null((await Get<GenerationStore>().ReadRequestedAsync(default))?.Epoch);
         await _redis.ExecuteAsync("CONFIG", "SET", "maxmemory", "0");
         await Eventually.BeTrueAsync(() => !Get<CurrentModel>().IsLost);

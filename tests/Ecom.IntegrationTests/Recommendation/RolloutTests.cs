@@ -81,7 +81,6 @@ public sealed class RolloutTests(Backends backends) : IClassFixture<Backends>, I
     }
 
     [Fact]
-    [Trait("Category", "System")]
     public async Task Groups_survive_a_new_replica_a_sign_in_a_refresh_and_the_loss_of_Redis()
     {
         await AddTrafficAsync();
@@ -99,7 +98,7 @@ public sealed class RolloutTests(Backends backends) : IClassFixture<Backends>, I
         await Eventually.BeTrueAsync(() => Current.Candidate?.Model.Generation.Number == 6);
 
         await using var replica = await _shop.StartReplicaAsync();
-        await JobCycle.WaitAsync<CurrentModel>(replica);
+        await JobCycle.RunAsync<CurrentModel>(replica);
         Assert.Equal(before, Describe(await VisitAsync(30, client: replica.CreateClient("read"))));
         await WaitForAsync("2/1 running");
 
@@ -108,7 +107,6 @@ public sealed class RolloutTests(Backends backends) : IClassFixture<Backends>, I
     }
 
     [Fact]
-    [Trait("Category", "System")]
     public async Task An_imported_customer_gets_lists_of_both_versions_and_is_erased_from_both()
     {
         await AddTrafficAsync();
@@ -133,7 +131,6 @@ public sealed class RolloutTests(Backends backends) : IClassFixture<Backends>, I
     }
 
     [Fact]
-    [Trait("Category", "System")]
     public async Task A_rollout_ends_by_hand_on_a_damaged_file_or_when_all_visitors_are_switched()
     {
         await AddTrafficAsync();
@@ -168,7 +165,6 @@ public sealed class RolloutTests(Backends backends) : IClassFixture<Backends>, I
     }
 
     [Fact]
-    [Trait("Category", "System")]
     public async Task An_upgraded_installation_starts_with_rollouts_off()
     {
         await using var connection = await _shop.ConnectAsync();
@@ -185,7 +181,6 @@ public sealed class RolloutTests(Backends backends) : IClassFixture<Backends>, I
     }
 
     [Fact]
-    [Trait("Category", "System")]
     public async Task A_rollback_drops_the_retrained_version_and_a_missing_file_is_not_retried_for_ever()
     {
         await AddTrafficAsync();
@@ -200,14 +195,13 @@ public sealed class RolloutTests(Backends backends) : IClassFixture<Backends>, I
         await WaitForAsync(past);
 
         await PromoteAsync(5, ModelServer.Promotion(5, new string('0', 64)));
-        await JobCycle.WaitAsync<RefreshJob>(_shop.Service);
+        await JobCycle.RunAsync<RefreshJob>(_shop.Service);
         await WaitForAsync(["5/1 waiting", .. past]);
         _clock.Now += TimeSpan.FromHours(1);
         await WaitForAsync(["5/1 rolled-back", .. past]);
     }
 
     [Fact]
-    [Trait("Category", "System")]
     public async Task A_promotion_that_a_replica_could_not_read_is_served_after_a_retry()
     {
         var generations = _shop.Service.Services.GetRequiredService<GenerationStore>();

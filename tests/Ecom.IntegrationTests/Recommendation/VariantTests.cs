@@ -108,7 +108,7 @@ public sealed class VariantTests(Backends backends) : IClassFixture<Backends>
             Interactions = [Act(InteractionKind.ProductViewed, "v", "tee", null, now)],
         });
         await host.ConsumedAsync();
-        await JobCycle.WaitAsync<CoPurchaseJob>(host.Service);
+        await JobCycle.RunAsync<CoPurchaseJob>(host.Service);
         await Task.WhenAll(tees.Select(tee => host.PublishAsync(tee with { Version = 2 })));
 
         await host.QueryAsync("placement=also-bought&productId=tee-S", list =>

@@ -68,9 +68,9 @@ public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAs
 
         await _database.ExecuteAsync("update leases set owner = 'other', expires_at = 'infinity'", null, default);
         await _leases.RenewAsync(LeasedJob.LeaseDuration);
-        await JobCycle.WaitAsync(job);
+        await JobCycle.RunAsync(job);
         var before = job.Runs;
-        await JobCycle.WaitAsync(job);
+        await JobCycle.RunAsync(job);
 
         Assert.Equal(before, job.Runs);
         Assert.Equal("other", await ReadAsync<string>("owner"));

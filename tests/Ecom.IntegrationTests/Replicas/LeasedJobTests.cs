@@ -23,7 +23,7 @@ public sealed class LeasedJobTests(Backends backends) : IClassFixture<Backends>
         await Eventually.BeTrueAsync(() => Task.FromResult(!log.Owners.IsEmpty));
         var owner = log.Owners.First();
         var holder = hosts.Single(host => host.Services.GetRequiredService<ServiceIdentity>().Instance == owner);
-        await JobCycle.WaitAsync<LongJob>(hosts.Single(host => host != holder));
+        await JobCycle.RunAsync<LongJob>(hosts.Single(host => host != holder));
         Assert.Single(log.Owners);
 
         await holder.DisposeAsync();
@@ -59,7 +59,7 @@ public sealed class LeasedJobTests(Backends backends) : IClassFixture<Backends>
         await Eventually.BeTrueAsync(() => Task.FromResult(job.Runs >= 3));
 
         // A job with a short interval shows when a further cycle would have come.
-        await JobCycle.WaitAsync<ProfileJob>(host);
+        await JobCycle.RunAsync<ProfileJob>(host);
 
         Assert.Equal(3, job.Runs);
     }

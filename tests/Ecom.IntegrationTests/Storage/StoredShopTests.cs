@@ -52,7 +52,7 @@ public sealed class StoredShopTests(IngestionFixture ingestion, Backends backend
 
         await Eventually.BeTrueAsync(() => GetShop(withoutFile).Country == "DE");
         Assert.Equal("New", GetShop(withoutFile).Name);
-        await JobCycle.WaitAsync<ShopPublisher>(withoutFile);
+        await JobCycle.RunAsync<ShopPublisher>(withoutFile);
         Assert.Contains("New", await File.ReadAllTextAsync($"{_folder}/current-shop.json"), StringComparison.Ordinal);
     }
 

@@ -66,7 +66,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
         Assert.True(await ScoreAsync(model, IndexOf(isFraud: true)) > 0.5);
         Assert.True(await ScoreAsync(model, IndexOf(isFraud: false)) < 0.1);
 
-        await JobCycle.WaitAsync<RetrainJob>(training.Service);
+        await JobCycle.RunAsync<RetrainJob>(training.Service);
         Assert.Equal(1, (await training.GetAsync("/v1/runs")).GetProperty("runs").GetArrayLength());
         await DecideAsync([Days * PerDay]);
         var again = await Eventually.ReadAsync(

@@ -104,8 +104,8 @@ public sealed class ModelMonitoringTests(Backends backends) : IClassFixture<Back
         Assert.Equal(HttpStatusCode.Conflict, early.StatusCode);
         AddViews(training, "p", fromHoursAgo: 700, toHoursAgo: 48);
         await training.TrainAsync("popularity");
-        await JobCycle.WaitAsync<MonitorJob>(training.Service);
-        await JobCycle.WaitAsync<MonitorJob>(training.Service);
+        await JobCycle.RunAsync<MonitorJob>(training.Service);
+        await JobCycle.RunAsync<MonitorJob>(training.Service);
         Assert.Equal(["insufficient-data"], Select(await training.GetAsync($"{Model}/checks"), "status"));
         Assert.Contains("stable", Select(await training.GetAsync($"{Model}/checks?weekly=true"), "status"));
 

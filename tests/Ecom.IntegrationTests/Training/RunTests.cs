@@ -66,7 +66,7 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
     {
         const string OwnGroup = "/proc/self/autogroup";
         var before = File.Exists(OwnGroup) ? await File.ReadAllTextAsync(OwnGroup) : null;
-        await using var training = await TrainingFixture.StartAsync(backends);
+        await using var training = await TrainingFixture.StartAsync(backends, ("Training:LowPriority", "true"));
         training.Interactions = null;
 
         var run = await training.StartRunAsync("als");
@@ -285,7 +285,7 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
             ("Training:RetrainPause", "00:00:00"));
         await training.TrainAsync("popularity");
 
-        await JobCycle.WaitAsync<RetrainJob>(training.Service);
+        await JobCycle.RunAsync<RetrainJob>(training.Service);
 
         Assert.Equal(1, (await training.GetAsync("/v1/runs")).GetProperty("runs").GetArrayLength());
     }

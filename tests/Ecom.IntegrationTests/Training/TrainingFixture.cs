@@ -16,7 +16,6 @@ namespace Ecom.IntegrationTests.Training;
 /// <summary>Runs training with a scripted feature store and a bus listener.</summary>
 internal sealed class TrainingFixture : IAsyncDisposable
 {
-    // A run has low priority, so among busy tests it gets a tenth of its usual share of the processor.
     private const int RunSeconds = 400;
 
     private readonly ConcurrentQueue<object> _received = [];

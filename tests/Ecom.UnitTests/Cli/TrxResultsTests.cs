@@ -21,6 +21,23 @@ public sealed class TrxResultsTests
     public void An_aborted_run_counts_as_failed_even_if_no_test_reports_a_failure() =>
         Assert.Equal(new TestCounts(0, 1), TrxResults.Read("no such file", exitCode: 1));
 
+    [Fact]
+    public void Classes_are_ranked_by_the_total_time_of_their_tests()
+    {
+        var trx = XDocument.Parse("""
+            <Results xmlns="http://microsoft.com/schemas/VisualStudio/TeamTest/2010">
+              <UnitTestResult testName="Shop.A.One" startTime="2026-01-01T00:00:00Z" endTime="2026-01-01T00:00:05Z" />
+              <UnitTestResult testName="Shop.B.One" startTime="2026-01-01T00:00:00Z" endTime="2026-01-01T00:00:03Z" />
+              <UnitTestResult testName="Shop.B.Two(price: 1.5)"
+                startTime="2026-01-01T00:01:00Z" endTime="2026-01-01T00:01:04Z" />
+            </Results>
+            """);
+
+        Assert.Equal(
+            [("Shop.B", 2, TimeSpan.FromSeconds(7)), ("Shop.A", 1, TimeSpan.FromSeconds(5))],
+            TrxResults.RankClasses([trx]));
+    }
+
     private static XDocument Trx(int total, int passed) => XDocument.Parse($"""
         <?xml version="1.0" encoding="utf-8"?>
         <TestRun xmlns="http://microsoft.com/schemas/VisualStudio/TeamTest/2010">
