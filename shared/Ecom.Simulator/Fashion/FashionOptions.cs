@@ -18,6 +18,9 @@ public sealed record FashionOptions
     /// <summary>The incidents. There are none by default.</summary>
     public IReadOnlyList<Incident> Incidents { get; init; } = [];
 
+    /// <summary>Leaves out the events, which take most of the time and memory.</summary>
+    public bool TruthOnly { get; init; }
+
     internal bool Has(IncidentKind kind, DateOnly day, string? target = null) =>
         Incidents.Any(one => one.Kind == kind && one.From <= day && day <= one.Until && one.Target == target);
 

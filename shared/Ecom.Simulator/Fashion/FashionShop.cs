@@ -39,6 +39,7 @@ public sealed class FashionShop
         _log = new EventLog($"f{run}-{last.DayNumber:x}", end, backfill: true)
         {
             LiveFrom = end.AddDays(-options.LiveDays),
+            IsRecorded = (_, _) => !options.TruthOnly,
         };
         _ledger = new TruthLedger(end);
         _calendar = new FashionCalendar(options, _first, last);

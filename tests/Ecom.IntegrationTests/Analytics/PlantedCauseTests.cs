@@ -27,6 +27,6 @@ public sealed class PlantedCauseTests
     private static IEnumerable<string?> FindFirstCauses(int runs, int customers, params Incident[] incidents) =>
         from seed in Enumerable.Range(101, runs)
         let options = new FashionOptions { Seed = seed, Customers = customers, Days = 56, Incidents = incidents }
-        select PlantedShop.From(FashionShop.Generate(options, _last)).Explain(_last).Causes
+        select PlantedShop.From(FashionShop.Generate(options with { TruthOnly = true }, _last)).Explain(_last).Causes
             .Select(cause => $"{cause.Kind} {cause.Filter}").FirstOrDefault();
 }

@@ -35,9 +35,11 @@ public sealed class ShellTests(DemoShop shop)
 
         foreach (var page in offered)
         {
-            await tab.GoToAsync(page.Path);
+            // This is what a link does, and takes a fraction of the time of loading the console again.
+            await tab.Page.EvaluateAsync("path => Blazor.navigateTo(path)", page.Path);
 
             await Expect(tab.Page.Locator(":is(.side, main > .tabs) [aria-current]").Last).ToHaveTextAsync(page.Title);
+            await tab.WaitUntilLoadedAsync();
             var text = await tab.Page.Locator("main").InnerTextAsync();
             Assert.DoesNotMatch("Page not found|No access|does not allow|service is unavailable", text);
         }
