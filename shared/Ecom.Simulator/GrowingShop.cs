@@ -1,7 +1,7 @@
 namespace Ecom.Simulator;
 
 /// <summary>
-/// Simulates the general shop with the proportions of a real one: two years of orders, one year of payments, and four
+/// Simulates the general shop with the proportions of a real one: two years of orders, one year of payments, and eight
 /// weeks of visits, of which one in forty ends in an order.
 /// </summary>
 /// <remarks>Equal arguments give equal bytes.</remarks>
@@ -9,7 +9,9 @@ public sealed class GrowingShop
 {
     private const int OrderDays = 730;
     private const int PaymentDays = 365;
-    private const int VisitDays = 28;
+
+    // Sales opens with four weeks, and compares them with the four before.
+    private const int VisitDays = 56;
     private const int LiveDays = 2;
     private const int VisitsPerOrder = 40;
     private const double NewCustomersPerDay = 1.7;
@@ -216,7 +218,6 @@ public sealed class GrowingShop
     private (ShopProduct Product, DateTimeOffset At)[] CountStock()
     {
         const int SalesDays = 90;
-        const int MinStock = 3;
         var sales = _orders.Where(order => order.At > _end.AddDays(-SalesDays))
             .SelectMany(order => order.Lines)
             .ToLookup(sale => sale.Product);
@@ -225,7 +226,10 @@ public sealed class GrowingShop
         (ShopProduct, DateTimeOffset) Count(ShopProduct product, int index)
         {
             var dailyUnits = (double)sales[index].Sum(sale => sale.Quantity) / SalesDays;
-            var stock = MinStock + (int)(dailyUnits * _random.Uniform(0, 120));
+
+            // A slow seller is bought by the carton. Fewer units would be below its safety stock, yet last for months.
+            var minStock = dailyUnits < 0.15 ? 8 : 3;
+            var stock = minStock + (int)(dailyUnits * _random.Uniform(0, 120));
             return _soldOutDays.TryGetValue(index, out var days)
                 ? (product, new DateTimeOffset(DaysAgo(days), new TimeOnly(1, 0), TimeSpan.Zero))
                 : (product with { Stock = stock }, _end);

@@ -7,7 +7,7 @@ internal static class DemoCampaigns
 
     private static readonly (string Name, int? InDays, double ControlShare, double ExpectedLift)[] _campaigns =
     [
-        ("Free shipping week", null, 0.5, 1),
+        ("Gift ideas", null, 0.5, 1),
         ("New arrivals", 8, 0.1, 0.2),
     ];
 

@@ -14,6 +14,9 @@ internal static class DemoRecommendations
     // This is just enough to compare the sales of two groups, and the campaign and the experiment share them.
     private const int Buyers = 13;
 
+    // With most buyers in the variant, the experiment would claim the same sales as the campaign.
+    private const int MaxVariantBuyers = 8;
+
     private static readonly string[] _variantSources = ["similar", "popular"];
 
     private static readonly (string Placement, int Visitors, double ClickShare)[] _traffic =
@@ -145,6 +148,7 @@ internal static class DemoRecommendations
     {
         var (events, random, sold) = (new List<object>(), new Random(1), new HashSet<string>());
         var clicksDue = new Dictionary<string, double>();
+        var variantBuyers = 0;
         foreach (var (number, visit) in _traffic.SelectMany(one => Enumerable.Repeat(one, one.Visitors)).Index())
         {
             var mayBuy = recipients is not null && sold.Count < Buyers;
@@ -155,6 +159,7 @@ internal static class DemoRecommendations
                 + (userId is null ? "" : $"&customerId={Uri.EscapeDataString(userId)}");
             var list = await client.GetAsync<JsonNode>(Service, $"/v1/recommendations?{query}", cancellation);
             var (arm, timestamp) = ($"{list["arm"]}", clock.GetUtcNow());
+            mayBuy &= arm != Variant || variantBuyers < MaxVariantBuyers;
 
             // No product is sold twice, because the first buyer may have got the last one.
             var items = list["items"].Rows().Where(item => !mayBuy || !sold.Contains($"{item["productId"]}")).ToArray();
@@ -177,6 +182,7 @@ internal static class DemoRecommendations
 
             if (mayBuy)
             {
+                variantBuyers += arm == Variant ? 1 : 0;
                 sold.Add(click.product_id);
                 Track("Order Completed", CreateOrder($"demo-{sold.Count}", product));
             }

@@ -20,9 +20,9 @@ public sealed class GrowingShopTests
         ShopEvent[] events = [.. past.Events, .. live.Events];
         var orders = Array.FindAll(events, one => one.Name == "Order Completed");
         var visits = Array.FindAll(events, one => one.Type == "page");
-        Assert.InRange(events.Length, 15_000, 35_000);
+        Assert.InRange(events.Length, 25_000, 50_000);
         Assert.InRange((end - orders[0].At).TotalDays, 720, 731);
-        Assert.InRange((end - visits[0].At).TotalDays, 27, 29);
+        Assert.InRange((end - visits[0].At).TotalDays, 55, 57);
         Assert.InRange((double)orders.Count(order => order.At >= visits[0].At) / visits.Length, 0.02, 0.03);
 
         // The summers before and after cancel out the growth.
