@@ -85,8 +85,13 @@ internal static class Composition
 
     private static void AddPages(this WebApplicationBuilder builder)
     {
-        builder.Services.AddRazorComponents().AddInteractiveServerComponents()
-            .AddHubOptions(hub => hub.MaximumReceiveMessageSize = 512 * 1024);
+        builder.Services.AddRazorComponents().AddInteractiveServerComponents().AddHubOptions(hub =>
+        {
+            hub.MaximumReceiveMessageSize = 512 * 1024;
+
+            // A busy or paused tab sends no pings, and loses the clicks that it makes until it has reconnected.
+            hub.ClientTimeoutInterval = TimeSpan.FromMinutes(2);
+        });
         builder.Services.AddOptions<ProxyOptions>().Validate(
             proxy => !Uri.TryCreate(proxy.PublicUrl, UriKind.Absolute, out var url) || url.AbsolutePath == "/",
             "The console's public address cannot have a path. Give it a host of its own in Console:PublicUrl.");

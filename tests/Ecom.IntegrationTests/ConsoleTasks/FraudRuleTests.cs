@@ -136,7 +136,17 @@ public sealed class FraudRuleTests(DemoShop shop)
         await tab.SubmitAsync();
         await tab.SeeAsync("<b>Chargebacks</b>");
 
-        await UploadAsync(tab, new string('a', 2_100_000));
+        // Sending this much text into the page would block it for seconds.
+        await tab.Page.Locator("[type=file]").EvaluateAsync(
+            """
+            input => {
+                const choice = new DataTransfer();
+                choice.items.add(new File([new Uint8Array(2_100_000)], "list.csv"));
+                input.files = choice.files;
+                input.dispatchEvent(new Event("change", { bubbles: true }));
+            }
+            """);
+        await tab.Button("Upload").ClickAsync();
         await tab.SeeAsync("larger than 2 MB");
         await UploadAsync(tab, $"E-mail;Reason;Expires\na@{_name}.example;Stolen card;2099-01-31\nb\nc@d.example");
         await tab.SeeAsync("2 entries saved, 1 row rejected.");
