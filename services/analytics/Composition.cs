@@ -2,6 +2,8 @@ using Ecom.Analytics.Alerts;
 using Ecom.Analytics.Changes;
 using Ecom.Analytics.Customers;
 using Ecom.Analytics.Funnel;
+using Ecom.Analytics.Messages;
+using Ecom.Analytics.OrderLists;
 using Ecom.Analytics.Peers;
 using Ecom.Analytics.Privacy;
 using Ecom.Analytics.ProductReports;
@@ -55,6 +57,7 @@ internal static class Composition
         builder.Services.AddSingleton<StatsReader>().AddSingleton<BlockWriter>().AddHostedService<BlockJob>();
         builder.Services.AddSingleton<VisitMapping>().AddSingleton<VisitWriter>().AddSingleton<SearchReader>();
         builder.Services.AddSingleton<ProductViewReader>().AddSingleton<ProductRanking>();
+        builder.Services.AddSingleton<OrderListReader>();
         builder.Services.AddHostedService<ShopCurrencyWriter>();
         builder.Services.AddSingleton<ActivityReader>().AddScoped<Timelines>();
         builder.Services.AddSingleton<ErasureStore>().AddSingleton<CustomerExportStore>();
@@ -67,6 +70,7 @@ internal static class Composition
         app.MapProductTotals();
         app.MapLogFill();
         app.MapStats();
+        app.MapOrderList();
         app.MapChanges();
         app.MapAlerts();
         app.MapWebhooks();

@@ -1,5 +1,6 @@
 using Ecom.Contracts.Customers;
 using Ecom.Hosting;
+using Ecom.Hosting.Consistency;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.Settings;
@@ -82,6 +83,7 @@ internal static class Composition
     public static void MapProfiling(this WebApplication app)
     {
         app.MapServiceDefaults();
+        app.MapProductTotals();
         app.Use(CustomerIdCache.ResolveRequestAsync);
         app.MapProfiles();
         app.MapCustomers();
@@ -139,7 +141,7 @@ internal static class Composition
         builder.Services.AddSingleton<PastSignalReader>();
         builder.Services.AddSingleton<PredictionStore>();
         builder.Services.AddSingleton<ProspectReader>();
-        builder.Services.AddSingleton<MarginReader>();
+        builder.Services.AddSingleton<MarginReader>().AddSingleton<IProductTotalReader, ProductTotalReader>();
         builder.Services.AddSingleton<ScoredCustomerStore>();
     }
 

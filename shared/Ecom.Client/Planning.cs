@@ -72,13 +72,16 @@ public sealed record PriceElasticity(double Expected, double Low95, double High9
 /// <param name="UnitsLow80">Lower end of the 80 % interval.</param>
 /// <param name="UnitsHigh80">Upper end of the 80 % interval.</param>
 /// <param name="Revenue">The expected revenue; null if the price is unknown.</param>
-/// <param name="Margin">The revenue minus the cost of the units; null if the cost is unknown.</param>
+/// <param name="Margin">The net revenue minus the cost of the units; null if the cost is unknown.</param>
 /// <param name="Order">Units to order now; null if the stock is unknown.</param>
 public sealed record PlanOutcome(
     double Units, double UnitsLow80, double UnitsHigh80, long? Revenue, long? Margin, int? Order)
 {
     /// <summary>The stock level at which an order is due.</summary>
     public double? ReorderPoint { get; init; }
+
+    /// <summary>The revenue without tax, in minor units.</summary>
+    public long? NetRevenue { get; init; }
 
     /// <summary>Lower end of the 95 % interval of the units.</summary>
     public double? UnitsLow95 { get; init; }

@@ -60,4 +60,14 @@ public sealed record DemandPeriod(
     long? Sold,
     long? SoldRevenue,
     long? LastYear,
-    long? LastYearRevenue);
+    long? LastYearRevenue)
+{
+    /// <summary>The revenue without tax, in minor units.</summary>
+    public long? NetRevenue { get; init; }
+
+    /// <summary>The net sales up to the origin, before refunds, in minor units.</summary>
+    public long? SoldNetRevenue { get; init; }
+
+    /// <summary>The net sales a year earlier, before refunds, in minor units.</summary>
+    public long? LastYearNetRevenue { get; init; }
+}

@@ -36,6 +36,9 @@ public sealed record PriceAdvice
     /// <summary>The expected revenue in 28 days at today's price, in minor units.</summary>
     public long Revenue { get; init; }
 
+    /// <summary>The revenue without tax, in minor units.</summary>
+    public long NetRevenue { get; init; }
+
     /// <summary>The lowest price of the last year, including promotions, in minor units.</summary>
     public long MinTried { get; init; }
 

@@ -49,6 +49,9 @@ public sealed record ReorderProposal(
     /// </summary>
     public long? RevenueAtRisk { get; init; }
 
+    /// <summary>The revenue at risk without tax, in minor units.</summary>
+    public long? NetRevenueAtRisk { get; init; }
+
     /// <summary>The units needed, before applying the minimum quantity and the pack size.</summary>
     public int? Needed { get; init; }
 
@@ -122,6 +125,9 @@ public sealed record DueWithSupplier(
 {
     /// <summary>The sum of the proposals' revenue at risk, in minor units of the base currency.</summary>
     public long RevenueAtRisk { get; init; }
+
+    /// <summary>The revenue at risk without tax, in minor units.</summary>
+    public long NetRevenueAtRisk { get; init; }
 
     /// <summary>The supplier's currency, or null if the shop has no exchange rate for it.</summary>
     public string? Currency { get; init; }

@@ -185,4 +185,7 @@ public sealed record StockHealth(
     /// spans the days that an order covers, and at least 28. It is null if the price is unknown.
     /// </summary>
     public long? RevenueAtRisk { get; init; }
+
+    /// <summary>The revenue at risk without tax, in minor units.</summary>
+    public long? NetRevenueAtRisk { get; init; }
 }

@@ -4,6 +4,7 @@ using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
+using Ecom.Ledger;
 
 namespace Ecom.Features;
 
@@ -257,7 +258,7 @@ public static class ShopEvents
             Kind = kind,
             Line = index + 1,
             Product = line.ProductId,
-            Amount = line.UnitPrice.BaseAmount * line.Quantity,
+            Amount = line.GetBaseAmount(),
             ListAmount = line.ListPrice?.BaseAmount * line.Quantity,
             Cost = line.Cost?.BaseAmount * line.Quantity,
             Coupon = line.Coupon,

@@ -57,6 +57,12 @@ public sealed partial class ShopOptions
     /// </summary>
     public bool? StoreBirthdays { get; init; }
 
+    /// <summary>Whether the catalogue's prices include tax. By default, this is inferred from orders.</summary>
+    public bool? PricesIncludeTax { get; init; }
+
+    /// <summary>The tax rate of orders and products that state none, for example 0.19. Default: none.</summary>
+    public decimal? TaxRate { get; init; }
+
     /// <summary>Returns each invalid field with advice on how to fix it.</summary>
     public IEnumerable<(string Field, string Problem)> Problems()
     {
@@ -85,6 +91,11 @@ public sealed partial class ShopOptions
         if (Name.Length > MaxNameLength || Name.Any(char.IsControl))
         {
             yield return (nameof(Name), $"At most {MaxNameLength} characters, on one line.");
+        }
+
+        if (TaxRate is < 0 or >= 1 || (TaxRate is not null && PricesIncludeTax is null))
+        {
+            yield return (nameof(TaxRate), "Write a share below 1, such as 0.19, and say whether prices include tax.");
         }
 
         foreach (var problem in ValidateLists())

@@ -123,7 +123,7 @@ internal sealed class Checkout(
         json.WriteString("currency", currency);
     }
 
-    public void WriteLines(Utf8JsonWriter json, IEnumerable<CartLine> lines)
+    public void WriteLines(Utf8JsonWriter json, IEnumerable<CartLine> lines, Action<CartLine>? writeMore = null)
     {
         json.WriteStartArray("products");
         foreach (var line in lines)
@@ -143,6 +143,7 @@ internal sealed class Checkout(
             }
 
             json.WriteNumber("quantity", line.Quantity);
+            writeMore?.Invoke(line);
             json.WriteEndObject();
         }
 
@@ -209,7 +210,15 @@ internal sealed class Checkout(
                 json.WriteString("coupon", coupon);
             }
 
-            WriteLines(json, session.Cart);
+            json.WriteBoolean("taxes_included", true);
+            WriteLines(json, session.Cart, line =>
+            {
+                json.WriteNumber("tax_rate", 0.2m);
+                if (coupon is not null && catalogue.Products[line.Product].Price - line.Price is > 0 and var off)
+                {
+                    json.WriteNumber("line_discount", off * line.Quantity);
+                }
+            });
         });
     }
 

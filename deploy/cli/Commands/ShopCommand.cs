@@ -25,7 +25,7 @@ internal static class ShopCommand
             """)
         {
             ShopCommandOptions.Languages, ShopCommandOptions.Rates, ShopCommandOptions.Events,
-            ShopCommandOptions.Birthdays, _json,
+            ShopCommandOptions.Birthdays, ShopCommandOptions.TaxIncluded, ShopCommandOptions.TaxRate, _json,
         };
         foreach (var (option, _, _) in ShopCommandOptions.Texts)
         {
@@ -73,6 +73,8 @@ internal static class ShopCommand
         table.AddRow("rates", Markup.Escape(Joined(shop["rates"]!, row =>
             $"{row["currency"]} {row["rate"]}{((string?)row["from"] == "0001-01-01" ? "" : $" from {row["from"]}")}")));
         table.AddRow("counted events", Markup.Escape(Joined(shop["events"]!, name => $"{name}")));
+        table.AddRow("prices include tax", $"{shop["pricesIncludeTax"] ?? "not set"}");
+        table.AddRow("tax rate", $"{shop["taxRate"] ?? "not set"}");
         table.AddRow("stores birthdays", (bool?)shop["storeBirthdays"] is true ? "yes" : "no");
         AnsiConsole.Write(table);
     }

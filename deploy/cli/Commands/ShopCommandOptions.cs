@@ -42,6 +42,16 @@ internal static class ShopCommandOptions
         Description = "Stores the day and month of birth for audiences. With false, they are deleted from profiles.",
     };
 
+    public static Option<bool?> TaxIncluded { get; } = new("--prices-include-tax")
+    {
+        Description = "Whether the prices in the catalogue include tax: true or false.",
+    };
+
+    public static Option<decimal?> TaxRate { get; } = new("--tax-rate")
+    {
+        Description = "Tax rate of orders and products that state none, such as 0.19.",
+    };
+
     /// <summary>Applies the given options to the shop's settings. Returns false if no option was given.</summary>
     public static bool Apply(ParseResult parsed, JsonObject shop)
     {
@@ -61,9 +71,14 @@ internal static class ShopCommandOptions
             given = true;
         }
 
-        if (parsed.GetValue(Birthdays) is { } storeBirthdays)
+        (string Field, JsonNode? Value)[] values =
+        [
+            ("storeBirthdays", parsed.GetValue(Birthdays)), ("pricesIncludeTax", parsed.GetValue(TaxIncluded)),
+            ("taxRate", parsed.GetValue(TaxRate)),
+        ];
+        foreach (var (field, value) in values.Where(one => one.Value is not null))
         {
-            shop["storeBirthdays"] = storeBirthdays;
+            shop[field] = value;
             given = true;
         }
 

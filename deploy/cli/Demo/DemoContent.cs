@@ -27,7 +27,7 @@ internal static class DemoContent
 
         async Task AddOperationsAsync()
         {
-            await DemoSettings.AddAsync(client, cancellation);
+            await DemoSettings.AddAsync(client, isSimulated, cancellation);
             await DemoImport.AddAsync(client, clock, Uninterrupted());
             await DemoCases.AddAsync(client, isSimulated, Uninterrupted());
             await DemoSystem.AddAsync(client, cancellation);

@@ -5,12 +5,13 @@ namespace Ecom.Cli.Demo;
 /// <summary>Names a shop that has no name. A country or exchange rates would change its results.</summary>
 internal static class DemoSettings
 {
-    public static async Task AddAsync(SystemClient client, CancellationToken cancellation)
+    public static async Task AddAsync(SystemClient client, bool isSimulated, CancellationToken cancellation)
     {
         var shop = await client.GetAsync<JsonObject>("ingestion", "/v1/shop", cancellation);
         if ((string?)shop["name"] is "")
         {
             shop["name"] = "Demo Shop";
+            shop["pricesIncludeTax"] ??= isSimulated ? true : null;
             await client.PutAsync("ingestion", "/v1/shop", shop, cancellation);
         }
     }

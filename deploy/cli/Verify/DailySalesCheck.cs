@@ -1,5 +1,6 @@
 using System.Globalization;
 using Ecom.Cli.Demo;
+using Ecom.Ledger;
 
 namespace Ecom.Cli.Verify;
 
@@ -8,11 +9,16 @@ internal sealed class DailySalesCheck(SystemClient client, ShopTruth truth, Comp
 {
     private const string Service = "analytics";
 
-    private static readonly Dictionary<string, Func<DayEntry, long>> _metrics = new()
+    private static readonly Dictionary<string, Func<DayEntry, long?>> _metrics = new()
     {
         ["orders"] = entry => entry.Orders,
         ["cancelled_orders"] = entry => entry.Cancellations,
         ["total_sales"] = entry => entry.Total,
+        ["net_sales"] = entry => entry.IsPublished ? entry.Ledger.SumNetSales() : null,
+        ["tax"] = entry => entry.IsPublished ? entry.Ledger.Sum(one => one.Base.Tax) : null,
+        ["shipping"] = entry => entry.IsPublished
+            ? entry.Ledger.Where(one => one.Kind == LedgerKinds.Shipping).Sum(one => one.Base.Net)
+            : null,
     };
 
     public async Task CompareAsync(Selection selection, CancellationToken cancellation)
@@ -33,7 +39,8 @@ internal sealed class DailySalesCheck(SystemClient client, ShopTruth truth, Comp
                 .Where(pair => pair.First.Period <= recent.To && isComplete(pair.First.Period)))
             {
                 var id = row.Period.ToString("O", CultureInfo.InvariantCulture);
-                foreach (var (metric, count) in _metrics.Where(_ => selection.Days?.Contains(id) != false))
+                foreach (var (metric, count) in _metrics.Where(one => selection.Days?.Contains(id) != false
+                    && days[row.Period].All(entry => one.Value(entry) is not null)))
                 {
                     var actual = row.Values[metric] - anonymous.Values[metric];
                     comparison.Add(Service, Subject.Day, id, metric, days[row.Period].Sum(count), actual);

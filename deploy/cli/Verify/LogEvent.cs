@@ -25,7 +25,11 @@ internal readonly record struct LogEvent(LogEventKind Kind, long AtMs, long Amou
 /// <param name="Units">The quantity.</param>
 /// <param name="Revenue">The line total in minor units of the base currency.</param>
 /// <param name="Order">The id of the order.</param>
-internal readonly record struct Sale(long AtMs, int Units, long Revenue, string Order);
+internal readonly record struct Sale(long AtMs, int Units, long Revenue, string Order)
+{
+    /// <summary>The net sales, or null if an earlier release published no ledger.</summary>
+    public long? Net { get; init; }
+}
 
 /// <summary>The sales and stock of a product according to the log.</summary>
 internal sealed class ProductTruth

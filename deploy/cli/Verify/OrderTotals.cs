@@ -1,27 +1,38 @@
 using Ecom.Contracts.Orders;
+using Ecom.Ledger;
 
 namespace Ecom.Cli.Verify;
 
-/// <summary>What an order, refund or cancellation adds to its day. The total is in minor units.</summary>
-internal readonly record struct DayEntry(DateTimeOffset At, long Total, int Orders = 0, int Cancellations = 0);
+/// <summary>What happened to an order at one time.</summary>
+/// <param name="At">When it happened.</param>
+/// <param name="Ledger">Its entries.</param>
+/// <param name="IsPublished">False if an earlier release, or a missing order, left the amounts to each service.</param>
+/// <param name="Orders">The orders placed.</param>
+/// <param name="Cancellations">The orders cancelled.</param>
+internal sealed record DayEntry(
+    DateTimeOffset At, LedgerEntry[] Ledger, bool IsPublished, int Orders = 0, int Cancellations = 0)
+{
+    public long Total => Ledger.SumTotalSales();
+}
 
-/// <summary>Recounts the total sales in the log, independently of analytics.</summary>
+/// <summary>Collects the ledgers in the log.</summary>
 internal sealed class OrderTotals
 {
     private readonly Dictionary<string, Order> _orders = [];
 
-    public IEnumerable<DayEntry> Entries => _orders.Values.Where(order => !order.IsBot).SelectMany(GetEntries);
+    public IEnumerable<DayEntry> Entries =>
+        _orders.Values.Where(order => order.Placed?.Source.IsBot != true).SelectMany(GetEntries);
 
     public void Add(OrderPlaced placed)
     {
         var order = Get(placed.OrderId);
-        (order.Placed, order.IsBot) = (new(placed.PlacedAt, placed.Total.BaseAmount, Orders: 1), placed.Source.IsBot);
+        order.Placed = placed with { Ledger = placed.GetEntries(), Lines = [] };
+        order.IsPublished = placed.Ledger is not null;
     }
 
-    public void Add(OrderCancelled cancelled) => Get(cancelled.OrderId).CancelledAt ??= cancelled.CancelledAt;
+    public void Add(OrderCancelled cancelled) => Get(cancelled.OrderId).Cancellation ??= cancelled;
 
-    public void Add(OrderRefunded refund) =>
-        Get(refund.OrderId ?? "").Refunds.Add(new(refund.RefundedAt, -refund.Total.BaseAmount));
+    public void Add(OrderRefunded refund) => Get(refund.OrderId ?? "").Refunds.Add(refund);
 
     public void Remove(string orderId) => _orders.Remove(orderId);
 
@@ -30,39 +41,39 @@ internal sealed class OrderTotals
     {
         // What a refund or cancellation adds depends on its order, which may have expired.
         var uncertain = _orders.Where(order => order is { Key: not "", Value.Placed: null })
-            .SelectMany(order => order.Value.Refunds.Select(refund => (DateTimeOffset?)refund.At)
-                .Append(order.Value.CancelledAt))
+            .SelectMany(order => order.Value.Refunds.Select(refund => (DateTimeOffset?)refund.RefundedAt)
+                .Append(order.Value.Cancellation?.CancelledAt))
             .OfType<DateTimeOffset>().Select(getDay).ToHashSet();
         return day => expiredBefore is null || (day > expiredBefore && !uncertain.Contains(day));
     }
 
-    // A cancellation reverses what earlier refunds left, so later refunds add nothing.
     private static IEnumerable<DayEntry> GetEntries(Order order)
     {
         if (order.Placed is not { } placed)
         {
-            return order.Refunds;
+            return order.Refunds.Select(
+                one => new DayEntry(one.RefundedAt, [.. one.GetEntries()], one.Ledger is not null));
         }
 
-        if (order.CancelledAt is not { } cancelledAt)
-        {
-            return [placed, .. order.Refunds];
-        }
-
-        DayEntry[] earlier = [placed, .. order.Refunds.Where(refund => refund.At < cancelledAt)];
-        return [.. earlier, new(cancelledAt, -Math.Max(0, earlier.Sum(entry => entry.Total)), Cancellations: 1)];
+        var state = new OrderState { Order = placed, Refunds = order.Refunds, Cancellation = order.Cancellation };
+        var entries = state.GetEntries()
+            .GroupBy(entry => entry.At, (at, same) => new DayEntry(at, [.. same], order.IsPublished))
+            .Append(new(placed.PlacedAt, [], order.IsPublished, Orders: 1));
+        return order.Cancellation is { } cancelled
+            ? entries.Append(new(cancelled.CancelledAt, [], order.IsPublished, Cancellations: 1))
+            : entries;
     }
 
     private Order Get(string id) => _orders.TryGetValue(id, out var order) ? order : _orders[id] = new();
 
     private sealed class Order
     {
-        public DayEntry? Placed { get; set; }
+        public OrderPlaced? Placed { get; set; }
 
-        public bool IsBot { get; set; }
+        public bool IsPublished { get; set; }
 
-        public DateTimeOffset? CancelledAt { get; set; }
+        public OrderCancelled? Cancellation { get; set; }
 
-        public List<DayEntry> Refunds { get; } = [];
+        public List<OrderRefunded> Refunds { get; } = [];
     }
 }

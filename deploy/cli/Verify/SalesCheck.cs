@@ -3,12 +3,13 @@ using Ecom.Cli.Demo;
 
 namespace Ecom.Cli.Verify;
 
-/// <summary>Compares the sales and stock that forecasting, recommendation and analytics store with the log.</summary>
+/// <summary>Compares the sales and stock that the services store with the log.</summary>
 internal sealed class SalesCheck(SystemClient client, ShopTruth truth, Comparison comparison, TimeProvider clock)
 {
     private const string Forecasting = "forecasting";
     private const string Recommendation = "recommendation";
     private const string Analytics = "analytics";
+    private const string Profiling = "profiling";
     private const int BatchSize = 500;
 
     // Recommendation keeps a year.
@@ -23,6 +24,7 @@ internal sealed class SalesCheck(SystemClient client, ShopTruth truth, Compariso
             var forecasting = await ReadAsync(Forecasting, ids, null, cancellation);
             var recommendation = await ReadAsync(Recommendation, ids, since, cancellation);
             var analytics = await ReadAsync(Analytics, ids, null, cancellation);
+            var profiling = await ReadAsync(Profiling, ids, null, cancellation);
             foreach (var id in ids)
             {
                 var (sales, stock) = (truth.Products[id].Sales, truth.Products[id].Stock);
@@ -34,6 +36,13 @@ internal sealed class SalesCheck(SystemClient client, ShopTruth truth, Compariso
                 comparison.AddSales(
                     Recommendation, id, $"order lines of {DaysCompared} days", lines, recommendation[id].OrderLines);
                 comparison.AddSales(Analytics, id, "units ordered", units, analytics[id].Units);
+                if (sales.Aggregate((long?)0, (sum, sale) => sum + sale.Net) is { } net)
+                {
+                    comparison.AddSales(Analytics, id, "net sales", net, analytics[id].NetSales);
+                    comparison.AddSales(Forecasting, id, "net sales", net, forecasting[id].NetSales);
+                    comparison.AddSales(Profiling, id, "net sales", net, profiling[id].NetSales);
+                }
+
                 comparison.Add(Forecasting, Subject.Product, id, "stock", stock, forecasting[id].Stock);
                 comparison.Add(Recommendation, Subject.Product, id, "stock", stock, recommendation[id].Stock);
             }
@@ -45,5 +54,6 @@ internal sealed class SalesCheck(SystemClient client, ShopTruth truth, Compariso
         (await client.PostAsync(service, "/v1/consistency/products", new { productIds, from }, cancellation))
         .Deserialize<Totals[]>(JsonSerializerOptions.Web)!.ToDictionary(totals => totals.ProductId);
 
-    private sealed record Totals(string ProductId, long? Units, long? Revenue, long? OrderLines, int? Stock);
+    private sealed record Totals(
+        string ProductId, long? Units, long? Revenue, long? NetSales, long? OrderLines, int? Stock);
 }

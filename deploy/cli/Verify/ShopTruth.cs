@@ -3,6 +3,7 @@ using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
+using Ecom.Ledger;
 
 namespace Ecom.Cli.Verify;
 
@@ -89,12 +90,15 @@ internal sealed class ShopTruth
         }
 
         var at = Ms(order.PlacedAt);
-        Add(order.CustomerId, order.AnonymousId,
-            new LogEvent(LogEventKind.Order, at, order.Total.BaseAmount, order.OrderId));
-        foreach (var line in order.Lines)
+        var owed = order.GetEntries().Sum(entry => entry.Base.Net + entry.Base.Tax);
+        Add(order.CustomerId, order.AnonymousId, new LogEvent(LogEventKind.Order, at, owed, order.OrderId));
+        foreach (var (line, entries) in order.GetLines())
         {
-            Get(_products, line.ProductId).Sales.Add(
-                new Sale(at, line.Quantity, line.UnitPrice.BaseAmount * line.Quantity, order.OrderId));
+            var units = line.GiftCard ? 0 : line.Quantity;
+            Get(_products, line.ProductId).Sales.Add(new(at, units, line.UnitPrice.BaseAmount * units, order.OrderId)
+            {
+                Net = order.Ledger is null ? null : entries.SumNetSales(),
+            });
         }
     }
 

@@ -6,12 +6,17 @@ namespace Ecom.Analytics.Changes;
 /// <param name="Amount">The change in sales, in minor units.</param>
 /// <param name="Score">The evidence, in standard errors.</param>
 /// <param name="Offer">The change of price or stock behind it, if any.</param>
-internal sealed record Cause(string Kind, Slice Slice, long Amount, double Score, OfferChange? Offer = null);
+internal sealed record Cause(string Kind, Slice Slice, long Amount, double Score, OfferChange? Offer = null)
+{
+    /// <summary>Whether it only says that the shop had other orders, which explains nothing.</summary>
+    public bool RestatesTotal =>
+        Slice == Slice.Shop && Kind is ChangeKinds.Orders or ChangeKinds.OrdersWithoutVisit or ChangeKinds.OrderValue;
+}
 
 /// <summary>Tests the possible causes of a change against the shop's own noise.</summary>
 internal sealed class CauseFinder(ShopHistory history)
 {
-    // The significance level of 5 % is divided among five families of tests, and within each by size (a weighted
+    // The significance level is divided among the families of tests, and within each by size (a weighted
     // Bonferroni correction). Recorded changes of price or stock are the likeliest causes, so they get the most.
     private const double OfferLevel = 0.03;
     private const double FamilyLevel = 0.005;
@@ -25,6 +30,9 @@ internal sealed class CauseFinder(ShopHistory history)
 
     // A later dimension is preferred only if its evidence is stronger by this factor.
     private const double MinAdvantage = 1.25;
+
+    // A smaller change of the mean price may be another mix of sizes.
+    private const double MinPriceChange = 0.2;
 
     private delegate double? Scorer(SumPair slice, SumPair shop);
 
@@ -49,11 +57,9 @@ internal sealed class CauseFinder(ShopHistory history)
     public Cause[] Find(IReadOnlyList<OfferChange> offers, bool useVisits)
     {
         List<Cause> causes = [.. FindOffers(offers).Where(IsLarge).DistinctBy(cause => cause.Slice)];
+        causes.AddRange([.. FindChargedPrices().Where(IsOtherProduct)]);
         causes.AddRange(
-        [
-            .. FindSlices(ChangeKinds.Demand, Slice.ProductDimensions, one => one.Orders)
-                .Where(cause => !causes.Exists(other => history.ShareProducts(cause.Slice, other.Slice))),
-        ]);
+            [.. FindSlices(ChangeKinds.Demand, Slice.ProductDimensions, one => one.Orders).Where(IsOtherProduct)]);
         if (useVisits)
         {
             var visits = FindSlices(ChangeKinds.Visits, Slice.VisitDimensions, one => one.Visits);
@@ -62,7 +68,15 @@ internal sealed class CauseFinder(ShopHistory history)
             causes.AddRange(visits.Concat(rates).DistinctBy(cause => cause.Slice));
         }
 
+        if (!causes.Exists(cause => cause.Kind is ChangeKinds.Visits or ChangeKinds.Conversion))
+        {
+            causes.AddRange(FindSlices(ChangeKinds.Orders, [Slice.Country], one => one.Orders));
+        }
+
+        causes.AddRange(FindCoupons());
         return [.. causes.Concat(FindShopWide(causes, useVisits).Where(IsLarge)).OrderByDescending(GetSize)];
+
+        bool IsOtherProduct(Cause cause) => !causes.Exists(other => history.ShareProducts(cause.Slice, other.Slice));
     }
 
     // A new price moves orders and their value in opposite directions, so its net effect can hide a large change.
@@ -115,10 +129,45 @@ internal sealed class CauseFinder(ShopHistory history)
         static double? Count(SumPair slice, SumPair _) => Scores.Count(slice, one => one.Orders);
     }
 
+    // The lines show a price that the catalogue never had.
+    private IEnumerable<Cause> FindChargedPrices() =>
+        from slice in EstimateNoise(Slice.Group, (pair, _) => Scores.Price(pair), history.Earlier)
+        let pair = history.Get(slice.Key)
+        let change = pair.After.Price - pair.Before.Price ?? 0
+        let amount = (long)(change * pair.After.Units)
+        let cause = new Cause(ChangeKinds.ChargedPrice, slice.Key, amount, Scores.Price(pair) ?? 0)
+        where Math.Abs(change) > MinPriceChange * pair.Before.Price && IsLarge(cause) && IsRare(cause, slice.Value)
+        select cause;
+
+    // A code that only replaces another changes nothing, so the shop's discounts must move with it.
+    private IEnumerable<Cause> FindCoupons()
+    {
+        var coupons = EstimateNoise(Slice.Coupon, Scores.Use, history.Earlier);
+        var usualPrice = Math.Max(history.Total.Before.Price ?? 0, history.Total.After.Price ?? 0);
+        var all = coupons.Keys.Sum(GetEffect);
+        return
+            from slice in coupons
+            let score = Scores.Use(history.Get(slice.Key), history.Total) ?? 0
+            let cause = new Cause(ChangeKinds.Coupon, slice.Key, Limit(GetEffect(slice.Key), all), score)
+            where IsLarge(cause) && cause.Amount * cause.Score < 0 && IsRare(cause, slice.Value)
+            select cause;
+
+        long GetEffect(Slice slice) => GetCost(history.Get(slice).Before) - GetCost(history.Get(slice).After);
+
+        // If the sender states no discount, it shows in the price of a unit.
+        long GetCost(Sums used) =>
+            used.Discounts != 0 ? used.Discounts : (long)Math.Max(0, (usualPrice * used.Units) - used.Sales);
+    }
+
+    private bool IsRare(Cause cause, Noise noise) =>
+        noise.GetChance(cause.Score) < FamilyLevel * history.Get(cause.Slice).Sum.Sales / history.Total.Sum.Sales;
+
+    private static long Limit(long amount, long max) => Math.Clamp(amount, Math.Min(0, max), Math.Max(0, max));
+
     private IEnumerable<Cause> FindSlices(
         string kind, IReadOnlyList<string> dimensions, Func<Sums, long> count, Func<Sums, long>? exposure = null)
     {
-        var earlier = kind == ChangeKinds.Demand ? history.Earlier : history.EarlierWithVisits;
+        var earlier = kind is ChangeKinds.Demand or ChangeKinds.Orders ? history.Earlier : history.EarlierWithVisits;
         var found =
             from dimension in dimensions
             from slice in EstimateNoise(dimension, Score, earlier)
@@ -158,8 +207,6 @@ internal sealed class CauseFinder(ShopHistory history)
                 yield return new(name, Slice.Shop, amount, Score(name, history.Total) ?? 0);
             }
         }
-
-        static long Limit(long amount, long max) => Math.Clamp(amount, Math.Min(0, max), Math.Max(0, max));
 
         static double? Score(string name, SumPair pair) => name switch
         {

@@ -6,6 +6,9 @@ internal static class ChangeAnalysis
     public const int MaxEventsPerKind = 5;
     public const int MaxContributors = 3;
 
+    // A change of this share of sales is not called ordinary, even if the shop varies as much.
+    private const double MaxOrdinaryChange = 0.25;
+
     public static ChangeReport Explain(ShopHistory history, string currency)
     {
         var (total, finder, text) = (history.Total, new CauseFinder(history), new ChangeText(history, currency));
@@ -18,8 +21,9 @@ internal static class ChangeAnalysis
         long? usual = canJudge ? finder.GetUsualChange() : null;
         var verdict = total.Sum.Orders == 0 ? Verdicts.NoSales
             : !canJudge ? Verdicts.ShortHistory
-            : causes.Length > 0 ? Verdicts.Explained
-            : Math.Abs(total.Change.NetSales) > usual ? Verdicts.Unexplained
+            : causes.Any(cause => !cause.RestatesTotal) ? Verdicts.Explained
+            : causes.Length > 0 || Math.Abs(total.Change.NetSales) > usual ? Verdicts.Unexplained
+            : Math.Abs(total.Change.NetSales) > MaxOrdinaryChange * total.Before.NetSales ? Verdicts.CannotTell
             : Verdicts.Noise;
         var offerEvents =
             from offer in offers.GroupBy(one => one.Kind).SelectMany(kind => kind.Take(MaxEventsPerKind))

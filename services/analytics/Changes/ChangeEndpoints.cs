@@ -52,8 +52,12 @@ internal static class ChangeEndpoints
         var history = await histories.ReadAsync(period, comparison, cancellation);
         var report = ChangeAnalysis.Explain(history, shop.BaseCurrency);
         var (others, unavailable) = await collecting;
+        string[] holidays = [.. others.Where(one => one.Kind == ChangeKinds.Holiday).Select(one => one.Label)];
         return report with
         {
+            Summary = holidays is [] || report.Verdict is Verdicts.Noise or Verdicts.NoSales
+                ? report.Summary
+                : $"{report.Summary} Only one of the periods includes {string.Join(", ", holidays)}.",
             Events = [.. report.Events.Concat(others).OrderByDescending(one => one.Day ?? DateOnly.MaxValue)],
             Unavailable = unavailable,
         };

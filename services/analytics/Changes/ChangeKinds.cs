@@ -14,6 +14,9 @@ internal static class ChangeKinds
     public const string Restock = "restock";
     public const string PriceRise = "price_rise";
     public const string PriceCut = "price_cut";
+    public const string ChargedPrice = "charged_price";
+    public const string Coupon = "coupon";
+    public const string Holiday = "holiday";
     public const string Promotion = "promotion";
     public const string BlockedPayments = "blocked_payments";
     public const string SilentSender = "silent_sender";
@@ -27,6 +30,7 @@ internal static class Verdicts
     public const string Explained = "explained";
     public const string Unexplained = "unexplained";
     public const string Noise = "noise";
+    public const string CannotTell = "cannot_tell";
     public const string ShortHistory = "short_history";
     public const string NoSales = "no_sales";
 }

@@ -31,7 +31,7 @@ internal sealed record ChangeReport
     /// </summary>
     public required long? UsualChange { get; init; }
 
-    /// <summary>One of explained, unexplained, noise, short_history and no_sales.</summary>
+    /// <summary>One of explained, unexplained, noise, cannot_tell, short_history and no_sales.</summary>
     public required string Verdict { get; init; }
 
     /// <summary>The change and the verdict in words.</summary>
@@ -62,7 +62,8 @@ internal sealed record ChangePart(string Name, double? Previous, double? Value, 
 
 /// <summary>A cause or a contributor.</summary>
 /// <param name="Kind">
-/// For a cause: stock_out, restock, price_rise, price_cut, demand or a factor's name. For a contributor: its dimension.
+/// For a cause: stock_out, restock, price_rise, price_cut, charged_price, coupon, demand or a factor's name. For a
+/// contributor: its dimension.
 /// </param>
 /// <param name="Filter">The filter that selects it in /v1/stats, or null for the whole shop.</param>
 /// <param name="Label">The name of what the filter selects.</param>
@@ -72,7 +73,8 @@ internal sealed record ChangeItem(string Kind, string? Filter, string Label, lon
 
 /// <summary>Something that coincided with a change, and may or may not have caused it.</summary>
 /// <param name="Kind">
-/// One of stock_out, restock, price_rise, price_cut, promotion, blocked_payments, silent_sender, tracking and audit.
+/// One of stock_out, restock, price_rise, price_cut, promotion, holiday, blocked_payments, silent_sender, tracking and
+/// audit.
 /// </param>
 /// <param name="Day">The day on which it happened, or null if it has no single day.</param>
 /// <param name="Text">The event in words.</param>

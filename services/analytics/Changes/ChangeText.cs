@@ -24,6 +24,7 @@ internal sealed class ChangeText(ShopHistory history, string currency)
             Verdicts.NoSales => "Neither period has any orders.",
             Verdicts.ShortHistory => $"{sales} The history is too short to tell whether this is unusual.",
             Verdicts.Noise => $"{sales} This is within the shop's ordinary variation.",
+            Verdicts.CannotTell => $"{sales} Sales vary so much that Ecom cannot tell whether this is unusual.",
             Verdicts.Unexplained => $"{sales} This change is larger than usual, but no single cause stands out.",
             _ => sales,
         };
@@ -38,6 +39,10 @@ internal sealed class ChangeText(ShopHistory history, string currency)
         return cause.Kind switch
         {
             _ when cause.Offer is { } offer => $"{Describe(offer)}, and orders {orders}.",
+            ChangeKinds.ChargedPrice =>
+                $"The charged price{place} {Move(slice, one => one.Price ?? 0, Money)}, without tax.",
+            ChangeKinds.Coupon => $"Orders with the coupon {slice.Key} {orders}, which gave away "
+                + $"{Money(Math.Abs(cause.Amount))} {(cause.Amount < 0 ? "more" : "less")}.",
             ChangeKinds.Visits => $"Visits{place} {Move(slice, one => one.Visits, Count)}.",
             ChangeKinds.Conversion => $"Conversion{place} {Move(slice, one => one.Conversion ?? 0, Percent)}.",
             ChangeKinds.OrderValue => $"The average order value {Move(slice, one => one.OrderValue ?? 0, Money)}.",

@@ -25,6 +25,7 @@ internal sealed class EventCollector(PeerClient peers, HistoryReader histories, 
         var results = await Task.WhenAll(
         [
             FindPromotionsAsync(periods, cancellation),
+            FindHolidaysAsync(periods, cancellation),
             FindSilentSendersAsync(periods, caller, cancellation),
             FindUnknownViewsAsync(periods, cancellation),
             FindBlockedPaymentsAsync(periods, cancellation),
@@ -39,7 +40,7 @@ internal sealed class EventCollector(PeerClient peers, HistoryReader histories, 
 
     private async Task<Found> FindPromotionsAsync(PeriodPair periods, CancellationToken cancellation)
     {
-        var (promotions, unavailable) = await peers.GetAsync<Promotion[]>(
+        var (promotions, unavailable) = await peers.GetAsync<NamedDays[]>(
             Peer.Forecasting, $"v1/promotions?from={periods.Before.From}&limit=500", cancellation);
         var events =
             from promotion in promotions ?? []
@@ -53,6 +54,24 @@ internal sealed class EventCollector(PeerClient peers, HistoryReader histories, 
                 $"The promotion {promotion.Name} ran on {after} of these days, and on {before} of the earlier ones.",
                 promotion.Category is { } category ? new Slice(Slice.Category, category).Filter : null,
                 promotion.Name);
+        return new(events, unavailable);
+    }
+
+    private async Task<Found> FindHolidaysAsync(PeriodPair periods, CancellationToken cancellation)
+    {
+        var (holidays, unavailable) = await peers.GetAsync<NamedDays[]>(
+            Peer.Forecasting, $"v1/calendar?from={periods.Before.From}&to={periods.After.To}", cancellation);
+        var events =
+            from holiday in holidays ?? []
+            group holiday by holiday.Name into same
+            let before = same.FirstOrDefault(one => one.CountDays(periods.Before) > 0)
+            let after = same.FirstOrDefault(one => one.CountDays(periods.After) > 0)
+            where before is null != after is null
+            select new CoincidingEvent(
+                ChangeKinds.Holiday,
+                (after ?? before).FirstDay,
+                $"{same.Key} fell in {(after is null ? "the earlier" : "this")} period.",
+                Label: same.Key);
         return new(events, unavailable);
     }
 
@@ -150,7 +169,7 @@ internal sealed class EventCollector(PeerClient peers, HistoryReader histories, 
         public long Amount => FraudAmount + GenuineAmount + UndecidedAmount;
     }
 
-    private sealed record Promotion(string Name, string? Category, DateOnly FirstDay, DateOnly LastDay)
+    private sealed record NamedDays(string Name, string? Category, DateOnly FirstDay, DateOnly LastDay)
     {
         public int CountDays(Period period) => period.ListDays().Count(day => day >= FirstDay && day <= LastDay);
     }

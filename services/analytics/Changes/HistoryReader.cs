@@ -11,7 +11,9 @@ internal sealed class HistoryReader(StatsReader stats, NpgsqlDataSource database
     // Smaller slices have too few sales to be a cause.
     private const int MaxSlices = 50;
 
-    private static readonly Metric[] _ofSales = [Metric.Orders, Metric.NetSales, Metric.Refunds];
+    private static readonly Metric[] _ofSales =
+        [Metric.Orders, Metric.NetSales, Metric.Refunds, Metric.Discounts, Metric.UnitsOrdered];
+
     private static readonly Metric[] _all = [.. _ofSales, Metric.Visits, Metric.OrderVisits];
 
     public async Task<ShopHistory> ReadAsync(Period period, Comparison comparison, CancellationToken cancellation)
@@ -26,7 +28,7 @@ internal sealed class HistoryReader(StatsReader stats, NpgsqlDataSource database
         // Two reports can run at once.
         var slices = await Task.WhenAll(
             ReadSlicesAsync(Slice.ProductDimensions, compared, daily, cancellation),
-            ReadSlicesAsync(Slice.VisitDimensions, compared, daily, cancellation));
+            ReadSlicesAsync([.. Slice.VisitDimensions, Slice.Coupon], compared, daily, cancellation));
         var (days, offers) = (ReadDaysAsync(daily, cancellation), ReadSoldAsync());
         await Task.WhenAll(days, offers);
         return new ShopHistory(periods, (await days).Concat(slices.SelectMany(some => some)), await offers);
@@ -105,7 +107,9 @@ internal sealed class HistoryReader(StatsReader stats, NpgsqlDataSource database
         figures.Get(Metric.NetSales) + figures.Get(Metric.Refunds),
         figures.Get(Metric.Refunds),
         hasVisits ? figures.Get(Metric.Visits) : 0,
-        hasVisits ? figures.Get(Metric.OrderVisits) : 0);
+        hasVisits ? figures.Get(Metric.OrderVisits) : 0,
+        figures.Get(Metric.Discounts),
+        figures.Get(Metric.UnitsOrdered));
 
     private async Task<List<DailySums>> ReadSlicesAsync(
         IEnumerable<string> dimensions, StatsSelection compared, StatsSelection daily, CancellationToken cancellation)

@@ -22,6 +22,10 @@ internal static class Scores
                 * Math.Sqrt((double)count(rest.Sum) / count(shop.Sum));
     }
 
+    /// <summary>Scores the share of all orders that a slice has.</summary>
+    public static double? Use(SumPair slice, SumPair shop) =>
+        Deviance(slice.Before.Orders, slice.After.Orders, GetRatio(shop, one => one.Orders));
+
     /// <summary>Returns the factor by which a count or rate grew. Adding a half keeps it finite.</summary>
     public static double GetGrowth(SumPair pair, Func<Sums, long> count, Func<Sums, long>? exposure) =>
         (count(pair.After) + 0.5) / (count(pair.Before) + 0.5) / GetRatio(pair, exposure);
@@ -37,6 +41,13 @@ internal static class Scores
     public static double? OrderValue(SumPair pair) =>
         (pair.Before.OrderValue, pair.After.OrderValue) is (double before and > 0, double after and > 0)
             ? Math.Log(after / before) / Math.Sqrt((1.0 / pair.Before.Orders) + (1.0 / pair.After.Orders))
+            : null;
+
+    /// <summary>Scores the mean price of a product, whose lines are taken to vary by a tenth.</summary>
+    public static double? Price(SumPair pair) =>
+        (pair.Before.Price, pair.After.Price) is (double before and > 0, { } after)
+            ? 10 * Math.Log(Math.Max(0.01, after / before))
+                / Math.Sqrt((1.0 / pair.Before.Orders) + (1.0 / pair.After.Orders))
             : null;
 
     private static double GetRatio(SumPair pair, Func<Sums, long>? exposure) =>

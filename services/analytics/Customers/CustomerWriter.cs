@@ -1,4 +1,4 @@
-using Ecom.Analytics.Sales;
+using Ecom.Analytics.Tables;
 using Ecom.Analytics.Visits;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Profiles;

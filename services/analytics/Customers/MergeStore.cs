@@ -1,4 +1,4 @@
-using Ecom.Analytics.Sales;
+using Ecom.Analytics.Tables;
 using Ecom.Analytics.Visits;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
@@ -20,7 +20,7 @@ internal sealed class MergeStore(NpgsqlDataSource database, ErasedIds erased, Cu
             delete from customers where customer_id = @Source
             """;
 
-        await connection.ExecuteAsync(Sql, merge, cancellation, SalesWriter.LongTimeoutSeconds);
+        await connection.ExecuteAsync(Sql, merge, cancellation, Timeouts.LongSeconds);
         await CustomerWriter.UpdateTypesAsync(connection, [merge.Target], cancellation);
         await AttributionWriter.MergeAsync(connection, merge, cancellation);
     }

@@ -1,4 +1,4 @@
-using Ecom.Analytics.Sales;
+using Ecom.Analytics.Tables;
 using Ecom.Contracts.Catalogue;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -37,7 +37,7 @@ internal static class ProductWriter
             }
         }
 
-        await using var batch = new NpgsqlBatch(connection) { Timeout = SalesWriter.LongTimeoutSeconds };
+        await using var batch = new NpgsqlBatch(connection) { Timeout = Timeouts.LongSeconds };
         AddProducts(batch, [.. products.GroupBy(product => product.ProductId, (_, versions) => versions.Last())]);
         AddHistory(batch, [.. stored.Except(ranges)], [.. ranges.Except(stored)]);
         AddCosts(batch, [.. costs]);
@@ -108,7 +108,8 @@ internal static class ProductWriter
         const string Sql = """
             with priced as materialized (
                 select l.sale_id, l.product_id, l.cost as old, l.gross - l.discounts - l.refunds as net,
-                    l.units * (select cost from catalogue_cost(l.product_id, l.costed_at)) as cost
+                    (coalesce(l.quantity, l.units)
+                        * (select cost from catalogue_cost(l.product_id, l.costed_at)))::bigint as cost
                 from unnest($1, $2) as changed (product_id, since)
                 join sale_lines l on l.product_id = changed.product_id and l.costed_at >= changed.since
             ), corrected as (

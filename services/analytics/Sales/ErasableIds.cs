@@ -22,7 +22,7 @@ internal static class ErasableIds
         OrderRefunded refund => At(
             refund.RefundedAt,
             refund.CustomerId ?? refund.AnonymousId,
-            ForRefund(OrderLedger.GetKey(refund)!, refund.RefundId)),
+            ForRefund(OrderRecord.GetKey(refund)!, refund.RefundId)),
         OrderChanged change => Get(change.Previous).Concat(Get(change.Current)),
         OrderState { Order: { } order } => Get(order),
         OrderState state => state.Refunds.SelectMany(Get).Concat(Get(state.Cancellation)),

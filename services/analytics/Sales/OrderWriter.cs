@@ -1,5 +1,8 @@
 using Ecom.Analytics.Customers;
+using Ecom.Analytics.Tables;
 using Ecom.Analytics.Visits;
+using Ecom.Contracts.Orders;
+using Ecom.Ledger;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -14,12 +17,14 @@ internal sealed class OrderWriter(Shop shop)
     private const string Insert = """
         with ids as materialized (select array(select nextval('sales_sale_id_seq') from unnest($1)) as id),
         lines as (
-            insert into sale_lines (sale_id, day, kind, product_id, units, gross, discounts, refunds, cost, costed_at)
-            select (select id from ids)[n], ($3)[n], kind, product, units, gross, discounts, refunds,
-                units * coalesce(unit_cost, (select cost from catalogue_cost(product, ($4)[n]))),
-                case when unit_cost is null then ($4)[n] end
-            from unnest($19, $20, $21, $22, $23, $24, $25, $26)
-                as l (n, kind, product, units, gross, discounts, refunds, unit_cost)
+            insert into sale_lines (
+                sale_id, day, kind, product_id, units, quantity, gross, discounts, refunds, list_reductions, cost,
+                costed_at)
+            select (select id from ids)[n], ($3)[n], kind, product, units, nullif(quantity, units), gross, discounts,
+                refunds, reductions, coalesce(own_cost, quantity * (select cost from catalogue_cost(product, ($4)[n]))),
+                case when own_cost is null then ($4)[n] end
+            from unnest($21, $22, $23, $24, $25, $26, $27, $28, $29, $30)
+                as l (n, kind, product, units, quantity, gross, discounts, refunds, reductions, own_cost)
             returning *
         ),
         sent as materialized (
@@ -28,19 +33,22 @@ internal sealed class OrderWriter(Shop shop)
                 customer,
                 browser_owner(browser, ordered_at)) as owner
             from unnest(
-                (select id from ids), $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18)
+                (select id from ids), $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18,
+                $19, $20)
                 as s (sale_id, kind, occurred_at, day, ordered_at, received_at, order_id, refund_id, customer, browser,
-                    tax, shipping, total, has_order, country, coupon, channel, campaign, device)
+                    tax, shipping, total, has_order, country, coupon, channel, campaign, device, gift_cards, estimated)
         )
         insert into sales (
             sale_id, kind, occurred_at, day, ordered_at, received_at, order_id, refund_id, customer_id, anonymous_id,
             guest, tax, shipping, total, country, coupon, own_channel, own_campaign, own_device, channel, campaign,
-            device, gross, discounts, refunds, units, cost, costed_sales, costed_lines, customer_type)
+            device, gross, discounts, refunds, units, cost, costed_sales, costed_lines, list_reductions, gift_cards,
+            estimated, customer_type)
         overriding system value
         select sale_id, kind, occurred_at, day, ordered_at, received_at, order_id, refund_id, owner, browser,
             customer is null, tax, shipping, total, country, coupon, channel, campaign, device, channel, campaign,
             device, coalesce(gross, 0), coalesce(discounts, 0), coalesce(refunds, 0), coalesce(units, 0),
-            coalesce(cost, 0), coalesce(costed_sales, 0), coalesce(costed_lines, 0),
+            coalesce(cost, 0), coalesce(costed_sales, 0), coalesce(costed_lines, 0), coalesce(list_reductions, 0),
+            gift_cards, estimated,
             case
                 when not has_order or buyer_key(owner, browser) is null then ''
                 when ordered_at > (
@@ -52,6 +60,7 @@ internal sealed class OrderWriter(Shop shop)
         from sent full join (
             select sale_id, sum(gross) as gross, sum(discounts) as discounts, sum(refunds) as refunds,
                 sum(units) as units, sum(cost) as cost, count(cost) as costed_lines,
+                sum(list_reductions) as list_reductions,
                 sum(gross - discounts - refunds) filter (where cost is not null) as costed_sales
             from lines group by sale_id) sums using (sale_id)
         returning buyer_key(customer_id, anonymous_id), visit_id
@@ -64,7 +73,7 @@ internal sealed class OrderWriter(Shop shop)
         Dictionary<string, string> stored,
         CancellationToken cancellation)
     {
-        (string Key, string Json, OrderLedger Ledger)[] changed = [.. Apply(messages, stored)];
+        (string Key, string Json, OrderRecord Ledger)[] changed = [.. Apply(messages, stored)];
         if (changed.Length == 0)
         {
             return;
@@ -86,12 +95,12 @@ internal sealed class OrderWriter(Shop shop)
         await AttributionWriter.UpdateOrdersAsync(connection, keys, [.. formerVisits], cancellation);
     }
 
-    private static IEnumerable<(string, string, OrderLedger)> Apply(
+    private static IEnumerable<(string, string, OrderRecord)> Apply(
         IEnumerable<object> messages, Dictionary<string, string> stored)
     {
-        foreach (var order in messages.GroupBy(OrderLedger.GetKey).Where(order => order.Key is not null))
+        foreach (var order in messages.GroupBy(OrderRecord.GetKey).Where(order => order.Key is not null))
         {
-            var ledger = stored.TryGetValue(order.Key!, out var before) ? OrderLedger.Parse(before) : new();
+            var ledger = stored.TryGetValue(order.Key!, out var before) ? OrderRecord.Parse(before) : new();
             foreach (var message in order)
             {
                 ledger.Apply(message);
@@ -146,8 +155,9 @@ internal sealed class OrderWriter(Shop shop)
 
     private void AddSales(NpgsqlBatch batch, Sale[] sales)
     {
-        (int Number, Sale Sale, LineAmounts Line)[] lines =
-            [.. sales.SelectMany((sale, index) => sale.Amounts.Lines.Select(line => (index + 1, sale, line)))];
+        (int Number, Sale Sale, LedgerEntry Line)[] lines =
+            [.. sales.SelectMany((sale, index) => sale.GetProducts().Select(line => (index + 1, sale, line)))];
+        var held = new Dictionary<(string?, string?), decimal>();
         batch.Add(
             Insert,
             sales.Column(sale => sale.Kind),
@@ -159,22 +169,35 @@ internal sealed class OrderWriter(Shop shop)
             sales.Column(sale => sale.RefundId),
             sales.Column(sale => sale.Customer),
             sales.Column(sale => sale.Browser),
-            sales.Column(sale => sale.Sign * sale.Amounts.Tax),
-            sales.Column(sale => sale.Sign * sale.Amounts.Shipping),
-            sales.Column(sale => sale.Sign * sale.Amounts.Total),
+            sales.Column(sale => sale.Entries.Sum(entry => entry.Base.Tax)),
+            sales.Column(sale => sale.SumNet(LedgerKinds.Shipping)),
+            sales.Column(sale => sale.Entries.SumTotalSales()),
             sales.Column(sale => sale.Order is not null),
             sales.Column(sale => sale.Order?.Country ?? sale.Country ?? ""),
             sales.Column(sale => sale.Order?.Coupon ?? ""),
             sales.Column(sale => sale.Order?.Channel ?? ""),
             sales.Column(sale => sale.Order?.Campaign ?? ""),
             sales.Column(sale => sale.Order?.Device ?? ""),
+            sales.Column(sale => sale.SumNet(LedgerKinds.GiftCard)),
+            sales.Column(sale => sale.Entries.Any(entry => entry.Estimated)),
             lines.Column(one => one.Number),
             lines.Column(one => one.Sale.Kind),
-            lines.Column(one => one.Line.Product),
-            lines.Column(one => one.Sale.Sign * one.Line.Units),
-            lines.Column(one => one.Sale.IsOrder ? one.Line.Net + one.Line.Discounts : 0),
-            lines.Column(one => one.Sale.IsOrder ? one.Line.Discounts : 0),
-            lines.Column(one => one.Sale.IsOrder ? 0 : one.Line.Net),
-            lines.Column(one => one.Line.UnitCost));
+            lines.Column(one => one.Line.ProductId ?? ""),
+            lines.Column(one => CountUnits(one.Sale, one.Line)),
+            lines.Column(one => one.Line.Quantity),
+            lines.Column(one => one.Sale.IsReversal ? 0 : one.Line.Base.Gross),
+            lines.Column(one => one.Sale.IsReversal ? 0 : one.Line.Base.Discount),
+            lines.Column(one => one.Sale.IsReversal ? -one.Line.Base.Net : 0),
+            lines.Column(one => one.Sale.IsReversal ? 0 : one.Line.Base.ListReduction),
+            lines.Column(one => one.Line.Base.Cost));
+
+        // Rounding what the buyer holds, rather than each change, brings a line that is returned in parts back to 0.
+        int CountUnits(Sale sale, LedgerEntry line)
+        {
+            var key = (sale.OrderId ?? sale.RefundId, line.ProductId);
+            var before = held.GetValueOrDefault(key);
+            held[key] = before + line.Quantity;
+            return OrderFacts.ToUnits(held[key]) - OrderFacts.ToUnits(before);
+        }
     }
 }

@@ -10,10 +10,10 @@ internal sealed class ProductTotalReader(NpgsqlDataSource database) : IProductTo
     public Task<List<StoredProductTotals>> ReadAsync(string[] ids, DateOnly from, CancellationToken cancellation)
     {
         const string Sql = """
-            select product_id, coalesce(units, 0) as units
+            select product_id, coalesce(units, 0) as units, coalesce(net, 0) as net_sales
             from unnest(@ids) as product_id left join (
-                select product_id, sum(units) as units from sale_lines
-                where product_id = any(@ids) and kind = 'order' and day >= @from
+                select product_id, sum(units) as units, sum(gross - discounts)::bigint as net from sale_lines
+                where product_id = any(@ids) and kind in ('order', 'edit') and day >= @from
                 group by product_id) sold using (product_id)
             """;
 

@@ -1,9 +1,13 @@
+using Ecom.Contracts.Orders;
+using Ecom.Ledger;
+
 namespace Ecom.Analytics.Sales;
 
-/// <summary>An order, refund or cancellation as a row of <c>sales</c>, with amounts that are never negative.</summary>
-internal sealed record Sale(string Kind, DateTimeOffset At, OrderAmounts Amounts)
+/// <summary>An order, edit, refund or cancellation as a row of <c>sales</c>.</summary>
+internal sealed record Sale(string Kind, DateTimeOffset At, IReadOnlyList<LedgerEntry> Entries)
 {
     public const string OrderKind = "order";
+    public const string EditKind = "edit";
     public const string RefundKind = "refund";
     public const string CancellationKind = "cancellation";
 
@@ -23,9 +27,11 @@ internal sealed record Sale(string Kind, DateTimeOffset At, OrderAmounts Amounts
     /// <summary>The order that gives the dimensions; null if it is unknown.</summary>
     public StoredOrder? Order { get; init; }
 
-    public bool IsOrder => Kind == OrderKind;
-
-    public int Sign => IsOrder ? 1 : -1;
+    public bool IsReversal => Kind is RefundKind or CancellationKind;
 
     public DateTimeOffset OrderedAt => (Order?.At ?? At).ToUniversalTime();
+
+    public long SumNet(string kind) => Entries.Where(entry => entry.Kind == kind).Sum(entry => entry.Base.Net);
+
+    public LedgerEntry[] GetProducts() => OrderLedger.Sum(Entries.Where(entry => entry.Kind == LedgerKinds.Product));
 }

@@ -1,4 +1,4 @@
-using Ecom.Analytics.Customers;
+using Ecom.Analytics.Tables;
 using Ecom.Contracts.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
@@ -35,14 +35,14 @@ internal sealed class SalesErasureStore(ErasedIds erased)
         var person = ErasedPerson.From(message);
         var sales = await connection.QueryAsync<(long Id, string? Order, string? Refund)>(Find, person, cancellation);
         long[] ids = [.. sales.Select(sale => sale.Id)];
-        string[] keys = [.. sales.Select(sale => OrderLedger.GetKey(sale.Order, sale.Refund))];
+        string[] keys = [.. sales.Select(sale => OrderRecord.GetKey(sale.Order, sale.Refund))];
         var ledgers = await connection.QueryAsync<(string Key, string Json)>(
-            Erase, new { ids, keys, message.CustomerId }, cancellation, SalesWriter.LongTimeoutSeconds);
+            Erase, new { ids, keys, message.CustomerId }, cancellation, Timeouts.LongSeconds);
         await erased.RecordAsync(
-            connection, [.. ledgers.SelectMany(one => GetIds(one.Key, OrderLedger.Parse(one.Json)))], cancellation);
+            connection, [.. ledgers.SelectMany(one => GetIds(one.Key, OrderRecord.Parse(one.Json)))], cancellation);
     }
 
-    private static IEnumerable<string> GetIds(string key, OrderLedger ledger) => ledger.Refunds
+    private static IEnumerable<string> GetIds(string key, OrderRecord ledger) => ledger.Refunds
         .Select(refund => ErasableIds.ForRefund(key, refund.Id))
         .Concat(ledger.Order is null ? [] : [ErasableIds.ForOrder(key)]);
 }

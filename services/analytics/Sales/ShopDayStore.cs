@@ -1,3 +1,4 @@
+using Ecom.Analytics.Tables;
 using Ecom.Analytics.Visits;
 using Ecom.Shops;
 using Ecom.Storage.Erasure;

@@ -1,16 +1,22 @@
 using Ecom.Analytics.Visits;
 using Ecom.Contracts;
 using Ecom.Contracts.Orders;
+using Ecom.Ledger;
 
 namespace Ecom.Analytics.Sales;
 
 /// <summary>The parts of an order that its sales depend on.</summary>
 /// <param name="At">When it was placed.</param>
-/// <param name="Paid">The total in the order's currency.</param>
 /// <param name="Currency">The order's currency.</param>
-/// <param name="Amounts">The amounts in the base currency.</param>
-internal sealed record StoredOrder(DateTimeOffset At, long Paid, string Currency, OrderAmounts Amounts)
+internal sealed record StoredOrder(DateTimeOffset At, string Currency)
 {
+    public IReadOnlyList<LedgerEntry> Entries { get; init; } = [];
+
+    /// <summary>The total in the order's currency, as earlier releases stored it.</summary>
+    public long Paid { get; init; }
+
+    public EarlierAmounts? Amounts { get; init; }
+
     public string? Customer { get; init; }
 
     public string? Browser { get; init; }
@@ -29,11 +35,10 @@ internal sealed record StoredOrder(DateTimeOffset At, long Paid, string Currency
     {
         var coupon = string.Join(", ", order.Lines.Select(line => line.Coupon).OfType<string>()
             .Union(order.Coupons).Order(StringComparer.Ordinal));
-        var amounts = OrderAmounts.Calculate(
-            order.Lines, order.Total, order.Tax, order.Shipping, order.Discount, coupon.Length > 0);
         var source = TrafficSource.FromOrder(order.Source);
-        return new(order.PlacedAt, order.Total.Amount, order.Total.Currency, amounts)
+        return new(order.PlacedAt, order.Total.Currency)
         {
+            Entries = order.GetEntries(),
             Customer = order.CustomerId,
             Browser = order.AnonymousId,
             Country = order.Country ?? order.Source.IpCountry,
@@ -49,9 +54,15 @@ internal sealed record StoredOrder(DateTimeOffset At, long Paid, string Currency
 /// <param name="Id">The shop's id for the refund.</param>
 /// <param name="At">When it was made.</param>
 /// <param name="Total">The refunded amount.</param>
-/// <param name="Alone">The amounts that count while its order is unknown.</param>
-internal sealed record StoredRefund(string Id, DateTimeOffset At, Money Total, OrderAmounts Alone)
+internal sealed record StoredRefund(string Id, DateTimeOffset At, Money Total)
 {
+    /// <summary>The published entries, or null if ingestion did not know the order.</summary>
+    public IReadOnlyList<LedgerEntry>? Entries { get; init; }
+
+    public IReadOnlyList<OrderLine> Lines { get; init; } = [];
+
+    public EarlierAmounts? Alone { get; init; }
+
     public Money? Tax { get; init; }
 
     public Money? Shipping { get; init; }
@@ -62,16 +73,28 @@ internal sealed record StoredRefund(string Id, DateTimeOffset At, Money Total, O
 
     public string? Browser { get; init; }
 
-    public static StoredRefund From(OrderRefunded refund)
+    public static StoredRefund From(OrderRefunded refund) => new(refund.RefundId, refund.RefundedAt, refund.Total)
     {
-        var alone = OrderAmounts.Calculate(refund.Lines, refund.Total, refund.Tax, refund.Shipping);
-        return new(refund.RefundId, refund.RefundedAt, refund.Total, alone)
-        {
-            Tax = refund.Tax,
-            Shipping = refund.Shipping,
-            Country = refund.Country,
-            Customer = refund.CustomerId,
-            Browser = refund.AnonymousId,
-        };
-    }
+        Entries = refund.Ledger,
+        Lines = refund.Lines,
+        Tax = refund.Tax,
+        Shipping = refund.Shipping,
+        Country = refund.Country,
+        Customer = refund.CustomerId,
+        Browser = refund.AnonymousId,
+    };
+
+    public OrderRefunded ToMessage() => new()
+    {
+        EventId = Guid.Empty,
+        RefundId = Id,
+        Ledger = Entries,
+        Lines = Alone?.ToLines(Total) ?? Lines,
+        Total = Total,
+        Tax = Tax,
+        Shipping = Shipping,
+        RefundedAt = At,
+        ReceivedAt = At,
+        PartitionKey = Id,
+    };
 }

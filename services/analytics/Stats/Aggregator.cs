@@ -67,8 +67,7 @@ internal sealed class Aggregator
         }
     }
 
-    private static bool CountsSales(BlockColumn column) =>
-        column.Name == Metric.Orders.Name || column.Name == Metric.CancelledOrders.Name;
+    private static bool CountsSales(BlockColumn column) => Metric.CountsOrders(column.Name);
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void Sum(Span<(int Row, int Group)> rows, long[] values, long[] sums)

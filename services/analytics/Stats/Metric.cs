@@ -36,10 +36,29 @@ internal sealed record Metric(string Name, string Label, string Unit, string Def
     };
 
     public static readonly Metric TotalSales = new(
-        "total_sales", "Total sales", Money, "What customers paid, with tax and shipping, minus what they got back.")
+        "total_sales", "Total sales", Money, "Net sales plus tax, shipping and other charges.")
     {
         Dimensions = Dimension.OfOrders,
     };
+
+    public static readonly Metric ListReductions = new(
+        "list_reductions", "Below list price", Money,
+        "What goods were priced below their list or compare-at price, without tax. It is not a discount.");
+
+    public static readonly Metric OtherCharges = new(
+        "other_charges", "Other charges", Money, "Tips, fees and the amounts that an order's lines do not explain.")
+    {
+        Dimensions = Dimension.OfOrders,
+    };
+
+    public static readonly Metric GiftCards = new(
+        "gift_cards", "Gift cards sold", Money, "Gift cards sold minus those refunded. They become sales when spent.")
+    {
+        Dimensions = Dimension.OfOrders,
+    };
+
+    public static readonly Metric EstimatedOrders = new(
+        "estimated_orders", "Estimated orders", Count, "The number of orders whose tax or discounts were inferred.");
 
     public static readonly Metric Units = new("units", "Units", Count, "Units sold minus units returned or cancelled.");
 
@@ -103,7 +122,7 @@ internal sealed record Metric(string Name, string Label, string Unit, string Def
     [
         Orders, GrossSales, Discounts, Refunds, NetSales, Tax, Shipping, TotalSales, Units, UnitsOrdered, UnitsReturned,
         Margin, MarginRate, CostedSales, OrderValue, CancelledOrders, Visits, Conversion, ProductVisits, CartVisits,
-        CheckoutVisits, OrderVisits,
+        CheckoutVisits, OrderVisits, ListReductions, OtherCharges, GiftCards, EstimatedOrders,
     ];
 
     /// <summary>The visits that reached each step of the funnel, in the order of the steps.</summary>
@@ -131,6 +150,13 @@ internal sealed record Metric(string Name, string Label, string Unit, string Def
     /// <exception cref="BadHttpRequestException">The name is unknown.</exception>
     public static Metric Parse(string name) => All.FirstOrDefault(metric => metric.Name == name)
         ?? throw new BadHttpRequestException($"'{name}' is not a metric. Choose from {string.Join(", ", All)}.");
+
+    /// <summary>Returns whether a column counts an order once, however many of its lines match.</summary>
+    public static bool CountsOrders(string column) => column is "orders" or "cancelled_orders" or "estimated_orders";
+
+    /// <summary>Formats in major units. CsvFile would round a number, and escape a string's minus sign.</summary>
+    public FormattableString ToCsv(decimal? value, int minorDigits) =>
+        $"{value * (Unit == Money ? new(1, 0, 0, false, (byte)minorDigits) : 1m)}";
 
     /// <summary>Returns the value, with money rounded to minor units, or null if it is undefined.</summary>
     public decimal? Compute(Func<string, long> getSum)

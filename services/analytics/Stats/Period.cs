@@ -62,28 +62,30 @@ internal sealed record Period(DateOnly From, DateOnly To)
     /// <exception cref="BadHttpRequestException">The name is unknown.</exception>
     public Comparison Compare(string compare, Shop shop, DateTimeOffset now)
     {
-        var (years, days) = compare switch
+        var endsWithMonth = Days >= 28 && To.AddDays(1).Day == 1;
+        var (months, days) = compare switch
         {
-            "previous" => (0, Days),
+            "previous" when From.Day == 1 && endsWithMonth =>
+                (((To.Year - From.Year) * 12) + To.Month - From.Month + 1, 0),
+            "previous" or "days" => (0, Days),
             "week" => (0, (Days + 6) / 7 * 7),
-            "year" => (1, 0),
-            _ => throw new BadHttpRequestException("compare must be previous, week or year."),
+            "year" => (12, 0),
+            _ => throw new BadHttpRequestException("compare must be days, previous, week or year."),
         };
         var today = shop.GetDay(now);
         var time = TimeOnly.FromTimeSpan(TimeZoneInfo.ConvertTime(now, shop.TimeZone).TimeOfDay);
-        var endsWithFebruary = years > 0 && Days >= 28 && To.AddDays(1) is { Month: 3, Day: 1 };
         var earlier = From <= today && today <= To
             ? new Period(Shift(From), Shift(today)) { Until = GetInstant(Shift(today), time, shop.TimeZone) }
-            : new Period(Shift(From), endsWithFebruary ? Shift(To.AddDays(1)).AddDays(-1) : Shift(To));
-        return new Comparison(earlier, years, days);
+            : new Period(Shift(From), endsWithMonth ? Shift(To.AddDays(1)).AddDays(-1) : Shift(To));
+        return new Comparison(earlier, months, days);
 
-        DateOnly Shift(DateOnly day) => day.AddYears(-years).AddDays(-days);
+        DateOnly Shift(DateOnly day) => day.AddMonths(-months).AddDays(-days);
     }
 }
 
 /// <summary>An earlier period, and how far it lies before the reported one.</summary>
-internal sealed record Comparison(Period Period, int YearsBefore, int DaysBefore)
+internal sealed record Comparison(Period Period, int MonthsBefore, int DaysBefore)
 {
     /// <summary>Returns the reported day that corresponds to a day of the earlier period.</summary>
-    public DateOnly Align(DateOnly day) => day.AddYears(YearsBefore).AddDays(DaysBefore);
+    public DateOnly Align(DateOnly day) => day.AddMonths(MonthsBefore).AddDays(DaysBefore);
 }

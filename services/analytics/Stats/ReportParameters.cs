@@ -8,8 +8,9 @@ namespace Ecom.Analytics.Stats;
 internal sealed class PeriodParameters
 {
     /// <summary>Describes the parameter <c>compare</c>.</summary>
-    public const string CompareDescription = "The period to compare with: previous (the days just before), week (the "
-        + "same weekdays before) or year (the same dates a year before).";
+    public const string CompareDescription = "The period to compare with: previous (the days or whole months just "
+        + "before), days (as many days just before), week (the same weekdays before) or year (the same dates a year "
+        + "before).";
 
     [FromServices]
     public required Shop Shop { get; init; }
@@ -30,7 +31,8 @@ internal sealed class PeriodParameters
         Period.Parse(Period.ParseDay(From, "from"), Period.ParseDay(To, "to"), Shop.GetDay(Clock.GetUtcNow()));
 
     /// <inheritdoc cref="Period.Compare"/>
-    public Comparison Compare(string compare) => Parse().Compare(compare, Shop, Clock.GetUtcNow());
+    public Comparison Compare(string compare) =>
+        Parse().Compare(compare == "previous" && From is null ? "days" : compare, Shop, Clock.GetUtcNow());
 }
 
 /// <summary>The filters of a report. A handler takes them with <c>[AsParameters]</c>.</summary>

@@ -71,10 +71,10 @@ internal sealed class StatsTable
 
         foreach (var metric in _selection.Metrics)
         {
-            columns.Add((metric.Name, row => Format(metric, row.Values)));
+            columns.Add((metric.Name, row => metric.ToCsv(row.Values[metric.Name], _shop.MinorDigits)));
             if (_selection.Comparison is not null)
             {
-                columns.Add(($"previous_{metric}", row => Format(metric, row.Previous!)));
+                columns.Add(($"previous_{metric}", row => metric.ToCsv(row.Previous![metric.Name], _shop.MinorDigits)));
             }
         }
 
@@ -83,10 +83,6 @@ internal sealed class StatsTable
             (IsSplit ? groups : [totals]).Select(group => ToRow(group, labels)),
             [.. columns, ("currency", _ => _shop.BaseCurrency)]);
     }
-
-    // CsvFile would round a number to three decimals, and escape the minus sign of a string.
-    private FormattableString Format(Metric metric, IReadOnlyDictionary<string, decimal?> values) =>
-        $"{values[metric.Name] * (metric.Unit == Metric.Money ? new(1, 0, 0, false, (byte)_shop.MinorDigits) : 1m)}";
 
     private Dictionary<string, decimal?> ToValues(Figures figures, DateTimeOffset start) => _selection.Metrics
         .ToDictionary(metric => metric.Name, metric => start > _now && figures[metric] == 0 ? null : figures[metric]);

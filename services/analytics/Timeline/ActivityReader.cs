@@ -22,7 +22,7 @@ internal sealed class ActivityReader(NpgsqlDataSource database)
 
     private const string Sales = """
         select to_jsonb(s) || jsonb_build_object(
-            'total', abs(total),
+            'total', case kind when 'edit' then total + gift_cards else abs(total + gift_cards) end,
             'lines', array(
                 select jsonb_build_object('product_id', product_id, 'quantity', abs(units)) from sale_lines l
                 where l.sale_id = s.sale_id and units <> 0 order by gross desc, refunds desc, product_id))
@@ -161,19 +161,15 @@ internal sealed class ActivityReader(NpgsqlDataSource database)
         return
             from ledger in ledgers
             join sale in cancelled on ledger.Key equals sale.OrderId
-            from refund in Enumerable.Reverse(OrderLedger.Parse(ledger.Json).Refunds)
+            from refund in Enumerable.Reverse(OrderRecord.Parse(ledger.Json).Refunds)
             where refund.At >= sale.OccurredAt
             select sale with
             {
                 Kind = Sale.RefundKind,
                 OccurredAt = refund.At.ToUniversalTime(),
                 RefundId = refund.Id,
-                Total = refund.Alone.Total,
-                Lines =
-                [
-                    .. refund.Alone.Lines.Where(line => line.Units != 0)
-                        .Select(line => new ProductQuantity(line.Product, line.Units)),
-                ],
+                Total = refund.Total.BaseAmount,
+                Lines = [.. refund.ToMessage().Lines.Select(one => new ProductQuantity(one.ProductId, one.Quantity))],
             };
     }
 

@@ -62,6 +62,8 @@ internal sealed class StepText(string currency, IReadOnlyDictionary<string, stri
                 goods is null ? null : $"It contained {goods}.",
                 sale.Coupon is "" ? null : $"The customer used the coupon {sale.Coupon}.",
                 sale.Channel is "" ? null : $"It is attributed to {Origin(sale.Channel, sale.Campaign)}.")),
+            "edit" => ($"An edit or exchange changed order {sale.OrderId} by {total}.", Sentences(
+                goods is null ? null : $"It covered {goods}.")),
             "refund" => ($"{total} was refunded.", Sentences(goods is null ? null : $"The refund covered {goods}.")),
             _ => ($"Order {sale.OrderId} was cancelled.", Sentences(
                 sale.Reason is null ? null : $"The reason was “{sale.Reason}”.",

@@ -42,7 +42,8 @@ internal sealed class Timelines(ActivityReader activity, PeerClient peers, Shop 
         var browsing = visits.SelectMany(StepText.Describe).ToArray();
         var steps = TimelineStep.Merge(
             await LookUpAsync([.. browsing.Where(IsWithinLimit)], cancellation),
-            sales.Select(reported.Complete).Select(text.Describe),
+            sales.Where(sale => sale.Kind != "edit" || reported.Edits is [])
+                .Select(reported.Complete).Select(text.Describe),
             Enumerable.Reverse(reported.Edits).Select(edit => text.Describe(edit) with { OrderId = orderId }),
             payments.Take(MaxSteps).Select(one => text.Describe(one) with { OrderId = orderId }));
 

@@ -64,7 +64,7 @@ internal sealed class ValueColumns(Shop shop, DateOnly from, DateOnly to)
         var window = $"{sales.WindowDays:0.###} {(sales.WindowDays == 1 ? "day" : "days")}";
         return column with
         {
-            Amount = isTracked ? sales.Placements.Sum(placement => placement.Revenue) : null,
+            Amount = isTracked ? sales.Placements.Sum(placement => placement.NetSales) : null,
             Note = keptFrom >= from ? $"Recommendations up to {keptFrom:d MMM yyyy} are no longer stored."
                 : isTracked ? null
                 : "No click on a recommendation was recorded in this period.",
@@ -73,7 +73,7 @@ internal sealed class ValueColumns(Shop shop, DateOnly from, DateOnly to)
                 Kind = "placement",
                 Id = placement.Placement,
                 Name = placement.Placement,
-                Amount = placement.Revenue,
+                Amount = placement.NetSales,
                 Method = $"{Count(placement.Clicks, "click")} led to {Count(placement.Orders, "order line")} within "
                     + $"{window}, before refunds.",
             })],
@@ -127,7 +127,7 @@ internal sealed class ValueColumns(Shop shop, DateOnly from, DateOnly to)
     {
         var column = new ValueColumn
         {
-            Method = "The days without stock, times today's forecast of daily demand, times the price.",
+            Method = "The days without stock, times today's forecast of daily demand, times the net price.",
         };
         if (lost is null)
         {

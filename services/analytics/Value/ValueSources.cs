@@ -27,7 +27,7 @@ internal sealed record Uplift(string Name, DateTimeOffset StartedAt, long Treate
 /// <summary>The sales that recommendation credits to its placements.</summary>
 internal sealed record CreditedSales(double WindowDays, DateTimeOffset KeptFrom, PlacementSales[] Placements);
 
-internal sealed record PlacementSales(string Placement, long Clicks, long Orders, long Revenue);
+internal sealed record PlacementSales(string Placement, long Clicks, long Orders, long NetSales);
 
 /// <summary>The purchases that fraud screening stopped.</summary>
 internal sealed record StoppedPurchases(

@@ -1,4 +1,3 @@
-using Ecom.Analytics.Searches;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;

@@ -1,4 +1,4 @@
-using Ecom.Analytics.Customers;
+using Ecom.Analytics.Tables;
 using Ecom.Contracts.Customers;
 using Ecom.Storage.Postgres;
 using Npgsql;

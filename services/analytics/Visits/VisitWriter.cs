@@ -1,5 +1,3 @@
-using Ecom.Analytics.ProductReports;
-using Ecom.Analytics.Searches;
 using Ecom.Contracts.Behaviour;
 using Ecom.Messaging;
 using Ecom.Shops;

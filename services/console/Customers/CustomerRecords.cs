@@ -63,6 +63,7 @@ internal sealed record CustomerOutlook(
     long LifetimeValueLow,
     long LifetimeValueHigh,
     long? LifetimeMargin,
+    double NetShare,
     OutlookPoint[] Curve,
     OutlookReason[] Reasons);
 

@@ -21,6 +21,7 @@ internal static class Sections
             "Sales",
             Icons.Material.Outlined.BarChart,
             new("Overview", "/sales", Access.View),
+            new("Orders", "/sales/orders", Access.View),
             new("What changed", "/sales/changes", Access.View),
             new("What Ecom earned", "/sales/value", Access.View)),
 

@@ -51,7 +51,11 @@ public sealed record MarkdownPlan(
     string Explanation,
     IReadOnlyList<SkippedProduct> Skipped);
 
-public sealed record ClearanceOutcome(long Revenue, double Leftover, double ChanceOfClearing);
+public sealed record ClearanceOutcome(long Revenue, long? NetRevenue, double Leftover, double ChanceOfClearing)
+{
+    /// <summary>The revenue without tax, which plans of earlier releases lack.</summary>
+    public long Sales => NetRevenue ?? Revenue;
+}
 
 public sealed record SkippedProduct(string ProductId, string Reason);
 

@@ -41,6 +41,7 @@ public sealed record ProductPlan(
 /// <summary>A product's past, current and planned prices, in minor units of the shop's currency.</summary>
 public sealed record ProductPrices(
     long? Price,
+    long? NetPrice,
     long? Cost,
     PriceElasticity? Elasticity,
     ListPrice[] ListPrices,

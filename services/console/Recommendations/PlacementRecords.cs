@@ -45,4 +45,5 @@ public sealed record ClickEstimate(double LoggedClickRate, double ClickRate, dou
 
 /// <summary>The outcomes of one day's lists for a placement, model version and arm.</summary>
 public sealed record PlacementDay(
-    DateOnly Day, string Placement, long Answers, long Impressions, long Clicks, long Carts, long Orders, long Revenue);
+    DateOnly Day, string Placement, long Answers, long Impressions, long Clicks, long Carts, long Orders,
+    long NetSales);

@@ -11,6 +11,9 @@ public sealed record SalesMetric(
     public static IReadOnlyList<string> Headlines { get; } =
         [NetSales, "orders", "order_value", "visits", "conversion", "margin"];
 
+    /// <summary>Whether it adds up orders rather than visits, which have no coupon.</summary>
+    public bool IsOfOrders => Dimensions.Contains("coupon");
+
     public ColumnKind Kind => Unit switch
     {
         "money" => ColumnKind.Money,
@@ -28,7 +31,8 @@ public sealed record SalesMetric(
     /// <summary>Returns whether a rise or a fall is good news.</summary>
     public Tone GetTone(bool isRise) => Name switch
     {
-        "discounts" or "tax" or "shipping" => Tone.Neutral,
+        "discounts" or "list_reductions" or "tax" or "shipping" or "other_charges" or "estimated_orders" =>
+            Tone.Neutral,
         "refunds" or "cancelled_orders" => isRise ? Tone.Bad : Tone.Good,
         _ => isRise ? Tone.Good : Tone.Bad,
     };

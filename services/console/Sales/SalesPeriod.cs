@@ -13,6 +13,9 @@ public sealed record SalesPeriod(DateOnly From, DateOnly To, string? Compare = n
     /// <summary>Why the period that was asked for has been replaced by this one, or null.</summary>
     public string? Problem { get; init; }
 
+    /// <summary>The comparison to request. The last 28 days stay days, even when they are February.</summary>
+    public string? Comparison => (Compare, Preset) is ("previous", [.., 'd']) ? "days" : Compare;
+
     public int Days => To.DayNumber - From.DayNumber + 1;
 
     /// <summary>Returns the presets. Those of the last days end yesterday, so they compare complete days.</summary>
@@ -40,7 +43,7 @@ public sealed record SalesPeriod(DateOnly From, DateOnly To, string? Compare = n
         .FirstOrDefault();
 
     /// <summary>Adds the days and the comparison to a request.</summary>
-    public Resource AddTo(Resource resource) => resource.With("from", From).With("to", To).With("compare", Compare);
+    public Resource AddTo(Resource resource) => resource.With("from", From).With("to", To).With("compare", Comparison);
 
     /// <summary>Formats the days, such as "3–9 Mar 2026" or "28 Feb – 6 Mar 2026".</summary>
     public override string ToString() =>

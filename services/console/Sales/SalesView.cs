@@ -33,6 +33,14 @@ public sealed record SalesView(SalesDefinitions Definitions, SalesPeriod Period,
         ? [.. Filters.Except([filter])]
         : [.. Filters.Where(other => FindDimension(other) != FindDimension(filter)), filter];
 
+    /// <summary>Returns the address of the orders behind a figure, or null if it counts visits.</summary>
+    /// <param name="metric">The figure.</param>
+    /// <param name="row">The filter of the row that has the figure, or null for a total.</param>
+    public string? GetOrdersAddress(SalesMetric metric, string? row = null) => !metric.IsOfOrders ? null
+        : $"/sales/orders?from={Period.From:O}&to={Period.To:O}&metric={metric.Name}"
+            + string.Concat(Filters.Select(filter => $"&filter={Uri.EscapeDataString(filter)}"))
+            + (row is null ? "" : $"&row={Uri.EscapeDataString(row)}");
+
     /// <summary>Adds the days and the filters to a request.</summary>
     public Resource AddTo(Resource resource) => Filters.Aggregate(
         resource.With("from", Period.From).With("to", Period.To), (request, filter) => request.With("filter", filter));
@@ -40,5 +48,5 @@ public sealed record SalesView(SalesDefinitions Definitions, SalesPeriod Period,
     public Resource GetStats(ServiceApi api, params IEnumerable<SalesMetric> metrics) =>
         AddTo(api.Analytics($"v1/stats"))
             .With("metrics", string.Join(',', metrics.Select(metric => metric.Name)))
-            .With("compare", Period.Compare);
+            .With("compare", Period.Comparison);
 }

@@ -11,4 +11,6 @@ public sealed record ShopDetails(
     string[] Languages,
     CurrencyRate[] Rates,
     string[] Events,
-    bool? StoreBirthdays = null);
+    bool? StoreBirthdays = null,
+    bool? PricesIncludeTax = null,
+    double? TaxRate = null);

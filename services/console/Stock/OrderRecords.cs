@@ -8,7 +8,7 @@ public sealed record Proposal(
     string? Supplier,
     int Quantity,
     long? UnitCost,
-    long? RevenueAtRisk,
+    long? NetRevenueAtRisk,
     int Stock,
     int UnderWay,
     int BackOrders,
@@ -24,6 +24,6 @@ public sealed record SupplierTotal(
     long Value,
     int ProposalsWithoutCost,
     long OrderCosts,
-    long RevenueAtRisk,
+    long NetRevenueAtRisk,
     string? Currency,
     long Shortfall);

@@ -13,7 +13,8 @@ public sealed record Outlook(
     {
         var periods = Periods.SkipWhile(one => one is { Sold: null, Expected: null }).ToArray();
         Series[] series = inMoney
-            ? Draw(one => Major(one.SoldRevenue), one => Major(one.Revenue), one => Major(one.LastYearRevenue))
+            ? Draw(
+                one => Major(one.SoldNetRevenue), one => Major(one.NetRevenue), one => Major(one.LastYearNetRevenue))
             : [.. Draw(one => one.Sold, one => one.Expected, one => one.LastYear), .. DrawRange()];
         return new
         {
@@ -73,11 +74,11 @@ public sealed record OutlookPeriod(
     double? Expected,
     double? Low80,
     double? High80,
-    long? Revenue,
+    long? NetRevenue,
     long? Sold,
-    long? SoldRevenue,
+    long? SoldNetRevenue,
     long? LastYear,
-    long? LastYearRevenue)
+    long? LastYearNetRevenue)
 {
     public string Title => LastDay > FirstDay.AddDays(6)
         ? FirstDay.ToString("MMM yyyy", CultureInfo.InvariantCulture)

@@ -16,7 +16,8 @@ public sealed record CalendarEvent(
 
 /// <summary>The expected result of a plan. Amounts are in minor units of the shop's currency.</summary>
 public sealed record PlanOutcome(
-    double Units, double? UnitsLost, long? Revenue, long? Margin, long? MarginLow80, long? MarginHigh80, int? Order);
+    double Units, double? UnitsLost, long? NetRevenue, long? Margin, long? MarginLow80, long? MarginHigh80,
+    int? Order);
 
 /// <summary>A product's demand forecast, in units.</summary>
 public sealed record Forecast(

@@ -79,7 +79,7 @@ internal sealed class OpenWork(ServiceApi api, CurrentUser user, Format format)
         return due.Count == 0 ? [] : [new(
             $"Reorder {Format.Count(due.Sum(supplier => supplier.Proposals), "product")}",
             "/stock",
-            Known(due.Sum(supplier => (double)supplier.RevenueAtRisk)),
+            Known(due.Sum(supplier => (double)supplier.NetRevenueAtRisk)),
             "Revenue at risk if you order nothing")];
     }
 

@@ -25,24 +25,15 @@ internal sealed record SalesOutlook(StatsReport Sales)
 
     public CoincidingEvent[] Events { get; init; } = [];
 
-    /// <summary>
-    /// Reads the forecast, which is at catalogue prices, and converts it to net sales at the ratio of the last weeks.
-    /// </summary>
     public async Task<double[]> ReadForecastAsync(ServiceApi api, CancellationToken cancellation)
     {
         var demand = await api.Forecasting($"v1/demand?by=day&limit=500").GetAsync<DemandDay[]>(cancellation);
-        var baseline = await api.Forecasting($"v1/demand/baseline").GetAsync<Baseline>(cancellation);
-        if (baseline.Revenue <= 0 || Sales.Totals[SalesMetric.NetSales] is not (> 0 and var netSales))
-        {
-            return [];
-        }
-
         return
         [
             .. Enumerable.Range(1, ForecastDays)
-                .Select(ahead => Array.Find(demand, day => day.Group == Sales.To.AddDays(ahead))?.Revenue)
+                .Select(ahead => Array.Find(demand, day => day.Group == Sales.To.AddDays(ahead))?.NetRevenue)
                 .TakeWhile(revenue => revenue is not null)
-                .Select(revenue => revenue!.Value * netSales / baseline.Revenue),
+                .Select(revenue => (double)revenue!.Value),
         ];
     }
 
@@ -98,7 +89,5 @@ internal sealed record SalesOutlook(StatsReport Sales)
         return chart.ToOption(days.Select(day => day.ToString("ddd d MMM", CultureInfo.InvariantCulture)), [.. series]);
     }
 
-    private sealed record DemandDay(DateOnly Group, long? Revenue);
-
-    private sealed record Baseline(long Revenue);
+    private sealed record DemandDay(DateOnly Group, long? NetRevenue);
 }

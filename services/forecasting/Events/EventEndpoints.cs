@@ -4,9 +4,12 @@ using Ecom.Forecasting.Api;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Shops;
 using Ecom.Shops.Cleaning;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Events;
 
@@ -23,6 +26,12 @@ internal static class EventEndpoints
             .WithName(nameof(GetEvents))
             .WithSummary("Lists the events, ordered by their first day.")
             .WithDescription("Use `from` to exclude events that ended before that day.")
+            .RequireScope(Scopes.Read, Scopes.View);
+        app.MapGet("/v1/calendar", GetCalendar)
+            .WithName(nameof(GetCalendar))
+            .WithParameter("from", "The first day. The default is today.")
+            .WithParameter("to", "The last day, at most three years later. The default is a year later.")
+            .WithSummary("Lists the public holidays and the shop's events in a period.")
             .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/events/{eventId}", GetEvent)
             .WithName(nameof(GetEvent))
@@ -52,6 +61,28 @@ internal static class EventEndpoints
                 await events.ReadAsync(from, paging.Offset, limit, cancellation),
                 limit,
                 () => events.CountAsync(from, cancellation)));
+
+    private static async Task<Results<Ok<SalesEvent[]>, ValidationProblem>> GetCalendar(
+        EventStore events,
+        Shop shop,
+        IOptions<ForecastingOptions> options,
+        TimeProvider clock,
+        DateOnly? from,
+        DateOnly? to,
+        CancellationToken cancellation)
+    {
+        var first = from ?? shop.GetDay(clock.GetUtcNow());
+        if (first.Year is < 1960 or > 2099 || to < first || to > first.AddYears(3))
+        {
+            return Invalid.Field("to", "Choose up to three years that start between 1960 and 2099.");
+        }
+
+        var last = to ?? first.AddYears(1);
+        var country = options.Value.Holidays is "" ? shop.Description.Country : options.Value.Holidays;
+        var own = await events.ReadAsync(first, 0, int.MaxValue, cancellation);
+        return TypedResults.Ok(PublicHolidays.GetEvents(country, first.Year, last.Year).Concat(own)
+            .Where(one => one.LastDay >= first && one.FirstDay <= last).OrderBy(one => one.FirstDay).ToArray());
+    }
 
     private static async Task<Results<Ok<SalesEvent>, NotFound>> GetEvent(
         string eventId, EventStore events, CancellationToken cancellation) =>

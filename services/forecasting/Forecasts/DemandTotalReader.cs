@@ -15,9 +15,10 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, Ti
     private const string Width = "2.5631";
 
     // Four weeks of the products that are on sale, day by day.
-    private const string Chosen = $"""
+    private string Chosen => $"""
         from forecasts
         left join products using (product_id)
+        cross join lateral (select {shop.SelectTaxFactor("forecasts")} as tax_factor offset 0) as tax
         cross join lateral unnest(point[:28], price_ratios[:28], low80[:28], high80[:28])
             with ordinality as days (units, ratio, low, high, number)
         where {StockStore.OnSale}
@@ -48,13 +49,15 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, Ti
             with parts as (
                 select product_id, category, {(by == "day" ? "origin + number::int" : "null::date")} as day,
                        sum(units) as units, sum(units * coalesce(ratio, 1)) * min(price) as revenue,
+                       min(tax_factor) as tax_factor,
                        {(by == "day" ? "sum(high - low)" : "min(total_high80 - total_low80)")} / {Width} as deviation
                 {Chosen}
                 group by 1, 2, 3
             )
             select {key} as "group", count(*)::int as products, sum(units) as units, sum(revenue)::float8 as revenue,
                    count(*) filter (where revenue is null)::int as products_without_price,
-                   coalesce(sum(deviation), 0) as deviations, coalesce(sum(deviation * deviation), 0) as squares
+                   coalesce(sum(deviation), 0) as deviations, coalesce(sum(deviation * deviation), 0) as squares,
+                   sum(revenue / tax_factor)::float8 as net_revenue
             from parts
             group by 1
             order by {order}
@@ -114,7 +117,8 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, Ti
         double? Revenue,
         int ProductsWithoutPrice,
         double Deviations,
-        double Squares)
+        double Squares,
+        double? NetRevenue)
     {
         public DemandTotal With(double? correlation)
         {
@@ -128,7 +132,8 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, Ti
                 total.Low95,
                 total.High95,
                 (long?)Math.Round(Revenue ?? 0) is var revenue && Revenue is null ? null : revenue,
-                ProductsWithoutPrice);
+                ProductsWithoutPrice,
+                NetRevenue is { } net ? (long)Math.Round(net) : null);
         }
     }
 }
@@ -154,6 +159,7 @@ internal sealed record RevenueBaseline(DateOnly From, DateOnly To, long Revenue)
 /// one.
 /// </param>
 /// <param name="ProductsWithoutPrice">The number of products that the revenue excludes.</param>
+/// <param name="NetRevenue">The revenue without tax, in minor units.</param>
 internal sealed record DemandTotal(
     string Group,
     int Products,
@@ -163,4 +169,5 @@ internal sealed record DemandTotal(
     double Low95,
     double High95,
     long? Revenue,
-    int ProductsWithoutPrice);
+    int ProductsWithoutPrice,
+    long? NetRevenue);

@@ -69,6 +69,7 @@ internal static class TotalEndpoints
             ("low95", row => row.Low95),
             ("high95", row => row.High95),
             ("revenueMinorUnits", row => row.Revenue),
-            ("productsWithoutPrice", row => row.ProductsWithoutPrice));
+            ("productsWithoutPrice", row => row.ProductsWithoutPrice),
+            ("netRevenueMinorUnits", row => row.NetRevenue));
     }
 }

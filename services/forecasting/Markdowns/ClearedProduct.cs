@@ -19,7 +19,7 @@ internal sealed class ClearedProduct
     {
         var price = product.Price!.Value;
         var deepest = (long)Math.Ceiling(price * (1 - (decimal)sent.MaxDiscount));
-        var floor = Math.Max(deepest, sent.MinPrice ?? rules.GetFloor(stock.UnitCost));
+        var floor = Math.Max(deepest, sent.MinPrice ?? rules.GetFloor(stock.Cost, stock.TaxFactor));
         _limit = floor == deepest ? "maximum discount" : sent.MinPrice is null ? "cost and margin" : "minimum price";
         floor = rules.GetPrices(price, floor, price).FirstOrDefault(price);
         long[] prices =
@@ -78,8 +78,8 @@ internal sealed class ClearedProduct
                 Stock = one._stock.Stock,
                 Elasticity = Math.Round(one.Item.Response.Elasticity, 2),
                 ElasticitySource = one._source,
-                WithMarkdown = ClearanceOutcome.From(optimizer.Evaluate(index, schedule)),
-                WithoutMarkdown = ClearanceOutcome.From(optimizer.Evaluate(index, default)),
+                WithMarkdown = ClearanceOutcome.From(optimizer.Evaluate(index, schedule), one._stock.TaxFactor),
+                WithoutMarkdown = ClearanceOutcome.From(optimizer.Evaluate(index, default), one._stock.TaxFactor),
             };
             yield return planned with { Explanation = one.Explain(planned, group.Count > 1) };
         }

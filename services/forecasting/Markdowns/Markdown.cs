@@ -52,15 +52,27 @@ internal sealed record SkippedProduct(string ProductId, string Reason);
 /// </param>
 internal sealed record ClearanceOutcome(long Revenue, double Leftover, double ChanceOfClearing)
 {
-    public static ClearanceOutcome From((double Leftover, double Revenue, double Chance) exact) =>
-        new((long)Math.Round(exact.Revenue), Math.Round(exact.Leftover, 1), Math.Round(exact.Chance, 2));
+    /// <summary>The revenue without tax, in minor units. It is null in plans of earlier releases.</summary>
+    public long? NetRevenue { get; init; }
+
+    public static ClearanceOutcome From(
+        (double Leftover, double Revenue, double Chance) exact, decimal taxFactor = 1) =>
+        new((long)Math.Round(exact.Revenue), Math.Round(exact.Leftover, 1), Math.Round(exact.Chance, 2))
+        {
+            NetRevenue = (long)Math.Round(exact.Revenue / (double)taxFactor),
+        };
 
     public static ClearanceOutcome Sum(MarkdownProduct[] products, Func<MarkdownProduct, ClearanceOutcome> get) =>
         From((
             products.Sum(one => get(one).Leftover),
             products.Sum(one => (double)get(one).Revenue),
             1 - (products.Sum(one => one.Units * (1 - get(one).ChanceOfClearing))
-                / Math.Max(1, products.Sum(one => one.Units)))));
+                / Math.Max(1, products.Sum(one => one.Units))))) with
+        {
+            NetRevenue = products.Any(one => get(one).NetRevenue is null)
+                ? null
+                : (long?)products.Sum(one => (double?)get(one).NetRevenue),
+        };
 }
 
 /// <summary>The markdown of one product.</summary>

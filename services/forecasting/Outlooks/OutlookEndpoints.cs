@@ -81,7 +81,10 @@ internal static class OutlookEndpoints
             ("sold", row => row.Sold),
             ("soldRevenueMinorUnits", row => row.SoldRevenue),
             ("lastYear", row => row.LastYear),
-            ("lastYearRevenueMinorUnits", row => row.LastYearRevenue));
+            ("lastYearRevenueMinorUnits", row => row.LastYearRevenue),
+            ("netRevenueMinorUnits", row => row.NetRevenue),
+            ("soldNetRevenueMinorUnits", row => row.SoldNetRevenue),
+            ("lastYearNetRevenueMinorUnits", row => row.LastYearNetRevenue));
     }
 
     private static async Task<

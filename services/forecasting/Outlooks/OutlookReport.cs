@@ -55,11 +55,11 @@ internal sealed class OutlookReport(
             .Append((Days: year, LastYear: year.GetLastYear(DayRange.Week)))
             .Select(one => (one.Days, one.LastYear, Demand: new PeriodDemand(one.Days.Within(selection.Forecast))))
             .ToArray();
-        var prices = products.ToDictionary(product => product.ProductId, product => product.Price);
+        var prices = products.ToDictionary(product => product.ProductId, product => (product.Price, product.TaxFactor));
         await foreach (var outlook in outlooks.StreamAsync(prices.Keys, cancellation))
         {
-            var price = prices[outlook.ProductId];
-            Array.ForEach(periods, period => period.Demand.Add(outlook, price));
+            var (price, taxFactor) = prices[outlook.ProductId];
+            Array.ForEach(periods, period => period.Demand.Add(outlook, price, taxFactor));
         }
 
         var past = await scopes.ReadSalesAsync(
@@ -81,7 +81,10 @@ internal sealed class OutlookReport(
                 sold?.Units,
                 sold?.Revenue,
                 before?.Units,
-                before?.Revenue);
+                before?.Revenue,
+                period.Demand.NetRevenue,
+                sold?.Net,
+                before?.Net);
         });
         return new OutlookResponse(
             origin, products.Count, products.Count(product => product.Price is null), rows[^1], rows[..^1]);

@@ -25,6 +25,9 @@ internal sealed record OutlookResponse(
 /// does not cover that period.
 /// </param>
 /// <param name="LastYearRevenue">The revenue of that period, in minor units of the base currency.</param>
+/// <param name="NetRevenue">The expected revenue without tax, in minor units.</param>
+/// <param name="SoldNetRevenue">The net sales of the days up to the origin, before refunds, in minor units.</param>
+/// <param name="LastYearNetRevenue">The net sales a year earlier, before refunds, in minor units.</param>
 internal sealed record OutlookPeriod(
     DateOnly FirstDay,
     DateOnly LastDay,
@@ -37,7 +40,10 @@ internal sealed record OutlookPeriod(
     long? Sold,
     long? SoldRevenue,
     long? LastYear,
-    long? LastYearRevenue);
+    long? LastYearRevenue,
+    long? NetRevenue,
+    long? SoldNetRevenue,
+    long? LastYearNetRevenue);
 
 /// <summary>A product's expected demand in each coming week or month.</summary>
 /// <param name="ProductId">The product's id.</param>

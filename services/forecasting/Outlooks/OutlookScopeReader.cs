@@ -1,4 +1,5 @@
 using Ecom.Forecasting.Sales;
+using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -18,11 +19,14 @@ internal sealed record ScopeProduct
 
     public long? Price { get; init; }
 
+    /// <summary>The list price divided by the net price.</summary>
+    public decimal TaxFactor { get; init; } = 1;
+
     public required DateOnly Origin { get; init; }
 }
 
 /// <summary>Reads the products of a scope and their past sales.</summary>
-internal sealed class OutlookScopeReader(NpgsqlDataSource database, TimeProvider clock)
+internal sealed class OutlookScopeReader(NpgsqlDataSource database, Shop shop, TimeProvider clock)
 {
     private const string Sold = """
         day between @First and @Last and not exists (select from cancelled_orders c where c.order_id = line.order_id)
@@ -47,7 +51,8 @@ internal sealed class OutlookScopeReader(NpgsqlDataSource database, TimeProvider
     public async Task<IReadOnlyList<ScopeProduct>> ReadProductsAsync(string[]? ids, CancellationToken cancellation)
     {
         var sql = $"""
-            select product_id, name, category, price, origin from forecasts
+            select product_id, name, category, price, origin, {shop.SelectTaxFactor("forecasts")} as tax_factor
+            from forecasts
             left join products using (product_id)
             where {StockStore.OnSale} {Filter(ids)}
             order by next28_days desc, product_id
@@ -60,22 +65,23 @@ internal sealed class OutlookScopeReader(NpgsqlDataSource database, TimeProvider
     public async Task<PastSales> ReadSalesAsync(string[]? ids, DayRange days, CancellationToken cancellation)
     {
         var sql = $"""
-            select day, sum(units)::bigint, sum(revenue)::bigint
+            select day, sum(units)::bigint, sum(revenue)::bigint, sum(net)::bigint
             from (
-                select day, sum(units) as units, 0 as revenue from demand_lines as line
+                select day, sum(units) as units, 0 as revenue, 0 as net from demand_lines as line
                 where {Sold} {Filter(ids)} group by day
                 union all
-                select day, 0, sum(revenue) from order_lines as line where {Sold} {Filter(ids)} group by day) as sums
+                select day, 0, sum(revenue), sum(coalesce(net_sales, revenue / {shop.SelectTaxFactor("line")}))
+                from order_lines as line where {Sold} {Filter(ids)} group by day) as sums
             group by day
             """;
 
-        var rows = await database.QueryAsync<(DateOnly Day, long Units, long Revenue)>(
+        var rows = await database.QueryAsync<(DateOnly Day, long Units, long Revenue, long Net)>(
             sql, new { ids, days.First, days.Last }, cancellation);
         var first = await database.ExecuteScalarAsync<DateOnly?>(
             "select min(day) from order_lines", null, cancellation);
         return new PastSales(
             new DayRange(first ?? DateOnly.MaxValue, days.Last),
-            rows.ToDictionary(row => row.Day, row => (row.Units, row.Revenue)));
+            rows.ToDictionary(row => row.Day, row => (row.Units, row.Revenue, row.Net)));
     }
 
     /// <summary>Returns how far the errors of products go together, within categories or in the whole shop.</summary>

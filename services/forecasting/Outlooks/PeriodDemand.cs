@@ -14,13 +14,16 @@ internal sealed class PeriodDemand(DayRange days)
     private double _chance;
     private double _levelDeviations;
     private double? _revenue;
+    private double _net;
 
     public double Units { get; private set; }
 
     /// <summary>The revenue of the products with a price, or null if there are none.</summary>
     public long? Revenue => _revenue is { } known ? (long)Math.Round(known) : null;
 
-    public void Add(ProductOutlook product, long? price)
+    public long? NetRevenue => _revenue is null ? null : (long)Math.Round(_net);
+
+    public void Add(ProductOutlook product, long? price, decimal taxFactor = 1)
     {
         var (demand, first) = (product.Demand, Math.Max(0, product.IndexOf(days.First)));
         var end = Math.Min(demand.Units.Length, product.IndexOf(days.Last) + 1);
@@ -43,6 +46,7 @@ internal sealed class PeriodDemand(DayRange days)
         _chance += demand.Dispersion * units;
         _levelDeviations += Math.Sqrt(Math.Max(0, variance - (demand.Dispersion * units)));
         _revenue = price is null ? _revenue : (_revenue ?? 0) + (paid * price);
+        _net += paid * (price ?? 0) / (double)taxFactor;
     }
 
     /// <summary>Returns the total with its intervals, or null if none of the days is forecast.</summary>

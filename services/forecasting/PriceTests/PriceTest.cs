@@ -51,6 +51,9 @@ internal sealed record PriceTestPlan : PriceSchedule
     /// <summary>The unit cost, in minor units of the base currency. Without it, revenue is compared.</summary>
     public long? Cost { get; init; }
 
+    /// <summary>The list price divided by the net price.</summary>
+    public decimal TaxFactor { get; init; } = 1;
+
     public required DateOnly FirstDay { get; init; }
 
     public DateOnly LastDay => FirstDay.AddDays((7 * Weeks) - 1);

@@ -18,7 +18,10 @@ internal sealed class PriceTestEvaluator(PriceTestPlan plan)
     private const int MaxMissingDays = 2;
 
     private readonly double _change = Math.Log((double)plan.TestPrice / plan.Price);
-    private readonly long? _cost = plan.Cost < Math.Min(plan.Price, plan.TestPrice) ? plan.Cost : null;
+
+    // The cost with the tax that the prices include.
+    private readonly decimal? _cost =
+        plan.Cost * plan.TaxFactor is var cost && cost < Math.Min(plan.Price, plan.TestPrice) ? cost : null;
 
     /// <param name="days">The consecutive days of the test so far, and of the weeks before it.</param>
     /// <param name="state">The state of the test.</param>
@@ -65,7 +68,7 @@ internal sealed class PriceTestEvaluator(PriceTestPlan plan)
 
     private PriceTestResult Conclude(PriceTestResult result, PriceTestAnalysis analysis)
     {
-        var perUnit = Math.Log((double)(plan.TestPrice - (_cost ?? 0)) / (plan.Price - (_cost ?? 0)));
+        var perUnit = Math.Log((double)(plan.TestPrice - (_cost ?? 0)) / (double)(plan.Price - (_cost ?? 0)));
         var (elasticity, margin) = (analysis.Elasticity, analysis.Margin);
         double GetGain(int side) =>
             Math.Exp(perUnit + (elasticity * _change) + (side * margin * Math.Abs(_change))) - 1;

@@ -23,8 +23,9 @@ internal sealed class PriceTestPlanner(
         var all = await stocks.ReadAsync([.. tested.Select(one => one.ProductId)], cancellation);
         var start = Math.Clamp(first.DayNumber - stock.Today.DayNumber, 0, demand.Units.Length - days);
         var daily = all.Sum(one => one.Projection.Outlook.Sum(start, days)) / days;
+        var (breakEven, floor) = ((long?)(stock.Cost * stock.TaxFactor), rules.GetFloor(stock.Cost, stock.TaxFactor));
         var testPrice = sent.TestPrice ?? PriceTestDesign.Propose(
-            price, stock.UnitCost, daily, demand.Dispersion, product.Elasticity, one => rules.Round(price, one))
+            price, breakEven, daily, demand.Dispersion, product.Elasticity, one => rules.Round(price, one))
             .TestPrice;
         var design = PriceTestDesign.Create(price, testPrice, daily, demand.Dispersion, product.Elasticity, sent.Weeks);
 
@@ -36,7 +37,8 @@ internal sealed class PriceTestPlanner(
             Variants = [.. tested.Select(one => one.ProductId).Except([product.ProductId])],
             Price = price,
             TestPrice = testPrice,
-            Cost = stock.UnitCost,
+            Cost = stock.Cost,
+            TaxFactor = stock.TaxFactor,
             FirstDay = first,
             Weeks = design.Weeks,
             Precision = Math.Round(design.Precision, 2),
@@ -60,7 +62,7 @@ internal sealed class PriceTestPlanner(
                 ? $"The days of promotions, such as \"{offer.Name}\", do not count." : null,
             all.Exists(one => one.Projection.Outlook.Sum(0, left) > one.Stock + (long)one.OnOrder)
                 ? "The stock and open orders do not last for the whole test. Reorder in time." : null,
-            testPrice < rules.GetFloor(stock.UnitCost) ? "The test price is below the cost or minimum margin." : null,
+            testPrice < floor ? "The test price is below the cost or minimum margin." : null,
             tested.Count < group.Count ? "Buyers may switch to the variants that have another price." : null,
         ];
         return plan with { Warnings = [.. warnings.OfType<string>()] };

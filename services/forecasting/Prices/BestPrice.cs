@@ -5,7 +5,7 @@ namespace Ecom.Forecasting.Prices;
 
 /// <summary>The constraints that a request puts on a list price.</summary>
 /// <param name="MaxChange">The maximum relative change from today's price, or null to follow the price rules.</param>
-/// <param name="MinMargin">The minimum margin, as a share of the price.</param>
+/// <param name="MinMargin">The minimum margin, as a share of the net price.</param>
 /// <param name="MaxUnits">The maximum number of units sold over the forecast horizon, or null for no limit.</param>
 /// <param name="Step">The price increment, in minor units.</param>
 internal sealed record PriceLimits(double? MaxChange, double MinMargin, int? MaxUnits, long Step)
@@ -28,13 +28,14 @@ internal static class BestPrice
         var rules = limits.MaxChange is { } max
             ? offer.Rules with { MaxChange = max, MaxBeyondTried = max }
             : offer.Rules;
+        var floor = new PriceRules { MinMargin = limits.MinMargin }.GetFloor(whatIf.Cost, offer.TaxFactor);
         var hasSteps = limits.Step > 1 || (!limits.IsDefault && rules.Endings is null);
         var advice = new PriceAdvisor(offer with { Rules = rules })
         {
             Steps = hasSteps ? [.. PricesAround(today, rules.MaxChange, limits.Step)] : null,
             Required =
             [
-                new("min_margin", "the minimum margin", price => price - whatIf.Cost >= limits.MinMargin * price),
+                new("min_margin", "the minimum margin", price => price >= floor),
                 new("max_units", "the maximum units", price => maxUnits is null || At(price).Units <= maxUnits),
             ],
         }.AdviseWithinRequired();

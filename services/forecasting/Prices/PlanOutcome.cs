@@ -14,7 +14,7 @@ namespace Ecom.Forecasting.Prices;
 /// <param name="RevenueHigh80">Upper end of the 80 % interval.</param>
 /// <param name="RevenueLow95">Lower end of the 95 % interval.</param>
 /// <param name="RevenueHigh95">Upper end of the 95 % interval.</param>
-/// <param name="Margin">The revenue minus the cost of those units, or null if either is unknown.</param>
+/// <param name="Margin">The net revenue minus the cost of those units, or null if either is unknown.</param>
 /// <param name="MarginLow80">Lower end of the 80 % interval.</param>
 /// <param name="MarginHigh80">Upper end of the 80 % interval.</param>
 /// <param name="MarginLow95">Lower end of the 95 % interval.</param>
@@ -41,6 +41,9 @@ internal sealed record PlanOutcome(
     double ReorderPoint,
     int? Order)
 {
+    /// <summary>The revenue without tax, in minor units.</summary>
+    public long? NetRevenue { get; init; }
+
     /// <summary>
     /// Creates the outcome from the sales at the expected demand and at the bounds of its two intervals.
     /// </summary>
@@ -68,9 +71,12 @@ internal sealed record PlanOutcome(
             outer.Min(one => one.Margin),
             outer.Max(one => one.Margin),
             reorderPoint,
-            order);
+            order)
+        {
+            NetRevenue = mean.NetRevenue,
+        };
     }
 }
 
 /// <summary>The outcome of a plan at one level of demand.</summary>
-internal sealed record PlanSales(double Units, double? Lost, long? Revenue, long? Margin);
+internal sealed record PlanSales(double Units, double? Lost, long? Revenue, long? Margin, long? NetRevenue = null);

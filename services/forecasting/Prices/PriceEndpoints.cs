@@ -92,7 +92,8 @@ internal static class PriceEndpoints
             ElasticityEstimate.From(forecast),
             [.. ListPriceDay.List(known, paid.Count > 0 ? paid[0].Day : null)],
             known.Planned,
-            [.. paid.Select(day => new PaidDay(day.Day, day.Units, day.Price))]));
+            [.. paid.Select(day => new PaidDay(day.Day, day.Units, day.Price))],
+            known.Price is { } price ? (long)Math.Round(price / known.TaxFactor) : null));
     }
 
     private static async Task<Results<Ok<PlannedPrice>, ValidationProblem>> PutPrice(

@@ -35,6 +35,7 @@ internal sealed record ElasticityEstimate(double Expected, double Low95, double 
 /// <param name="ListPrices">The past changes of list price and cost.</param>
 /// <param name="Planned">The planned list prices.</param>
 /// <param name="Paid">The sales and the mean price of each day.</param>
+/// <param name="NetPrice">The current list price without tax, in minor units of the base currency.</param>
 internal sealed record PricesResponse(
     string ProductId,
     string? Name,
@@ -44,7 +45,8 @@ internal sealed record PricesResponse(
     ElasticityEstimate? Elasticity,
     IReadOnlyList<ListPriceDay> ListPrices,
     IReadOnlyList<PlannedPrice> Planned,
-    IReadOnlyList<PaidDay> Paid);
+    IReadOnlyList<PaidDay> Paid,
+    long? NetPrice);
 
 /// <summary>The list price and cost from a given day, in minor units of the base currency.</summary>
 /// <param name="From">The first day on which these values apply.</param>

@@ -18,7 +18,7 @@ internal sealed record PriceRules
     /// <summary>The maximum change, as a share of today's price. The default is 0.2.</summary>
     public double MaxChange { get; init; } = 0.2;
 
-    /// <summary>The margin that a reduced price must leave, as a share of that price. The default is 0.</summary>
+    /// <summary>The margin that a reduced price must leave, as a share of its net. The default is 0.</summary>
     public double MinMargin { get; init; }
 
     /// <summary>How far a price may lie outside those of the last year, as a share. The default is 0.05.</summary>
@@ -49,7 +49,8 @@ internal sealed record PriceRules
             .MaxBy(rules => rules.Category?.Length ?? 0) ?? new PriceRules();
 
     /// <summary>Returns the lowest price that leaves the minimum margin, or 1 if the cost is unknown.</summary>
-    public long GetFloor(long? cost) => Math.Max(1, (long)Math.Ceiling((cost ?? 0) / (1 - (decimal)MinMargin)));
+    public long GetFloor(long? cost, decimal taxFactor = 1) =>
+        Math.Max(1, (long)Math.Ceiling((cost ?? 0) * taxFactor / (1 - (decimal)MinMargin)));
 
     /// <summary>Returns the prices with an allowed ending in a range, ascending. A long list is thinned out.</summary>
     public IEnumerable<long> GetPrices(long today, long min, long max)

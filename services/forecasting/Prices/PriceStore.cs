@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Ecom.Forecasting.Api;
 using Ecom.Forecasting.Prices.History;
+using Ecom.Forecasting.Sales;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -53,8 +54,9 @@ internal sealed class PriceStore(
     public async Task<IReadOnlyDictionary<string, ProductPrices>> ReadAsync(
         string[] productIds, CancellationToken cancellation)
     {
-        const string Sql = """
-            select product_id, name, category, group_id, price, cost, min_tried, max_tried
+        var sql = $"""
+            select product_id, name, category, group_id, price, cost, min_tried, max_tried,
+                   {shop.SelectTaxFactor("products")} as tax_factor
             from products left join observed_prices using (product_id)
             where product_id = any(@productIds);
             select product_id, periods::text from observed_prices where product_id = any(@productIds);
@@ -75,7 +77,7 @@ internal sealed class PriceStore(
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var results = await connection.QueryMultipleAsync(
-            Sql, new { productIds, zone = shop.TimeZone.Id, today = shop.GetDay(clock.GetUtcNow()) }, cancellation);
+            sql, new { productIds, zone = shop.TimeZone.Id, today = shop.GetDay(clock.GetUtcNow()) }, cancellation);
         var products = await results.ReadAsync<ProductPrices>();
         var observed = (await results.ReadAsync<(string ProductId, string Periods)>()).ToDictionary();
         var past = (await results.ReadAsync<PlannedPrice>()).ToLookup(price => price.ProductId);

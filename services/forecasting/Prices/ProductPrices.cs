@@ -19,6 +19,9 @@ internal sealed record ProductPrices
     /// <summary>List price; null if unknown.</summary>
     public long? Price { get; init; }
 
+    /// <summary>The list price divided by the net price.</summary>
+    public decimal TaxFactor { get; init; } = 1;
+
     /// <summary>The purchase cost of one unit, or null if it is unknown.</summary>
     public long? Cost { get; init; }
 

@@ -2,19 +2,22 @@ using Ecom.Algorithms.Pricing;
 using Ecom.Forecasting.Bundles;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Sales;
+using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Forecasting.Prices;
 
 /// <summary>Estimates a promotion's effect by scaling the stored forecasts of its products.</summary>
-internal sealed class PromotionEffectReader(NpgsqlDataSource database, BundleStore bundles, TimeProvider clock)
+internal sealed class PromotionEffectReader(
+    NpgsqlDataSource database, BundleStore bundles, Shop shop, TimeProvider clock)
 {
     public async Task<PromotionEffect> ReadAsync(Promotion promotion, CancellationToken cancellation)
     {
-        const string Sql = $"""
+        var sql = $"""
             select origin, coalesce(daily_units, point::real[]) as units, price_ratios, list_ratios, elasticity,
-                   advertising, price, coalesce(cost, unit_cost) as cost
+                   advertising, price, coalesce(cost, unit_cost) as cost,
+                   {shop.SelectTaxFactor("products")} as tax_factor
             from forecasts
             left join outlooks using (product_id, forecasted_at)
             join products using (product_id)
@@ -25,7 +28,7 @@ internal sealed class PromotionEffectReader(NpgsqlDataSource database, BundleSto
             """;
 
         var products = await database.QueryAsync<PromotedProduct>(
-            Sql, new { promotion.Products, promotion.Category, now = clock.GetUtcNow() }, cancellation);
+            sql, new { promotion.Products, promotion.Category, now = clock.GetUtcNow() }, cancellation);
         return new PromotionEffect(
             products.Count,
             products.Count(product => product.Elasticity is null),
@@ -39,7 +42,7 @@ internal sealed class PromotionEffectReader(NpgsqlDataSource database, BundleSto
 
     private static PromotionSales Sum(List<PromotedProduct> products, Promotion promotion)
     {
-        var (units, revenue, cost) = (0.0, 0.0, (double?)0);
+        var (units, revenue, net, cost) = (0.0, 0.0, 0.0, (double?)0);
         foreach (var product in products)
         {
             var response = new PriceResponse(product.Elasticity ?? 0, 0, 0) { Advertising = product.Advertising ?? 1 };
@@ -53,12 +56,13 @@ internal sealed class PromotionEffectReader(NpgsqlDataSource database, BundleSto
                     / response.FactorAt(planned, planned < list);
                 units += demand;
                 revenue += demand * ratio * product.Price;
+                net += demand * ratio * product.Price / (double)product.TaxFactor;
                 cost += demand * product.Cost;
             }
         }
 
-        return new PromotionSales(
-            units, (long)Math.Round(revenue), cost is { } known ? (long)Math.Round(revenue - known) : null);
+        long? margin = cost is { } known ? (long)Math.Round(net - known) : null;
+        return new PromotionSales(units, (long)Math.Round(revenue), margin, (long)Math.Round(net));
     }
 
     private sealed record PromotedProduct
@@ -76,6 +80,8 @@ internal sealed class PromotionEffectReader(NpgsqlDataSource database, BundleSto
         public double? Advertising { get; init; }
 
         public required long Price { get; init; }
+
+        public decimal TaxFactor { get; init; }
 
         public long? Cost { get; init; }
 
@@ -104,4 +110,5 @@ internal sealed record PromotionEffect(
 /// <param name="Units">The number of units.</param>
 /// <param name="Revenue">The revenue, in minor units of the base currency.</param>
 /// <param name="Margin">The margin, in minor units of the base currency. It is null if any cost is unknown.</param>
-internal sealed record PromotionSales(double Units, long Revenue, long? Margin);
+/// <param name="NetRevenue">The revenue without tax, in minor units.</param>
+internal sealed record PromotionSales(double Units, long Revenue, long? Margin, long NetRevenue);

@@ -116,8 +116,9 @@ internal sealed class WhatIf(ProductForecast forecast, ProductPrices prices, Ord
         }
 
         var revenue = prices.Price * paid;
+        var net = revenue / (double)prices.TaxFactor;
         return new PlanSales(
-            units, stock is null ? null : lost, Rounded(revenue), Rounded(revenue - (Cost * (units - lost))));
+            units, stock is null ? null : lost, Rounded(revenue), Rounded(net - (Cost * (units - lost))), Rounded(net));
     }
 
     private static long? Rounded(double? amount) => amount is { } known ? (long)Math.Round(known) : null;

@@ -1,16 +1,18 @@
+using Ecom.Forecasting.Sales;
 using Ecom.Hosting.Http;
+using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Forecasting.Reorders;
 
 /// <summary>Estimates the sales that stock-outs cost, from the same demand as stock health.</summary>
-internal sealed class LostSalesReader(NpgsqlDataSource database, TimeProvider clock)
+internal sealed class LostSalesReader(NpgsqlDataSource database, Shop shop, TimeProvider clock)
 {
     private const int MaxProducts = 10;
 
     // A product that still sells is not sold out, so a stock-out starts after its last order.
-    private const string Sql = $"""
+    private string Sql => $"""
         with gaps as materialized (
             select product_id, name, price, least(back_at, available_until, @to, @now) as ends_at,
                    greatest(out_at, available_from, @from, (
@@ -27,7 +29,8 @@ internal sealed class LostSalesReader(NpgsqlDataSource database, TimeProvider cl
                    coalesce((
                        select price from price_changes
                        where product_id = gaps.product_id and changed_at <= starts_at
-                       order by changed_at desc limit 1), price, expected_price) as price
+                       order by changed_at desc limit 1), price, expected_price)
+                       / {shop.SelectTaxFactor("gaps")} as price
             from gaps
             left join forecasts using (product_id)
             where starts_at < ends_at
@@ -69,5 +72,5 @@ internal sealed record LostSales(long? Amount, int Products, int NotEstimated, I
 /// <param name="Name">The product name.</param>
 /// <param name="Days">The number of days for which it was sold out.</param>
 /// <param name="Units">The expected demand of that time, in units.</param>
-/// <param name="Amount">The value of those units, in minor units of the base currency.</param>
+/// <param name="Amount">The net value of those units, in minor units of the base currency.</param>
 internal sealed record LostProduct(string ProductId, string Name, double Days, double? Units, long? Amount);

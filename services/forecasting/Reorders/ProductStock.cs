@@ -15,6 +15,12 @@ internal sealed record ProductStock
 
     public required string ProductId { get; init; }
 
+    /// <summary>The list price divided by the net price.</summary>
+    public decimal TaxFactor { get; init; } = 1;
+
+    /// <summary>The cost that margins use: the catalogue's, or else the supplier's.</summary>
+    public long? Cost { get; init; }
+
     /// <summary>The name, or null if the product is not in the catalogue.</summary>
     public string? Name { get; init; }
 

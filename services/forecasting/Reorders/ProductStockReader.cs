@@ -61,12 +61,13 @@ internal sealed class ProductStockReader(
     public async Task<List<ProductStock>> ReadAsync(
         NpgsqlConnection connection, string[] productIds, DateTimeOffset now, CancellationToken cancellation)
     {
-        const string Sql = $"""
+        var sql = $"""
             select product_id, name, category,
                    coalesce(expected_price, price, (
                        select revenue / nullif(units, 0) from order_lines
                        where product_id = wanted.product_id order by day desc limit 1)) as price,
                    coalesce(unit_cost, cost) as unit_cost, stock, coalesce(back_orders, 0) as back_orders,
+                   coalesce(cost, unit_cost) as cost, {shop.SelectTaxFactor("wanted")} as tax_factor,
                    {IsStocked} as is_stocked, {StockStore.FirstDay} as sold_from,
                    {StockStore.LastDay} as sold_until,
                    supply.last_day is not null and exists (
@@ -85,7 +86,7 @@ internal sealed class ProductStockReader(
         // In this order, goods that are received meanwhile are never missing from both the deliveries and the stock.
         var deliveries = await DeliveryReader.ReadAsync(connection, productIds, shop, now, cancellation);
         var products = await connection.QueryAsync<ProductStock>(
-            Sql, new { productIds, now, zone = shop.TimeZone.Id }, cancellation);
+            sql, new { productIds, now, zone = shop.TimeZone.Id }, cancellation);
         var outlooks = await OutlookReader.ReadAsync(connection, productIds, cancellation);
         var terms = await connection.QueryAsync<ProductSupply>(
             $"{SupplyStore.Terms} where product_id = any(@productIds)", new { productIds }, cancellation);

@@ -14,6 +14,11 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
     public const string RevenueAtRisk =
         "(select revenue_at_risk from stock_summaries where product_id = reorder_proposals.product_id)";
 
+    public const string NetRevenueAtRisk = """
+        (select coalesce(net_revenue_at_risk, revenue_at_risk) from stock_summaries
+         where product_id = reorder_proposals.product_id)
+        """;
+
     private const string Proposals = $"""
         proposals as (
             select reorder_proposals.*, products.name, coalesce(purchase_orders.supplier, supply.supplier) as supplier,
@@ -25,7 +30,8 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
                    coalesce(received_quantity, 0) as received_quantity,
                    case when order_id is not null then {PurchaseOrderStore.State} end as order_state,
                    coalesce(projected.back_orders, 0) as back_orders, runs_out_on, order_by, units_lost, bridges_until,
-                   case when state = 'open' then {RevenueAtRisk} end as revenue_at_risk
+                   case when state = 'open' then {RevenueAtRisk} end as revenue_at_risk,
+                   case when state = 'open' then {NetRevenueAtRisk} end as net_revenue_at_risk
             from reorder_proposals
             left join proposal_projections as projected using (proposal_id)
             left join products using (product_id)
@@ -58,6 +64,7 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
 
     public static SortFields<string> SortFields { get; } = new(
         ("revenueAtRisk", "revenue_at_risk"),
+        ("netRevenueAtRisk", "net_revenue_at_risk"),
         ("name", "lower(name)"),
         ("stock", "stock"),
         ("runsOutOn", "runs_out_on"),

@@ -35,6 +35,9 @@ internal sealed record ReorderProposal
     /// </summary>
     public long? RevenueAtRisk { get; init; }
 
+    /// <summary>The revenue at risk without tax, in minor units.</summary>
+    public long? NetRevenueAtRisk { get; init; }
+
     /// <summary>The units needed before applying the supplier's minimum and pack size.</summary>
     public int? Needed { get; init; }
 

@@ -34,7 +34,7 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, Pro
 
     private const string Summary = """
         product_id, state, under_way, late_units, expected_per_day, days_of_cover, runs_out_on, order_by, excess_units,
-        unit_cost, revenue_at_risk, year_revenue
+        unit_cost, revenue_at_risk, net_revenue_at_risk, year_revenue
         """;
 
     // The minute keeps a summary valid if midnight is ambiguous or the database has other time zone rules.
@@ -136,6 +136,7 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, Pro
         review.ExcessUnits,
         review.Product.UnitCost,
         review.RevenueAtRisk,
+        NetRevenueAtRisk = (long?)(review.RevenueAtRisk / review.Product.TaxFactor),
         YearRevenue = review.Product.IsStocked ? review.YearDemand * review.Product.Price : null,
     };
 

@@ -16,6 +16,7 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
         with ranked as (
             select product_id, state, under_way, late_units, expected_per_day, days_of_cover, runs_out_on, order_by,
                    excess_units, unit_cost as unit_value, revenue_at_risk,
+                   coalesce(net_revenue_at_risk, revenue_at_risk) as net_revenue_at_risk,
                    (sum(year_revenue) over (order by year_revenue desc, product_id) - year_revenue)
                        / nullif(sum(year_revenue) over (), 0) as share_before
             from stock_summaries
@@ -62,7 +63,8 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
         ("abcClass", "abc_class"),
         ("stockValue", "stock_value"),
         ("excessValue", "excess_value"),
-        ("revenueAtRisk", "revenue_at_risk"));
+        ("revenueAtRisk", "revenue_at_risk"),
+        ("netRevenueAtRisk", "net_revenue_at_risk"));
 
     /// <summary>Returns a page of the products on sale whose stock is known, by default worst first.</summary>
     public async Task<IReadOnlyList<StockHealth>> ReadAsync(
@@ -85,6 +87,7 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
                    least(coalesce(sum(stock_value), 0), 9e18)::bigint as stock_value,
                    least(coalesce(sum(excess_value), 0), 9e18)::bigint as excess_value,
                    least(coalesce(sum(revenue_at_risk), 0), 9e18)::bigint as revenue_at_risk,
+                   least(coalesce(sum(net_revenue_at_risk), 0), 9e18)::bigint as net_revenue_at_risk,
                    count(*) filter (where stock > 0 and stock_value is null) as products_without_cost
             from classified where {Matches}
             group by state order by array_position(@states, state)
@@ -114,6 +117,7 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
 /// <param name="StockValue">The cost of those units, in minor units of the base currency.</param>
 /// <param name="ExcessValue">The cost of their excess units, in minor units of the base currency.</param>
 /// <param name="RevenueAtRisk">Their revenue at risk, in minor units of the base currency.</param>
+/// <param name="NetRevenueAtRisk">The revenue at risk without tax, in minor units.</param>
 /// <param name="ProductsWithoutCost">The number of products in stock whose unknown cost the values leave out.</param>
 internal sealed record StockTotal(
     string State,
@@ -122,6 +126,7 @@ internal sealed record StockTotal(
     long StockValue,
     long ExcessValue,
     long RevenueAtRisk,
+    long NetRevenueAtRisk,
     long ProductsWithoutCost);
 
 /// <summary>A product's stock compared with its expected demand.</summary>
@@ -186,4 +191,7 @@ internal sealed record StockHealth
     /// spans the days that an order covers, and at least 28. It is null if the price is unknown.
     /// </summary>
     public long? RevenueAtRisk { get; init; }
+
+    /// <summary>The revenue at risk without tax, in minor units.</summary>
+    public long? NetRevenueAtRisk { get; init; }
 }

@@ -24,7 +24,8 @@ internal sealed class SupplierTotalReader(NpgsqlDataSource database, Shop shop, 
                    count(*) filter (where coalesce(unit_cost, cost) is null)::int as proposals_without_cost,
                    least(coalesce(sum(coalesce(supply.order_cost, suppliers.order_cost)), 0), {Max})::bigint
                        as order_costs,
-                   least(coalesce(sum({ProposalStore.RevenueAtRisk}), 0), {Max})::bigint as revenue_at_risk
+                   least(coalesce(sum({ProposalStore.RevenueAtRisk}), 0), {Max})::bigint as revenue_at_risk,
+                   least(coalesce(sum({ProposalStore.NetRevenueAtRisk}), 0), {Max})::bigint as net_revenue_at_risk
             from reorder_proposals
             left join products using (product_id)
             left join forecasts using (product_id)
@@ -71,6 +72,9 @@ internal sealed record SupplierTotal
 
     /// <summary>The sum of the proposals' revenue at risk, in minor units of the base currency.</summary>
     public long RevenueAtRisk { get; init; }
+
+    /// <summary>The revenue at risk without tax, in minor units.</summary>
+    public long NetRevenueAtRisk { get; init; }
 
     /// <summary>The supplier's currency, or null if the shop has no exchange rate for it.</summary>
     public string? Currency { get; init; }

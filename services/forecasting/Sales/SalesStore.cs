@@ -75,15 +75,15 @@ internal sealed class SalesStore
     private const string AddLines = $"""
         with added as (
             insert into order_lines (order_id, product_id, placed_at, day, units, revenue, list_revenue, cost,
-                coupon, has_coupon, is_foreign, imported_at)
+                coupon, has_coupon, is_foreign, net_sales, tax_rate, tax_stated, tax_included, imported_at)
             select order_id, product_id, placed_at, day, units, revenue, list_revenue, cost, coupon,
-                   has_coupon, is_foreign,
+                   has_coupon, is_foreign, net_sales, tax_rate, tax_stated, tax_included,
                    case when backfill then clock_timestamp() end
             from unnest(
                     @Orders, @Products, @Times, @Days, @Units, @Revenues, @ListRevenues, @Costs, @Coupons,
-                    @HasCoupon, @IsForeign, @Backfill)
+                    @HasCoupon, @IsForeign, @Net, @Rates, @IsStated, @IsIncluded, @Backfill)
                 as line (order_id, product_id, placed_at, day, units, revenue, list_revenue, cost, coupon,
-                    has_coupon, is_foreign, backfill)
+                    has_coupon, is_foreign, net_sales, tax_rate, tax_stated, tax_included, backfill)
             order by order_id, product_id
             on conflict (order_id, product_id) do nothing
             returning order_id, product_id, placed_at, units, imported_at
@@ -271,15 +271,15 @@ internal sealed class SalesStore
     private async Task AddLinesAsync(
         NpgsqlConnection connection, IEnumerable<OrderPlaced> orders, CancellationToken cancellation)
     {
-        var lines = orders.SelectMany(order => order.Lines.Select(line => (Order: order, Line: line))).ToArray();
+        var lines = orders.SelectMany(SoldLine.From).ToArray();
         await connection.ExecuteAsync(
             AddLines,
             new
             {
                 Orders = lines.Select(one => one.Order.OrderId).ToArray(),
                 Products = lines.Select(one => one.Line.ProductId).ToArray(),
-                Times = lines.Select(one => one.Order.PlacedAt.UtcDateTime).ToArray(),
-                Days = lines.Select(one => _shop.GetDay(one.Order.PlacedAt).ToDateTime(TimeOnly.MinValue)).ToArray(),
+                Times = lines.Select(one => one.At.UtcDateTime).ToArray(),
+                Days = lines.Select(one => _shop.GetDay(one.At).ToDateTime(TimeOnly.MinValue)).ToArray(),
                 Units = lines.Select(one => one.Line.Quantity).ToArray(),
                 Revenues = lines.Select(one => one.Line.Quantity * one.Line.UnitPrice.BaseAmount).ToArray(),
                 ListRevenues = lines.Select(one => one.Line.Quantity * one.Line.ListPrice?.BaseAmount).ToArray(),
@@ -287,6 +287,10 @@ internal sealed class SalesStore
                 Coupons = lines.Select(one => one.Line.Coupon).ToArray(),
                 HasCoupon = lines.Select(one => one.Order.Coupons.Count > 0).ToArray(),
                 IsForeign = lines.Select(one => one.Order.Total.Currency != one.Order.Total.BaseCurrency).ToArray(),
+                Net = lines.Select(one => one.Sum.Base.Net).ToArray(),
+                Rates = lines.Select(one => one.FindTaxRate(_shop.Description.Country)).ToArray(),
+                IsStated = lines.Select(one => one.Sum.TaxRate is not null).ToArray(),
+                IsIncluded = lines.Select(one => one.Sum.TaxIncluded).ToArray(),
                 Backfill = lines.Select(one => one.Order.Backfill).ToArray(),
                 now = _clock.GetUtcNow(),
             },

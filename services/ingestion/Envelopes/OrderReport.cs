@@ -11,13 +11,19 @@ internal sealed record OrderReport
 
     public static OrderReport None { get; } = new();
 
-    /// <summary>When the shop last changed the order, or null if not provided.</summary>
+    /// <summary>When the shop last changed the order or refund, or null if not provided.</summary>
     public DateTimeOffset? UpdatedAt { get; init; }
 
     public IReadOnlyList<string> PaymentIds { get; init; } = [];
 
     /// <summary>The system that reports a refund, or null if not provided.</summary>
     public string? ReportedBy { get; init; }
+
+    /// <summary>Whether a refund failed or was withdrawn.</summary>
+    public bool IsFailed { get; init; }
+
+    /// <summary>All refunds that the sender has for this version of an order, or null if not provided.</summary>
+    public RefundList? ListedRefunds { get; init; }
 
     /// <summary>Whether a refund includes the earlier refunds of its order or payment.</summary>
     public bool IsCumulative { get; init; }
@@ -83,5 +89,21 @@ internal sealed record OrderEdit(string OrderId, DateTimeOffset At, IReadOnlyLis
 
     public Money? Shipping { get; init; }
 
+    public Money? ShippingTax { get; init; }
+
+    public IReadOnlyList<OrderCharge>? Charges { get; init; }
+
     public Money? Discount { get; init; }
+}
+
+/// <summary>The refunds that one system has for an order. It has removed its other refunds.</summary>
+internal sealed record RefundList(string? ReportedBy, string[] Ids)
+{
+    public DateTimeOffset? AsOf { get; init; }
+
+    public static RefundList? Read(Fields properties) => properties.Array("refund_ids") is { } ids
+        ? new(
+            properties.Id("reported_by")?.ToLowerInvariant(),
+            [.. ids.EnumerateArray().Select(id => CleanText.Clean(Fields.ToText(id))).OfType<string>()])
+        : null;
 }

@@ -25,7 +25,7 @@ internal static class ShopEndpoints
         app.MapGet("/v1/shop", GetShop).WithName(nameof(GetShop)).WithTags("Shop")
             .RequireScope(Scopes.Ingest, Scopes.View, Scopes.Read, Scopes.Ops, Scopes.Service)
             .WithSummary("Returns the shop's settings.")
-            .WithDescription("These are its name, country, time zone, base currency, languages and exchange rates.");
+            .WithDescription("These are its name, country, time zone, currency, tax, languages and exchange rates.");
         app.MapPut("/v1/shop", PutShop).WithName(nameof(PutShop)).Audited()
             .ProducesErrors(409)
             .WithTags("Shop")
@@ -51,6 +51,13 @@ internal static class ShopEndpoints
             return ApiErrors.Field("", "No setting may be null. Omit a field to use its default.");
         }
 
+        var current = ShopDescription.From(shop.Description);
+        requested = requested with
+        {
+            StoreBirthdays = requested.StoreBirthdays ?? current.StoreBirthdays,
+            PricesIncludeTax = requested.PricesIncludeTax ?? current.PricesIncludeTax,
+            TaxRate = requested.TaxRate ?? current.TaxRate,
+        };
         var options = requested.ToOptions();
         var problems = options.Problems().ToDictionary(
             problem => JsonNamingPolicy.CamelCase.ConvertName(problem.Field), problem => new[] { problem.Problem });
@@ -59,8 +66,6 @@ internal static class ShopEndpoints
             return TypedResults.ValidationProblem(problems);
         }
 
-        var current = ShopDescription.From(shop.Description);
-        requested = requested with { StoreBirthdays = requested.StoreBirthdays ?? current.StoreBirthdays };
         if (FindOverride(current, requested, configuration) is { } variable)
         {
             return Conflict($"{variable} is set in the environment of the services, which takes precedence. Start them "
@@ -136,6 +141,14 @@ internal sealed record ShopDescription
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? StoreBirthdays { get; init; }
 
+    /// <summary>Whether the catalogue's prices include tax. It is unchanged if omitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? PricesIncludeTax { get; init; }
+
+    /// <summary>The default tax rate, such as 0.19 for 19%. It is unchanged if omitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public decimal? TaxRate { get; init; }
+
     public static ShopDescription From(ShopOptions options) => new()
     {
         Name = options.Name,
@@ -146,6 +159,8 @@ internal sealed record ShopDescription
         Rates = options.Rates,
         Events = options.Events,
         StoreBirthdays = options.StoreBirthdays,
+        PricesIncludeTax = options.PricesIncludeTax,
+        TaxRate = options.TaxRate,
     };
 
     public bool HasNull() =>
@@ -163,5 +178,7 @@ internal sealed record ShopDescription
         Rates = Rates,
         Events = Events,
         StoreBirthdays = StoreBirthdays,
+        PricesIncludeTax = PricesIncludeTax,
+        TaxRate = TaxRate,
     };
 }

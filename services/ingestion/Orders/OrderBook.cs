@@ -1,5 +1,6 @@
 using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Ledger;
 
 namespace Ecom.Ingestion.Orders;
 
@@ -30,14 +31,15 @@ internal sealed class OrderBook(IReadOnlyDictionary<string, OrderHistory> histor
                 .Prepend(orderId).OfType<string>()];
     }
 
-    /// <summary>Returns whether an event is more than an order without a version or payments.</summary>
+    /// <summary>Returns whether an event can change what is known of its order.</summary>
     public static bool NeedsHistory(ReadEvent read) =>
-        read is not { Message: OrderPlaced, Order: { UpdatedAt: null, PaymentIds: [] } };
+        read is not { Message: OrderPlaced order, Order: { UpdatedAt: null, PaymentIds: [] } }
+        || (order.Backfill && OrderVersions.GetDetail(order) > 0);
 
     /// <summary>Removes the business id from an event whose history decides whether it is a duplicate.</summary>
     public ReadEvent Prepare(ReadEvent read) => HasHistory(read) && read.Message switch
     {
-        OrderRefunded refund => RefundReport.Create(refund, read.Order).Ledger != "",
+        OrderRefunded refund => RefundReport.Create(refund, read.Order) is not { Ledger: "", AsOf: null },
         _ => read.Order.CancelledUnits is null,
     }
         ? read with { BusinessId = null }
@@ -89,14 +91,22 @@ internal sealed class OrderBook(IReadOnlyDictionary<string, OrderHistory> histor
         var messages = new OrderMessages(read);
         Array.ForEach([history, .. payments], messages.Publish);
         _published[read.EventId] = messages.Events;
-        return messages.Events.Count > 0 || read.Order.CancelledUnits is not null
+        return messages.Events.Count > 0 || read.Order.CancelledUnits is not null || read.Order.IsFailed
             || (read.Order.RequiresOrder && history.IsPayment())
             ? null
             : new EventOutcome(OutcomeStatus.Duplicate, FindOriginal(history.Published, read) ?? read.EventId);
     }
 
     /// <summary>Returns the events to log and publish for an accepted event.</summary>
-    public IEnumerable<ReadEvent> GetPublished(ReadEvent read) => _published.GetValueOrDefault(read.EventId) ?? [read];
+    public IEnumerable<ReadEvent> GetPublished(ReadEvent read) => _published.GetValueOrDefault(read.EventId) ??
+    [
+        read.Message switch
+        {
+            OrderPlaced order => read with { Message = order with { Ledger = order.GetEntries() } },
+            OrderRefunded refund => read with { Message = refund with { Ledger = refund.GetEntries() } },
+            _ => read,
+        },
+    ];
 
     private static Rejection? Add(OrderHistory history, ReadEvent read)
     {
@@ -106,7 +116,7 @@ internal sealed class OrderBook(IReadOnlyDictionary<string, OrderHistory> histor
                 var report = RefundReport.Create(refund, read.Order, read.FromOrder);
                 return history.Add(report with
                 {
-                    LacksId = report.Ledger == "" && read.BusinessId is null,
+                    LacksId = report is { Ledger: "", AsOf: null } && read.BusinessId is null,
                     MayBeRetried = read.Replay is { Audit: null },
                 });
             case OrderCancelled cancelled when read.Order.CancelledUnits is { } units:
@@ -122,6 +132,7 @@ internal sealed class OrderBook(IReadOnlyDictionary<string, OrderHistory> histor
                 return null;
             case OrderPlaced order:
                 history.Add(order, read.Order.UpdatedAt);
+                history.Add(read.Order.ListedRefunds, read.Order.UpdatedAt);
                 return null;
             default:
                 history.Add(read.Order.Edit!);

@@ -2,6 +2,7 @@ using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Ledger;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Orders;
@@ -13,7 +14,7 @@ internal static class OrderEndpoints
         app.MapGet("/v1/orders/{orderId}", GetOrder).WithName(nameof(GetOrder))
             .RequireScope(Scopes.Read, Scopes.Customers).WithTags("Orders")
             .ProducesErrors(404)
-            .WithSummary("Returns the newest version of an order, with its edits, cancellation and refunds.")
+            .WithSummary("Returns the newest version of an order, with its edits, refunds and ledger.")
             .WithDescription("To find the order that lists a payment, write payment: and the payment's id.");
 
     private static async Task<Results<Ok<OrderResponse>, ProblemHttpResult>> GetOrder(
@@ -88,6 +89,9 @@ internal sealed record OrderResponse
     /// <summary>The refunded total according to each system. The largest counts.</summary>
     public required IReadOnlyList<RefundReporter> Reporters { get; init; }
 
+    /// <summary>The dated entries that every report adds up, oldest first.</summary>
+    public required IReadOnlyList<LedgerEntry> Ledger { get; init; }
+
     public static OrderResponse From(OrderHistory history)
     {
         var (state, order) = (history.Published, history.Published.Order);
@@ -108,14 +112,15 @@ internal sealed record OrderResponse
             Shipping = order?.Shipping,
             PaymentIds = history.PaymentIds,
             Refunded = Sum(state.Refunds),
+            Ledger = state.GetEntries(),
             Refunds =
             [
                 .. state.Refunds.OrderBy(refund => refund.RefundedAt)
-                    .Select(refund => new OrderRefund(refund.RefundId, refund.RefundedAt, refund.Total, refund.Lines)),
+                    .Select(one => new OrderRefund(one.RefundId, one.RefundedAt, one.Total, one.Lines, one.PaidBack)),
             ],
             Reporters =
             [
-                .. history.Refunds.GroupBy(report => report.ReportedBy)
+                .. history.GetCounted().GroupBy(report => report.ReportedBy)
                     .OrderBy(reports => reports.Key, StringComparer.Ordinal)
                     .Select(reports => new RefundReporter(reports.Key, Sum(RefundLedger.Reconcile(reports)))),
             ],
@@ -127,7 +132,7 @@ internal sealed record OrderResponse
 
 /// <summary>A refund of an order, with the goods that were returned.</summary>
 internal sealed record OrderRefund(
-    string RefundId, DateTimeOffset RefundedAt, Money Total, IReadOnlyList<OrderLine> Lines);
+    string RefundId, DateTimeOffset RefundedAt, Money Total, IReadOnlyList<OrderLine> Lines, Money? PaidBack);
 
 /// <summary>A system that reported refunds.</summary>
 /// <param name="ReportedBy">Its name; null for refunds without reported_by.</param>

@@ -1,7 +1,6 @@
-using Ecom.Contracts;
 using Ecom.Contracts.Orders;
-using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Ledger;
 
 namespace Ecom.Ingestion.Orders;
 
@@ -14,7 +13,7 @@ internal sealed class OrderHistory
     /// <summary>Starts the id under which a payment's refunds count until an order lists the payment.</summary>
     public const string PaymentPrefix = "payment:";
 
-    /// <summary>The maximum number of refund reports, and of partial cancellations.</summary>
+    /// <summary>The maximum number of refund reports, of edits, and of partial cancellations.</summary>
     public const int MaxReports = 200;
 
     public required string OrderId { get; init; }
@@ -38,6 +37,15 @@ internal sealed class OrderHistory
 
     /// <summary>The newest Order Updated event.</summary>
     public OrderEdit? Edit { get; set; }
+
+    /// <summary>The Order Updated events before the newest.</summary>
+    public List<OrderEdit> EarlierEdits { get; set; } = [];
+
+    /// <summary>The goods of the oldest itemised version, once there are several versions.</summary>
+    public KnownGoods? FirstGoods { get; set; }
+
+    /// <summary>The newest complete list of refunds.</summary>
+    public RefundList? ListedRefunds { get; set; }
 
     public OrderCancelled? Cancellation { get; set; }
 
@@ -84,24 +92,32 @@ internal sealed class OrderHistory
 
         if (updatedAt is null && UpdatedAt is null)
         {
+            Order = order.Backfill ? OrderVersions.AddDetails(known, order) : known;
             return;
         }
 
-        // Changes come from the back office, which knows nothing of the customer's visit and may send the current time.
         var isNewer = updatedAt >= (UpdatedAt ?? DateTimeOffset.MinValue);
-        var (newer, older) = isNewer ? (order, known) : (known, order);
-        var isSameOwner = (newer.CustomerId ?? newer.AnonymousId) == (older.CustomerId ?? older.AnonymousId);
+        var merged = isNewer ? OrderVersions.Merge(order, known) : OrderVersions.Merge(known, order);
+        KnownGoods?[] seen = [FirstGoods, KnownGoods.From(known, UpdatedAt), KnownGoods.From(order, updatedAt)];
+        FirstGoods = seen.MinBy(goods => goods?.At);
+        merged = FirstGoods?.Correct(merged) ?? merged;
         UpdatedAt = isNewer ? updatedAt : UpdatedAt;
-        Order = newer with
-        {
-            PlacedAt = newer.PlacedAt < older.PlacedAt ? newer.PlacedAt : older.PlacedAt,
-            AnonymousId = isSameOwner ? older.AnonymousId ?? newer.AnonymousId : newer.AnonymousId,
-            Source = isSameOwner && older.Source != new Source() ? older.Source : newer.Source,
-            Backfill = known.Backfill,
-        };
+        Order = merged with { Backfill = known.Backfill, TaxSettings = known.TaxSettings };
     }
 
-    public void Add(OrderEdit edit) => Edit = edit.At < Edit?.At ? Edit : edit;
+    public void Add(RefundList? listed, DateTimeOffset? asOf)
+    {
+        if (listed is not null && asOf >= (ListedRefunds?.AsOf ?? DateTimeOffset.MinValue))
+        {
+            ListedRefunds = listed with { AsOf = asOf };
+        }
+    }
+
+    public void Add(OrderEdit edit)
+    {
+        OrderEdit[] all = [.. GetEdits().Where(other => other.At != edit.At).Append(edit).OrderBy(one => one.At)];
+        (EarlierEdits, Edit) = ([.. all[..^1].Take(MaxReports)], all[^1]);
+    }
 
     public void Add(OrderCancelled cancelled, DateTimeOffset? updatedAt)
     {
@@ -130,8 +146,7 @@ internal sealed class OrderHistory
         report = report with { Refund = refund };
         if (Refunds.FindIndex(report.Repeats) is >= 0 and var index)
         {
-            // A shop may report the amount first and the goods later.
-            Refunds[index] = refund.Lines.Count > Refunds[index].Refund.Lines.Count ? report : Refunds[index];
+            Refunds[index] = Refunds[index].Merge(report);
             return null;
         }
 
@@ -141,8 +156,8 @@ internal sealed class OrderHistory
             return null;
         }
 
-        if (report is { IsFull: true, IsCumulative: false }
-            && !RefundLedger.Itemise(Refunds.Where(other => other.Ledger == report.Ledger)
+        if (report is { IsFull: true, IsCumulative: false, IsFailed: false }
+            && !RefundLedger.Itemise(GetCounted().Where(other => other.Ledger == report.Ledger)
                     .Append(report with { Refund = refund with { RefundedAt = DateTimeOffset.MaxValue } }))
                 .Exists(one => one.EventId == refund.EventId))
         {
@@ -164,18 +179,31 @@ internal sealed class OrderHistory
             Sent = report.Sent is { } sent ? AssignToOrder(sent) : null,
         });
         Cancellation = Cancellation is null ? null : AssignToOrder(Cancellation);
-        var (order, emptiedBy) = GetRemainingOrder();
-        return new OrderState
+        var (order, emptiedBy) = GetRemainingOrder(DateTimeOffset.MaxValue);
+        return OrderLedger.Complete(new OrderState
         {
-            Order = order,
+            Order = order is null ? null : order with { Ledger = GetSaleEntries() },
             Cancellation = (CancelledAsOf < UpdatedAt ? null : Cancellation) ?? emptiedBy
                 ?? (UnpaidAsOf > UpdatedAt ? AssignToOrder(Unpaid!) : null),
 
             // Consumers store a refund once per id, and may hear of it under its order before it leaves the payment.
-            Refunds = RefundLedger.Reconcile(Refunds.Where(report => !(report.RequiresOrder && IsPayment())))
+            Refunds = RefundLedger.Reconcile(GetCounted().Where(report => !(report.RequiresOrder && IsPayment())))
                 .ConvertAll(refund =>
-                    IsPayment() ? refund with { RefundId = PaymentPrefix + refund.RefundId } : refund),
-        };
+                    refund with { RefundId = (IsPayment() ? PaymentPrefix : "") + refund.RefundId, Ledger = null }),
+        });
+    }
+
+    /// <summary>Returns the reports of the refunds that have neither failed nor been removed.</summary>
+    public IEnumerable<RefundReport> GetCounted()
+    {
+        return Refunds.Where(one => !one.IsFailed && !(one.IsCumulative ? IsStale(one) : IsRemoved(one)));
+
+        // A running total may include the failed refund, so its system's single refunds count instead.
+        bool IsStale(RefundReport total) => Refunds.Exists(
+            one => one.IsFailed && (one.ReportedBy, one.PaymentId) == (total.ReportedBy, total.PaymentId));
+
+        bool IsRemoved(RefundReport report) => ListedRefunds is { } list && list.ReportedBy == report.ReportedBy
+            && (report.AsOf ?? report.Refund.RefundedAt) < list.AsOf && !list.Ids.Contains(report.Refund.RefundId);
     }
 
     private static Rejection? AddWithinLimit<T>(List<T> reports, T report)
@@ -190,56 +218,50 @@ internal sealed class OrderHistory
     }
 
     private (OrderRefunded? Refund, Rejection? Rejection) Complete(RefundReport report) => RefundCompletion.Complete(
-        report.Sent ?? report.Refund, report.FromOrder, report.IsFull ? GetRemainingOrder().Order : GetEditedOrder());
+        report.Sent ?? report.Refund,
+        report.FromOrder,
+        report.IsFull ? GetRemainingOrder(DateTimeOffset.MaxValue).Order : GetEditedOrder(DateTimeOffset.MaxValue));
+
+    private IEnumerable<OrderEdit> GetEdits() => EarlierEdits.Append(Edit).OfType<OrderEdit>();
 
     // Segment's checkout also sends updates before the order is completed.
-    private OrderEdit? GetNewerEdit() => Edit?.At > (UpdatedAt ?? Order?.PlacedAt) ? Edit : null;
+    private OrderEdit? FindEdit(DateTimeOffset asOf) =>
+        GetEdits().LastOrDefault(edit => edit.At <= asOf && edit.At > (UpdatedAt ?? Order?.PlacedAt));
 
-    private OrderPlaced? GetEditedOrder()
+    private OrderPlaced? GetEditedOrder(DateTimeOffset asOf) =>
+        Order is not null && FindEdit(asOf) is { } edit ? OrderVersions.Apply(Order, edit) : Order;
+
+    // An order without any goods left is cancelled.
+    private (OrderPlaced? Order, OrderCancelled? EmptiedBy) GetRemainingOrder(DateTimeOffset asOf)
     {
-        if (Order is not { } order || GetNewerEdit() is not { } sent)
+        var (edited, since) = (GetEditedOrder(asOf), FindEdit(asOf)?.At ?? UpdatedAt ?? DateTimeOffset.MinValue);
+        var applied = edited is null ? [] : PartialCancellations.FindAll(one => one.At >= since && one.At <= asOf);
+        var order = edited;
+        foreach (var last in applied.OrderBy(one => one.At))
         {
-            return Order;
+            var units = applied.Where(one => one.At <= last.At).SelectMany(one => one.Units);
+            if (OrderVersions.Remove(edited!, units) is not { } rest)
+            {
+                return (order, AssignToOrder(last.Event));
+            }
+
+            order = rest;
         }
 
-        var edit = Amounts.Replace(sent, money => money.InCurrencyOf(order.Total));
-        return order with
-        {
-            Lines = edit.Lines,
-            Total = edit.Total,
-            Tax = edit.Tax,
-            Shipping = edit.Shipping,
-            Discount = edit.Discount,
-        };
+        return (order, null);
     }
 
-    // Tax and discounts shrink with the goods, while shipping stays. An order without any goods left is cancelled.
-    private (OrderPlaced? Order, OrderCancelled? EmptiedBy) GetRemainingOrder()
+    // A complete version corrects the order's own day. Each later change counts when it was made.
+    private List<LedgerEntry> GetSaleEntries()
     {
-        var (order, since) = (GetEditedOrder(), GetNewerEdit()?.At ?? UpdatedAt ?? DateTimeOffset.MinValue);
-        var cancellations = PartialCancellations.FindAll(one => one.At >= since);
-        if (order is null || cancellations.Count == 0)
+        List<LedgerEntry> entries = [.. Order!.GetEntries()];
+        foreach (var at in GetEdits().Select(edit => edit.At).Union(PartialCancellations.Select(one => one.At)).Order())
         {
-            return (order, null);
+            var edited = GetRemainingOrder(at).Order!;
+            entries.AddRange(OrderLedger.GetEdit(entries, edited, at < edited.PlacedAt ? edited.PlacedAt : at));
         }
 
-        var units = cancellations.SelectMany(one => one.Units)
-            .ToLookup(line => RefundedVariants.GetSoldId(line, order.Lines), line => line.Quantity);
-        var lines = RefundLedger.Subtract(order.Lines, units);
-        if (lines.Length == 0)
-        {
-            return (order, AssignToOrder(cancellations.MaxBy(one => one.At)!.Event));
-        }
-
-        var share = GetValue(order.Lines) is > 0 and var value ? GetValue(lines) / value : 1;
-        var shipping = Math.Min(order.Total.Amount, order.Shipping?.Amount ?? 0);
-        var total = order.Total.WithAmount(shipping + (long)decimal.Round((order.Total.Amount - shipping) * share));
-        var tax = order.Tax?.WithAmount((long)decimal.Round(order.Tax.Amount * share));
-        var discount = order.Discount?.WithAmount((long)decimal.Round(order.Discount.Amount * share));
-        return (order with { Lines = lines, Total = total, Tax = tax, Discount = discount }, null);
-
-        static decimal GetValue(IEnumerable<OrderLine> goods) =>
-            goods.Sum(line => (decimal)line.UnitPrice.Amount * line.Quantity);
+        return entries;
     }
 
     // A back office may send a refund under its own user id, which does not identify the customer.

@@ -1,5 +1,6 @@
 using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Ledger;
 
 namespace Ecom.Ingestion.Orders;
 
@@ -117,20 +118,31 @@ internal sealed class OrderMessages(ReadEvent cause)
     private Guid NewId() => Guid.CreateVersion7(cause.ReceivedAt);
 
     // Unchanged parts stay as they were published, and the others get new ids.
-    private OrderState KeepUnchanged(OrderState before, OrderState next) => new()
+    private OrderState KeepUnchanged(OrderState before, OrderState next)
     {
-        Order = next.Order is not { } order ? null
-            : before.Order is { } placed && AreEqual(placed, order) ? placed
-            : order with { EventId = NewId() },
-        Cancellation = next.Cancellation is not { } cancelled ? null
-            : before.Cancellation is { } known && known.CustomerId == cancelled.CustomerId ? known
-            : cancelled with { EventId = NewId() },
-        Refunds =
-        [
-            .. next.Refunds.Select(refund =>
-                before.Refunds.FirstOrDefault(old => AreEqual(old, refund)) ?? refund with { EventId = NewId() }),
-        ],
-    };
+        // Consumers supply the entries of an order that an earlier release published, so those need no message.
+        var counted = before.Order is { Ledger: null } ? OrderLedger.Complete(before) : before;
+        return new OrderState
+        {
+            Order = next.Order is { } order ? KeepOrder(order) ?? order with { EventId = NewId() } : null,
+            Cancellation = next.Cancellation is { } cancelled ? KeepCancellation(cancelled) : null,
+            Refunds = [.. next.Refunds.Select(refund => KeepRefund(refund) ?? refund with { EventId = NewId() })],
+        };
+
+        OrderPlaced? KeepOrder(OrderPlaced sent) =>
+            counted.Order is { } old && AreEqual(old, sent) ? before.Order : null;
+
+        OrderCancelled KeepCancellation(OrderCancelled sent) =>
+            counted.Cancellation is { } old && old.CustomerId == sent.CustomerId && AreSame(old.Ledger, sent.Ledger)
+                ? before.Cancellation!
+                : sent with { EventId = NewId() };
+
+        OrderRefunded? KeepRefund(OrderRefunded sent) => before.Refunds.Zip(counted.Refunds)
+            .FirstOrDefault(old => AreEqual(old.First, sent) && AreSame(old.Second.Ledger, sent.Ledger)).First;
+    }
+
+    private static bool AreSame<T>(IEnumerable<T>? one, IEnumerable<T>? other) =>
+        (one ?? []).SequenceEqual(other ?? []);
 
     private static bool AreEqual(OrderState one, OrderState other) =>
         one.Order?.EventId == other.Order?.EventId && one.Cancellation?.EventId == other.Cancellation?.EventId
@@ -138,11 +150,14 @@ internal sealed class OrderMessages(ReadEvent cause)
             .SetEquals(other.Refunds.Select(refund => refund.EventId));
 
     private static bool AreEqual(OrderPlaced one, OrderPlaced other) =>
-        one.Lines.ToHashSet().SetEquals(other.Lines) && one.Coupons.SequenceEqual(other.Coupons) && one == other with
+        one.Lines.ToHashSet().SetEquals(other.Lines) && AreSame(one.Coupons, other.Coupons)
+        && AreSame(one.Charges, other.Charges) && AreSame(one.Ledger, other.Ledger) && one == other with
         {
             EventId = one.EventId,
             Lines = one.Lines,
             Coupons = one.Coupons,
+            Charges = one.Charges,
+            Ledger = one.Ledger,
             ReceivedAt = one.ReceivedAt,
             PartitionKey = one.PartitionKey,
             TraceParent = one.TraceParent,
@@ -152,8 +167,8 @@ internal sealed class OrderMessages(ReadEvent cause)
         };
 
     private static bool AreEqual(OrderRefunded one, OrderRefunded other) => one.Lines.SequenceEqual(other.Lines)
-        && (one.RefundId, one.Total, one.RefundedAt, GetOwner(one))
-        == (other.RefundId, other.Total, other.RefundedAt, GetOwner(other));
+        && (one.RefundId, one.Total, one.PaidBack, one.RefundedAt, GetOwner(one))
+        == (other.RefundId, other.Total, other.PaidBack, other.RefundedAt, GetOwner(other));
 
     private static IEnumerable<(string? Customer, string? Browser)> GetOwners(OrderState state) =>
         state.Refunds.Select(GetOwner)

@@ -194,7 +194,7 @@ internal sealed class OrderStore(NpgsqlDataSource database)
                 OrderId = id,
                 Published = state,
                 WasPlaced = bodies.Contains((id, nameof(OrderPlaced))),
-                Order = state.Order,
+                Order = state.Order is { } order ? order with { Ledger = null } : null,
                 Cancellation = state.Cancellation,
                 CancelledAsOf = state.Cancellation?.CancelledAt,
                 Refunds = [.. state.Refunds.Select(refund => RefundReport.Create(refund, OrderReport.None))],

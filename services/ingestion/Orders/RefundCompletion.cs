@@ -2,6 +2,7 @@ using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Ledger;
 
 namespace Ecom.Ingestion.Orders;
 
@@ -53,7 +54,10 @@ internal static class RefundCompletion
                 : line)
             .ToArray();
         var returned = Array.FindAll(lines, line => rest.Products.Contains(line.ProductId));
-        var goods = ApplyDiscount(GetValue(returned, order), order, refund.Tax?.Amount > 0);
+        var isTaxSeparate = refund.Tax?.Amount > 0;
+        var goods = order.IsItemised() && OrderVersions.GetWorth(order, returned) is var (net, tax)
+            ? order.Total.WithAmount(net + (isTaxSeparate ? 0 : tax))
+            : ApplyDiscount(GetValue(returned, order), order, isTaxSeparate);
         var total = rest.HasTotal ? refund.Total : goods with
         {
             Amount = goods.Amount + refund.Total.Amount,
@@ -76,8 +80,8 @@ internal static class RefundCompletion
     private static Money GetValue(IEnumerable<OrderLine> lines, OrderPlaced order) =>
         lines.Aggregate(order.Total.WithAmount(0), (sum, line) => sum with
         {
-            Amount = sum.Amount + (line.UnitPrice.Amount * line.Quantity),
-            BaseAmount = sum.BaseAmount + (line.UnitPrice.BaseAmount * line.Quantity),
+            Amount = sum.Amount + Shares.Round(line.UnitPrice.Amount * line.GetQuantity()),
+            BaseAmount = sum.BaseAmount + Shares.Round(line.UnitPrice.BaseAmount * line.GetQuantity()),
         });
 
     private static (OrderRefunded?, Rejection?) Reject(string reason, string field, string detail) =>

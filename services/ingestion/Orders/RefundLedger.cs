@@ -67,7 +67,11 @@ internal static class RefundLedger
             ? last.Total with { Amount = refunds.Sum(refund => refund.Total.Amount), BaseAmount = baseAmount }
             : last.Total with { Amount = baseAmount, Currency = last.Total.BaseCurrency, BaseAmount = baseAmount };
         return Subtract(sum, others) is { Amount: > 0 } excess
-            ? last with { Total = excess, Lines = [], Tax = null, Shipping = null }
+            ? last with
+            {
+                Total = excess, Lines = [], Tax = null, Shipping = null, ShippingTax = null, Charges = null,
+                PaidBack = null, Ledger = null,
+            }
             : null;
     }
 
@@ -78,25 +82,12 @@ internal static class RefundLedger
             return refund;
         }
 
-        var returned = earlier.SelectMany(one => one.Lines).ToLookup(line => line.ProductId, line => line.Quantity);
-        var lines = Subtract(refund.Lines, returned);
+        var lines = OrderVersions.Subtract(refund.Lines, earlier.SelectMany(one => one.Lines));
         var left = Subtract(refund.Total, earlier);
         return left.Amount == 0 && (lines.Length == 0 || refund.Total.Amount > 0)
             ? null
             : refund with { Lines = lines, Total = left };
     }
-
-    /// <summary>Returns the lines that remain without the given units of each product.</summary>
-    public static OrderLine[] Subtract(IEnumerable<OrderLine> lines, ILookup<string, int> units) =>
-    [
-        .. lines
-            .Select(line => line with
-            {
-                Quantity = units[line.ProductId].Aggregate(line.Quantity, (left, less) => Math.Max(0, left - less)),
-                Remainder = units.Contains(line.ProductId) ? null : line.Remainder,
-            })
-            .Where(line => line.Quantity > 0),
-    ];
 
     // A refund in another currency reduces the total in proportion to their values in the base currency.
     private static Money Subtract(Money total, IReadOnlyList<OrderRefunded> refunds)
@@ -137,6 +128,14 @@ internal sealed record RefundReport
 
     public string? PaymentId { get; init; }
 
+    /// <summary>When the refund was in this state. A report without this time is the oldest.</summary>
+    public DateTimeOffset? AsOf { get; init; }
+
+    public bool IsFailed { get; init; }
+
+    /// <summary>The earliest time of the reports that did not fail, once there have been several.</summary>
+    public DateTimeOffset? SucceededAt { get; init; }
+
     /// <summary>Whether only its message id identifies the refund.</summary>
     public bool LacksId { get; init; }
 
@@ -164,12 +163,40 @@ internal sealed record RefundReport
             ReportedBy = isTotal || report.IsImported(refund, "return") ? Import : report.ReportedBy,
             IsCumulative = report.IsCumulative || isTotal,
             RequiresOrder = report.RequiresOrder,
+            AsOf = report.UpdatedAt,
+            IsFailed = report.IsFailed,
             PaymentId = report.PaymentIds is [var first, ..] ? first : null,
+        };
+    }
+
+    /// <summary>Combines two reports of one refund. The newest state wins, and a failure wins a tie.</summary>
+    public RefundReport Merge(RefundReport next)
+    {
+        if (AsOf is null && next.AsOf is null)
+        {
+            // A shop may report the amount first and the goods later.
+            return next.Refund.Lines.Count > Refund.Lines.Count ? next : this;
+        }
+
+        var (newer, older) = (next.AsOf, next.IsFailed).CompareTo((AsOf, IsFailed)) >= 0 ? (next, this) : (this, next);
+        var lacksGoods = newer.Refund.Lines.Count == 0 && older.Refund.Lines.Count > 0 && !older.IsFull
+            && newer.Refund.Total.Amount == older.Refund.Total.Amount;
+        var content = newer.IsFull || lacksGoods ? older : newer;
+        var first = new[] { this, next }.Min(one => one.IsFailed ? one.SucceededAt : one.Refund.RefundedAt);
+        var at = first ?? newer.Refund.RefundedAt;
+        return content with
+        {
+            AsOf = newer.AsOf,
+            IsFailed = newer.IsFailed,
+            SucceededAt = first,
+            Refund = content.Refund with { RefundedAt = at },
+            Sent = content.Sent is { } sent ? sent with { RefundedAt = at } : null,
         };
     }
 
     /// <summary>Returns whether two reports are attempts to send one refund under different message ids.</summary>
     public bool Retries(RefundReport other) => LacksId && other.LacksId && (MayBeRetried || other.MayBeRetried)
+        && IsFailed == other.IsFailed
         && (Refund.RefundedAt - other.Refund.RefundedAt).Duration().TotalDays <= RetryDays
         && (Refund.Total.Amount, Refund.Total.Currency) == (other.Refund.Total.Amount, other.Refund.Total.Currency)
         && Refund.Lines.Select(line => (line.ProductId, line.Quantity))
@@ -178,5 +205,6 @@ internal sealed record RefundReport
     public bool Repeats(RefundReport other) => Ledger == other.Ledger && IsCumulative == other.IsCumulative
         && (IsCumulative
             ? PaymentId == other.PaymentId && Refund.Total.Amount == other.Refund.Total.Amount
-            : Refund.RefundId == other.Refund.RefundId || (IsFull && other.IsFull && ReportedBy is not null));
+            : Refund.RefundId == other.Refund.RefundId
+                || (IsFull && other.IsFull && ReportedBy is not null && (AsOf ?? other.AsOf) is null));
 }

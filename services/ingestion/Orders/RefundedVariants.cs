@@ -1,5 +1,6 @@
 using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Ledger;
 
 namespace Ecom.Ingestion.Orders;
 
@@ -26,7 +27,8 @@ internal static class RefundedVariants
 
         string GetId(string id) => ids.GetValueOrDefault(id, id);
         var lines = refund.Lines.GroupBy(line => GetId(line.ProductId))
-            .Select(same => same.First() with { ProductId = same.Key, Quantity = same.Sum(line => line.Quantity) });
+            .Select(same => OrderVersions.WithQuantity(
+                same.First() with { ProductId = same.Key }, same.Sum(OrderFacts.GetQuantity)));
         return (
             refund with { Lines = [.. lines] },
             missing is null ? null : missing with { Products = missing.Products.Select(GetId).ToHashSet() });

@@ -38,7 +38,7 @@ internal sealed class EventVocabulary
         Shop? shop = null)
     {
         catalogue ??= new ProductIndex();
-        var money = new MoneyReader(converter);
+        var money = new MoneyReader(converter, shop);
         var interactions = new InteractionMapping(money, catalogue);
         var lines = new OrderLines(money, personal, maxOrderLines, catalogue);
         var orders = new OrderMapping(money, lines);

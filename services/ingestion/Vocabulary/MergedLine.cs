@@ -1,15 +1,33 @@
 using Ecom.Contracts;
 using Ecom.Contracts.Orders;
+using Ecom.Ledger;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>A line as the shop sent it. Amounts are per unit, in minor units of the order's currency.</summary>
-internal sealed record SentLine(string ProductId, int Quantity, long Price)
+/// <summary>A line as the shop sent it. Amounts are in minor units of the order's currency.</summary>
+/// <param name="ProductId">The product, or empty for a charge.</param>
+/// <param name="Quantity">The number of units.</param>
+/// <param name="Amount">The price of all units.</param>
+internal sealed record SentLine(string ProductId, decimal Quantity, long Amount)
 {
+    public string Kind { get; init; } = LedgerKinds.Product;
+
+    /// <summary>The discount on all units; null if not stated.</summary>
+    public long? Discount { get; init; }
+
+    /// <summary>The tax on all units; null if not stated.</summary>
+    public long? Tax { get; init; }
+
+    public decimal? TaxRate { get; init; }
+
+    public AddedUnits? Added { get; init; }
+
+    public bool? Restocked { get; init; }
+
     /// <inheritdoc cref="OrderLine.ParentId"/>
     public string? ParentId { get; init; }
 
-    /// <summary>Price without the discount; null if unknown.</summary>
+    /// <summary>The unit price without the discount; null if unknown.</summary>
     public long? ListPrice { get; init; }
 
     /// <summary>The shop's cost per unit, or null if unknown.</summary>
@@ -19,38 +37,48 @@ internal sealed record SentLine(string ProductId, int Quantity, long Price)
     public string? Coupon { get; init; }
 }
 
-/// <summary>Combines all lines of one product in an order. Prices are averaged over the units.</summary>
-internal sealed class MergedLine
+/// <summary>Combines all lines of one product, or all charges of one kind. Prices are averaged.</summary>
+internal static class MergedLine
 {
-    private readonly List<SentLine> _lines = [];
-
-    /// <summary>The total paid for all units.</summary>
-    public long Amount => _lines.Sum(line => line.Price * line.Quantity);
-
-    private int Quantity => _lines.Sum(line => line.Quantity);
-
-    private long Price => Average(_lines, line => line.Price);
-
-    public void Add(SentLine line) => _lines.Add(line);
-
-    /// <param name="productId">The product.</param>
-    /// <param name="toMoney">Converts minor units to an amount.</param>
-    public OrderLine ToOrderLine(string productId, Func<long, Money> toMoney) => new()
+    public static OrderCharge ToCharge(SentLine[] lines, Func<long, Money> toMoney) => new()
     {
-        ProductId = productId,
-        ParentId = _lines[0].ParentId,
-        Quantity = Quantity,
-        UnitPrice = toMoney(Price),
-        Remainder = Amount - (Price * Quantity) is not 0 and var remainder ? remainder : null,
-        // Units without a list price were sold at their list price.
-        ListPrice = _lines.Exists(line => line.ListPrice is not null)
-            ? toMoney(Average(_lines, line => line.ListPrice ?? line.Price)) : null,
-        Cost = _lines.FindAll(line => line.Cost is not null) is { Count: > 0 } known
-            ? toMoney(Average(known, line => line.Cost!.Value)) : null,
-        Coupon = _lines.Find(line => line.Coupon is not null)?.Coupon,
+        Kind = lines[0].Kind,
+        Amount = toMoney(lines.Sum(line => line.Amount)),
+        Tax = SumTax(lines, toMoney),
     };
 
-    private static long Average(List<SentLine> lines, Func<SentLine, long> amount) => (long)decimal.Round(
-        (decimal)lines.Sum(line => amount(line) * line.Quantity) / lines.Sum(line => (long)line.Quantity),
-        MidpointRounding.ToEven);
+    public static OrderLine ToOrderLine(SentLine[] lines, Func<long, Money> toMoney)
+    {
+        var quantity = lines.Sum(line => line.Quantity);
+        var (units, price) = (OrderFacts.ToUnits(quantity), Average(lines, line => line.Amount));
+        return new OrderLine
+        {
+            ProductId = lines[0].ProductId,
+            ParentId = lines[0].ParentId,
+            Quantity = units,
+            ExactQuantity = quantity == units ? null : quantity,
+            UnitPrice = toMoney(price),
+            Remainder = lines.Sum(line => line.Amount) - (price * units) is not 0 and var remainder ? remainder : null,
+            // Units without a list price were sold at their list price.
+            ListPrice = lines.Any(line => line.ListPrice is not null)
+                ? toMoney(Average(lines, line => line.ListPrice * line.Quantity ?? line.Amount)) : null,
+            Cost = Array.FindAll(lines, line => line.Cost is not null) is { Length: > 0 } known
+                ? toMoney(Average(known, line => line.Cost!.Value * line.Quantity)) : null,
+            Coupon = Array.Find(lines, line => line.Coupon is not null)?.Coupon,
+            Discount = lines.Any(line => line.Discount is not null)
+                ? toMoney(lines.Sum(line => line.Discount ?? 0)) : null,
+            Tax = SumTax(lines, toMoney),
+            TaxRate = lines.Max(line => line.TaxRate),
+            GiftCard = lines[0].Kind == LedgerKinds.GiftCard,
+            Added = lines.MinBy(line => line.Added?.At)!.Added is { } first
+                ? first with { Quantity = lines.Sum(line => line.Added?.Quantity ?? 0) } : null,
+            Restocked = lines.Min(line => line.Restocked),
+        };
+    }
+
+    private static Money? SumTax(SentLine[] lines, Func<long, Money> toMoney) =>
+        lines.All(line => line.Tax is not null) ? toMoney(lines.Sum(line => line.Tax ?? 0)) : null;
+
+    private static long Average(SentLine[] lines, Func<SentLine, decimal> amount) =>
+        (long)decimal.Round(lines.Sum(amount) / lines.Sum(line => line.Quantity), MidpointRounding.ToEven);
 }

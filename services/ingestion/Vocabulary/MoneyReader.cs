@@ -1,13 +1,20 @@
 using Ecom.Contracts;
+using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Shops;
 using Ecom.Shops.Tables;
 
 namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>Reads currencies and amounts of an event.</summary>
-internal sealed class MoneyReader(MoneyConverter converter)
+internal sealed class MoneyReader(MoneyConverter converter, Shop? shop = null)
 {
+    /// <summary>The shop's current tax settings, or null if it has none.</summary>
+    public TaxSettings? TaxSettings => shop?.Description is { PricesIncludeTax: { } isIncluded } settings
+        ? new() { PricesIncludeTax = isIncluded, Rate = settings.TaxRate }
+        : null;
+
     /// <summary>
     /// Returns the event's currency (by default the base currency) with the day's rate, or null if it is unknown or has
     /// no rate.

@@ -3,6 +3,7 @@ using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Ledger;
 using Ecom.Shops.Privacy;
 using Ecom.Shops.Tables;
 
@@ -10,7 +11,7 @@ namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>
 /// Reads the lines of an order or refund. An invalid line is rejected individually, and lines of the same product are
-/// merged. A tip, shipping charge or fee of the catalogue counts towards the amount, but is not a line of goods.
+/// merged. A tip, shipping charge or fee counts towards the amount, but is not a line of goods.
 /// </summary>
 internal sealed class OrderLines(MoneyReader money, PersonalData personal, int maxLines, ProductIndex catalogue)
 {
@@ -58,18 +59,24 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
             return ReadLines.None(count);
         }
 
-        var (merged, rejected) = Merge(products, properties, currency, unpriced);
-        var goods = merged.Where(line => !catalogue.IsCharge(line.Key)).ToArray();
-        if (merged.Count == 0)
+        var (sent, rejected) = ReadEach(products, properties, currency, unpriced);
+        if (sent.Count == 0)
         {
             properties.Fail(Reasons.NoValidLine, "products", count == 0 ? "no line" : "every line was rejected");
         }
 
-        return new ReadLines(
-            [.. goods.Select(line => line.Value.ToOrderLine(line.Key, minor => money.FromMinor(minor, currency)))],
-            merged.Values.Sum(line => line.Amount),
-            rejected,
-            count);
+        var goods = sent.Where(line => !IsCharge(line.Kind))
+            .GroupBy(line => line.ProductId, (_, same) => MergedLine.ToOrderLine([.. same], ToMoney));
+        var charges = sent.Where(line => IsCharge(line.Kind)).OrderBy(line => line.Kind, StringComparer.Ordinal)
+            .GroupBy(line => line.Kind, (_, same) => MergedLine.ToCharge([.. same], ToMoney)).ToArray();
+        return new ReadLines([.. goods], sent.Sum(line => line.Amount), rejected, count)
+        {
+            Charges = charges.Length > 0 ? charges : null,
+            Tax = sent.TrueForAll(line => line is not { Kind: LedgerKinds.Product, Tax: null })
+                && sent.Exists(line => line.Tax is not null) ? sent.Sum(line => line.Tax) : null,
+        };
+
+        Money ToMoney(long minor) => money.FromMinor(Math.Min(minor, OrderTotal.MaxTotal), currency);
     }
 
     /// <summary>Reads a payment's goods and the amount spent on gift cards. Unreadable lines are ignored.</summary>
@@ -87,18 +94,16 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
             properties.Errors.Ignore(new Rejection(line.Reason, line.Path));
         }
 
-        var giftCards = products.EnumerateArray().Take(read.Lines.Count == 0 ? 0 : maxLines)
-            .Where(product => new Fields(product, "", new EventErrors(), lenient: true).Flag("gift_card") == true)
-            .Select(product => ReadSentLine(
-                product, new Fields(product, "", new EventErrors()), currency, new HashSet<string>()))
-            .Sum(line => line.Price * line.Quantity);
+        var giftCards = read.Lines.Where(line => line.GiftCard).Sum(line => line.GetAmount());
         return (read.Lines, money.FromMinor(giftCards, currency));
     }
 
-    private (OrderedDictionary<string, MergedLine> Merged, List<RejectedLine> Rejected) Merge(
+    private static bool IsCharge(string? kind) => kind is LedgerKinds.Shipping or LedgerKinds.Tip or LedgerKinds.Fee;
+
+    private (List<SentLine> Sent, List<RejectedLine> Rejected) ReadEach(
         IReadOnlyList<JsonElement> products, Fields properties, EventCurrency currency, ISet<string>? unpriced)
     {
-        var merged = new OrderedDictionary<string, MergedLine>(products.Count);
+        var sent = new List<SentLine>(products.Count);
         var rejected = new List<RejectedLine>();
         var index = 0;
         foreach (var product in products)
@@ -119,15 +124,10 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
                 properties.Errors.Ignore(value);
             }
 
-            if (!merged.TryGetValue(line.ProductId, out var combined))
-            {
-                merged.Add(line.ProductId, combined = new MergedLine());
-            }
-
-            combined.Add(line);
+            sent.Add(line);
         }
 
-        return (merged, rejected);
+        return (sent, rejected);
     }
 
     /// <summary>Reads a line and records any error in its fields.</summary>
@@ -145,11 +145,13 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
             fields.Fail(Reasons.NotAProduct, "type");
         }
 
-        var id = ProductIds.Read(fields, catalogue);
+        var kind = ReadKind(fields.Lenient);
+        var id = IsCharge(kind) ? "" : ProductIds.Read(fields, catalogue);
+        kind ??= catalogue.FindCharge(id) ?? LedgerKinds.Product;
         var quantity = Quantity(fields);
         var price = fields.Number("price");
         var minor = MoneyConverter.ToMinor(price ?? 0, currency.Code);
-        if (price is null && unpriced is not null && fields.IsMissing("price") && !catalogue.IsCharge(id))
+        if (price is null && unpriced is not null && fields.IsMissing("price") && !IsCharge(kind))
         {
             unpriced.Add(id);
         }
@@ -166,19 +168,74 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
             fields.Fail(Reasons.PriceNotPositive, "price", "0 if it is free");
         }
 
-        var lenient = fields.Lenient;
-        return new SentLine(id, quantity, minor ?? 0)
+        if (fields.Errors.Rejection is not null)
         {
+            return new SentLine(id, 0, 0);
+        }
+
+        var line = new SentLine(id, quantity, Shares.Round(minor!.Value * quantity))
+        {
+            Kind = kind,
             ParentId = fields.Id("product_id") is { } parent && parent != id ? parent : null,
-            ListPrice = ListPrice(lenient, minor ?? 0, currency),
-            Cost = Amount(lenient, "cost", currency),
-            Coupon = lenient.ShortText("coupon"),
+        };
+        return ReadDetails(line, fields.Lenient, minor.Value, currency);
+    }
+
+    private static SentLine ReadDetails(SentLine line, Fields fields, long price, EventCurrency currency)
+    {
+        var amount = Amount(fields, "line_total", currency) ?? line.Amount;
+        if (Math.Abs(amount - line.Amount) > 1 + line.Quantity)
+        {
+            fields.Fail(Reasons.OutOfRange, "line_total", "it may differ from price times quantity only by rounding");
+            amount = line.Amount;
+        }
+
+        var tax = Amount(fields, "line_tax", currency);
+        if (tax > amount)
+        {
+            fields.Fail(Reasons.OutOfRange, "line_tax", "more than the price of the line");
+            tax = null;
+        }
+
+        var rate = fields.Number("tax_rate");
+        if (rate is < 0 or >= 1)
+        {
+            fields.Fail(Reasons.OutOfRange, "tax_rate", "a share below 1, such as 0.19 for 19%");
+            rate = null;
+        }
+
+        var unitDiscount = Amount(fields, "discount", currency);
+        return line with
+        {
+            Amount = amount,
+            Tax = tax,
+            TaxRate = rate,
+            Discount = Amount(fields, "line_discount", currency) ?? (long?)(unitDiscount * line.Quantity),
+            ListPrice = ListPrice(fields, price, unitDiscount, currency),
+            Cost = Amount(fields, "cost", currency),
+            Coupon = fields.ShortText("coupon"),
+            Restocked = fields.Flag("restocked"),
+            Added = fields.Time("added_at") is { } at
+                ? new() { At = at, Quantity = line.Quantity, Estimated = fields.Flag("estimated") ?? false }
+                : null,
         };
     }
 
-    private static int Quantity(Fields fields)
+    private static string? ReadKind(Fields fields)
     {
-        var quantity = fields.Integer("quantity") ?? 1;
+        var kind = fields.Flag("gift_card") is true ? LedgerKinds.GiftCard : fields.Text("kind")?.ToLowerInvariant();
+        if (kind is null or LedgerKinds.Product or LedgerKinds.GiftCard || IsCharge(kind))
+        {
+            return kind;
+        }
+
+        fields.Fail(Reasons.OutOfRange, "kind", "product, gift_card, shipping, tip or fee");
+        return null;
+    }
+
+    private static decimal Quantity(Fields fields)
+    {
+        var quantity = decimal.Round(fields.Number("quantity") ?? 1, 4);
         if (quantity <= 0)
         {
             fields.Fail(Reasons.QuantityNotPositive, "quantity");
@@ -192,11 +249,11 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
     }
 
     // Some shops provide the price before the discount, and others the discount per unit.
-    private static long? ListPrice(Fields fields, long price, EventCurrency currency)
+    private static long? ListPrice(Fields fields, long price, long? discount, EventCurrency currency)
     {
         if (Amount(fields, "list_price", currency) is not { } list)
         {
-            var listPrice = price + Amount(fields, "discount", currency);
+            var listPrice = price + discount;
             if (listPrice > MaxMinorPrice)
             {
                 fields.Fail(Reasons.OutOfRange, "discount");
@@ -240,6 +297,12 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
 internal sealed record ReadLines(
     IReadOnlyList<OrderLine> Lines, long Amount, IReadOnlyList<RejectedLine> Rejected, int Count)
 {
+    /// <summary>The other lines, one per kind; null if there are none.</summary>
+    public IReadOnlyList<OrderCharge>? Charges { get; init; }
+
+    /// <summary>The tax on all lines in minor units; null unless every product states its own.</summary>
+    public long? Tax { get; init; }
+
     /// <summary>Creates a result without valid lines, out of <paramref name="count"/> that were sent.</summary>
     public static ReadLines None(int count) => new([], 0, [], count);
 }

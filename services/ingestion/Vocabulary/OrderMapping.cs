@@ -1,5 +1,6 @@
 using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Ledger;
 
 namespace Ecom.Ingestion.Vocabulary;
 
@@ -37,8 +38,12 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
             CustomerId = envelope.CustomerId,
             AnonymousId = envelope.AnonymousId,
             Lines = lines.Lines,
-            Total = _total.Read(properties, lines, currency),
-            Tax = money.Optional(properties, "tax", currency),
+            Total = _total.ReadWithGiftCards(properties, lines, currency),
+            Charges = lines.Charges,
+            TaxesIncluded = properties.Lenient.Flag("taxes_included"),
+            TaxSettings = money.TaxSettings,
+            Tax = _total.ReadTax(properties, lines, currency),
+            ShippingTax = money.Optional(properties, "shipping_tax", currency),
             Shipping = money.Optional(properties, "shipping", currency),
             Discount = _total.ReadDiscount(properties.Lenient, lines, currency),
             Affiliation = properties.Lenient.Description("affiliation"),
@@ -51,6 +56,7 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
             PartitionKey = envelope.PartitionKey(orderId),
             TraceParent = envelope.Receipt.TraceParent,
         };
+        placed = Check(placed, properties.Lenient);
         return new Mapped(nameof(OrderPlaced), placed)
         {
             BusinessId = orderId,
@@ -58,6 +64,7 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
             {
                 UpdatedAt = OrderReport.ReadUpdatedAt(envelope),
                 PaymentIds = OrderReport.ReadPaymentIds(properties),
+                ListedRefunds = RefundList.Read(properties.Lenient),
             },
             LineCount = lines.Count,
             RejectedLines = lines.Rejected,
@@ -76,9 +83,11 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
 
         var lines = orderLines.Read(properties, currency);
         var at = OrderReport.ReadUpdatedAt(envelope) ?? envelope.OccurredAt;
-        var edit = new OrderEdit(id, at, lines.Lines, _total.Read(properties, lines, currency))
+        var edit = new OrderEdit(id, at, lines.Lines, _total.ReadWithGiftCards(properties, lines, currency))
         {
-            Tax = money.Optional(envelope.Properties, "tax", currency),
+            Charges = lines.Charges,
+            Tax = _total.ReadTax(envelope.Properties, lines, currency),
+            ShippingTax = money.Optional(envelope.Properties, "shipping_tax", currency),
             Shipping = money.Optional(envelope.Properties, "shipping", currency),
             Discount = _total.ReadDiscount(envelope.Properties.Lenient, lines, currency),
         };
@@ -128,6 +137,30 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
             LineCount = lines.Count,
             RejectedLines = lines.Rejected,
         };
+    }
+
+    // A contradiction is reported, and the order still counts with its total.
+    private static OrderPlaced Check(OrderPlaced order, Fields properties)
+    {
+        var latest = order.ReceivedAt.AddDays(1);
+        if (order.Lines.Any(line => line.Added?.At > latest))
+        {
+            properties.Fail(Reasons.TimestampInFuture, "products", "added_at is more than a day ahead");
+            var lines = order.Lines.Select(line => line.Added?.At > latest ? line with { Added = null } : line);
+            order = order with { Lines = [.. lines] };
+        }
+
+        if (order.Tax?.Amount > order.Total.Amount)
+        {
+            properties.Fail(Reasons.OutOfRange, "tax", "more than the total");
+        }
+        else if (order.IsItemised() && order.GetEntries().Any(entry => entry.Kind == LedgerKinds.Adjustment))
+        {
+            properties.Fail(
+                Reasons.OutOfRange, "total", "the lines do not add up to it, so the difference is an adjustment");
+        }
+
+        return order;
     }
 
     // Segment has one coupon field, so shops with several coupons send "A,B".

@@ -1,6 +1,7 @@
 using Ecom.Contracts;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Ledger;
 
 namespace Ecom.Ingestion.Vocabulary;
 
@@ -10,7 +11,7 @@ namespace Ecom.Ingestion.Vocabulary;
 /// </summary>
 internal sealed class OrderTotal(MoneyReader money)
 {
-    private const long MaxTotal = 10_000_000_000_000;
+    public const long MaxTotal = 10_000_000_000_000;
 
     /// <summary>Returns whether the event provides an amount other than through its lines.</summary>
     public static bool IsProvided(Fields properties) =>
@@ -25,8 +26,11 @@ internal sealed class OrderTotal(MoneyReader money)
             return money.Required(properties, "total", currency, mustBePositive) ?? money.FromMinor(0, currency);
         }
 
-        var total = goods.Value + Part(properties.Lenient, "shipping", currency.Code)
-            + Part(properties.Lenient, "tax", currency.Code);
+        var untaxed = goods.Value + Part(properties.Lenient, "shipping", currency.Code);
+        var isIncluded = properties.Lenient.Flag("taxes_included");
+        var tax = ReadTax(properties, lines, currency)?.Amount
+            ?? (isIncluded is false ? ApplyRates(properties.Lenient, lines, goods.Value, currency.Code) : 0);
+        var total = untaxed + (isIncluded is true ? 0 : tax);
         if (total > MaxTotal)
         {
             properties.Fail(Reasons.AmountTooLarge, "products");
@@ -37,6 +41,20 @@ internal sealed class OrderTotal(MoneyReader money)
         }
 
         return money.FromMinor(Math.Min(total, MaxTotal), currency);
+    }
+
+    /// <summary>Returns the stated tax, or else that of the lines and shipping, or null.</summary>
+    public Money? ReadTax(Fields properties, ReadLines lines, EventCurrency currency) =>
+        money.Optional(properties, "tax", currency) ?? (lines.Tax is { } tax
+            ? money.FromMinor(tax + Part(properties.Lenient, "shipping_tax", currency.Code), currency)
+            : null);
+
+    /// <summary>Returns the total of an order, including what gift cards paid.</summary>
+    public Money ReadWithGiftCards(Fields properties, ReadLines lines, EventCurrency currency)
+    {
+        var total = Read(properties, lines, currency);
+        var paid = properties.IsMissing("total") ? 0 : Part(properties.Lenient, "gift_card_deducted", currency.Code);
+        return paid == 0 ? total : money.FromMinor(total.Amount + paid, currency);
     }
 
     /// <summary>Returns the stated discount on the goods, or null if there is no valid one.</summary>
@@ -51,6 +69,15 @@ internal sealed class OrderTotal(MoneyReader money)
         var isFreeShipping = discount == Amount(properties, "shipping", currency.Code)
             && Amount(properties, "subtotal", currency.Code) == lines.Amount;
         return money.FromMinor(isFreeShipping ? 0 : discount, currency);
+    }
+
+    // Shipping without a stated tax has the highest rate of the lines.
+    private static long ApplyRates(Fields properties, ReadLines lines, long goods, string currency)
+    {
+        var onLines = lines.Lines.Sum(line => Shares.Round(line.GetAmount() * line.TaxRate ?? 0));
+        var onShipping = Amount(properties, "shipping_tax", currency)
+            ?? Shares.Round(Part(properties, "shipping", currency) * lines.Lines.Max(line => line.TaxRate) ?? 0);
+        return Math.Min(MaxTotal, Shares.Scale(onLines, goods, lines.Amount)) + onShipping;
     }
 
     // Returns the cost of the goods after discounts and before shipping and tax, or null if it is unknown.

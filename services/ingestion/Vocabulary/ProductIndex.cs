@@ -7,7 +7,7 @@ namespace Ecom.Ingestion.Vocabulary;
 /// <summary>Holds the id, group and type of every product in memory, so that reading an event needs no query.</summary>
 internal sealed class ProductIndex
 {
-    private readonly ConcurrentDictionary<string, (long Version, string? Group, bool IsCharge)> _products = new();
+    private readonly ConcurrentDictionary<string, (long Version, string? Group, string? Charge)> _products = new();
     private readonly ConcurrentDictionary<string, int> _variantCounts = new();
     private readonly Lock _writing = new();
 
@@ -20,8 +20,8 @@ internal sealed class ProductIndex
     public HashSet<string> FindIgnoringCase(IEnumerable<string> ids) => _products.Select(product => product.Key)
         .Intersect(ids, StringComparer.OrdinalIgnoreCase).ToHashSet(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Returns whether the product is a tip, a shipping charge or a fee.</summary>
-    public bool IsCharge(string id) => _products.TryGetValue(id, out var product) && product.IsCharge;
+    /// <summary>Returns the type of a tip, a shipping charge or a fee, and null for other products.</summary>
+    public string? FindCharge(string id) => _products.GetValueOrDefault(id).Charge;
 
     /// <summary>Chooses between the two ids of an event. The SKU wins only if the catalogue supports that.</summary>
     public string Choose(string productId, string sku)
@@ -46,7 +46,7 @@ internal sealed class ProductIndex
         {
             if (!_products.TryGetValue(id, out var known) || known.Version < version)
             {
-                _products[id] = (version, group, type != ProductTypes.Goods);
+                _products[id] = (version, group, type == ProductTypes.Goods ? null : type);
                 Count(group, 1);
                 Count(known.Group, -1);
             }

@@ -43,7 +43,12 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
         var lines = hasLines ? orderLines.Read(properties, currency, unpriced) : ReadLines.None(0);
         var isFull = orderId is not null && !hasLines && !hasAmount && !isPartial;
         var amounts = ReadAmounts(properties, lines, currency);
-        var report = ReadReport(properties);
+        var report = ReadReport(envelope, hasId: providedId is not null);
+        if (report.IsFailed && orderId is null && report.PaymentIds.Count == 0)
+        {
+            properties.Fail(Reasons.OrderIdMissing, "order_id", "a failed refund must name its order or payment");
+        }
+
         var needsCurrency = properties.IsMissing("currency") && (orderId is not null || report.PaymentIds.Count > 0);
         var refunded = new OrderRefunded
         {
@@ -56,6 +61,10 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
             Total = amounts.Total,
             Tax = amounts.Tax,
             Shipping = amounts.Shipping,
+            ShippingTax = money.Optional(properties, "shipping_tax", currency),
+            Charges = lines.Charges,
+            PaidBack = money.Optional(properties, "paid_back", currency),
+            TaxSettings = orderId is null ? money.TaxSettings : null,
             Country = properties.Lenient.Country("country"),
             RefundedAt = envelope.OccurredAt,
             ReceivedAt = envelope.Receipt.ReceivedAt,
@@ -66,7 +75,7 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
         return new Mapped(nameof(OrderRefunded), refunded)
         {
             // An order can be fully refunded only once. The line break avoids collisions, because no id contains one.
-            BusinessId = providedId ?? (isFull ? $"{orderId}\n" : null),
+            BusinessId = providedId ?? (isFull && !report.IsFailed ? $"{orderId}\n" : null),
             FromOrder = isFull || unpriced?.Count > 0 || needsCurrency
                 ? new(isFull, hasAmount, !needsCurrency, unpriced ?? [])
                 {
@@ -92,7 +101,16 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
         }
     }
 
-    private static OrderReport ReadReport(Fields properties) => new()
+    // Only a refund with an id can change its state.
+    private static OrderReport ReadReport(Envelope envelope, bool hasId)
+    {
+        var status = envelope.Properties.Lenient.ShortText("status")?.ToLowerInvariant();
+        var asOf = OrderReport.ReadUpdatedAt(envelope) ?? (status is null ? null : envelope.OccurredAt);
+        var report = ReadReporter(envelope.Properties);
+        return report with { IsFailed = status == "failed", UpdatedAt = hasId ? asOf : null };
+    }
+
+    private static OrderReport ReadReporter(Fields properties) => new()
     {
         ReportedBy = properties.Lenient.Id("reported_by")?.ToLowerInvariant(),
         IsCumulative = properties.Lenient.Flag("cumulative") ?? false,
@@ -106,7 +124,7 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
         Fields properties, string? amount, ReadLines lines, bool hasLines, EventCurrency currency) =>
         amount is not null
             ? money.Required(properties, amount, currency, !hasLines) ?? money.FromMinor(0, currency)
-            : _total.Read(properties, lines, currency, mustBePositive: !hasLines);
+            : _total.Read(properties, lines with { Tax = null }, currency, mustBePositive: !hasLines);
 
     // An unreadable amount is ignored if the refund lists goods. Otherwise it is used, and the refund is rejected.
     private static bool IsAmount(Fields properties, string name) => properties.Lenient.Number(name) is { } amount

@@ -44,7 +44,7 @@ internal static class ControlEndpoints
                 : "The audience was retired, which deleted its groups.";
             double count = members?.Customers ?? 0;
             var total = note is not null ? null : Difference.Compute(
-                members!, control!, one => count * one.Spent, one => count * count * one.VarianceOfSpent, digits: 0);
+                members!, control!, one => count * one.Net, one => count * count * one.VarianceOfNet, digits: 0);
             found.Add(audience with
             {
                 Treated = members?.Customers ?? 0,

@@ -39,7 +39,8 @@ internal sealed class ControlGroupReader(NpgsqlDataSource database)
         const string Sql = """
             with own as (
                 select e.is_control, e.customer_id, count(o.order_id)::float8 as orders,
-                       coalesce(sum(greatest(0, o.spent - coalesce(back.amount, 0))), 0)::float8 as spent
+                       coalesce(sum(greatest(0, o.spent - coalesce(back.amount, 0))), 0)::float8 as spent,
+                       coalesce(sum(kept_net_sales(o.order_id, coalesce(back.amount, 0)::numeric)), 0)::float8 as net
                 from audience_entries e
                 left join customer_orders o on o.customer_id = e.customer_id and o.placed_at >= e.entered_at
                     and o.placed_at >= @from and o.placed_at < @to
@@ -53,7 +54,8 @@ internal sealed class ControlGroupReader(NpgsqlDataSource database)
             select is_control, count(*)::int as customers, avg(orders) as orders, avg(spent) as spent,
                    (count(*) filter (where orders > 0))::int as buyers,
                    coalesce(var_samp(orders), 0) as variance_of_orders,
-                   coalesce(var_samp(spent), 0) as variance_of_spent
+                   coalesce(var_samp(spent), 0) as variance_of_spent,
+                   avg(net) as net, coalesce(var_samp(net), 0) as variance_of_net
             from own group by is_control
             """;
 
@@ -79,4 +81,8 @@ internal sealed record GroupResult
     public required double VarianceOfOrders { get; init; }
 
     public required double VarianceOfSpent { get; init; }
+
+    public double Net { get; init; }
+
+    public double VarianceOfNet { get; init; }
 }

@@ -2,6 +2,7 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Features;
+using Ecom.Ledger;
 using Ecom.Messaging;
 using Ecom.Profiling.Events;
 using Ecom.Storage.Customers;
@@ -148,9 +149,9 @@ internal sealed class CustomerHistoryWriter
         const string Sql = $"""
             insert into orders (
                 order_id, customer_id, anonymous_id, placed_at, spent, products, quantities, amounts, costs, properties,
-                discounted, net_sales)
+                discounted, net_sales, net_amounts)
             select order_id, customer_id, anonymous_id, placed_at, spent, products, quantities, amounts, costs,
-                properties::jsonb, discounted, net_sales
+                properties::jsonb, discounted, net_sales, net_amounts
             from unnest($1, $2, $3, $4, $5, $6, $7, $8, $9) as placed (
                 order_id, customer_id, anonymous_id, placed_at, spent, lines, properties, discounted, net_sales)
             cross join {LineDetails.Columns}
@@ -169,10 +170,10 @@ internal sealed class CustomerHistoryWriter
                 Column(owners.Select(GetBrowserId)),
                 Column(orders.Select(order => order.PlacedAt)),
                 Column(orders.Select(order => order.Total.BaseAmount)),
-                Column(orders.Select(order => LineDetails.ToJson(order.Lines))),
+                Column(orders.Select(order => LineDetails.ToJson(order))),
                 Column(orders.Select((order, at) => owners[at] is null ? null : EventProperties.From(order))),
                 Column(orders.Select(IsDiscounted)),
-                Column(orders.Select(NetSales.Calculate)));
+                Column(orders.Select(order => order.GetEntries().SumNetSales())));
         }
     }
 
@@ -215,10 +216,12 @@ internal sealed class CustomerHistoryWriter
     {
         const string Sql = $"""
             insert into refunds (
-                refund_id, customer_id, anonymous_id, order_id, amount, products, quantities, amounts, refunded_at)
-            select refund_id, customer_id, anonymous_id, order_id, amount, products, quantities, amounts, refunded_at
-            from unnest($1, $2, $3, $4, $5, $6, $7)
-                as refunded (refund_id, customer_id, anonymous_id, order_id, amount, lines, refunded_at)
+                refund_id, customer_id, anonymous_id, order_id, amount, products, quantities, amounts, refunded_at,
+                net_sales)
+            select refund_id, customer_id, anonymous_id, order_id, amount, products, quantities, amounts, refunded_at,
+                net_sales
+            from unnest($1, $2, $3, $4, $5, $6, $7, $8)
+                as refunded (refund_id, customer_id, anonymous_id, order_id, amount, lines, refunded_at, net_sales)
             cross join {LineDetails.Columns}
             where customer_id is not null or anonymous_id is not null
             order by refund_id
@@ -237,7 +240,8 @@ internal sealed class CustomerHistoryWriter
                 Column(refunds.Select(refund => refund.OrderId)),
                 Column(refunds.Select(refund => refund.Total.BaseAmount)),
                 Column(refunds.Select(refund => LineDetails.ToJson(refund.Lines))),
-                Column(refunds.Select(refund => refund.RefundedAt)));
+                Column(refunds.Select(refund => refund.RefundedAt)),
+                Column(refunds.Select(refund => -refund.Ledger?.SumNetSales())));
         }
     }
 
@@ -364,7 +368,8 @@ internal sealed class CustomerHistoryWriter
     }
 
     internal static bool IsDiscounted(OrderPlaced order) => order.Coupons.Count > 0 || order.Discount?.BaseAmount > 0
-        || order.Lines.Any(line => line.Coupon is not null || line.ListPrice?.BaseAmount > line.UnitPrice.BaseAmount);
+        || order.Lines.Any(line => line.Coupon is not null || line.Discount?.Amount > 0
+            || line.ListPrice?.BaseAmount > line.UnitPrice.BaseAmount);
 
     // Returns null if the event has no owner or its owner was erased.
     private static Owner? FindOwner(string? customer, string? anonymous, DateTimeOffset at, ErasedSet erased) =>

@@ -67,15 +67,23 @@ internal sealed record CampaignResult
     };
 }
 
-/// <summary>The stored sums of a group. Squares is the sum of each customer's squared spend.</summary>
+/// <summary>The stored sums of a group. Squares is the sum of each customer's squared net sales.</summary>
 internal sealed record GroupTotals(int Customers, int Buyers, double Spent, double Squares)
 {
+    /// <summary>The net sales. Results of earlier releases have only the spend.</summary>
+    public double? Net { get; init; }
+
     public ArmSample BuyerSample => ArmSample.FromSums(Customers, Buyers, Buyers);
 
-    public ArmSample SalesSample => ArmSample.FromSums(Customers, Spent, Squares);
+    public ArmSample SalesSample => ArmSample.FromSums(Customers, Net ?? Spent, Squares);
 
-    public CampaignGroup ToGroup() =>
-        new(Customers, Buyers, Math.Round(BuyerSample.Mean, 6), (long)Spent, Math.Round(SalesSample.Mean, 2));
+    public CampaignGroup ToGroup() => new(
+        Customers,
+        Buyers,
+        Math.Round(BuyerSample.Mean, 6),
+        (long)Spent,
+        Math.Round(Spent / Math.Max(1, Customers), 2),
+        (long)(Net ?? Spent));
 }
 
 /// <summary>What a group ordered in the window.</summary>
@@ -84,7 +92,9 @@ internal sealed record GroupTotals(int Customers, int Buyers, double Spent, doub
 /// <param name="BuyerRate">The share of buyers, from 0 to 1.</param>
 /// <param name="Spent">Their orders less refunds and disputes, in minor units of the base currency.</param>
 /// <param name="SpentEach">That amount per customer, in minor units.</param>
-internal sealed record CampaignGroup(int Customers, int Buyers, double BuyerRate, long Spent, double SpentEach);
+/// <param name="NetSales">What they spent without tax, shipping and gift cards, in minor units.</param>
+internal sealed record CampaignGroup(
+    int Customers, int Buyers, double BuyerRate, long Spent, double SpentEach, long NetSales);
 
 /// <summary>The difference between the members and the control group. A loss is negative.</summary>
 internal sealed record CampaignGain(GainEstimate PerMember, GainEstimate Total)

@@ -8,16 +8,17 @@ internal sealed class CampaignResultStore(NpgsqlDataSource database, TimeProvide
 {
     /// <summary>Replaces the ids of members with what they have spent. A further condition selects them.</summary>
     public const string Anonymise = $"""
-        update campaign_members m set customer_id = null, entered_at = null, spent = ({Spent})
+        update campaign_members m set customer_id = null, entered_at = null, (spent, net_sales) = ({Spent})
         from campaigns c where c.campaign_id = m.campaign_id
         """;
 
-    // The net spend of member m in the window of campaign c, or null without an order.
+    // What member m kept of their orders in the window of campaign c, as paid and as net sales. Null without an order.
     private const string Spent = """
-        select sum(greatest(0, o.spent - coalesce((
-            select sum(amount) from customer_refunds r
-            where r.customer_id = m.customer_id and r.order_id = o.order_id), 0)))
-        from (select order_id, placed_at, spent from customer_orders where customer_id = m.customer_id offset 0) o
+        select sum(greatest(0, o.spent - back)) as spent, sum(kept_net_sales(o.order_id, back)) as net
+        from (select order_id, placed_at, spent from customer_orders where customer_id = m.customer_id offset 0) o,
+        lateral (
+            select coalesce(sum(amount), 0)::numeric as back from customer_refunds r
+            where r.customer_id = m.customer_id and r.order_id = o.order_id) refunded
         where o.placed_at >= c.send_at and o.placed_at < least(c.ends_at, c.cancelled_at)
         """;
 
@@ -26,12 +27,14 @@ internal sealed class CampaignResultStore(NpgsqlDataSource database, TimeProvide
             and m.customer_id in (select customer_id from consents where purpose = 'profiling' and not granted);
 
         with own as materialized (
-            select m.is_control, case when c.send_at <= @now then coalesce(m.spent, ({Spent})) end as spent
-            from campaigns c join campaign_members m using (campaign_id) where campaign_id = @id and not c.is_final
+            select m.is_control, case when c.send_at <= @now then coalesce(m.spent, kept.spent) end as spent,
+                case when c.send_at <= @now then coalesce(m.net_sales, m.spent, kept.net) end as net
+            from campaigns c join campaign_members m using (campaign_id) cross join lateral ({Spent}) kept
+            where campaign_id = @id and not c.is_final
         ), totals as (
             select is_control, jsonb_build_object(
                 'customers', count(*), 'buyers', count(spent), 'spent', coalesce(sum(spent), 0),
-                'squares', coalesce(sum(spent * spent), 0)) as sums
+                'net', coalesce(sum(net), 0), 'squares', coalesce(sum(net * net), 0)) as sums
             from own group by is_control
         )
         update campaigns

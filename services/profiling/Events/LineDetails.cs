@@ -1,26 +1,28 @@
 using System.Text.Json;
 using Ecom.Contracts.Orders;
+using Ecom.Ledger;
 
 namespace Ecom.Profiling.Events;
 
 /// <summary>Passes the lines of many orders or refunds to one statement.</summary>
 internal static class LineDetails
 {
-    /// <summary>Expands a column "lines" from <see cref="ToJson"/> into parallel arrays.</summary>
+    /// <summary>Expands a column "lines" from ToJson into parallel arrays.</summary>
     public const string Columns = """
-        json_to_record(lines::json) as line (products text[], quantities int[], amounts bigint[], costs bigint[])
+        json_to_record(lines::json)
+            as line (products text[], quantities int[], amounts bigint[], costs bigint[], net_amounts bigint[])
         """;
 
-    public static string ToJson(IReadOnlyList<OrderLine> lines) => JsonSerializer.Serialize(new
-    {
-        products = lines.Select(line => line.ProductId),
-        quantities = lines.Select(line => line.Quantity),
-        amounts = lines.Select(GetAmount),
-        costs = lines.Select(line => line.Cost?.BaseAmount * line.Quantity),
-    });
+    public static string ToJson(OrderPlaced order) =>
+        ToJson(order.Lines, order.GetLines().Select(line => line.Entries.SumNetSales()));
 
-    // The remainder is in the order's currency.
-    private static long GetAmount(OrderLine line) => (line.UnitPrice.BaseAmount * line.Quantity)
-        + (long)Math.Round(
-            (double)(line.Remainder ?? 0) * line.UnitPrice.BaseAmount / Math.Max(1, line.UnitPrice.Amount));
+    public static string ToJson(IReadOnlyList<OrderLine> lines, IEnumerable<long>? net = null) =>
+        JsonSerializer.Serialize(new
+        {
+            products = lines.Select(line => line.ProductId),
+            quantities = lines.Select(line => line.Quantity),
+            amounts = lines.Select(OrderFacts.GetBaseAmount),
+            costs = lines.Select(line => line.GiftCard ? 0 : (long?)(line.Cost?.BaseAmount * line.GetQuantity())),
+            net_amounts = net,
+        });
 }

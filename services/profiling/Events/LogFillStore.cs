@@ -1,4 +1,5 @@
 using Ecom.Contracts.Orders;
+using Ecom.Ledger;
 using Ecom.Profiling.Behaviour;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -26,7 +27,7 @@ internal sealed class LogFillStore(NpgsqlDataSource database, CustomerHistoryWri
         with touched as (
             update orders stored
             set quantities = line.quantities, amounts = line.amounts, costs = line.costs, net_sales = sent.net,
-                discounted = sent.discounted,
+                net_amounts = line.net_amounts, discounted = sent.discounted,
                 properties = case when coalesce(customer_id, anonymous_id) is not null then sent.properties::jsonb end
             from unnest(@Ids, @Versions, @Lines, @Properties, @Net, @Discounted)
                 as sent (id, version, lines, properties, net, discounted)
@@ -102,9 +103,9 @@ internal sealed class LogFillStore(NpgsqlDataSource database, CustomerHistoryWri
             {
                 Ids = Array.ConvertAll(orders, one => one.Order.OrderId),
                 Versions = Array.ConvertAll(orders, one => one.Version),
-                Lines = Array.ConvertAll(orders, one => LineDetails.ToJson(one.Order.Lines)),
+                Lines = Array.ConvertAll(orders, one => LineDetails.ToJson(one.Order)),
                 Properties = Array.ConvertAll(orders, one => EventProperties.From(one.Order)),
-                Net = Array.ConvertAll(orders, one => NetSales.Calculate(one.Order)),
+                Net = Array.ConvertAll(orders, one => one.Order.GetEntries().SumNetSales()),
                 Discounted = Array.ConvertAll(orders, one => CustomerHistoryWriter.IsDiscounted(one.Order)),
             },
             cancellation);

@@ -6,7 +6,8 @@ namespace Ecom.Profiling.Predictions;
 
 /// <summary>Computes one customer's predictions on request, from their latest orders and visits.</summary>
 internal sealed class LivePredictions(
-    PredictionStore store, CurrentPurchases purchases, CurrentScoring scorings, Shop shop, TimeProvider clock)
+    PredictionStore store, MarginReader margins, CurrentPurchases purchases, CurrentScoring scorings, Shop shop,
+    TimeProvider clock)
 {
     public bool HasModel => purchases.Served is not null || scorings.Repeats.FitError is null;
 
@@ -29,6 +30,9 @@ internal sealed class LivePredictions(
                 predictor.Explain(past, nowMs),
                 scorings.Repeats.MeanValue,
                 amount => Currencies.Format(amount, shop.BaseCurrency));
-        return PredictionResponse.From(scored, curve, [.. reasons.Select(PredictionReason.From)]);
+        return PredictionResponse.From(scored, curve, [.. reasons.Select(PredictionReason.From)]) with
+        {
+            NetShare = Math.Round(await margins.ReadNetShareAsync(customerId, cancellation), 6),
+        };
     }
 }

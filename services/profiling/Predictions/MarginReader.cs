@@ -30,7 +30,8 @@ internal sealed class MarginReader(NpgsqlDataSource database)
         sum(net_sales * share - cost) / sum(spent * share) as rate, sum(spent * share) / sum(spent) as coverage
         """;
 
-    private const string Columns = "spent, net_sales, products, quantities, amounts, costs";
+    private const string Columns =
+        "spent, net_sales, products, quantities, coalesce(net_amounts, amounts) as amounts, costs";
 
     /// <summary>Returns the margin of the shop's newest orders, or null if none of them has a cost.</summary>
     public async Task<ShopMargin?> ReadShopAsync(CancellationToken cancellation)
@@ -44,6 +45,21 @@ internal sealed class MarginReader(NpgsqlDataSource database)
 
         var rows = await database.QueryAsync<(double, double)>(Sql, new { MaxOrders }, cancellation);
         return rows is [var (rate, coverage)] ? new ShopMargin(rate, coverage) : null;
+    }
+
+    /// <summary>Returns net sales as a share of what a customer paid, or else of the shop's newest orders.</summary>
+    public Task<double> ReadNetShareAsync(string customerId, CancellationToken cancellation)
+    {
+        const string Share = "sum(net_sales)::float8 / nullif(sum(spent) filter (where net_sales is not null), 0)";
+        const string Sql = $"""
+            select coalesce(
+                (select {Share} from orders
+                 where order_id = any(array(select order_id from customer_orders where customer_id = @customerId))),
+                (select {Share} from (select net_sales, spent from orders order by placed_at desc limit 200) newest),
+                1)
+            """;
+
+        return database.ExecuteScalarAsync<double>(Sql, new { customerId }, cancellation);
     }
 
     /// <summary>

@@ -12,13 +12,14 @@ namespace Ecom.Profiling.Predictions;
 /// <param name="ValueLow">The lower end of the value's 80 % interval.</param>
 /// <param name="ValueHigh">The upper end of the value's 80 % interval.</param>
 /// <param name="Margin">The margin on the value, or null if the products' costs are unknown.</param>
+/// <param name="NetValue">The value as net sales, in minor units.</param>
 internal sealed record LifetimeResponse(
     string CustomerId, string Model, DateTimeOffset At, double ExpectedOrders, long Value, double Active,
-    long ValueLow, long ValueHigh, long? Margin)
+    long ValueLow, long ValueHigh, long? Margin, long NetValue)
 {
     public static LifetimeResponse From(PredictionResponse all) => new(
         all.CustomerId, "MBG/NBD", all.At, all.ExpectedOrders, all.LifetimeValue, all.Active, all.LifetimeValueLow,
-        all.LifetimeValueHigh, all.LifetimeMargin);
+        all.LifetimeValueHigh, all.LifetimeMargin, all.NetLifetimeValue);
 }
 
 /// <summary>A factor that makes an order more or less likely.</summary>
@@ -80,6 +81,12 @@ internal sealed record PredictionResponse
 
     /// <summary>The upper end of that value's 80 % interval.</summary>
     public required long LifetimeValueHigh { get; init; }
+
+    /// <summary>The share of the spend that is net sales, without tax, shipping and gift cards.</summary>
+    public double NetShare { get; init; }
+
+    /// <summary>The lifetime value as net sales, in minor units.</summary>
+    public long NetLifetimeValue => (long)Math.Round(LifetimeValue * NetShare);
 
     /// <summary>The margin on that value, or null if the products' costs are unknown.</summary>
     public required long? LifetimeMargin { get; init; }

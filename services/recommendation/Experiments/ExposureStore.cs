@@ -133,7 +133,7 @@ internal sealed class ExposureStore(NpgsqlDataSource database, ErasedIds erased)
                     Revenues = within.Select(credit => credit.Revenue).ToArray(),
                     Customers = lines.Select(line => line.CustomerId).ToArray(),
                     Browsers = lines.Select(line => line.AnonymousId).ToArray(),
-                    Amounts = lines.Select(line => line.Amount).ToArray(),
+                    Amounts = lines.Select(line => line.Amount - line.Deductions).ToArray(),
                     Ordered = lines.Select(line => line.OccurredAt.ToUniversalTime()).ToArray(),
                 },
                 cancellation);

@@ -11,9 +11,9 @@ internal static class AttributionStore
     // Selects the visitor's few interactions by index first, which needs an array of browsers rather than a subquery.
     // Filtering by time first would make the server read all visitors' interactions in the window.
     private const string LastInteraction = """
-        select event.kind, event.amount, event.at, touch.answer_id, touch.product_id, touch.carted
-        from unnest(@Kinds, @Products, @Customers, @Browsers, @Amounts, @Times)
-             as event (kind, product_id, customer_id, anonymous_id, amount, at)
+        select event.kind, event.amount, event.deductions, event.at, touch.answer_id, touch.product_id, touch.carted
+        from unnest(@Kinds, @Products, @Customers, @Browsers, @Amounts, @Deductions, @Times)
+             as event (kind, product_id, customer_id, anonymous_id, amount, deductions, at)
         cross join lateral (
             with known as materialized (
                 select answer_id, product_id, carted, first_at
@@ -63,6 +63,7 @@ internal static class AttributionStore
                 Customers = open.Select(one => one.CustomerId).ToArray(),
                 Browsers = open.Select(one => one.AnonymousId).ToArray(),
                 Amounts = open.Select(one => one.Amount).ToArray(),
+                Deductions = open.Select(one => one.Deductions).ToArray(),
                 Times = open.Select(one => one.OccurredAt.ToUniversalTime()).ToArray(),
                 window,
             },
@@ -87,14 +88,17 @@ internal static class AttributionStore
         NpgsqlConnection connection, IReadOnlyCollection<Credit> credits, CancellationToken cancellation)
     {
         const string Sql = """
-            insert into answer_hours (hour, placement, model_version, experiment, arm, clicks, carts, orders, revenue)
-            select * from unnest(@Hours, @Placements, @Models, @Experiments, @Arms, @Clicks, @Carts, @Orders, @Revenues)
+            insert into answer_hours (
+                hour, placement, model_version, experiment, arm, clicks, carts, orders, revenue, deductions)
+            select * from unnest(
+                @Hours, @Placements, @Models, @Experiments, @Arms, @Clicks, @Carts, @Orders, @Revenues, @Deductions)
             order by 1, 2, 3, 4, 5
             on conflict (hour, placement, model_version, experiment, arm) do update
             set clicks = answer_hours.clicks + excluded.clicks,
                 carts = answer_hours.carts + excluded.carts,
                 orders = answer_hours.orders + excluded.orders,
-                revenue = answer_hours.revenue + excluded.revenue
+                revenue = answer_hours.revenue + excluded.revenue,
+                deductions = answer_hours.deductions + excluded.deductions
             """;
 
         var groups = credits
@@ -113,6 +117,7 @@ internal static class AttributionStore
                 Carts = groups.Select(group => group.Sum(credit => credit.Carts)).ToArray(),
                 Orders = groups.Select(group => group.Sum(credit => credit.Orders)).ToArray(),
                 Revenues = groups.Select(group => group.Sum(credit => credit.Revenue)).ToArray(),
+                Deductions = groups.Select(group => group.Sum(credit => credit.Deductions)).ToArray(),
             },
             cancellation);
     }
@@ -124,6 +129,7 @@ internal static class AttributionStore
         Carts = row.Kind == "cart" ? 1 : 0,
         Orders = row.Kind switch { "buy" => 1, "cancel" => -1, _ => 0 },
         Revenue = row.Kind == "cart" ? 0 : row.Amount,
+        Deductions = row.Deductions,
     };
 
     private sealed record AttributionRow
@@ -131,6 +137,8 @@ internal static class AttributionStore
         public required string Kind { get; init; }
 
         public required long Amount { get; init; }
+
+        public required long Deductions { get; init; }
 
         public required DateTimeOffset At { get; init; }
 

@@ -17,4 +17,7 @@ internal sealed record Credit
 
     /// <summary>Minor units of the base currency.</summary>
     public long Revenue { get; init; }
+
+    /// <inheritdoc cref="OutcomeEvent.Deductions"/>
+    public long Deductions { get; init; }
 }

@@ -12,4 +12,5 @@ internal sealed record CreditedSales(
 /// <param name="Clicks">The number of recommended products that were clicked.</param>
 /// <param name="Orders">The number of credited order lines.</param>
 /// <param name="Revenue">The value of those lines, in minor units of the base currency.</param>
-internal sealed record PlacementSales(string Placement, long Clicks, long Orders, long Revenue);
+/// <param name="NetSales">That value after order discounts and without tax, in minor units.</param>
+internal sealed record PlacementSales(string Placement, long Clicks, long Orders, long Revenue, long NetSales);

@@ -25,7 +25,7 @@ internal sealed class MetricStore(NpgsqlDataSource database, Outbox outbox)
                        sum(answers)::bigint as answers, sum(impressions)::bigint as impressions,
                        sum(empty)::bigint as empty, sum(degraded)::bigint as degraded, sum(slow)::bigint as slow,
                        sum(clicks)::bigint as clicks, sum(carts)::bigint as carts, sum(orders)::bigint as orders,
-                       sum(revenue)::bigint as revenue
+                       sum(revenue)::bigint as revenue, sum(revenue - deductions)::bigint as net_sales
                 from answer_hours
                 where hour >= @From and hour < @Until and (@placement::text is null or placement = @placement)
                 group by 1, 2, 3, 4, 5
@@ -37,7 +37,7 @@ internal sealed class MetricStore(NpgsqlDataSource database, Outbox outbox)
             )
             select to_char(numbers.day, 'YYYY-MM-DD') as day, numbers.placement, numbers.model_version,
                    numbers.experiment, numbers.arm, answers, impressions, empty, degraded, slow, clicks, carts, orders,
-                   revenue, coalesce(products_shown, 0) as products_shown,
+                   revenue, net_sales, coalesce(products_shown, 0) as products_shown,
                    (select count(*) from products where active) as catalogue
             from numbers
             left join shown using (day, placement, model_version, experiment, arm)
@@ -59,7 +59,7 @@ internal sealed class MetricStore(NpgsqlDataSource database, Outbox outbox)
     {
         const string Sql = """
             select placement, sum(clicks)::bigint as clicks, sum(orders)::bigint as orders,
-                   sum(revenue)::bigint as revenue
+                   sum(revenue)::bigint as revenue, sum(revenue - deductions)::bigint as netSales
             from answer_hours
             where hour >= @from and hour < @to
             group by placement

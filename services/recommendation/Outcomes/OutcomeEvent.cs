@@ -1,5 +1,6 @@
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Orders;
+using Ecom.Ledger;
 
 namespace Ecom.Recommendation.Outcomes;
 
@@ -28,6 +29,9 @@ internal sealed record OutcomeEvent
     /// <summary>Minor units of the base currency.</summary>
     public long Amount { get; init; }
 
+    /// <summary>The part of the amount that is not net sales, such as tax and order discounts.</summary>
+    public long Deductions { get; init; }
+
     public required DateTimeOffset OccurredAt { get; init; }
 
     /// <summary>
@@ -53,15 +57,16 @@ internal sealed record OutcomeEvent
     public static IReadOnlyList<OutcomeEvent> From(OrderPlaced order) =>
         order.Backfill || order.Source.IsBot
             ? []
-            : [.. order.Lines.Select(line => new OutcomeEvent
+            : [.. order.GetLines().Select(sold => new OutcomeEvent
             {
                 EventId = order.EventId,
-                ProductId = line.ProductId,
+                ProductId = sold.Line.ProductId,
                 Kind = "buy",
                 OrderId = order.OrderId,
                 CustomerId = order.CustomerId,
                 AnonymousId = order.AnonymousId,
-                Amount = line.Quantity * line.UnitPrice.BaseAmount,
+                Amount = sold.Line.GetBaseAmount(),
+                Deductions = sold.Line.GetBaseAmount() - sold.Entries.SumNetSales(),
                 OccurredAt = order.PlacedAt,
             })];
 

@@ -86,8 +86,9 @@ internal sealed class OutcomeStore(
     {
         const string Sql = """
             insert into outcome_events (event_id, product_id, kind, answer_id, order_id, customer_id, anonymous_id,
-                                        amount, occurred_at)
-            select * from unnest(@Ids, @Products, @Kinds, @Answers, @Orders, @Customers, @Browsers, @Amounts, @Times)
+                                        amount, deductions, occurred_at)
+            select * from unnest(
+                    @Ids, @Products, @Kinds, @Answers, @Orders, @Customers, @Browsers, @Amounts, @Deductions, @Times)
                 as one (event_id, product_id, kind, answer_id, order_id)
             where not exists (select from bought_orders b where b.order_id = one.order_id and cancelled)
             order by 1, 2
@@ -117,6 +118,7 @@ internal sealed class OutcomeStore(
                 Customers = retained.Select(one => one.CustomerId).ToArray(),
                 Browsers = retained.Select(one => one.AnonymousId).ToArray(),
                 Amounts = retained.Select(one => one.Amount).ToArray(),
+                Deductions = retained.Select(one => one.Deductions).ToArray(),
                 Times = retained.Select(one => one.OccurredAt.ToUniversalTime()).ToArray(),
             },
             cancellation);
@@ -138,8 +140,9 @@ internal sealed class OutcomeStore(
                 update outcome_events set order_id = null
                 where order_id = @orderId and (select cancelled from bought_orders where order_id = @orderId)
                 returning *)
-            insert into outcome_events (event_id, product_id, kind, customer_id, anonymous_id, amount, occurred_at)
-            select @eventId, product_id, 'cancel', customer_id, anonymous_id, -amount, occurred_at
+            insert into outcome_events (
+                event_id, product_id, kind, customer_id, anonymous_id, amount, deductions, occurred_at)
+            select @eventId, product_id, 'cancel', customer_id, anonymous_id, -amount, -deductions, occurred_at
             from reversed
             order by product_id
             on conflict do nothing
@@ -156,7 +159,7 @@ internal sealed class OutcomeStore(
     public async Task<(int Events, IReadOnlyList<Credit> Credits)> CountAsync(CancellationToken cancellation)
     {
         const string Waiting = """
-            select event_id, product_id, kind, answer_id, customer_id, anonymous_id, amount, occurred_at
+            select event_id, product_id, kind, answer_id, customer_id, anonymous_id, amount, deductions, occurred_at
             from outcome_events
             where not counted and (answer_id is not null or recorded_at < clock_timestamp() - @Delay)
             order by recorded_at

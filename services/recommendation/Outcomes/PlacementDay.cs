@@ -47,6 +47,9 @@ internal sealed record PlacementDay
     /// <summary>The value of the attributed order lines, in minor units of the base currency.</summary>
     public required long Revenue { get; init; }
 
+    /// <summary>Their value after order discounts and without tax, in minor units.</summary>
+    public long NetSales { get; init; }
+
     /// <summary>The number of distinct products shown.</summary>
     public required long ProductsShown { get; init; }
 

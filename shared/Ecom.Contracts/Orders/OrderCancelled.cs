@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Ecom.Contracts.Orders;
 
 /// <summary>An entire order was cancelled before delivery. Published by ingestion.</summary>
@@ -14,6 +16,12 @@ public sealed record OrderCancelled
 
     /// <summary>The reason provided by the shop; null if there is none.</summary>
     public string? Reason { get; init; }
+
+    /// <summary>
+    /// The ledger entries. They are absent while the order is unknown, and in messages of earlier releases.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<LedgerEntry>? Ledger { get; init; }
 
     /// <summary>Event time, UTC.</summary>
     public required DateTimeOffset CancelledAt { get; init; }

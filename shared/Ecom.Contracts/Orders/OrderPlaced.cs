@@ -34,6 +34,26 @@ public sealed record OrderPlaced
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? Discount { get; init; }
 
+    /// <summary>The part of the tax that is on shipping; absent if not stated.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? ShippingTax { get; init; }
+
+    /// <summary>The tips, fees and shipping that were sent as lines; absent if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<OrderCharge>? Charges { get; init; }
+
+    /// <summary>Whether prices, discounts and shipping include tax; absent if not stated.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? TaxesIncluded { get; init; }
+
+    /// <summary>The shop's tax settings when the event arrived; absent if it had none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TaxSettings? TaxSettings { get; init; }
+
+    /// <summary>The entries of the sale and its edits. They are absent in messages of earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<LedgerEntry>? Ledger { get; init; }
+
     /// <summary>The store or sales channel that took the order; null if unknown.</summary>
     public string? Affiliation { get; init; }
 
@@ -74,15 +94,15 @@ public sealed record OrderLine
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ParentId { get; init; }
 
-    /// <summary>Units, at least 1.</summary>
+    /// <summary>Units, at least 1. A fractional quantity is rounded.</summary>
     public required int Quantity { get; init; }
 
     /// <summary>Price of one unit, as paid.</summary>
     public required Money UnitPrice { get; init; }
 
     /// <summary>
-    /// The minor units of the order's currency to add to price × quantity, if units were sold at different prices and
-    /// their mean price was rounded; otherwise absent. It can be negative.
+    /// The minor units of the order's currency to add to price × quantity, if the mean price or the quantity was
+    /// rounded; otherwise absent. It can be negative.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? Remainder { get; init; }
@@ -93,6 +113,74 @@ public sealed record OrderLine
     /// <summary>The shop's cost per unit; null if not provided.</summary>
     public Money? Cost { get; init; }
 
+    /// <summary>The quantity if it is fractional; otherwise absent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonConverter(typeof(NumberConverter))]
+    public decimal? ExactQuantity { get; init; }
+
+    /// <summary>The discount on all units, which the price already includes; absent if not stated.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? Discount { get; init; }
+
+    /// <summary>The tax on all units; absent if not stated.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? Tax { get; init; }
+
+    /// <summary>The tax rate, such as 0.19; absent if not stated.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonConverter(typeof(NumberConverter))]
+    public decimal? TaxRate { get; init; }
+
+    /// <summary>True for a gift card, which is not a sale; otherwise absent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool GiftCard { get; init; }
+
+    /// <summary>The units that were added after the order was placed; absent if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public AddedUnits? Added { get; init; }
+
+    /// <summary>Whether returned goods can be sold again; absent if not stated.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Restocked { get; init; }
+
     /// <summary>The coupon code applied to this line; null if not provided.</summary>
     public string? Coupon { get; init; }
+}
+
+/// <summary>The units that an edit or exchange added to an order.</summary>
+public sealed record AddedUnits
+{
+    /// <summary>When they were added, UTC.</summary>
+    public required DateTimeOffset At { get; init; }
+
+    /// <summary>How many were added.</summary>
+    [JsonConverter(typeof(NumberConverter))]
+    public required decimal Quantity { get; init; }
+
+    /// <summary>Whether the time was inferred.</summary>
+    public bool Estimated { get; init; }
+}
+
+/// <summary>A line that is not goods.</summary>
+public sealed record OrderCharge
+{
+    /// <summary>One of shipping, tip and fee.</summary>
+    public required string Kind { get; init; }
+
+    /// <summary>The amount charged.</summary>
+    public required Money Amount { get; init; }
+
+    /// <summary>Its tax; null if not stated.</summary>
+    public Money? Tax { get; init; }
+}
+
+/// <summary>What applies to an order that does not state its tax.</summary>
+public sealed record TaxSettings
+{
+    /// <summary>Whether the shop's prices include tax.</summary>
+    public required bool PricesIncludeTax { get; init; }
+
+    /// <summary>The default rate, such as 0.19; null if there is none.</summary>
+    [JsonConverter(typeof(NumberConverter))]
+    public decimal? Rate { get; init; }
 }

@@ -23,7 +23,7 @@ public sealed record OrderRefunded
     /// <summary>Returned goods, quantities positive; empty if only money was refunded.</summary>
     public required IReadOnlyList<OrderLine> Lines { get; init; }
 
-    /// <summary>The refunded amount, as a positive value.</summary>
+    /// <summary>The amount that was paid back or credited, as a positive value.</summary>
     public required Money Total { get; init; }
 
     /// <summary>The refunded tax; null if the sender did not provide it.</summary>
@@ -31,6 +31,28 @@ public sealed record OrderRefunded
 
     /// <summary>The refunded shipping charge; null if the sender did not provide it.</summary>
     public Money? Shipping { get; init; }
+
+    /// <summary>The part of the tax that is on shipping; absent if not stated.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? ShippingTax { get; init; }
+
+    /// <summary>The tips, fees and shipping that were sent as lines; absent if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<OrderCharge>? Charges { get; init; }
+
+    /// <summary>The part of the total that was paid back as money; absent if all of it was.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? PaidBack { get; init; }
+
+    /// <summary>The shop's tax settings when the event arrived; absent if it had none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TaxSettings? TaxSettings { get; init; }
+
+    /// <summary>
+    /// The ledger entries. They are absent while the order is unknown, and in messages of earlier releases.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<LedgerEntry>? Ledger { get; init; }
 
     /// <summary>The ISO 3166 country, if the sender provided it; otherwise absent.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

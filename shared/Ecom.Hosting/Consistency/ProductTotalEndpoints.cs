@@ -54,6 +54,9 @@ public sealed record StoredProductTotals
     /// <summary>The value of those units, in minor units of the base currency.</summary>
     public long? Revenue { get; init; }
 
+    /// <summary>Their net sales before refunds and cancellations, in minor units of the base currency.</summary>
+    public long? NetSales { get; init; }
+
     /// <summary>The number of order lines.</summary>
     public long? OrderLines { get; init; }
 

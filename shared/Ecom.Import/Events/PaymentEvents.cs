@@ -76,6 +76,7 @@ internal sealed class PaymentEvents(EventJson json, People people)
             to.WriteBoolean("cumulative", row["refund"] is null);
             EventJson.Write(to, "currency", row.Currency());
             to.WriteNumber("total", amount);
+            EventJson.Write(to, "status", row["refund"] is not null && row.Flag("succeeded") is false ? "failed" : null);
         }) with
         {
             Rows = [new SourceRow(row.Table.Number, row.Line)],

@@ -27,7 +27,10 @@ public static class OptionalFields
     ];
 
     public static IReadOnlyList<string> All { get; } =
-        [Affiliation, Results, Tax, Shipping, .. _lineTaxes, .. _context.Select(one => one.Target)];
+    [
+        Affiliation, Results, Tax, Shipping, .. _lineTaxes, .. StatedFacts.Fields,
+        .. _context.Select(one => one.Target),
+    ];
 
     /// <summary>Reads the campaign and page from the rows.</summary>
     public static ContextValue[] ReadContext(IReadOnlyList<Record> rows) =>
@@ -73,7 +76,7 @@ public static class OptionalFields
         ReadAmount(rows, Tax) ?? ReadLineTax(order);
 
     /// <summary>Reads a non-negative number; null if the row has none.</summary>
-    public static decimal? ReadNumber(Record row, string target)
+    public static decimal? ReadNumber(Record row, string target, bool isCounted = true)
     {
         if (row[target] is not { } text)
         {
@@ -89,7 +92,11 @@ public static class OptionalFields
             return number * row.Table.Mapping.Scale.GetValueOrDefault(target, 1);
         }
 
-        row.Table.Ignore(target);
+        if (isCounted)
+        {
+            row.Table.Ignore(target);
+        }
+
         return null;
     }
 

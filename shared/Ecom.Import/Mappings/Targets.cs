@@ -106,7 +106,7 @@ public static class Targets
     private static readonly HashSet<string> _times = new(StringComparer.Ordinal)
     {
         Time, "refundTime", "disputeTime", "registered", "from", "until", Updated, CancelTime, "paidTime",
-        "shippedTime", "marketingTime",
+        "shippedTime", "marketingTime", "exchangeTime",
     };
 
     private static readonly HashSet<string> _ids = new(StringComparer.Ordinal)

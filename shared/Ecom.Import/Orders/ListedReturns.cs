@@ -63,12 +63,12 @@ public static class ListedReturns
         var sold = order.Sold.Where(line => product is null || line.Product == ShopLine.ToProductId(product)
             || line.Row[Targets.Name] == product).ToArray();
         var (pieces, bought) = (quantity ?? 1, sold.Sum(line => line.Quantity));
-        if (sold.DistinctBy(line => line.Product).Count() == 1 && pieces <= bought && pieces % 1 == 0)
+        if (sold.DistinctBy(line => line.Product).Count() == 1 && pieces <= bought)
         {
             // The goods bear their share of the order's discount.
             var price = sold.Sum(line => line.Amount) / bought;
             price *= price == 0 ? 0 : order.Goods / order.Sold.Sum(line => line.Amount);
-            return (amount ?? (price * pieces), new RefundedLine(sold[0].Product, (long)pieces, price));
+            return (amount ?? (price * pieces), new RefundedLine(sold[0].Product, pieces, price));
         }
 
         if (amount is null)
@@ -78,8 +78,8 @@ public static class ListedReturns
                 : "the return has no amount; import it together with its order");
         }
 
-        return (amount ?? 0, order.IsSold || product is null || pieces % 1 != 0 ? null
-            : new RefundedLine(ShopLine.ToProductId(product), (long)pieces, (amount ?? 0) / pieces));
+        return (amount ?? 0, order.IsSold || product is null ? null
+            : new RefundedLine(ShopLine.ToProductId(product), pieces, (amount ?? 0) / pieces));
 
         decimal? Number(string target) => row.Number(target, errors) is { } number ? Math.Abs(number) : null;
     }

@@ -94,13 +94,13 @@ public sealed class OrderEvents(EventJson json)
         }
     }
 
-    // An order without an update time never replaces one that ingestion has.
+    // An order without an update time never replaces one that ingestion has, but can add facts to it.
     private PreparedEvent WriteSale(ShopOrder order, IReadOnlyList<Record> rows)
     {
         var id = $"{order.Source}-{order.Id}";
         var updatedAt = OrderVersions.IsComplete(rows) ? OrderVersions.GetTime(rows) : null;
         var includedTax = order.Tax is null ? OptionalFields.ReadTax(order, rows) : null;
-        return updatedAt is null
+        return updatedAt is null && !StatedFacts.AreIn(order, rows)
             ? json.Write("Order Completed", id, order.PlacedAt, order.Actor, WriteContent, WriteDetails)
             : json.WriteVersion("Order Completed", id, order.PlacedAt, order.Actor, WriteContent, WriteDetails);
 
@@ -108,12 +108,16 @@ public sealed class OrderEvents(EventJson json)
         {
             to.WriteString("order_id", order.Id);
             WriteOrder(to, order, rows, includedTax);
-            WriteLines(to, order, order.Sold);
+            to.WriteStartArray("products");
+            WriteGoods(to, order, order.Sold, line => StatedFacts.WriteLine(to, order, line, json.Shift));
+            StatedFacts.WriteCharges(to, rows);
+            to.WriteEndArray();
         }
 
         void WriteDetails(Utf8JsonWriter to)
         {
             OptionalFields.WriteOrder(to, order, rows, includedTax);
+            StatedFacts.WriteOrder(to, order, rows);
             PaymentJson.WriteIds(to, rows);
             WriteUpdateTime(to, updatedAt);
         }
@@ -182,6 +186,13 @@ public sealed class OrderEvents(EventJson json)
     internal static void WriteLines(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<ShopLine> lines)
     {
         to.WriteStartArray("products");
+        WriteGoods(to, order, lines);
+        to.WriteEndArray();
+    }
+
+    private static void WriteGoods(
+        Utf8JsonWriter to, ShopOrder order, IReadOnlyList<ShopLine> lines, Action<ShopLine>? writeFacts = null)
+    {
         if (!order.HasLines)
         {
             to.WriteStartObject();
@@ -196,13 +207,12 @@ public sealed class OrderEvents(EventJson json)
             to.WriteStartObject();
             to.WriteString("product_id", line.Product);
             to.WriteNumber("price", decimal.Round(line.Price, 4));
-            to.WriteNumber("quantity", (long)line.Quantity);
+            to.WriteNumber("quantity", line.Quantity % 1 == 0 ? (long)line.Quantity : line.Quantity);
             EventJson.Write(to, "list_price", line.ListPrice >= line.Price ? line.ListPrice : null);
             EventJson.Write(to, "cost", line.Cost);
+            writeFacts?.Invoke(line);
             to.WriteEndObject();
         }
-
-        to.WriteEndArray();
     }
 
     private static SourceRow[] GetSourceRows(IReadOnlyList<ShopLine> lines, IReadOnlyList<Record> rows)

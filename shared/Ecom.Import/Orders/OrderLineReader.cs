@@ -93,11 +93,9 @@ public sealed class OrderLineReader(Catalogue catalogue)
     private static decimal? ReadQuantity(Record row, RowErrors errors)
     {
         var quantity = row.Number(Targets.Quantity, errors) ?? (row.Table.Has(Targets.Quantity) ? null : 1);
-        if (quantity is null || quantity != decimal.Truncate(quantity.Value))
+        if (quantity is null)
         {
-            errors.Add(row, quantity is null ? "the line has no quantity"
-                : $"quantity {quantity} is not an integer; for goods sold by weight or length, write 1 with the line's "
-                    + "total as the price, or use a smaller unit such as grams");
+            errors.Add(row, "the line has no quantity");
             return null;
         }
 

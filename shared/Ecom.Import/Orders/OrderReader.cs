@@ -70,7 +70,7 @@ public sealed class OrderReader(People people, Catalogue catalogue)
             HasLines = hasLines || returned.Length > 0,
             HasPrices = rows.Any(row => row.Table.Has(Targets.Price) || row.Table.Has(Targets.LinePrice)),
             RefersToOrder = refunds.Length > 0,
-            Refunded = listedRefunds.Length > 0 ? listedRefunds.Sum(refund => refund.Amount) : refunded,
+            Refunded = listedRefunds.Length > 0 ? listedRefunds.Sum(one => one.IsFailed ? 0 : one.Amount) : refunded,
             Refunds = listedRefunds,
             IsRefunded = state.Status == OrderState.Refund
                 || (refunds.Length > 0 && returned.Length == 0 && (refunded is null || sold.Length == 0)),

@@ -80,7 +80,7 @@ public sealed partial class OrderState
 
     /// <summary>Returns whether a row is neither a sale nor a return, such as postage or a cancelled line.</summary>
     public bool IsIgnored(Record row) =>
-        row[Targets.Type] == None || (_isByLine && GetStatus(row) == None)
+        row[Targets.Type] == None || StatedFacts.IsCharge(row) || (_isByLine && GetStatus(row) == None)
         || (IsCancelled(row) && GetStatus(row) != Refund);
 
     /// <summary>Returns whether a line was returned while other lines of its order were not.</summary>

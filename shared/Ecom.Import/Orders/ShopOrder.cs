@@ -107,7 +107,7 @@ public sealed record ShopLine
 
     public required string Product { get; init; }
 
-    /// <summary>The quantity, a positive integer.</summary>
+    /// <summary>The quantity, which is positive and may be fractional.</summary>
     public required decimal Quantity { get; init; }
 
     /// <summary>The line total.</summary>

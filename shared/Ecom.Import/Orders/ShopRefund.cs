@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Ecom.Import.Events;
 using Ecom.Import.Mappings;
 
@@ -10,16 +11,36 @@ namespace Ecom.Import.Orders;
 /// <param name="Amount">The amount, in the currency of the order.</param>
 public sealed record ShopRefund(string? Id, DateTimeOffset? Time, decimal Amount)
 {
-    private static readonly JsonSerializerOptions _json =
-        new(JsonSerializerDefaults.Web) { RespectNullableAnnotations = true };
+    private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web)
+    {
+        RespectNullableAnnotations = true,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    };
 
     /// <summary>The returned goods.</summary>
     public IReadOnlyList<RefundedLine> Lines { get; init; } = [];
 
-    /// <summary>Returns the value of the field <see cref="Targets.Refunds"/>; null if no money was returned.</summary>
+    /// <summary>The refunded shipping. It includes tax if the order's prices do.</summary>
+    public decimal? Shipping { get; init; }
+
+    public decimal? ShippingTax { get; init; }
+
+    /// <summary>All refunded tax; null if it follows from the parts.</summary>
+    public decimal? Tax { get; init; }
+
+    /// <summary>The part of the amount that was paid back as money; null if all of it was.</summary>
+    public decimal? PaidBack { get; init; }
+
+    /// <summary>Whether it does not count, although an earlier report may have said so.</summary>
+    public bool IsFailed { get; init; }
+
+    /// <summary>When it was in this state; null if it cannot change.</summary>
+    public DateTimeOffset? UpdatedAt { get; init; }
+
+    /// <summary>Returns the value of the field <see cref="Targets.Refunds"/>; null if there are none.</summary>
     public static string? ToJson(IEnumerable<ShopRefund> refunds) =>
-        refunds.Where(refund => refund.Amount > 0).ToArray() is { Length: > 0 } paid
-            ? JsonSerializer.Serialize(paid, _json) : null;
+        refunds.Where(refund => refund.Amount > 0 || refund.Lines.Count > 0).ToArray() is { Length: > 0 } all
+            ? JsonSerializer.Serialize(all, _json) : null;
 
     /// <summary>Reads the refunds that the rows of an order list.</summary>
     public static ShopRefund[] Read(IReadOnlyList<Record> rows, RowErrors errors)
@@ -43,22 +64,53 @@ public sealed record ShopRefund(string? Id, DateTimeOffset? Time, decimal Amount
 
     /// <summary>Creates the event of the refund.</summary>
     public PreparedEvent ToEvent(
-        EventJson json, string source, string orderId, string? currency, Actor actor, DateTimeOffset defaultTime) =>
-        json.Write("Order Refunded", $"{source}-refund-{orderId}-{Id}", Time ?? defaultTime, actor, to =>
+        EventJson json, string source, string orderId, string? currency, Actor actor, DateTimeOffset defaultTime)
+    {
+        var (id, at) = ($"{source}-refund-{orderId}-{Id}", Time ?? defaultTime);
+        return UpdatedAt is { } updated
+            ? json.WriteVersion("Order Refunded", id, at, actor, Write, to => to.WriteString("updated_at", updated))
+            : json.Write("Order Refunded", id, at, actor, Write);
+
+        void Write(Utf8JsonWriter to)
         {
             to.WriteString("refund_id", $"{source}-{Id}");
             to.WriteString("order_id", orderId);
             to.WriteString("reported_by", source);
             EventJson.Write(to, "currency", currency);
             to.WriteNumber("total", Amount);
+            EventJson.Write(to, "tax", Tax);
+            EventJson.Write(to, "shipping", Shipping);
+            EventJson.Write(to, "shipping_tax", ShippingTax);
+            EventJson.Write(to, "paid_back", PaidBack);
+            EventJson.Write(to, "status", IsFailed ? "failed" : null);
             if (Lines.Count > 0)
             {
                 to.WritePropertyName("products");
-                JsonSerializer.Serialize(to, Lines.OfType<RefundedLine>().Select(line =>
-                    new { product_id = line.Product, price = decimal.Round(line.Price, 4), quantity = line.Quantity }));
+                JsonSerializer.Serialize(to, Lines.OfType<RefundedLine>().Select(line => line.ToJson()), _json);
             }
-        });
+        }
+    }
 }
 
 /// <summary>A returned product, with the price of one unit.</summary>
-public sealed record RefundedLine(string Product, decimal Quantity, decimal Price);
+public sealed record RefundedLine(string Product, decimal Quantity, decimal Price)
+{
+    /// <summary>The tax on all units; null if it is unknown.</summary>
+    public decimal? Tax { get; init; }
+
+    /// <summary>The kind of a line that is not goods, such as a tip.</summary>
+    public string? Kind { get; init; }
+
+    public bool? Restocked { get; init; }
+
+    internal object ToJson() => new
+    {
+        product_id = Product,
+        price = decimal.Round(Price, 4),
+        quantity = Quantity,
+        line_total = Tax is null || Price % 0.01m == 0 ? (decimal?)null : decimal.Round(Price * Quantity, 4),
+        line_tax = Tax,
+        kind = Kind,
+        restocked = Restocked,
+    };
+}

@@ -195,7 +195,7 @@ public static class HistoryDisplay
         var name = line.Row[Targets.Name];
         name = name is null || name == line.Product ? ""
             : name.Length > MaxNameLength ? $" \"{name[..MaxNameLength]}…\"" : $" \"{name}\"";
-        return string.Create(_english, $"{line.Quantity:0} × {line.Product}{name} {Money(line.Price)}");
+        return string.Create(_english, $"{line.Quantity:0.####} × {line.Product}{name} {Money(line.Price)}");
     }
 
     private static string Counts(IReadOnlyDictionary<string, int> counts) => string.Join(", ", counts

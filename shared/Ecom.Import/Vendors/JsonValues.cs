@@ -26,6 +26,8 @@ public static class JsonValues
     public static DateTimeOffset? Time(this JsonElement item, string path) => DateTimeOffset.TryParse(
         item.Text(path), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time) ? time : null;
 
+    public static bool IsTrue(this JsonElement item, string path) => item.At(path).ValueKind == JsonValueKind.True;
+
     public static JsonElement[] Items(this JsonElement item, string path) =>
         item.At(path) is { ValueKind: JsonValueKind.Array } list ? [.. list.EnumerateArray()] : [];
 }

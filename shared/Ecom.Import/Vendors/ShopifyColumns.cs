@@ -15,22 +15,30 @@ internal static class ShopifyColumns
         {
             columns.Set("name", GetName(line), row);
             columns.Set("type", IsTip(line) ? "tip" : null, row);
+            columns.Set("kind", IsTip(line) ? "tip" : line.IsTrue("gift_card") ? "gift_card" : null, row);
             columns.Set("lineDiscount", GetDiscount(line), row);
-            if (refunds.GetRemoved(line) is > 0 and var removed && line.Number("quantity") is > 0 and var ordered)
-            {
-                var left = Math.Max(0, ordered - removed);
-                columns.Set("quantity", left, row);
-                columns.Set("lineDiscount", left / ordered * GetDiscount(line), row);
-            }
+            columns.Set("lineTax", SumTax(line), row);
+            columns.Set("taxRate", GetRate(line), row);
+            columns.Set("exchanged", refunds.FindExchangeTime(line), row);
         }
 
-        columns.Set(
-            "discount", order.Number("total_discounts") is { } all ? Math.Max(0, all - lines.Sum(GetDiscount)) : null);
-        columns.Set("subtotal", order.Number("subtotal_price") - refunds.Reduction.Goods);
-        columns.Set("tax", order.Number("total_tax") - refunds.Reduction.Tax);
-        columns.Set("total", order.Number("total_price") - refunds.Reduction.Total);
-        columns.Set("refunds", ShopRefund.ToJson(refunds.Paid));
-        columns.Set("emptied", refunds.IsEmptied ? order.Time("updated_at") ?? order.Time("created_at") : null);
+        // The discounts of the order include those on its lines and on shipping.
+        var shipping = order.Items("shipping_lines");
+        var allocated = lines.Concat(shipping).Sum(GetDiscount);
+        columns.Set("discount", order.Number("total_discounts") is { } all ? Math.Max(0, all - allocated) : null);
+        if (shipping.Length > 0)
+        {
+            columns.Set("shipping", shipping.Sum(line => line.Number("price") - GetDiscount(line)));
+            columns.Set("shippingTax", shipping.All(line => SumTax(line) is not null) ? shipping.Sum(SumTax) : null);
+        }
+
+        string[] fees = ["original_total_duties", "original_total_additional_fees"];
+        columns.Set("fee", fees.Sum(name => GetMoney(order, name)));
+
+        // A cancellation that paid nothing back lists the restocked goods as a refund.
+        var isVoid = order.Time("cancelled_at") is not null
+            && refunds.All.TrueForAll(one => one.IsFailed || one.PaidBack == 0);
+        columns.Set("refunds", isVoid ? null : ShopRefund.ToJson(refunds.All));
         columns.Set("browser", order.Items("note_attributes")
             .FirstOrDefault(note => note.Text("name") == "__ecom_anonymous_id").Text("value"));
     }
@@ -65,8 +73,24 @@ internal static class ShopifyColumns
     public static bool IsTip(JsonElement line) => line.At("tip").ValueKind == JsonValueKind.Object
         || line.Text("tip_payment_gateway") is not null || (line.Text("sku") is null && GetName(line) == "Tip");
 
+    /// <summary>Reads an amount in the shop's currency.</summary>
+    public static decimal? GetMoney(JsonElement item, string name) =>
+        item.Number($"{name}_set.shop_money.amount") ?? item.Number(name);
+
     // The allocations include total_discount, which leaves out the line's share of a discount code.
-    private static decimal GetDiscount(JsonElement line) => line.Items("discount_allocations") is { Length: > 0 } parts
-        ? parts.Sum(part => part.Number("amount_set.shop_money.amount") ?? part.Number("amount") ?? 0)
-        : line.Number("total_discount") ?? 0;
+    public static decimal GetDiscount(JsonElement line) => line.Items("discount_allocations") is { Length: > 0 } parts
+        ? parts.Sum(part => GetMoney(part, "amount") ?? 0)
+        : line.Number("total_discount") ?? line.Number("price") - line.Number("discounted_price") ?? 0;
+
+    public static decimal? SumTax(JsonElement line) => line.At("tax_lines").ValueKind == JsonValueKind.Array
+        ? line.Items("tax_lines").Sum(tax => GetMoney(tax, "price"))
+        : null;
+
+    // An exempt line can list a rate that was not charged.
+    private static decimal? GetRate(JsonElement line)
+    {
+        var isFree = GetDiscount(line) >= line.Number("price") * line.Number("quantity");
+        var rate = line.Items("tax_lines").Sum(tax => tax.Number("rate"));
+        return rate > 0 && (isFree || SumTax(line) > 0) ? rate : null;
+    }
 }

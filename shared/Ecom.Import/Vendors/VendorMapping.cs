@@ -154,7 +154,7 @@ public static class VendorMapping
         };
     }
 
-    // The update of the order has the same refund. Only it has the exchange rate and the items that an edit removed.
+    // The update of the order has the same refund. Only it has the exchange rate and says whether prices include tax.
     private static VendorEvents ReadShopifyRefund(JsonElement json, EventJson writer, VendorOptions options)
     {
         var currency = json.Items("transactions").FirstOrDefault().Text("currency");
@@ -162,11 +162,12 @@ public static class VendorMapping
             .Any(item => item.Text("subtotal_set.shop_money.currency_code") is { } own && own != currency);
         var order = JsonSerializer.SerializeToElement(new { refunds = new[] { json } });
         if (options.OrderId is not { } id || isConverted
-            || new ShopifyRefunds(order).Paid is not [{ Id: not null, Lines.Count: > 0 } refund])
+            || new ShopifyRefunds(order).All is not [{ Id: not null, Lines.Count: > 0, PaidBack: null } refund])
         {
             return new VendorEvents { Skipped = ["The refund is read from the update of its order."] };
         }
 
+        refund = refund with { Shipping = null, ShippingTax = null };
         var actor = new Actor { Visitor = $"order-{id}" };
         return new VendorEvents { Events = [refund.ToEvent(writer, "shopify", id, currency, actor, options.Now).Json] };
     }

@@ -13,8 +13,17 @@ internal static class WooCommerceColumns
         columns.RowCount = lines.Length;
         foreach (var (row, line) in lines.Index())
         {
-            columns.Set("product", GetId(line, "variation_id") ?? GetId(line, "product_id"), row);
+            columns.Set("product", GetProductId(line), row);
+            var isGiftCard = line.Items("meta_data")
+                .Any(meta => meta.Text("key") is "wc_gc_giftcard_amount" or "pw_gift_card_amount");
+            columns.Set("kind", isGiftCard ? "gift_card" : null, row);
         }
+
+        // The amounts of an order exclude tax, whatever prices_include_tax says about the catalogue.
+        columns.Set("taxesIncluded", "no");
+        AddFees(order.Items("fee_lines"), columns);
+        var cards = order.Items("gift_cards").Concat(order.Items("pw_gift_cards_redeemed"));
+        columns.Set("giftCards", cards.Sum(card => card.Number("amount")) is > 0 and var paid ? paid : null);
 
         var modified = order.Time("date_modified_gmt");
         columns.Set("created", order.Time("date_created_gmt"));
@@ -23,9 +32,10 @@ internal static class WooCommerceColumns
         // This decides whether a status that a plug-in has added is a sale.
         columns.Set("paymentStatus", order.Text("date_paid") is null ? null : "paid");
 
-        // An order lists its refunds with the newest first, and without their times.
+        // An order lists its refunds with the newest first.
         columns.Set("refunds", ShopRefund.ToJson(order.Items("refunds").OrderBy(refund => refund.Number("id"))
-            .Select(refund => new ShopRefund(refund.Text("id"), modified, Math.Abs(refund.Number("total") ?? 0)))));
+            .Select(refund => ReadRefund(refund, modified))));
+        columns.Set("listsAllRefunds", order.At("refunds").ValueKind == JsonValueKind.Array ? "yes" : null);
     }
 
     public static void AddProduct(JsonElement product, ComputedColumns columns)
@@ -52,6 +62,45 @@ internal static class WooCommerceColumns
         // Each variation repeats a stock that is counted for the parent.
         columns.Set("stock", product.Text("manage_stock") == "parent" ? null : product.Number("stock_quantity"));
     }
+
+    // Plug-ins add tips as fees, and discounts as negative fees.
+    private static void AddFees(JsonElement[] lines, ComputedColumns columns)
+    {
+        var kinds = lines.GroupBy(line => line.Number("total") < 0 ? "discount"
+            : line.Text("name")?.Split(' ')[0] is "Tip" or "Trinkgeld" && !(line.Number("total_tax") > 0) ? "tip"
+            : "fee");
+        foreach (var kind in kinds)
+        {
+            columns.Set(kind.Key, Math.Abs(kind.Sum(line => line.Number("total") ?? 0)));
+            columns.Set($"{kind.Key}Tax", kind.Sum(line => line.Number("total_tax")));
+        }
+    }
+
+    // An order has only the id and total of a refund. The refund's own record adds its time and parts, all negative.
+    private static ShopRefund ReadRefund(JsonElement refund, DateTimeOffset? modified)
+    {
+        var shipping = refund.Items("shipping_lines");
+        var amount = Math.Abs(refund.Number("total") ?? refund.Number("amount") ?? 0);
+        return new ShopRefund(refund.Text("id"), refund.Time("date_created_gmt") ?? modified, amount)
+        {
+            UpdatedAt = modified,
+            Shipping = shipping is [] ? null : -shipping.Sum(line => line.Number("total")),
+            ShippingTax = shipping is [] ? null : -shipping.Sum(line => line.Number("total_tax")),
+            Lines =
+            [
+                .. from line in refund.Items("line_items")
+                   let product = line.Text("sku") ?? GetProductId(line)
+                   let units = Math.Abs(line.Number("quantity") ?? 0)
+                   where product is not null && units > 0
+                   select new RefundedLine(product, units, Math.Abs(line.Number("total") ?? 0) / units)
+                   {
+                       Tax = -line.Number("total_tax"),
+                   },
+            ],
+        };
+    }
+
+    private static string? GetProductId(JsonElement line) => GetId(line, "variation_id") ?? GetId(line, "product_id");
 
     private static string? GetId(JsonElement item, string path) => item.Text(path) is { } id and not "0" ? id : null;
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Ecom.Analytics.Changes;
+using Ecom.Analytics.Messages;
 using Ecom.Contracts.Behaviour;
 using Ecom.Hosting.Keys;
 using Microsoft.AspNetCore.Http;
@@ -42,10 +43,36 @@ public sealed class ChangeTests(AnalyticsFixture analytics) : AnalyticsTest(anal
         Assert.Equal("short_history", (await GetAsync(query: "compare=year")).Verdict);
     }
 
+    [Theory]
+    [InlineData("orders", "country:FR")]
+    [InlineData("coupon", "coupon:LEAK")]
+    [InlineData("charged_price", "group:p0")]
+    public async Task A_shop_without_visits_learns_of_a_country_a_coupon_and_a_price(string kind, string filter)
+    {
+        Respond("/v1/calendar", new { name = "Harvest Day", firstDay = "2026-11-14", lastDay = "2026-11-14" });
+        var orders =
+            from back in Enumerable.Range(1, 42)
+            from number in Enumerable.Range(0, 24)
+            let planted = back <= 7 ? kind : null
+            where planted != "orders" || number >= 8
+            let line = Line($"p{number % 4}", planted == "charged_price" && number % 4 == 0 ? 200 : 2_000)
+            let country = number < 8 ? "FR" : "GB"
+            let order = Order($"{back}-{number}", null, Now.AddDays(-back), line) with { Country = country }
+            select planted == "coupon" && number < 16 ? order with { Coupons = ["LEAK"], Total = Pence(1_200) } : order;
+        await Analytics.Get<SalesWriter>().WriteAsync([.. orders], default);
+
+        var report = await GetAsync();
+
+        Assert.Equal(("explained", kind, filter), (report.Verdict, report.Causes[0].Kind, report.Causes[0].Filter));
+        Assert.Equal(report.Change, Assert.Single(report.Causes).Amount);
+        Assert.Contains("Harvest Day", report.Summary, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Events_are_shown_as_far_as_the_caller_may_see_them()
     {
         var at = Now.AddDays(-3);
+        Respond("/v1/calendar", new { name = "Fair", firstDay = "2026-11-01", lastDay = "2026-11-30" });
         Respond("/v1/promotions", new { name = "Autumn", firstDay = "2026-11-01", lastDay = "2026-11-14" });
         Respond("/v1/data-health/senders", new { client = "till", silences = new[] { new { from = at } } });
         string[] scopes = [Scopes.Fraud];
@@ -75,8 +102,6 @@ public sealed class ChangeTests(AnalyticsFixture analytics) : AnalyticsTest(anal
         Assert.Contains(admin.Events, one => one.Label == "till");
         Assert.Contains(
             admin.Events, one => one.Text == "fraud@shop.example changed the rule big in the fraud service.");
-
-        void Respond(string path, object item) => Analytics.Responses[path] = _ => Results.Json(new[] { item });
     }
 
     [Fact]
@@ -128,4 +153,6 @@ public sealed class ChangeTests(AnalyticsFixture analytics) : AnalyticsTest(anal
 
     private async Task<ChangeReport> GetAsync(string scope = Scopes.View, string query = "") =>
         (await Analytics.GetAsync($"/v1/changes?{query}", scope)).Deserialize<ChangeReport>(JsonSerializerOptions.Web)!;
+
+    private void Respond(string path, object item) => Analytics.Responses[path] = _ => Results.Json(new[] { item });
 }

@@ -1,4 +1,4 @@
-using Ecom.Analytics.Sales;
+using Ecom.Analytics.Messages;
 using Ecom.Analytics.Visits;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;

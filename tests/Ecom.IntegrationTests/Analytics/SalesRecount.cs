@@ -9,6 +9,9 @@ namespace Ecom.IntegrationTests.Analytics;
 /// <param name="getEuroRate">Returns the pounds that a euro is worth on a day.</param>
 internal sealed class SalesRecount(Func<DateOnly, decimal> getEuroRate)
 {
+    /// <summary>The number of lines, each of which can round its share of tax by a penny.</summary>
+    public const string Lines = "lines";
+
     private static readonly TimeZoneInfo _london = TimeZoneInfo.FindSystemTimeZoneById("Europe/London");
 
     public Dictionary<(DateOnly Day, string Metric), decimal> Values { get; } = [];
@@ -21,15 +24,18 @@ internal sealed class SalesRecount(Func<DateOnly, decimal> getEuroRate)
     {
         var events = orderEvents.ToDictionary(sent => (string)sent["event"]!);
         var day = GetDay(events["Order Completed"]);
-        var order = events.GetValueOrDefault("Order Updated", events["Order Completed"])["properties"]!;
-        var (paid, paidTax) = (Minor(order["total"]), Minor(order["tax"]));
-        var (total, tax) = (ToPence(paid, day), ToPence(paidTax, day));
-        var listed = Sum(order, ListPrice);
-        var listedPence = Sum(order, line => ToPence(ListPrice(line), day));
-        var discounts = Round((listed - paid) * (paid - paidTax) * listedPence / (paid * listed));
-        Add(day, ("orders", 1), ("gross_sales", total - tax + discounts), ("discounts", discounts));
-        Add(day, ("net_sales", total - tax), ("tax", tax), ("total_sales", total), ("units", Sum(order, _ => 1)));
+        var order = events["Order Completed"]["properties"]!;
+        Add(day, ("orders", 1));
+        Sell(day, 1);
+        if (events.TryGetValue("Order Updated", out var edit))
+        {
+            Sell(GetDay(edit), -1);
+            order = edit["properties"]!;
+            Sell(GetDay(edit), 1);
+        }
 
+        var paid = Minor(order["total"]);
+        var (total, tax) = (ToPence(paid, day), ToPence(Minor(order["tax"]), day));
         if (events.TryGetValue("Order Cancelled", out var cancelled))
         {
             Add(GetDay(cancelled), ("cancelled_orders", 1));
@@ -47,13 +53,22 @@ internal sealed class SalesRecount(Func<DateOnly, decimal> getEuroRate)
             Reverse(GetDay(refunded), value - refundedTax, refundedTax, paidBack, refund);
         }
 
+        void Sell(DateOnly on, int sign)
+        {
+            var (sum, vat) = (sign * ToPence(Minor(order["total"]), day), sign * ToPence(Minor(order["tax"]), day));
+            var stated = order["products"]!.AsArray().Sum(line => Minor(line!["line_discount"] ?? 0m));
+            var off = stated + Sum(order, line => Minor(line["price"])) - Minor(order["total"]);
+            var discounts = sign * Round(ToPence(off, day) / 1.2m);
+            Add(on, ("gross_sales", sum - vat + discounts), ("discounts", discounts), ("net_sales", sum - vat));
+            Add(on, ("tax", vat), ("total_sales", sum), ("units", sign * Sum(order, _ => 1)));
+            Add(on, (Lines, order["products"]!.AsArray().Count));
+        }
+
         decimal ToPence(decimal amount, DateOnly on) =>
             (string?)order["currency"] == "EUR" ? Math.Round(amount * getEuroRate(on)) : amount;
     }
 
     private static decimal Minor(JsonNode? amount) => 100 * (decimal)amount!;
-
-    private static decimal ListPrice(JsonNode line) => Minor(line["list_price"] ?? line["price"]);
 
     private static decimal Round(decimal amount) => Math.Round(amount, MidpointRounding.AwayFromZero);
 
@@ -62,7 +77,7 @@ internal sealed class SalesRecount(Func<DateOnly, decimal> getEuroRate)
 
     private void Reverse(DateOnly day, decimal net, decimal tax, decimal total, JsonNode goods) => Add(
         day, ("refunds", net), ("net_sales", -net), ("tax", -tax), ("total_sales", -total),
-        ("units", -Sum(goods, _ => 1)));
+        ("units", -Sum(goods, _ => 1)), (Lines, goods["products"]!.AsArray().Count));
 
     private void Add(DateOnly day, params (string Metric, decimal Amount)[] amounts)
     {

@@ -1,4 +1,5 @@
 using Ecom.Analytics;
+using Ecom.Analytics.Messages;
 using Ecom.Analytics.Sales;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Testing.Infrastructure;

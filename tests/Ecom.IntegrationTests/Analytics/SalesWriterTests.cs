@@ -1,4 +1,4 @@
-using Ecom.Analytics.Sales;
+using Ecom.Analytics.Messages;
 using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Orders;
@@ -25,9 +25,43 @@ public sealed class SalesWriterTests(AnalyticsFixture fixture) : AnalyticsTest(f
 
         await AssertSalesAsync(
             "day, gross, discounts, refunds, tax, shipping, total, units, cost, costed_sales",
-            "2026-11-20 12000 2000 0 2100 500 12600 2 4000 8000",
+            "2026-11-20 10000 0 0 2100 500 12600 2 4000 8000",
             "2026-11-21 0 0 2000 -400 0 -2400 -1 0 0",
             "2026-11-22 0 0 8000 -1700 -500 -10200 -1 -4000 -8000");
+    }
+
+    [Fact]
+    public async Task An_order_of_an_earlier_release_keeps_its_days_when_it_is_cancelled()
+    {
+        const string Stored = """
+            {"Order":{"At":"2026-11-01T12:00:00Z","Paid":12600,"Currency":"GBP","Amounts":{"Total":12600,"Tax":2100,
+              "Shipping":500,"IncludedTax":2100,"Lines":[{"Product":"coat","Units":2,"Net":10000,"Discounts":2000}]}},
+             "Refunds":[{"Id":"a","At":"2026-11-02T12:00:00Z",
+              "Total":{"Amount":6000,"Currency":"GBP","BaseAmount":6000,"BaseCurrency":"GBP"},
+              "Alone":{"Total":6000,"Lines":[{"Product":"coat","Units":1,"Net":6000}]}}]}
+            """;
+        await Analytics.ExecuteAsync("insert into orders values ('1', @Stored)", new { Stored });
+
+        await WriteAsync(Cancellation("1", Now));
+
+        await AssertSalesAsync(
+            "day, gross, discounts, refunds, tax, shipping, total, units",
+            "2026-11-01 12000 2000 0 2100 500 12600 2",
+            "2026-11-02 0 0 5000 -1000 0 -6000 -1",
+            "2026-11-20 0 0 5000 -1100 -500 -6600 -1");
+    }
+
+    [Fact]
+    public async Task A_fraction_that_is_returned_in_parts_leaves_no_units()
+    {
+        var half = Line("cloth", 0) with { ExactQuantity = 0.5m };
+
+        await WriteAsync(
+            Order("1", "ann", Now, Line("cloth", 1_000)),
+            Refund("a", "1", Now.AddDays(1), 500, half),
+            Refund("b", "1", Now.AddDays(2), 500, half));
+
+        await AssertSalesAsync("day, units", "2026-11-20 1", "2026-11-21 0", "2026-11-22 -1");
     }
 
     [Fact]

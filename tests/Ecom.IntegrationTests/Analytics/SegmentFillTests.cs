@@ -1,5 +1,5 @@
+using Ecom.Analytics.Messages;
 using Ecom.Analytics.Replay;
-using Ecom.Analytics.Sales;
 using Microsoft.AspNetCore.Http;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using Ecom.Analytics.Sales;
+using Ecom.Analytics.Messages;
 using Ecom.Contracts.Orders;
 using Xunit;
 using static Ecom.IntegrationTests.Analytics.ShopMessages;

@@ -1,6 +1,6 @@
 using Ecom.Analytics;
+using Ecom.Analytics.Messages;
 using Ecom.Analytics.ProductReports;
-using Ecom.Analytics.Sales;
 using Ecom.Analytics.Searches;
 using Ecom.Analytics.Stats;
 using Ecom.Analytics.Visits;

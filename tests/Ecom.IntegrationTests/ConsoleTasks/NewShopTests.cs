@@ -66,6 +66,10 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
         await tab.Button("Edit").ClickAsync();
         await tab.FillAsync("Name", "Corner Shop", tab.Dialog);
         await tab.SubmitAsync();
+        await tab.SeeAsync("Corner Shop", tab.Card("Details"));
+        await tab.Button("Set tax").ClickAsync();
+        await tab.FillAsync("Default tax rate", "0", tab.Dialog);
+        await tab.SubmitAsync();
         await tab.GoToAsync("/");
         await Expect(tab.Page.Locator("main .badge")).ToHaveTextAsync(["Done", "To do", "To do", "To do"]);
     }

@@ -21,7 +21,7 @@ public sealed partial class RoleTests(DemoShop shop)
         ("fraud GET /v1/consistency", ""),
         (".* /v1/(errors|generations|log-fills|consistency|profile-refresh|rejected|events/recent)", "ops"),
         (".* /v1/customers/{customerId}/(erase|erasure|export|merge)", "ops"),
-        (".* /v1/(customers|orders|predictions|segments/.*/customers|audiences/.*/members)", "fraud marketer ops"),
+        (".* /v1/(customers|orders/|predictions|segments/.*/customers|audiences/.*/members)", "fraud marketer ops"),
         (".* /v1/(history|.*/artefact)", ""),
         ("ingestion (GET /v1/connectors|POST /v1/connectors/)", "ops"),
         ("ingestion .* /v1/privacy", "ops"),
@@ -56,7 +56,7 @@ public sealed partial class RoleTests(DemoShop shop)
         ("fraud GET /v1/results/stopped", "everyone"),
         ("fraud GET /v1/decisions/verification", "fraud ops"),
         ("fraud", "fraud"),
-        ("analytics GET /v1/(stats|funnel|searches|products|changes|sales-alerts|value|log-fill)", "everyone"),
+        ("analytics GET /v1/(stats|funnel|searches|products|changes|sales-alerts|value|log-fill|orders$)", "everyone"),
     ];
 
     // Requests that are not GET, but only compute something or take in the shop's data.

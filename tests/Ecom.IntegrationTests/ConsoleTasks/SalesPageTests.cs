@@ -101,7 +101,7 @@ public sealed class SalesPageTests(DemoShop shop)
         await tab.Link("Channels").ClickAsync();
         await SeeRowsAsync(sources, "Email|2|100.0%|£170.00|–", "Paid search|4|25.0%|£10.00|–");
         await tab.Link("Visits", sources).ClickAsync();
-        await Expect(sources.Locator("tbody a")).ToHaveTextAsync(["Paid search", "Email"]);
+        await Expect(sources.Locator("td:first-child a")).ToHaveTextAsync(["Paid search", "Email"]);
     }
 
     [Fact]

@@ -37,8 +37,10 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         .. Queues("analytics", "interactions-recorded", "order-placed", "customer-identified", "customer-erased"),
     ];
 
-    // The events are not imported history, and the test does not follow their trace.
-    private static readonly string[] _unset = ["Backfill", "TraceParent"];
+    // The events are not imported history, and the test does not follow their trace. Not every sender can state
+    // the inputs of the ledger, which have their own tests.
+    private static readonly string[] _unset =
+        ["Backfill", "TraceParent", "ShippingTax", "Charges", "TaxesIncluded", "TaxSettings"];
 
     private readonly Dictionary<string, ServiceHost> _hosts = [];
     private Uri _virtualHost = null!;

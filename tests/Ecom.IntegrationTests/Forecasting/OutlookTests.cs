@@ -54,7 +54,8 @@ public sealed class OutlookTests(Backends backends) : IClassFixture<Backends>
         Assert.All(all.Periods, day => Assert.InRange(day.Expected!.Value, day.Low95!.Value, day.High95!.Value));
 
         using var read = shop.Service.CreateClient("read");
-        Assert.Matches(@"\n2027-02-01,2027-02-28,.*,448,89600\r", await read.GetStringAsync("/v1/outlook?format=csv"));
+        Assert.Matches(
+            @"\n2027-02-01,2027-02-28,.*,448,89600,\d+,,\d+\r", await read.GetStringAsync("/v1/outlook?format=csv"));
         Assert.Matches(
             @"category,2026-11-01,.*,2027-11-01\r\ncap-l,L,Hats,[34]\d.*\ncap-s,.*\n$",
             await read.GetStringAsync("/v1/outlook/products?group=cap&format=csv"));

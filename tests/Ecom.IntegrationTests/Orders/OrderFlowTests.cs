@@ -29,7 +29,8 @@ public sealed class OrderFlowTests(Backends backends, IngestionFixture ingestion
             + "where kind not in ('CustomerIdentified', 'ProductChanged')"),
         ("profiling", "select o::text from customer_orders o"),
         ("profiling", "select r::text from customer_refunds r"),
-        ("analytics", "select (order_id, kind, day, customer_id, gross, refunds, total, units)::text from sales"),
+        ("analytics", "select (order_id, min(day), customer_id, sum(gross), sum(refunds), sum(total), sum(units))"
+            + "::text from sales group by order_id, customer_id, refunds"),
         ("forecasting", "select l::text from order_lines l"),
         ("forecasting", "select order_id from cancelled_orders"),
         ("forecasting", "select (product_id, stock)::text from products"),

@@ -23,7 +23,7 @@ public sealed class OrderVersionTests(IngestionFixture ingestion) : IClassFixtur
         (o => [o.Version(null, "aaab", more: new { shipping = 4, tax = 8 }), o.Cancel(1, "a"), o.Cancel(2, "b")],
             "placed ann aa 2800 0"),
         (o => [o.Version(1, "aaa"), o.Cancel(2, "a"), o.Version(3, "aa")], "placed ann aa 2000 0"),
-        (o => [o.Version(null, "ab"), o.Cancel(1, "a"), o.Cancel(2, "b")], "cancelled ann ab 2000 0"),
+        (o => [o.Version(null, "ab"), o.Cancel(1, "a"), o.Cancel(2, "b")], "cancelled ann b 1000 0"),
         (o => [o.Version(null, "a"), o.Update(1, "abc"), o.Update(2, "bb")], "placed ann bb 2000 0"),
         (o => [o.Update(-1, "abc"), o.Version(null, "a")], "placed ann a 1000 0"),
         (o => [o.Version(1, "a"), o.Version(2, "ab"), o.Refund(3, "b")], "placed ann ab 2000 1000"),

@@ -32,8 +32,8 @@ public sealed class ChangeAnalysisTests
     }
 
     [Theory]
-    [InlineData(400, 14, "explained")]
-    [InlineData(650, 14, "noise")]
+    [InlineData(400, 14, "unexplained")]
+    [InlineData(650, 14, "cannot_tell")]
     [InlineData(400, 4, "short_history")]
     public void The_same_drop_is_judged_by_the_history(int everyOtherWeek, int weeks, string verdict) => Assert.Equal(
         verdict, Explain(week => [("", Week(week == 0 ? 220 : week % 2 == 0 ? everyOtherWeek : 400))], weeks).Verdict);

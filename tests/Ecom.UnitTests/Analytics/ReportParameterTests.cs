@@ -1,10 +1,27 @@
 using Ecom.Analytics.Stats;
+using Ecom.Shops;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Options;
 
 namespace Ecom.UnitTests.Analytics;
 
 public sealed class ReportParameterTests
 {
+    [Theory]
+    [InlineData("2025-12-01", "2025-12-31", "previous", "2025-11-01 2025-11-30")]
+    [InlineData("2025-11-01", "2025-11-30", "previous", "2025-10-01 2025-10-31")]
+    [InlineData("2025-01-01", "2025-03-31", "previous", "2024-10-01 2024-12-31")]
+    [InlineData("2025-11-02", "2025-11-30", "previous", "2025-10-04 2025-11-01")]
+    [InlineData("2025-11-01", "2025-11-30", "days", "2025-10-02 2025-10-31")]
+    public void Whole_months_are_compared_with_whole_months(string from, string to, string compare, string expected)
+    {
+        var period = Period.Parse(Period.ParseDay(from, "from"), Period.ParseDay(to, "to"), default);
+
+        var earlier = period.Compare(compare, new Shop(Options.Create(new ShopOptions())), default).Period;
+
+        Assert.Equal(expected, $"{earlier.From:O} {earlier.To:O}");
+    }
+
     [Theory]
     [InlineData("channel", "Email", "email")]
     [InlineData("channel", "Paid search", "paid_search")]

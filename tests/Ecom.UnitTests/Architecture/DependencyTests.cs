@@ -88,6 +88,7 @@ public sealed partial class DependencyTests
     private static IEnumerable<string> Impure(IEnumerable<TypeUses> types) =>
         Seen(
             types.Where(type => type.Project is "Ecom.Algorithms" or "Ecom.Algorithms.Deep" or "Ecom.Rules"
+                or "Ecom.Ledger"
                 && type.Type is not ("Ecom.Algorithms.Deep.TorchRuntime" or "Ecom.Algorithms.Deep.TorchDownload")),
             _impure,
             "arrays and streams in, values out: input, output and clock belong to the caller.");

@@ -4,33 +4,43 @@ namespace Ecom.UnitTests.Architecture;
 public sealed class FolderTests
 {
     // Each folder may use only those before it.
-    private static readonly string[] _fraudLayers =
-    [
-        "Api", "Payments", "Rings", "Features", "Counters", "Decisions", "Imports", "Behaviour", "Clearances", "Labels",
-        "Scoring", "Lists",
-        "Rules", "Alerts", "Cases", "Reports", "Screening", "Replay", "Recovery", "Privacy",
-    ];
+    private static readonly Dictionary<string, string[]> _layers = new()
+    {
+        ["Fraud"] =
+        [
+            "Api", "Payments", "Rings", "Features", "Counters", "Decisions", "Imports", "Behaviour", "Clearances",
+            "Labels", "Scoring", "Lists", "Rules", "Alerts", "Cases", "Reports", "Screening", "Replay", "Recovery",
+            "Privacy",
+        ],
+        ["Analytics"] =
+        [
+            "Tables", "Peers", "Visits", "Customers", "Products", "Sales", "Messages", "Replay", "Stats", "OrderLists",
+            "Funnel", "Searches", "ProductReports", "Changes", "Alerts", "Value", "Timeline", "Privacy",
+        ],
+    };
 
     [Fact]
-    public void Fraud_folders_use_only_lower_layers() => Guard.Holds(FindUpwardUses(TypeUses.All));
+    public void Folders_use_only_lower_layers() => Guard.Holds(FindUpwardUses(TypeUses.All));
 
     [Theory]
     [InlineData("Ecom.Fraud.Cases.CaseStore", "Ecom.Fraud.Alerts.AlertRow", false)]
     [InlineData("Ecom.Fraud.Alerts.AlertRow", "Ecom.Fraud.Cases.CaseStore", true)]
     [InlineData("Ecom.Fraud.Unlisted.NewStore", "Ecom.Fraud.Alerts.AlertRow", true)]
     [InlineData("Ecom.Fraud.Composition", "Ecom.Fraud.Cases.CaseStore", false)]
+    [InlineData("Ecom.Analytics.Visits.VisitWriter", "Ecom.Analytics.Sales.OrderWriter", true)]
     public void A_use_of_a_higher_layer_is_caught(string type, string use, bool caught) =>
         Assert.Equal(caught, FindUpwardUses([new("Ecom.Fraud", type, [use])]).Any());
 
     private static IEnumerable<string> FindUpwardUses(IEnumerable<TypeUses> types) =>
         from type in types
-        let layer = GetFraudLayer(type.Type)
+        let layer = GetLayer(type.Type)
         from use in type.Uses
-        where GetFraudLayer(use) > layer
-        select $"{type.Type} uses {use}, which is in a higher layer. The order is {string.Join(", ", _fraudLayers)}.";
+        where GetLayer(use) > layer
+        select $"{type.Type} uses {use}, which is in a higher layer.";
 
-    private static int? GetFraudLayer(string type) =>
-        type.Split('+', '<', '`')[0].Split('.') is ["Ecom", "Fraud", var folder, _, ..]
-            ? Array.IndexOf(_fraudLayers, folder)
+    private static int? GetLayer(string type) =>
+        type.Split('+', '<', '`')[0].Split('.') is ["Ecom", var service, var folder, _, ..]
+        && _layers.TryGetValue(service, out var layers)
+            ? Array.IndexOf(layers, folder)
             : null;
 }

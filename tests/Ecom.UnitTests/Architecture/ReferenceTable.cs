@@ -17,13 +17,14 @@ internal static class ReferenceTable
     private static readonly string[] _allowedForServices =
     [
         "Ecom.Contracts", "Ecom.Features", "Ecom.Algorithms", "Ecom.Rules", .. ServiceLibraries, "Ecom.Client",
-        "Ecom.Import",
+        "Ecom.Import", "Ecom.Ledger",
     ];
 
     private static readonly Dictionary<string, string[]> _allowed = new()
     {
         ["Ecom.Contracts"] = [],
-        ["Ecom.Features"] = ["Ecom.Contracts", "Ecom.Algorithms"],
+        ["Ecom.Ledger"] = ["Ecom.Contracts"],
+        ["Ecom.Features"] = ["Ecom.Contracts", "Ecom.Ledger", "Ecom.Algorithms"],
         ["Ecom.Algorithms"] = [],
         ["Ecom.Algorithms.Trees"] = ["Ecom.Algorithms"],
         ["Ecom.Algorithms.Deep"] = ["Ecom.Algorithms"],
@@ -37,11 +38,11 @@ internal static class ReferenceTable
         ["Ecom.Client"] = [],
         ["Ecom.Import"] = [],
         ["Ecom.Simulator"] = ["Ecom.Client"],
-        ["Ecom.Cli"] = ["Ecom.Client", "Ecom.Simulator", "Ecom.Contracts", "Ecom.Import"],
+        ["Ecom.Cli"] = ["Ecom.Client", "Ecom.Simulator", "Ecom.Contracts", "Ecom.Ledger", "Ecom.Import"],
         ["Ecom.Lab"] =
         [
             "Ecom.Cli", "Ecom.Client", "Ecom.Simulator", "Ecom.Algorithms", "Ecom.Algorithms.Trees", "Ecom.Features",
-            "Ecom.Algorithms.Deep", "Ecom.Rules", "Ecom.Contracts", "Ecom.Import", "Ecom.Forecasting",
+            "Ecom.Algorithms.Deep", "Ecom.Rules", "Ecom.Contracts", "Ecom.Ledger", "Ecom.Import", "Ecom.Forecasting",
         ],
     };
 

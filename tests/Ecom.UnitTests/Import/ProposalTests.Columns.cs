@@ -73,8 +73,12 @@ public sealed partial class ProposalTests
         Assert.Equal(105m, Read(WriteOrdersAndLines()).Figures.Example!.Paid);
 
     [Fact]
-    public void A_fractional_quantity_is_rejected_with_advice() => Assert.Contains("sold by weight", Assert.Single(
-        _files.Read("Order,Date,SKU,Qty,Price\n1,2026-03-01,BRIE,0.5,20.00\n").Rejected.Reasons.Keys));
+    public void A_fractional_quantity_is_kept()
+    {
+        var history = _files.Read("Order,Date,SKU,Qty,Price\n1,2026-03-01,BRIE,0.5,20.00\n");
+
+        Assert.Equal("[{BRIE 20 0.5}]", ShopFiles.Show(ShopFiles.Events(history, "Order Completed"), "products"));
+    }
 
     private string[] WriteTwoSales(string header, string first, string second) =>
         Write($"{header}\n1,2026-03-14,k1,DOOR,2,100.00,{first}\n2,2026-03-15,k2,OIL,3,10.00,{second}\n");

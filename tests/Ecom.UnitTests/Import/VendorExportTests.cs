@@ -55,7 +55,8 @@ public sealed class VendorExportTests : IDisposable
             #3,2026-03-03,2,Cup,5,10,pending,fulfilled,Cash on Delivery (COD),,a@x.example,,,
             """);
 
-        Assert.Equal("#1 [{Cup 5 1}]; #3 [{Cup 5 2}]", Show(Events(history, "Order Completed"), "order_id products"));
+        Assert.Equal(
+            "#1 [{Cup 5 1} {tip 2}]; #3 [{Cup 5 2}]", Show(Events(history, "Order Completed"), "order_id products"));
         Assert.Equal((2, 1), (history.People.Count, history.Cancellations.Count));
     }
 

@@ -67,7 +67,7 @@ public sealed class VendorMappingTests : IDisposable
         const string Fields = "userId timestamp order_id currency total tax products";
         Assert.Equal(Show(Events(export, "Order Completed"), Fields), Show(webhook, Fields));
         Assert.Equal(
-            "57 [{MUG 10 2} {Shirt - Red / M 30 1}] 2026-03-05T09:00:00Z {False}",
+            "57 [{MUG 10 2 4} {Shirt - Red / M 30 1} {tip 2}] 2026-03-05T09:00:00Z {False}",
             Show(webhook, "total products updated_at context"));
     }
 
@@ -87,21 +87,22 @@ public sealed class VendorMappingTests : IDisposable
 
         var webhook = Read(Shopify, Order, order, "Order Completed");
 
-        Assert.Equal($"[{{Mug {price} 3}}]", Show(webhook, "products"));
+        Assert.Equal($"[{{Mug {price} 3 {off}}}]", Show(webhook, "products"));
         Assert.Equal(Show(Events(export, "Order Completed"), "subtotal total"), Show(webhook, "subtotal total"));
         Assert.Equal(Report(export).Revenue, Report(_files.Read([_files.Write("orders.json", $"[{order}]")])).Revenue);
     }
 
     [Theory]
-    [InlineData(0, "46 [{MUG 10 1} {Shirt - Red / M 30 1}]", "")]
-    [InlineData(4, "50 [{MUG 10 1} {Shirt - Red / M 30 1}]", "4 -")]
-    [InlineData(11, "57 [{MUG 10 2} {Shirt - Red / M 30 1}]", "11 [{MUG 10 1}]")]
-    public void A_removed_item_is_deducted_once_whatever_part_of_it_is_paid_back(int back, string sale, string refund)
+    [InlineData(0, "11 0 -")]
+    [InlineData(4, "11 4 -; 4 - failed")]
+    [InlineData(11, "11 11 -; 11 - failed")]
+    [InlineData(15, "11 11 -; 4 - -")]
+    public void A_removed_item_is_deducted_once_whatever_part_of_it_is_paid_back(int back, string refund)
     {
         var order = With(ShopifyOrder, $$"""{"refunds":[{{Removal}},{"id":6,"transactions":[{"amount":{{back}}}]}]}""");
 
-        Assert.Equal(sale, Show(Read(Shopify, Order, order, "Order Completed"), "total products"));
-        Assert.Equal(refund, Show(Read(Shopify, Order, order, "Order Refunded"), "total products"));
+        Assert.Equal("57", Show(Read(Shopify, Order, order, "Order Completed"), "total"));
+        Assert.Equal(refund, Show(Read(Shopify, Order, order, "Order Refunded"), "total paid_back status"));
     }
 
     [Fact]

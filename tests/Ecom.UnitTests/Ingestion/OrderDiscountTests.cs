@@ -16,11 +16,11 @@ public sealed class OrderDiscountTests
         Assert.Equal(kept, Read.Message<OrderPlaced>(Track(sent, subtotal)).Discount?.Amount);
 
     [Theory]
-    [InlineData(null, "5", 0)]
+    [InlineData(null, "5", 1)]
     [InlineData("5", null, 0)]
     [InlineData("5", "5", 0)]
     [InlineData("5", "0", 1)]
-    public void An_order_that_is_sent_again_changes_only_if_two_discounts_differ(string? first, string? next, int count)
+    public void An_order_that_is_sent_again_changes_only_with_a_new_discount(string? first, string? next, int count)
     {
         var history = new OrderHistory { OrderId = "o" };
         Publish(history, Track(first));

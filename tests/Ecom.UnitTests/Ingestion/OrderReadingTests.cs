@@ -65,7 +65,6 @@ public sealed class OrderReadingTests
     [InlineData("""{"product_id":"p","price":1e12}""", "amount_too_large", "price")]
     [InlineData("""{"product_id":"p","price":1,"quantity":0}""", "quantity_not_positive", "quantity")]
     [InlineData("""{"product_id":"p","price":1,"quantity":-3}""", "quantity_not_positive", "quantity")]
-    [InlineData("""{"product_id":"p","price":1,"quantity":1.5}""", "not_a_whole_number", "quantity")]
     [InlineData("""{"price":1}""", "product_id_missing", "product_id")]
     [InlineData("""{"product_id":"  ","price":1}""", "product_id_missing", "product_id")]
     public void An_invalid_line_is_rejected_on_its_own(string line, string reason, string field)

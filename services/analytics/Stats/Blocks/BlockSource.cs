@@ -20,6 +20,8 @@ internal sealed class BlockSource(string name, string rowsOfDay, Dictionary<stri
         ["tax"] = "tax",
         ["shipping"] = "shipping",
         ["total_sales"] = "total",
+        ["gift_cards"] = "gift_cards",
+        ["other_charges"] = "total - (gross - discounts - refunds) - tax - shipping",
         ["margin"] = "costed_sales - cost",
         ["costed_sales"] = "costed_sales",
         ["costed_lines"] = "abs(costed_lines)",
@@ -55,6 +57,9 @@ internal sealed class BlockSource(string name, string rowsOfDay, Dictionary<stri
 
     public IReadOnlyCollection<string> Columns => columns.Keys;
 
+    /// <summary>The SQL expression of a column.</summary>
+    public string this[string column] => columns[column];
+
     /// <summary>Returns the column from which a dimension's value is read or looked up.</summary>
     public static string GetColumn(Dimension dimension) =>
         Dimension.OfProducts.Contains(dimension) ? Dimension.Product.Name
@@ -72,13 +77,15 @@ internal sealed class BlockSource(string name, string rowsOfDay, Dictionary<stri
             [Customer] = $"case when s.erased then {Erased} else coalesce({CustomerHash}, 0) end",
             ["orders"] = "(s.kind = 'order')::int",
             ["cancelled_orders"] = "(s.kind = 'cancellation')::int",
+            ["estimated_orders"] = "(s.kind = 'order' and s.estimated)::int",
+            ["list_reductions"] = $"{table}.list_reductions",
             ["gross_sales"] = $"{table}.gross",
             ["discounts"] = $"{table}.discounts",
             ["discounted_sales"] = $"{table}.gross - {table}.discounts",
             ["refunds"] = $"{table}.refunds",
             ["net_sales"] = $"{table}.gross - {table}.discounts - {table}.refunds",
             ["units"] = $"{table}.units",
-            ["units_ordered"] = $"{table}.units * (s.kind = 'order')::int",
+            ["units_ordered"] = $"{table}.units * (s.kind in ('order', 'edit'))::int",
             ["units_returned"] = $"-{table}.units * (s.kind = 'refund')::int",
         };
 }

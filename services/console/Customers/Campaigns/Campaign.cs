@@ -55,7 +55,7 @@ public sealed record CampaignResult(
     CampaignGain? Sales);
 
 public sealed record CampaignGroup(
-    string? Name, int Customers, int Buyers, double BuyerRate, long Spent, double SpentEach);
+    string? Name, int Customers, int Buyers, double BuyerRate, long NetSales);
 
 public sealed record CampaignGain(GainEstimate PerMember, GainEstimate Total);
 

@@ -43,6 +43,12 @@ internal sealed record Offer
 
     public long Price => Variants[0].Price!.Value;
 
+    /// <inheritdoc cref="ProductPrices.TaxFactor"/>
+    public decimal TaxFactor => Variants.Max(one => one.TaxFactor);
+
+    /// <summary>The list price that just covers the cost and the tax, or null if the cost is unknown.</summary>
+    public long? BreakEven => Cost is { } cost ? (long)Math.Ceiling(cost * TaxFactor) : null;
+
     public long MinTried => Math.Min(Price, Variants.Min(one => one.MinTried) ?? Price);
 
     public long MaxTried => Math.Max(Price, Variants.Max(one => one.MaxTried) ?? Price);
@@ -50,23 +56,26 @@ internal sealed record Offer
     /// <summary>The next planned price, if every variant has one.</summary>
     public PlannedPrice? Planned => Variants.All(one => one.Planned.Count > 0) ? Variants[0].Planned[0] : null;
 
+    /// <summary>Returns the margin of one unit at a list price.</summary>
+    public double GetMargin(long price) => (double)((price / TaxFactor) - Cost!.Value);
+
     /// <summary>Returns the additional margin at a price, if the elasticity is off by some deviations.</summary>
     public double GetGain(long price, double deviations = 0)
     {
         var factor = Math.Pow((double)price / Price, Elasticity!.Value + (deviations * Deviation));
-        return Units * (((price - Cost!.Value) * factor) - (Price - Cost.Value));
+        return Units * ((GetMargin(price) * factor) - GetMargin(Price));
     }
 
     /// <summary>Returns the probability that another price earns more than today's.</summary>
     public double GetChance(long price)
     {
-        if (price <= Cost || Price <= Cost || Deviation == 0)
+        if (GetMargin(Math.Min(price, Price)) <= 0 || Deviation == 0)
         {
             return GetGain(price) > 0 ? 1 : 0;
         }
 
         var change = Math.Log((double)price / Price);
-        var breakEven = Math.Log((double)(Price - Cost!.Value) / (price - Cost.Value)) / change;
+        var breakEven = Math.Log(GetMargin(Price) / GetMargin(price)) / change;
         return NormalDistribution.Cumulative(Math.Sign(change) * (Elasticity!.Value - breakEven) / Deviation);
     }
 

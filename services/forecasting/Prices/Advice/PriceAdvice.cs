@@ -37,6 +37,9 @@ internal sealed record PriceAdvice
     /// <summary>The expected revenue in 28 days at today's price, in minor units.</summary>
     public long Revenue { get; init; }
 
+    /// <summary>The same revenue without tax, in minor units.</summary>
+    public long NetRevenue { get; init; }
+
     /// <summary>The lowest price of the last year, including promotions, in minor units.</summary>
     public long MinTried { get; init; }
 

@@ -30,7 +30,7 @@ internal sealed class PriceAdvisor(Offer offer)
     /// <summary>Limits that, unlike the rules, also rule out today's price.</summary>
     public PriceLimit[] Required { get; init; } = [];
 
-    private double Margin => offer.Units * Math.Abs(_today - offer.Cost!.Value);
+    private double Margin => offer.Units * Math.Abs(offer.GetMargin(_today));
 
     private long[] Candidates => field ??= Steps ??
     [
@@ -105,13 +105,13 @@ internal sealed class PriceAdvisor(Offer offer)
                 market * (1 + rules.MaxAboveMarket));
         }
 
-        yield return Between("min_margin", "the minimum margin", rules.GetFloor(offer.Cost), null);
+        yield return Between("min_margin", "the minimum margin", rules.GetFloor(offer.Cost, offer.TaxFactor), null);
         yield return Between("stock", "the low stock", offer.IsShort ? today : null, null);
         yield return Between(
             TriedPrices,
             $"the prices tried so far ({(min == max ? "only" : $"{offer.Format(min)} to")} {offer.Format(max)})",
             min * (1 - rules.MaxBeyondTried),
-            today <= offer.Cost ? null : max * (1 + rules.MaxBeyondTried));
+            today <= offer.BreakEven ? null : max * (1 + rules.MaxBeyondTried));
 
         PriceLimit Between(string name, string text, double? low, double? high) =>
             new(name, text, price => price < today ? !(price + 0.01 < low) : !(price - 0.01 > high));
@@ -169,7 +169,8 @@ internal sealed class PriceAdvisor(Offer offer)
     private PriceAdvice? Test(string why)
     {
         var daily = offer.Units / Offer.Days;
-        var ideal = PriceTestDesign.Propose(_today, offer.Cost, daily, UsualDispersion, offer.Elasticity).TestPrice;
+        var ideal =
+            PriceTestDesign.Propose(_today, offer.BreakEven, daily, UsualDispersion, offer.Elasticity).TestPrice;
         var other = Candidates
             .Where(price => Math.Abs(price - _today) >= MinTestChange * _today
                 && _limits.All(limit => limit.Name == TriedPrices || limit.Allows(price))
@@ -209,10 +210,11 @@ internal sealed class PriceAdvisor(Offer offer)
         Name = offer.Name,
         Category = offer.Variants[0].Category,
         Action = "keep",
-        Reason = $"Keep {offer.Format(_today)}. {why}" + (_today < offer.Cost ? " It sells below its cost." : ""),
+        Reason = $"Keep {offer.Format(_today)}. {why}" + (_today < offer.BreakEven ? " It sells below its cost." : ""),
         Price = _today,
         AdvisedPrice = _today,
         Revenue = (long)Math.Round(offer.Units * _today),
+        NetRevenue = (long)Math.Round(offer.Units * _today / (double)offer.TaxFactor),
         MinTried = offer.MinTried,
         MaxTried = offer.MaxTried,
         MarketPrice = offer.MarketPrice,

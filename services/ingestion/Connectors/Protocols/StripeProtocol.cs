@@ -23,6 +23,7 @@ internal sealed class StripeProtocol : VendorProtocol
         ["charge.refunded"] = ItemKind.Charge,
         ["refund.created"] = ItemKind.Refund,
         ["refund.updated"] = ItemKind.Refund,
+        ["refund.failed"] = ItemKind.Refund,
         ["charge.dispute.created"] = ItemKind.Dispute,
         ["charge.dispute.closed"] = ItemKind.Dispute,
         ["radar.early_fraud_warning.created"] = ItemKind.FraudWarning,

@@ -1,0 +1,13 @@
+using Ecom.Contracts.Orders;
+using Ecom.Messaging;
+using MassTransit;
+
+namespace Ecom.Analytics.Messages;
+
+/// <summary>Counts an order.</summary>
+[Batched(InBundles = true)]
+internal sealed class OrderPlacedConsumer(SalesWriter sales) : IConsumer<OrderPlaced>
+{
+    public Task Consume(ConsumeContext<OrderPlaced> context) =>
+        sales.RecordAsync(context.Message, context.CancellationToken);
+}
