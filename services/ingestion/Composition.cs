@@ -4,8 +4,10 @@ using Ecom.Contracts.Payments;
 using Ecom.Hosting;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Connectors;
+using Ecom.Ingestion.Connectors.Comparisons;
 using Ecom.Ingestion.Connectors.Deliveries;
 using Ecom.Ingestion.Connectors.Pulls;
+using Ecom.Ingestion.Connectors.Shopify;
 using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.DataHealth;
 using Ecom.Ingestion.Events;
@@ -63,7 +65,7 @@ internal static class Composition
         services.AddSingleton<EventPartitionStore>();
         services.AddSingleton<CounterStore>();
         services.AddSingleton<RejectionStore>();
-        services.AddSingleton<OrderStore>();
+        services.AddSingleton<OrderStore>().AddSingleton<CorrectionWriter>().AddSingleton<UndoStore>();
         services.AddSingleton<CatalogueReader>().AddSingleton<SenderStore>().AddSingleton<DataHealthReader>();
         services.AddSingleton<LogReader>().AddSingleton<LogCoverageReader>();
         services.AddSingleton<RecentEventReader>();
@@ -90,7 +92,7 @@ internal static class Composition
     public static void MapIngestion(this WebApplication app)
     {
         app.MapServiceDefaults(KeyInBody.Use);
-        app.MapEvents();
+        app.MapEvents(FormatEndpoints.MapFormats);
         app.MapCatalogue();
         app.MapDataHealth();
         app.MapSettings();
@@ -148,7 +150,8 @@ internal static class Composition
             provider.GetRequiredService<MoneyConverter>(),
             provider.GetRequiredService<PersonalData>(),
             GetOptions(provider).MaxEventBytes,
-            GetOptions(provider).MaxDepth));
+            GetOptions(provider).MaxDepth,
+            provider.GetRequiredService<ProductIndex>()));
     }
 
     private static void AddConnectors(this IServiceCollection services)
@@ -159,11 +162,14 @@ internal static class Composition
         services.AddSingleton<ConnectorStore>().AddSingleton<ConnectorEndpoints>().AddSingleton<WebhookReceiver>();
         services.AddSingleton<DeliveryStore>().AddSingleton<DeliveryLogStore>().AddSingleton<DeliveryMapping>();
         services.AddSingleton<VendorClient>().AddHosted<DeliveryJob>().AddHosted<PullJob>();
+        services.AddSingleton<ComparisonStore>().AddSingleton<ComparisonSteps>();
+        services.AddSingleton<CheckoutLinkStore>().AddHostedService<CheckoutLinkJob>();
     }
 
     private static void AddPrivacy(this IServiceCollection services)
     {
         services.AddSingleton<CustomerDataStore>().AddSingleton<DisputeErasureStore>();
+        services.AddSingleton<IBuyerErasure>(provider => provider.GetRequiredService<CustomerDataStore>());
         services.AddSingleton<PersonScopeStore>().AddSingleton<PersonReader>();
         services.AddSingleton<PrivacyServices>().AddSingleton<PersonExporter>().AddSingleton<PersonEndpoints>();
         services.AddSingleton<AssessedBuyerStore>();

@@ -5,6 +5,13 @@ namespace Ecom.Ledger;
 /// <summary>Reads what the sender of an order stated.</summary>
 public static class OrderFacts
 {
+    /// <summary>Precedes the id of a refund without an order, to form the order id under which it changes.</summary>
+    public const string RefundPrefix = "refund:";
+
+    /// <summary>Returns the order id under which changes to a refund are published.</summary>
+    public static string GetChangeId(this OrderRefunded refund) =>
+        refund.OrderId ?? RefundPrefix + refund.RefundId;
+
     /// <summary>Returns the quantity, which may be fractional.</summary>
     public static decimal GetQuantity(this OrderLine line) => line.ExactQuantity ?? line.Quantity;
 

@@ -24,6 +24,11 @@ internal static class ImportCommand
     };
 
     private static readonly Option<bool> _yes = new("--yes") { Description = "Skips the confirmation." };
+    private static readonly Option<bool> _strict = new("--strict")
+    {
+        Description = "Imports nothing and returns 1 while a warning of the preview is unanswered.",
+    };
+
     private static readonly Option<string?> _map = new("--map")
     {
         Description = "A column mapping file; see docs/connect/importing.md.",
@@ -107,19 +112,32 @@ internal static class ImportCommand
             "Imports a shop's exports after a preview and confirmation. Run it again to resume.")
         {
             _files, _dryRun, _yes, _map, _saveMap, _dates, _decimal, _ids, _encoding, _timeZone, _currency,
-            _repeatedRows, _answers, _moveToPresent, _noTraining, _rejected, _json, _url, _key, OnlineRetail(),
+            _repeatedRows, _answers, _moveToPresent, _noTraining, _rejected, _json, _url, _key, _strict,
+            OnlineRetail(), Undo(),
         };
-        command.SetAction(RunAsync);
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            var answers = ParseAnswers(parsed);
+            int? code;
+            do
+            {
+                code = await RunAsync(parsed, answers, cancellation);
+            }
+            while (code is null);
+
+            return code.Value;
+        });
         return command;
     }
 
-    private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
+    // Returns null if the files must be read again with a new answer.
+    private static async Task<int?> RunAsync(
+        ParseResult parsed, Dictionary<string, string> answers, CancellationToken cancellation)
     {
         var files = parsed.GetRequiredValue(_files);
         var isDry = parsed.GetValue(_dryRun);
         var target = FindTarget(parsed, isDry);
         var shop = await ShopSettingsLookup.FindAsync(target, cancellation);
-        var answers = ParseAnswers(parsed);
         var options = GetOptions(parsed) with { Answers = answers };
         using var reader = new HistoryReader(
             options.ToReadOptions(shop), CanPrompt ? question => answers[question.Id] = Prompt(question) : null);
@@ -135,16 +153,35 @@ internal static class ImportCommand
         using var history = reader.Build(
             import?.EarlierShift ?? ShopImport.FindShift(reader, parsed.GetValue(_moveToPresent), now), now);
         var report = ImportReport.Create(string.Join(", ", files.Select(Path.GetFileName)), history, shop.Currency);
-        foreach (var line in HistoryDisplay.Lines(history, report, shop))
+        foreach (var line in HistoryDisplay.Lines(history, report, shop).Concat(HistoryDisplay.ProofLines(report)))
         {
             Terminal.Write(line);
         }
 
-        if (import is not null && (parsed.GetValue(_yes) || Confirm(target!.Address)))
+        var warnings = report.Proof?.Warnings ?? [];
+        if (CanPrompt && !parsed.GetValue(_yes) && warnings is not [])
+        {
+            warnings.ToList().ForEach(warning => answers[warning.Id] = Prompt(warning));
+            return null;
+        }
+
+        foreach (var line in warnings.SelectMany(warning => $"Warning: {Questions.Describe(warning)}".Split('\n')))
+        {
+            Terminal.Write(ToPlainText(line));
+        }
+
+        var isRefused = parsed.GetValue(_strict) && warnings is not [];
+        if (isRefused)
+        {
+            Terminal.Write("Nothing was sent: answer the warnings, or leave out --strict.");
+        }
+        else if (import is not null && (parsed.GetValue(_yes) || Confirm($"Send to {target!.Address}?")))
         {
             report = await TransferDisplay.RunAsync(silent: false, progress =>
                 import.SendAsync(history, options, trains, progress, cancellation));
             TransferDisplay.Show(report, json: false);
+            Terminal.Write((warnings is [] ? "" : "The figures may be wrong: see the warnings above. ")
+                + $"To undo this import: ./ecom import undo {import.Id}");
         }
 
         WriteFiles(parsed, history, report, folder);
@@ -153,7 +190,7 @@ internal static class ImportCommand
             await AfterImport.RunAsync(target!, trains ? import!.Id : null, cancellation);
         }
 
-        return (isDry || !report.DryRun) && report.IsGood ? 0 : 1;
+        return (isDry || !report.DryRun) && report.IsGood && !isRefused ? 0 : 1;
     }
 
     private static void Read(ParseResult parsed, HistoryReader reader, IReadOnlyList<Mapping> own)
@@ -251,9 +288,9 @@ internal static class ImportCommand
         .AddChoices(request.Choices.OrderBy(choice => choice != request.Suggested)));
 
     // Scripts can confirm too: echo y | ./ecom import FILE.
-    private static bool Confirm(Uri address)
+    private static bool Confirm(string question)
     {
-        AnsiConsole.Write($"Send to {address}? [y/N] ");
+        AnsiConsole.Write($"{question} [y/N] ");
         var response = Console.In.ReadLine();
         if (response is null)
         {
@@ -264,6 +301,30 @@ internal static class ImportCommand
         AnsiConsole.WriteLine(
             isConfirmed ? "" : response is null ? "Nothing was sent: add --yes." : "Nothing was sent.");
         return isConfirmed;
+    }
+
+    private static Command Undo()
+    {
+        var id = new Argument<Guid>("id") { Description = "The import's id, as printed at its end." };
+        var command = new Command("undo", "Takes back the orders, refunds and products of an import.")
+        {
+            id, _url, _key, _yes,
+        };
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            var target = FindTarget(parsed, isDry: false)!;
+            if (!parsed.GetValue(_yes) && !Confirm($"Undo the import at {target.Address}?"))
+            {
+                return 1;
+            }
+
+            var client = new ImportClient(IngestionGateway.Connect(target.Address, target.Key, TimeProvider.System));
+            var undo = await client.UndoAsync(parsed.GetValue(id), cancellation);
+            Terminal.Write($"Undone. Orders: {undo.Orders:N0}, products: {undo.Products:N0}, "
+                + $"orders skipped as erased or expired: {undo.Skipped:N0}. {undo.Kept}");
+            return 0;
+        });
+        return command;
     }
 
     // The first release supported only this format.

@@ -61,7 +61,7 @@ internal sealed class ShopImport(
             ? await target.TryGetAsync($"v1/imports/{id}", TimeSpan.FromMinutes(1), cancellation)
             : null;
         return found.Deserialize<ImportStatus>(JsonSerializerOptions.Web) is { } import
-            && import.State is not (ImportStates.Cancelled or ImportStates.NeedsInput)
+            && import.State is not (ImportStates.Cancelled or ImportStates.NeedsInput) && import.Undo is null
             && JsonSerializer.Serialize(import.Options) == JsonSerializer.Serialize(options) ? import : null;
     }
 }

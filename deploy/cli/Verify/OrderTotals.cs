@@ -32,7 +32,7 @@ internal sealed class OrderTotals
 
     public void Add(OrderCancelled cancelled) => Get(cancelled.OrderId).Cancellation ??= cancelled;
 
-    public void Add(OrderRefunded refund) => Get(refund.OrderId ?? "").Refunds.Add(refund);
+    public void Add(OrderRefunded refund) => Get(refund.GetChangeId()).Refunds.Add(refund);
 
     public void Remove(string orderId) => _orders.Remove(orderId);
 
@@ -40,7 +40,8 @@ internal sealed class OrderTotals
     public Func<DateOnly, bool> GetDayFilter(DateOnly? expiredBefore, Func<DateTimeOffset, DateOnly> getDay)
     {
         // What a refund or cancellation adds depends on its order, which may have expired.
-        var uncertain = _orders.Where(order => order is { Key: not "", Value.Placed: null })
+        var uncertain = _orders
+            .Where(order => order.Value is { Placed: null, Refunds: not [{ OrderId: null }, ..] })
             .SelectMany(order => order.Value.Refunds.Select(refund => (DateTimeOffset?)refund.RefundedAt)
                 .Append(order.Value.Cancellation?.CancelledAt))
             .OfType<DateTimeOffset>().Select(getDay).ToHashSet();

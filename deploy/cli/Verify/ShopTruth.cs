@@ -113,11 +113,12 @@ internal sealed class ShopTruth
 
     public void Add(OrderRefunded refund)
     {
-        if (!_changed.ContainsKey(refund.OrderId ?? ""))
+        var id = refund.GetChangeId();
+        if (!_changed.ContainsKey(id))
         {
             Orders.Add(refund);
             Add(refund.CustomerId, refund.AnonymousId,
-                new LogEvent(LogEventKind.Refund, Ms(refund.RefundedAt), refund.Total.BaseAmount, refund.OrderId));
+                new LogEvent(LogEventKind.Refund, Ms(refund.RefundedAt), refund.Total.BaseAmount, id));
         }
     }
 
@@ -235,7 +236,8 @@ internal sealed class ShopTruth
 
     private string? FindOwner(string browser, LogEvent logEvent)
     {
-        if (logEvent is { Kind: LogEventKind.Refund, Order: { } order })
+        if (logEvent is { Kind: LogEventKind.Refund, Order: { } order }
+            && !order.StartsWith(OrderFacts.RefundPrefix, StringComparison.Ordinal))
         {
             return _browsers[browser].Where(one => one.Kind == LogEventKind.Order && one.Order == order)
                 .Select(one => FindOwner(browser, one)).FirstOrDefault();

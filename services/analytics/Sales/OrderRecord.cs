@@ -9,8 +9,8 @@ namespace Ecom.Analytics.Sales;
 /// <remarks>It is stored as JSON, so the names of its properties and of those of its parts must not change.</remarks>
 internal sealed class OrderRecord
 {
-    // No id contains a line break.
-    private const char WithoutOrder = '\n';
+    /// <summary>Starts the key of a refund without an order. No id contains a line break.</summary>
+    public const char WithoutOrder = '\n';
 
     private static readonly JsonSerializerOptions _json =
         new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, IgnoreReadOnlyProperties = true };
@@ -33,6 +33,8 @@ internal sealed class OrderRecord
     public static string? GetKey(object message) => message switch
     {
         OrderPlaced order => order.OrderId,
+        OrderChanged change when change.Previous.Refunds.Concat(change.Current.Refunds).FirstOrDefault()
+            is { OrderId: null } note => GetKey(note),
         OrderChanged change => change.OrderId,
         OrderCancelled cancellation => cancellation.OrderId,
         OrderRefunded refund => GetKey(refund.OrderId, refund.RefundId),

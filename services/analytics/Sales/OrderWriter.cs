@@ -139,17 +139,18 @@ internal sealed class OrderWriter(Shop shop)
         return (buyers, visits);
     }
 
-    private static void AddDeletion(NpgsqlBatch batch, string[] orderIds)
+    private static void AddDeletion(NpgsqlBatch batch, string[] keys)
     {
-        const string Sql = """
-            with removed as (delete from sales where order_id = any($1) returning *),
-            lines as (delete from sale_lines where sale_id = any(array(select sale_id from removed)))
-            select buyer_key(customer_id, anonymous_id), visit_id from removed
-            """;
-
-        if (orderIds.Length > 0)
+        foreach (var same in keys.GroupBy(key => key[0] == OrderRecord.WithoutOrder))
         {
-            batch.Add(Sql, orderIds.Column(id => id));
+            var filter = same.Key ? "order_id is null and refund_id = any($1)" : "order_id = any($1)";
+            batch.Add(
+                $"""
+                with removed as (delete from sales where {filter} returning *),
+                lines as (delete from sale_lines where sale_id = any(array(select sale_id from removed)))
+                select buyer_key(customer_id, anonymous_id), visit_id from removed
+                """,
+                same.ToArray().Column(key => key.TrimStart(OrderRecord.WithoutOrder)));
         }
     }
 

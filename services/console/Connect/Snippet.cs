@@ -32,7 +32,7 @@ internal sealed record Snippet(string Title, string Instructions, string Code)
     private static Snippet CreateTheme(SnippetSettings settings) => new(
         "Theme code",
         "In the theme editor, add a Custom Liquid section to the footer and paste this code. It shows recommendations "
-        + "on product pages, and links a visitor's browsing to their order.",
+        + "on product pages, and adds a visitor's browsing to their profile.",
         $$$"""
         {% if product %}
         <div class="page-width" data-ecom-placement="product" data-product-id="{{ product.handle | escape }}"

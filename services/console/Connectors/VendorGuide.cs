@@ -18,11 +18,9 @@ public sealed record VendorGuide(string Title, string Summary, string? UrlExampl
             ],
             WebhookSteps =
             [
-                "In Shopify, open Settings > Notifications > Webhooks.",
-                "Create a webhook in JSON format with this URL for each of these events: Order creation and update, "
-                    + "Product creation, update and deletion, and Customer update. If you also use pulls, add "
-                    + "Inventory level update.",
-                "Copy the text after \"Your webhooks will be signed with\", and set it here as the signing secret.",
+                "With a client ID and secret, Ecom registers its webhooks itself once the setting Proxy:PublicUrl has "
+                    + "its public address. Without one, the pulls bring the same data a few minutes later.",
+                "A signing secret is needed only for webhooks that you create by hand, under Settings > Notifications.",
             ],
         },
         new("WooCommerce", "Orders, refunds, customers, products and stock.", "www.shop.example", "Consumer key",
@@ -42,7 +40,7 @@ public sealed record VendorGuide(string Title, string Summary, string? UrlExampl
                     + "updated and deleted, Product created, updated and deleted, and Customer created and updated.",
             ],
         },
-        new("Stripe", "Payments and refunds. Disputes and early fraud warnings train the fraud model.", null, null,
+        new("Stripe", "Payments, refunds and disputes for fraud screening. It brings no orders.", null, null,
             "Restricted key")
         {
             ApiSteps =

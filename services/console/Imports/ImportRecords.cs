@@ -15,7 +15,9 @@ public sealed record FileImport(
     string? Error,
     ImportPreview? Preview,
     ImportReport? Report,
-    bool TrainingPending)
+    bool TrainingPending,
+    bool CanUndo,
+    ImportUndo? Undo)
 {
     public string Title => Files.Count > 2
         ? $"{Files[0].Name} and {Files.Count - 1} more files"
@@ -59,9 +61,28 @@ public sealed record ImportReport(
     int Rejected,
     int KeptBack,
     int DuplicateLinesInFile,
-    IReadOnlyList<string> NotRead,
     int ChangedSince,
-    ImportTally Tally);
+    ImportTally Tally,
+    ImportSums? Sums,
+    IReadOnlyList<ImportMonth> Months,
+    ImportProof? Proof);
+
+public sealed record ImportSums(
+    decimal Units,
+    decimal Goods,
+    decimal Discounts,
+    decimal Shipping,
+    decimal Fees,
+    decimal Tax,
+    decimal IncludedTax,
+    decimal Unexplained,
+    decimal Total);
+
+public sealed record ImportMonth(DateOnly Month, int Orders, decimal Total);
+
+public sealed record ImportProof(string Verdict, string Summary, IReadOnlyList<ImportQuestion> Warnings);
+
+public sealed record ImportUndo(int Orders, int Products, int Skipped, string Kept);
 
 public sealed record ImportTally(
     int AcceptedEvents, int DuplicateEvents, IReadOnlyDictionary<string, int> RejectedEvents);

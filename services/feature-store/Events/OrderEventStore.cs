@@ -1,5 +1,6 @@
 using Ecom.Contracts.Orders;
 using Ecom.Features;
+using Ecom.Ledger;
 using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -9,9 +10,11 @@ namespace Ecom.FeatureStore.Events;
 /// <summary>Finds and deletes the events of orders, in the open transaction.</summary>
 internal static class OrderEventStore
 {
-    private const string OfOrders = """
-        kind in ('OrderPlaced', 'OrderCancelled', 'OrderRefunded')
-        and case kind when 'OrderRefunded' then order_id else reference end = any(@orders)
+    private const string OrderId = "case kind when 'OrderRefunded' then order_id else reference end";
+
+    private const string OfOrders = $"""
+        kind in ('OrderPlaced', 'OrderCancelled', 'OrderRefunded') and ({OrderId} = any(@orders)
+            or ({OrderId} is null and '{OrderFacts.RefundPrefix}' || reference = any(@orders)))
         """;
 
     /// <summary>Removes the messages of changed orders, except those that are stored as the newest version.</summary>
@@ -42,8 +45,8 @@ internal static class OrderEventStore
     {
         // An order that has left ingestion's log stays here when its refunds change.
         var orders = Array.ConvertAll(changes, one => one.OrderId);
-        string[] known =
-            [.. changes.Where(one => (one.Previous.Order ?? one.Current.Order) is not null).Select(one => one.OrderId)];
+        var known = changes.Where(one => one.Removed || (one.Previous.Order ?? one.Current.Order) is not null)
+            .Select(one => one.OrderId).ToArray();
         var command = new NpgsqlCommand(
             $"""
             with old as materialized (
@@ -82,7 +85,8 @@ internal static class OrderEventStore
 
     private static string? GetOrderId(RecordedMessage message) => message.Events switch
     {
-        [{ Kind: ShopEventKind.OrderRefunded or ShopEventKind.ProductReturned } refund, ..] => refund.Order,
+        [{ Kind: ShopEventKind.OrderRefunded or ShopEventKind.ProductReturned } refund, ..] =>
+            refund.Order ?? OrderFacts.RefundPrefix + refund.Reference,
         [var first, ..] when ShopEvents.OrderKinds.Contains(first.Kind) => first.Reference,
         _ => null,
     };

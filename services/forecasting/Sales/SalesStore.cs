@@ -159,13 +159,14 @@ internal sealed class SalesStore
         var restock = $"""
             delete from cancelled_orders where order_id = @OrderId;
             insert into cancelled_orders (order_id) select @OrderId where @isCancelled;
-            insert into stale_forecasts (product_id) select unnest(@products) where not @Backfill;
+            insert into stale_forecasts (product_id) select unnest(@products) where @Removed or not @Backfill;
             {StockStore.SubtractSales(WithParts)}
             """;
 
         await using var connection = await _database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        if (change.Current.Order is not { } order
+        var order = change.Current.Order;
+        if ((order is null && !change.Removed)
             || await ChangedOrders.AdvanceAsync(connection, [change], one => (one.OrderId, one.Version), cancellation)
                 is [])
         {
@@ -173,13 +174,13 @@ internal sealed class SalesStore
         }
 
         var removed = await connection.QueryAsync<string>(Delete, new { change.OrderId }, cancellation);
-        string[] products = [.. removed.Union(order.Lines.Select(line => line.ProductId))];
+        string[] products = [.. removed.Union(order?.Lines.Select(line => line.ProductId) ?? [])];
         var isCancelled = change.Current.Cancellation is not null;
         await connection.ExecuteAsync(
             restock,
-            new { change.OrderId, change.Backfill, products, isCancelled, now = _clock.GetUtcNow() },
+            new { change.OrderId, change.Backfill, change.Removed, products, isCancelled, now = _clock.GetUtcNow() },
             cancellation);
-        await AddLinesAsync(connection, order.Source.IsBot ? [] : [order], cancellation);
+        await AddLinesAsync(connection, order is { Source.IsBot: false } ? [order] : [], cancellation);
         await transaction.CommitAsync(cancellation);
     }
 

@@ -57,6 +57,18 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop, TimeProvi
           and not exists (select from cancelled_orders c where c.order_id = line.order_id offset 0)
         """;
 
+    // Undoing an import restores an earlier stock report, so the newest one never happened.
+    private const string ForgetUndoneStock = """
+        with undone as (
+            select told_at from products
+            where product_id = @ProductId and version < @Version and told_at > @StockReportedAt
+                and told_stock is distinct from @Stock
+        ), levels as (
+            delete from stock_levels where product_id = @ProductId and told_at = (select told_at from undone)
+        )
+        delete from stock_outs where product_id = @ProductId and out_at = (select told_at from undone);
+        """;
+
     // Versions can arrive out of order. An unchanged price is omitted from the history only if the previous version is
     // known, and a late version still adds its price and stock. The trigger apply_stock_report adds receipts.
     private const string Upsert = $"""
@@ -134,7 +146,7 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop, TimeProvi
     {
         var sentAt = product.StockReportedAt ?? product.ChangedAt;
         return await database.ExecuteScalarAsync<bool>(
-            Upsert,
+            product.Backfill ? ForgetUndoneStock + Upsert : Upsert,
             new
             {
                 product.ProductId,

@@ -18,6 +18,8 @@ internal sealed record Connector(string Id, VendorProtocol Protocol)
     public string Client => $"connector-{Id}";
 
     public bool CanPull => Secrets.ApiSecret is not null && Settings.Url is not null;
+
+    public string GetWebhookUrl(string? publicUrl) => $"{publicUrl}/v1/connectors/{Id}/webhook";
 }
 
 /// <summary>The settings that may be shown and audited.</summary>

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Ingestion.Connectors.Comparisons;
 using Ecom.Ingestion.Connectors.Deliveries;
 using Ecom.Ingestion.Connectors.Protocols;
 using Ecom.Ingestion.Connectors.Pulls;
@@ -49,6 +50,10 @@ internal sealed partial class ConnectorEndpoints(
         ops.MapPost("/{connectorId}/pull", StartPull).WithName(nameof(StartPull)).Audited()
             .ProducesErrors(404, 409)
             .WithSummary("Pulls the whole catalogue and the latest changes now.");
+        ops.MapGet("/{connectorId}/comparison", GetConnectorComparison).WithName(nameof(GetConnectorComparison))
+            .ProducesErrors(404)
+            .WithSummary("Compares the orders and sales of the last 13 months with the vendor's.")
+            .WithDescription("The comparison runs daily and after each requested pull, and fetches what is missing.");
         ops.MapDeliveries();
 
         // The vendors define this request, and its signature takes the place of a key.
@@ -71,6 +76,12 @@ internal sealed partial class ConnectorEndpoints(
         await connectors.FindAsync(connectorId, cancellation) is { } connector
             ? TypedResults.Ok(await DescribeAsync(connector, cancellation))
             : NotFound();
+
+    private async Task<Results<Ok<VendorComparison>, ProblemHttpResult>> GetConnectorComparison(
+        string connectorId, ComparisonStore comparisons, CancellationToken cancellation) =>
+        await connectors.FindAsync(connectorId, cancellation) is null
+            ? NotFound()
+            : TypedResults.Ok(await comparisons.FindAsync(connectorId, cancellation));
 
     private async Task<Results<Created<ConnectorResponse>, ValidationProblem, ProblemHttpResult>> AddConnector(
         NewConnector body, CancellationToken cancellation)

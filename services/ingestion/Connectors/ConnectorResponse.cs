@@ -26,7 +26,7 @@ internal sealed record ConnectorResponse(
     {
         var (settings, state) = (connector.Settings, connector.Pull);
         var webhooks = new WebhookStatus(
-            $"{publicUrl}/v1/connectors/{connector.Id}/webhook",
+            connector.GetWebhookUrl(publicUrl),
             connector.Secrets.WebhookSecret is not null,
             activity.LastWebhookAt,
             activity.RejectedAt < activity.LastWebhookAt || activity.RejectedAt < now.AddDays(-1)

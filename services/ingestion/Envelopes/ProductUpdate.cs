@@ -5,10 +5,13 @@ namespace Ecom.Ingestion.Envelopes;
 /// <param name="Fields">The names of the valid fields that were sent.</param>
 /// <param name="Locations">The units at each reported location. Null removes a location.</param>
 internal sealed record ProductUpdate(
-    bool IsPartial, IReadOnlySet<string> Fields, IReadOnlyDictionary<string, int?> Locations)
+    bool IsPartial, HashSet<string> Fields, IReadOnlyDictionary<string, int?> Locations)
 {
     /// <summary>Whether this is a merge with its own time, which does not overwrite a newer merge.</summary>
     public bool IsOrdered { get; init; }
+
+    /// <summary>Further ids to add to those under which events may name the product.</summary>
+    public IReadOnlyList<string> Aliases { get; init; } = [];
 
     /// <summary>The fields that are changed key by key, each with the keys that were sent as null.</summary>
     public required IReadOnlyDictionary<string, string[]> MergedByKey { get; init; }

@@ -59,6 +59,9 @@ internal sealed record ReadEvent
     /// <summary>W3C trace context of the request; null if it is not sampled.</summary>
     public string? TraceParent { get; init; }
 
+    /// <summary>The import that the event comes from, or null.</summary>
+    public Guid? ImportId { get; init; }
+
     /// <summary>Part of a history import.</summary>
     public bool Backfill { get; init; }
 

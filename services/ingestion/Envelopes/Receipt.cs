@@ -13,6 +13,9 @@ internal sealed record Receipt(
     string? TraceParent = null,
     BatchContext? Context = null)
 {
+    /// <summary>The import that the events come from, or null.</summary>
+    public Guid? ImportId { get; init; }
+
     /// <summary>Whether the key is embedded in a page or app, so that anyone may have sent the request.</summary>
     public bool IsPublic { get; init; }
 

@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Ecom.Contracts.Behaviour;
+using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
 
@@ -28,13 +30,16 @@ internal sealed record WaitingEvent(string WaitsFor, string Parsed)
         {
             nameof(OrderPlaced) => typeof(OrderPlaced),
             nameof(OrderRefunded) => typeof(OrderRefunded),
+            nameof(OrderCancelled) => typeof(OrderCancelled),
+            nameof(CustomEvent) => typeof(CustomEvent),
+            nameof(ProductChanged) => typeof(ProductChanged),
             _ => typeof(PaymentAttempted),
         };
         return read with { Message = ((JsonElement)read.Message!).Deserialize(type) };
     }
 
     // The payload and the rejected lines are stored with the rejection.
-    private static string Serialize(ReadEvent read) => JsonSerializer.Serialize(read with
+    public static string Serialize(ReadEvent read) => JsonSerializer.Serialize(read with
     {
         Payload = null,
         Replay = null,

@@ -2,7 +2,6 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Ingestion.Envelopes;
-using Ecom.Ingestion.Formats;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Events;
@@ -32,7 +31,7 @@ internal static class EventEndpoints
 
     private static readonly string[] _libraryBatches = ["/v1/import", "/v1/b", "/beacon/v1/batch"];
 
-    public static void MapEvents(this IEndpointRouteBuilder app)
+    public static void MapEvents(this IEndpointRouteBuilder app, Action<IEndpointRouteBuilder> mapFormats)
     {
         var group = app.MapGroup("").WithTags("Events")
             .WithOwnBodyLimit()
@@ -70,7 +69,7 @@ internal static class EventEndpoints
                 .AcceptsEvents<SentEvent>(_forLibraries).ExcludeFromDescription();
         }
 
-        events.MapFormats();
+        mapFormats(events);
         var products = group.MapGroup("/v1/products").RequireScope(Scopes.Ingest);
         products.MapPut("/{productId}", PutProduct).WithName(nameof(PutProduct))
             .Accepts<ProductRequest>("application/json").ProducesProblem(StatusCodes.Status422UnprocessableEntity)

@@ -7,10 +7,10 @@ using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.DataHealth;
 using Ecom.Ingestion.Envelopes;
-using Ecom.Ingestion.Operations;
 using Ecom.Ingestion.Orders;
 using Ecom.Ingestion.Products;
 using Ecom.Ingestion.RawLog;
+using Ecom.Ingestion.Undo;
 using Ecom.Ingestion.Vocabulary;
 using Ecom.Messaging;
 using Ecom.Storage.Erasure;
@@ -58,6 +58,7 @@ internal sealed class EventGroupWriter(
         await RejectAsync(connection, events, outcomes, cancellation);
         var leaders = FindLeaders(events, outcomes);
         await ClaimAsync(connection, events, leaders, outcomes, cancellation);
+        await JournalStore.AddAsync(connection, events.Zip(outcomes), orders, cancellation);
         var products = await ProductStore.WriteAsync(connection, events, outcomes, money, cancellation);
         await WriteOrdersAsync(connection, orders, events, leaders, outcomes, cancellation);
         var accepted = events.Where((_, i) => leaders[i] == i && outcomes[i] is null)
@@ -81,6 +82,11 @@ internal sealed class EventGroupWriter(
         await SenderStore.AddAsync(connection, events, final, cancellation);
         await transaction.CommitAsync(cancellation);
         catalogue.Add(products.Values);
+        foreach (var read in accepted.Where(one => products.ContainsKey(one.EventId)))
+        {
+            catalogue.AddAliases(products[read.EventId].ProductId, read.ProductUpdate!.Aliases);
+        }
+
         return final;
     }
 

@@ -74,6 +74,7 @@ internal sealed class EventReader(
             EventId = eventId,
             MessageId = envelope.MessageId.Length > CleanText.MaxIdLength ? eventId.ToString() : envelope.MessageId,
             Client = receipt.Client,
+            ImportId = receipt.ImportId,
             Kind = mapped?.Kind ?? Name(type, name),
             CustomerId = Storable(envelope.CustomerId),
             AnonymousId = Storable(envelope.AnonymousId),

@@ -21,13 +21,21 @@ internal sealed class LocalIntake(
 
     /// <summary>Writes events. Message ids are deduplicated per <paramref name="client"/>.</summary>
     public Task<BatchResponse> WriteEventsAsync(
-        string client, IReadOnlyList<ReadOnlyMemory<byte>> json, CancellationToken cancellation) =>
-        WriteAsync(client, json, (item, receipt) => events.Read(item, receipt), cancellation);
+        string client,
+        IReadOnlyList<ReadOnlyMemory<byte>> json,
+        CancellationToken cancellation,
+        Guid? import = null) =>
+        WriteAsync(
+            client, json, (item, receipt) => events.Read(item, receipt with { ImportId = import }), cancellation);
 
     /// <summary>Adds or updates products.</summary>
     public Task<BatchResponse> WriteProductsAsync(
-        string client, IReadOnlyList<ReadOnlyMemory<byte>> json, CancellationToken cancellation) =>
-        WriteAsync(client, json, (item, receipt) => products.Read(item, receipt), cancellation);
+        string client,
+        IReadOnlyList<ReadOnlyMemory<byte>> json,
+        CancellationToken cancellation,
+        Guid? import = null) =>
+        WriteAsync(
+            client, json, (item, receipt) => products.Read(item, receipt with { ImportId = import }), cancellation);
 
     private async Task<BatchResponse> WriteAsync(
         string client,

@@ -50,6 +50,9 @@ internal sealed record ProductRequest
 
     public string? Brand { get; init; }
 
+    /// <summary>Up to 50 other ids of the product, such as a new SKU. They are added to the stored ones.</summary>
+    public IReadOnlyList<string>? Aliases { get; init; }
+
     /// <summary>The category path, with levels separated by <c>/</c> or <c>&gt;</c>.</summary>
     /// <remarks>An array of up to 50 paths is also accepted. The first is the main category.</remarks>
     public string? Category { get; init; }

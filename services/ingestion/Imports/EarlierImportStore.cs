@@ -3,6 +3,7 @@ using System.Text.Json;
 using Ecom.Hosting.Keys;
 using Ecom.Import.Events;
 using Ecom.Import.Sending;
+using Ecom.Ingestion.Vocabulary;
 using Ecom.Shops.Cleaning;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -10,7 +11,7 @@ using Npgsql;
 namespace Ecom.Ingestion.Imports;
 
 /// <summary>Compares an import with the events and products that arrived before it.</summary>
-internal sealed class EarlierImportStore(NpgsqlDataSource database, ApiKeys keys)
+internal sealed class EarlierImportStore(NpgsqlDataSource database, ApiKeys keys, ProductIndex catalogue)
 {
     /// <summary>
     /// Returns the other clients that may have imported a file, because older commands send its events with any key.
@@ -90,7 +91,7 @@ internal sealed class EarlierImportStore(NpgsqlDataSource database, ApiKeys keys
             where product_id = any(@ids) and d.event_id is distinct from p.event_id
             """;
 
-        string[] ids = [.. products.Select(id => CleanText.ForLookup(id))];
+        string[] ids = [.. products.Select(id => catalogue.FindByAlias(id) ?? CleanText.ForLookup(id))];
         var listed = (await database.QueryAsync<string>(Sql, new { ids }, cancellation)).ToHashSet();
         return [.. products.Where((_, i) => listed.Contains(ids[i]))];
     }
@@ -103,7 +104,7 @@ internal sealed class EarlierImportStore(NpgsqlDataSource database, ApiKeys keys
             on conflict (product_id) do update set event_id = excluded.event_id
             """;
 
-        string[] ids = [.. products.Select(id => CleanText.ForLookup(id))];
+        string[] ids = [.. products.Select(id => catalogue.FindByAlias(id) ?? CleanText.ForLookup(id))];
         return database.ExecuteAsync(Sql, new { ids }, cancellation);
     }
 }

@@ -1,5 +1,5 @@
 using Ecom.Contracts.Models;
-using Ecom.Ingestion.Operations;
+using Ecom.Ingestion.DataHealth;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Npgsql;

@@ -34,7 +34,7 @@ internal sealed partial class HistoryWriter(
         foreach (var events in EventBatches.Split(history.Events, item => item.Json.Length).Skip(resumed))
         {
             await earlier.CopyMessageKeysAsync(events, senders, cancellation);
-            var batch = await WriteBatchAsync(events, cancellation);
+            var batch = await WriteBatchAsync(import, events, cancellation);
 
             // A written batch is recorded even during a shutdown, or it would be reported as duplicates afterwards.
             await rejected.SaveReasonsAsync(import, GetRejectedRows(batch), CancellationToken.None);
@@ -48,10 +48,10 @@ internal sealed partial class HistoryWriter(
         foreach (var events in history.Cancellations.Select(one => one.Event).Chunk(EventBatches.MaxEvents))
         {
             var known = await earlier.WhereOrderIsKnownAsync(events, cancellation);
-            cancelled.Add((await WriteBatchAsync(known, cancellation)).Tally());
+            cancelled.Add((await WriteBatchAsync(import, known, cancellation)).Tally());
 
             // These keep an older export from bringing the orders back.
-            await WriteBatchAsync([.. events.Except(known)], cancellation);
+            await WriteBatchAsync(import, [.. events.Except(known)], cancellation);
         }
 
         progress.Events.Add(cancelled);
@@ -59,6 +59,7 @@ internal sealed partial class HistoryWriter(
         return createReport() with
         {
             DryRun = false,
+            ImportId = import.Id,
             Products = progress.Products.AcceptedEvents,
             UnchangedProducts = progress.Products.DuplicateEvents,
             RejectedProducts = progress.Products.RejectedEvents,
@@ -89,10 +90,12 @@ internal sealed partial class HistoryWriter(
               where number < one.Event.Rows.Count
               select (one.Event.Rows[number], line.Reason));
 
-    private async Task<SentBatch> WriteBatchAsync(IReadOnlyList<PreparedEvent> events, CancellationToken cancellation)
+    private async Task<SentBatch> WriteBatchAsync(
+        ImportRow import, IReadOnlyList<PreparedEvent> events, CancellationToken cancellation)
     {
         var results = events.Count == 0 ? []
-            : (await intake.WriteEventsAsync(Client, [.. events.Select(item => item.Json)], cancellation)).Results;
+            : (await intake.WriteEventsAsync(Client, [.. events.Select(item => item.Json)], cancellation, import.Id))
+                .Results;
         return new SentBatch(0, events, [.. events.Zip(results.Select(ToItem))]);
     }
 
@@ -109,7 +112,7 @@ internal sealed partial class HistoryWriter(
         var tally = new Tally();
         foreach (var batch in EventBatches.Split(catalogue.ToJson(changedAt, derived.Contains), json => json.Length))
         {
-            foreach (var result in (await intake.WriteProductsAsync(Client, batch, cancellation)).Results)
+            foreach (var result in (await intake.WriteProductsAsync(Client, batch, cancellation, import.Id)).Results)
             {
                 tally.Count(ToItem(result), lines: 0);
             }

@@ -54,7 +54,11 @@ internal static class ImportEndpoints
             .ProducesErrors(404, 409)
             .WithSummary("Stops an import and deletes its files.")
             .WithDescription("Events that have been imported are kept.");
-        group.MapDelete("/{id:guid}", DeleteImport).WithName(nameof(DeleteImport)).Audited().ProducesErrors(404)
+        group.MapPost("/{id:guid}/undo", UndoImport).WithName(nameof(UndoImport)).Audited()
+            .ProducesErrors(404, 409)
+            .WithSummary("Takes back an import's orders, refunds and products in every service.")
+            .WithDescription("What also arrived in another way is kept. Poll the import while its state is undoing.");
+        group.MapDelete("/{id:guid}", DeleteImport).WithName(nameof(DeleteImport)).Audited().ProducesErrors(404, 409)
             .WithSummary("Deletes an import with its files and rejected rows.")
             .WithDescription("Events that have been imported are kept.");
         group.MapGet("/{id:guid}/rejected", ListRejectedRows).WithName(nameof(ListRejectedRows)).ProducesErrors(404)
@@ -172,11 +176,34 @@ internal static class ImportEndpoints
         return TypedResults.NoContent();
     }
 
+    private static async Task<Results<Accepted<ImportStatus>, ProblemHttpResult>> UndoImport(
+        [AsParameters] ImportRequest request, ImportJob job)
+    {
+        if (await request.FindAsync() is not { } import)
+        {
+            return NotFound;
+        }
+
+        if (import.UndoConflict is not null || !await request.Imports.QueueUndoAsync(import, request.Cancellation))
+        {
+            return ApiErrors.Conflict(import.UndoConflict ?? "Another request has just changed the import.");
+        }
+
+        job.Notify();
+        var queued = import with { State = ImportStates.Undoing, UndoJson = "{}" };
+        return TypedResults.Accepted($"/v1/imports/{import.Id}", queued.ToStatus());
+    }
+
     private static async Task<Results<NoContent, ProblemHttpResult>> DeleteImport([AsParameters] ImportRequest request)
     {
         if (await request.FindAsync() is not { } import)
         {
             return NotFound;
+        }
+
+        if (import.State == ImportStates.Undoing)
+        {
+            return ApiErrors.Conflict("The import is being undone. Delete it afterwards.");
         }
 
         await request.Imports.DeleteAsync(import, request.Cancellation);
@@ -234,6 +261,7 @@ internal static class ImportEndpoints
         var conflict = import.State switch
         {
             ImportStates.Cancelled => import.Error,
+            ImportStates.Undoing or ImportStates.Undone => "The import was undone. Upload its files again.",
             ImportStates.Importing or ImportStates.Completed when start is null => "The import has already started.",
             ImportStates.NeedsInput when start is not null => "Answer the questions of the preview first.",
             _ when Array.Find(import.Files, file => file.Received < file.Size) is { } file =>

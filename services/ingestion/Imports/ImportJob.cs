@@ -8,7 +8,7 @@ using Ecom.Storage.Jobs;
 
 namespace Ecom.Ingestion.Imports;
 
-/// <summary>Previews and runs the queued imports one at a time, which limits the memory that they need.</summary>
+/// <summary>Previews, runs and undoes the queued imports one at a time, which limits their memory.</summary>
 internal sealed partial class ImportJob(
     ImportStore imports,
     UploadStore uploads,
@@ -17,6 +17,7 @@ internal sealed partial class ImportJob(
     ImportPrivacyStore privacy,
     EarlierImportStore earlier,
     HistoryWriter writer,
+    UndoStore undo,
     Shop shop,
     Leases leases,
     ILogger<ImportJob> logger) : LeasedJob("imports", TimeSpan.FromSeconds(2), leases, logger)
@@ -31,7 +32,18 @@ internal sealed partial class ImportJob(
     {
         while (await imports.FindNextAsync(cancellation) is { } import)
         {
-            var outcome = await imports.CountAttemptAsync(import, cancellation) > MaxAttempts
+            var isStuck = await imports.CountAttemptAsync(import, cancellation) > MaxAttempts;
+            if (import.State == ImportStates.Undoing)
+            {
+                var stopped = new ImportOutcome(
+                    ImportStates.Cancelled, Error: "Undoing has stopped. Check ingestion's log, then undo it again.");
+                await (isStuck
+                    ? imports.FinishAsync(import, stopped, cancellation)
+                    : undo.UndoAsync(import, cancellation));
+                continue;
+            }
+
+            var outcome = isStuck
                 ? new ImportOutcome(ImportStates.Failed, Error: $"The import was interrupted {MaxAttempts} times "
                     + "without progress. Check the log and the memory of the ingestion service, then start it again.")
                 : await TryProcessAsync(import, cancellation);
@@ -82,6 +94,11 @@ internal sealed partial class ImportJob(
             cancellation,
             TaskCreationOptions.LongRunning,
             TaskScheduler.Default);
+        if (import.Options.Strict && history.Proof is { Warnings: [_, ..] warnings })
+        {
+            return new ImportOutcome(ImportStates.NeedsInput, Previews.Create(reader, warnings, []), CreateReport());
+        }
+
         history.Catalogue.StoredIds =
             (await earlier.FindListedProductsAsync([.. history.Catalogue.OnlySoldIds], cancellation)).ToHashSet();
         if (import.State == ImportStates.Reading)

@@ -9,6 +9,7 @@ internal sealed record ImportRow
     public const string Select = """
         select id, state, revision, created_by, created_at, files_expire_at, train, save_mappings, preview, error,
             options as options_json, layouts as layouts_json, progress as progress_json, report as report_json,
+            has_journal, undo as undo_json,
             train and state = 'completed' and exists (select from training_requests) as training_pending,
             (select json_agg(json_build_object(
                 'name', name, 'size', size, 'received', received, 'modifiedAt', modified_at) order by number)
@@ -48,6 +49,23 @@ internal sealed record ImportRow
 
     public required string? ReportJson { get; init; }
 
+    public required bool HasJournal { get; init; }
+
+    public required string? UndoJson { get; init; }
+
+    public UndoResult? Undo => Parse<UndoResult>(UndoJson);
+
+    /// <summary>Why the import cannot be undone, or null if it can.</summary>
+    public string? UndoConflict => State switch
+    {
+        ImportStates.Undoing => "The import is already being undone.",
+        ImportStates.Undone => "The import has already been undone.",
+        ImportStates.Importing => "The import is still running. Wait until it ends, or cancel it first.",
+        _ when !HasJournal && ProgressJson is not null => "An earlier release ran this import, so it cannot be undone.",
+        ImportStates.Completed or ImportStates.Failed or ImportStates.Cancelled when HasJournal => null,
+        _ => "The import has not started, so there is nothing to undo.",
+    };
+
     public UploadedFile[] Files => Parse<UploadedFile[]>(FilesJson)!;
 
     public ImportOptions Options => Parse<ImportOptions>(OptionsJson)!;
@@ -71,6 +89,8 @@ internal sealed record ImportRow
         ProcessedEvents = Progress?.Events.Events ?? 0,
         TotalEvents = Progress?.TotalEvents ?? 0,
         Error = Error,
+        CanUndo = UndoConflict is null,
+        Undo = Undo,
         Report = Parse<ImportReport>(ReportJson),
         TrainingPending = TrainingPending,
     };

@@ -1,4 +1,5 @@
 using Ecom.Import.Sending;
+using Ecom.Ingestion.Undo;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
@@ -76,6 +77,7 @@ internal sealed class ImportStore(
             update imports
             set state = @state, revision = revision + 1, attempts = 0, queued_at = @now, error = null,
                 options = coalesce(@json::json, options), train = @train, save_mappings = @save,
+                has_journal = has_journal or (@state = 'importing' and progress is null),
                 progress = case when @state = 'importing' then progress end
             where id = @Id and state <> 'importing' and files_expire_at is not null
             """;
@@ -92,10 +94,42 @@ internal sealed class ImportStore(
         }
     }
 
+    /// <summary>Queues the undoing of an import. Returns false if another request has changed it.</summary>
+    public async Task<bool> QueueUndoAsync(ImportRow import, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update imports set state = 'undoing', revision = revision + 1, queued_at = @now, error = null,
+                attempts = 0, undo = coalesce(undo, '{}')
+            where id = @Id and revision = @Revision
+            """;
+
+        // The mapping may be what was wrong, and events that wait for an exchange rate must not arrive later.
+        const string Forget = """
+            delete from import_mappings where import_id = @Id;
+            delete from rejections
+            where waits_for is not null and replayed_at is null and discarded_at is null
+                and parsed::json ->> 'ImportId' = @Id::text
+            """;
+        var values = new { import.Id, import.Revision, now = clock.GetUtcNow() };
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        if (await connection.ExecuteAsync(Sql, values, cancellation) == 0)
+        {
+            return false;
+        }
+
+        await connection.ExecuteAsync(Forget, values, cancellation, DeleteSeconds);
+        await DeleteFilesAsync(connection, [import.Id], cancellation);
+        await connection.AuditAsync(
+            $"import:{import.Id}", new { import.State }, new { State = ImportStates.Undoing }, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return true;
+    }
+
     /// <summary>Returns the import that has waited longest for the job.</summary>
     public Task<ImportRow?> FindNextAsync(CancellationToken cancellation) =>
         database.QuerySingleOrDefaultAsync<ImportRow>(
-            $"{ImportRow.Select} where state in ('reading', 'importing') order by queued_at limit 1",
+            $"{ImportRow.Select} where state in ('reading', 'importing', 'undoing') order by queued_at limit 1",
             null,
             cancellation);
 
@@ -192,7 +226,7 @@ internal sealed class ImportStore(
 
     public async Task DeleteAsync(ImportRow import, CancellationToken cancellation)
     {
-        const string Sql = "delete from imports where id = @Id";
+        const string Sql = $"delete from imports where id = @Id; {JournalStore.Prune}";
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
@@ -206,15 +240,20 @@ internal sealed class ImportStore(
     {
         const string Expired =
             "select id from imports where files_expire_at <= @now and state <> 'importing' for update";
-        const string Old = "delete from imports where created_at < @before and files_expire_at is null";
+        const string Old =
+            "delete from imports where created_at < @before and files_expire_at is null and state <> 'undoing'";
 
         var now = clock.GetUtcNow();
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         var expired = await connection.QueryAsync<Guid>(Expired, new { now }, cancellation);
         await CancelAsync(connection, [.. expired], "The files have expired. Upload them again.", cancellation);
-        await connection.ExecuteAsync(
-            Old, new { before = now.AddDays(-options.Value.KeepImportsDays) }, cancellation, DeleteSeconds);
+        var before = now.AddDays(-options.Value.KeepImportsDays);
+        if (await connection.ExecuteAsync(Old, new { before }, cancellation, DeleteSeconds) > 0)
+        {
+            await connection.ExecuteAsync(JournalStore.Prune, null, cancellation, DeleteSeconds);
+        }
+
         await transaction.CommitAsync(cancellation);
     }
 

@@ -34,10 +34,11 @@ internal sealed class SavedMappingStore(NpgsqlDataSource database, TimeProvider 
     public Task SaveAsync(ImportRow import, HistoryReader reader, CancellationToken cancellation)
     {
         const string Sql = """
-            insert into import_mappings (id, table_name, saved_by, saved_at, mapping)
-            values (@id, @Table, @CreatedBy, @now, @json::json)
+            insert into import_mappings (id, table_name, saved_by, saved_at, mapping, import_id)
+            values (@id, @Table, @CreatedBy, @now, @json::json, @origin)
             on conflict (id) do update
-            set table_name = @Table, saved_by = @CreatedBy, saved_at = @now, mapping = excluded.mapping;
+            set table_name = @Table, saved_by = @CreatedBy, saved_at = @now, mapping = excluded.mapping,
+                import_id = coalesce(@origin, import_mappings.import_id);
             delete from import_mappings
             where id = any(array(select id from import_mappings order by saved_at desc offset @MaxMappings))
             """;
@@ -50,7 +51,9 @@ internal sealed class SavedMappingStore(NpgsqlDataSource database, TimeProvider 
             where mapping.Header is not null && (!table.IsRecognised || import.Options.Mappings is null)
             let names = mapping.Header!.Select(ColumnName.Normalise).Order(StringComparer.Ordinal).Append(mapping.File)
             let id = $"{EventJson.ComputeHash(Encoding.UTF8.GetBytes(string.Join(',', names))):x16}"
-            select new { id, table.Table, import.CreatedBy, now, json = MappingFile.ToJson([mapping]), MaxMappings };
+            let origin = table.IsRecognised ? (Guid?)null : import.Id
+            let json = MappingFile.ToJson([mapping])
+            select new { id, table.Table, import.CreatedBy, now, json, origin, MaxMappings };
         return database.ExecuteAsync(Sql, rows, cancellation);
     }
 

@@ -1,5 +1,6 @@
 using Ecom.Contracts.Behaviour;
 using Ecom.Hosting.Keys;
+using Ecom.Ingestion.DataHealth;
 using Ecom.Ingestion.Vocabulary;
 using Ecom.Messaging;
 using Ecom.Shops.Cleaning;

@@ -6,6 +6,7 @@ using Ecom.Contracts.Payments;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Ingestion.DataHealth;
 using Ecom.Shops;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;

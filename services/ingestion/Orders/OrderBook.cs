@@ -22,7 +22,7 @@ internal sealed class OrderBook(IReadOnlyDictionary<string, OrderHistory> histor
         {
             OrderPlaced placed => placed.OrderId,
             OrderCancelled cancelled => cancelled.OrderId,
-            OrderRefunded refunded => refunded.OrderId,
+            OrderRefunded refunded => read.Order.PaymentIds is [] ? refunded.GetChangeId() : refunded.OrderId,
             _ => read.Order.Edit?.OrderId,
         };
         return read.Rejection is not null || (orderId is null && read.Order.PaymentIds.Count == 0)
@@ -32,12 +32,12 @@ internal sealed class OrderBook(IReadOnlyDictionary<string, OrderHistory> histor
     }
 
     /// <summary>Returns whether an event can change what is known of its order.</summary>
-    public static bool NeedsHistory(ReadEvent read) =>
-        read is not { Message: OrderPlaced order, Order: { UpdatedAt: null, PaymentIds: [] } }
-        || (order.Backfill && OrderVersions.GetDetail(order) > 0);
+    public static bool NeedsHistory(ReadEvent read) => IsCreditNote(read) ? read.ImportId is not null
+        : read is not { Message: OrderPlaced order, Order: { UpdatedAt: null, PaymentIds: [] } }
+            || (order.Backfill && OrderVersions.GetDetail(order) > 0);
 
     /// <summary>Removes the business id from an event whose history decides whether it is a duplicate.</summary>
-    public ReadEvent Prepare(ReadEvent read) => HasHistory(read) && read.Message switch
+    public ReadEvent Prepare(ReadEvent read) => HasHistory(read) && !IsCreditNote(read) && read.Message switch
     {
         OrderRefunded refund => RefundReport.Create(refund, read.Order) is not { Ledger: "", AsOf: null },
         _ => read.Order.CancelledUnits is null,
@@ -45,17 +45,18 @@ internal sealed class OrderBook(IReadOnlyDictionary<string, OrderHistory> histor
         ? read with { BusinessId = null }
         : read;
 
+    /// <summary>Returns the history that an event is added to, or null if it needs none.</summary>
+    public OrderHistory? FindHistory(ReadEvent read) =>
+        HasHistory(read) ? GetIds(read).Select(Resolve).MinBy(one => one.IsPayment()) : null;
+
     /// <summary>Applies an event whose keys are new.</summary>
     /// <returns>Null if the event is accepted.</returns>
     public EventOutcome? Apply(ReadEvent read, int keepLogDays)
     {
-        if (!HasHistory(read))
+        if (FindHistory(read) is not { } history)
         {
             return null;
         }
-
-        var related = GetIds(read).Select(Resolve).Distinct().ToArray();
-        var history = Array.Find(related, one => !one.IsPayment()) ?? related[0];
 
         // An order that was only in the log has expired together with the refunds that this one would repeat.
         if (history is { WasPlaced: true, Order: null } && read is { Message: OrderRefunded, BusinessId: null }
@@ -74,7 +75,8 @@ internal sealed class OrderBook(IReadOnlyDictionary<string, OrderHistory> histor
             };
         }
 
-        var payments = Array.FindAll(related, one => one != history && one.IsPayment());
+        var payments = GetIds(read).Select(Resolve).Distinct().Where(one => one != history && one.IsPayment())
+            .ToArray();
         foreach (var payment in payments)
         {
             history.Refunds.AddRange(payment.Refunds.FindAll(report => !history.Refunds.Exists(report.Repeats)));
@@ -108,7 +110,8 @@ internal sealed class OrderBook(IReadOnlyDictionary<string, OrderHistory> histor
         },
     ];
 
-    private static Rejection? Add(OrderHistory history, ReadEvent read)
+    /// <returns>The reason why the event cannot be added, or null.</returns>
+    public static Rejection? Add(OrderHistory history, ReadEvent read)
     {
         switch (read.Message)
         {
@@ -139,6 +142,9 @@ internal sealed class OrderBook(IReadOnlyDictionary<string, OrderHistory> histor
                 return null;
         }
     }
+
+    private static bool IsCreditNote(ReadEvent read) =>
+        read is { Message: OrderRefunded { OrderId: null }, Order.PaymentIds: [] };
 
     private static Guid? FindOriginal(OrderState state, ReadEvent read) => read.Message switch
     {

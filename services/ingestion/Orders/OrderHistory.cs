@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ledger;
@@ -69,6 +70,16 @@ internal sealed class OrderHistory
     /// <summary>Whether rejected refunds wait for the next version.</summary>
     public bool IsAwaited { get; set; }
 
+    /// <summary>The browser whose pixel reported the checkout.</summary>
+    public string? VisitBrowser { get; set; }
+
+    /// <summary>Whether an import of the order has been undone.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WasUndone { get; set; }
+
+    /// <summary>Whether this is the history of a refund without an order.</summary>
+    public bool IsCreditNote() => !WasPlaced && OrderId.StartsWith(OrderFacts.RefundPrefix, StringComparison.Ordinal);
+
     public bool IsPayment() => !WasPlaced && OrderId.StartsWith(PaymentPrefix, StringComparison.Ordinal);
 
     /// <summary>Returns the customers and browsers whose data this is.</summary>
@@ -103,6 +114,15 @@ internal sealed class OrderHistory
         merged = FirstGoods?.Correct(merged) ?? merged;
         UpdatedAt = isNewer ? updatedAt : UpdatedAt;
         Order = merged with { Backfill = known.Backfill, TaxSettings = known.TaxSettings };
+    }
+
+    /// <summary>Records the browser in which the order was placed, unless it is known.</summary>
+    public void LinkVisit(string? browser)
+    {
+        if (browser is not null && Order is { } order && !OrderVersions.HasBrowser(order))
+        {
+            (Order, VisitBrowser) = (order with { AnonymousId = browser }, browser);
+        }
     }
 
     public void Add(RefundList? listed, DateTimeOffset? asOf)
@@ -173,6 +193,12 @@ internal sealed class OrderHistory
     /// <summary>Brings the reports in line with the newest version, and returns the resulting state.</summary>
     public OrderState Reconcile()
     {
+        if (IsCreditNote())
+        {
+            var notes = GetCounted().Select(report => report.Refund with { Ledger = report.Refund.GetEntries() });
+            return new OrderState { Refunds = [.. notes] };
+        }
+
         Refunds = Refunds.ConvertAll(report => report with
         {
             Refund = AssignToOrder(Complete(report).Refund ?? report.Refund),
@@ -196,7 +222,11 @@ internal sealed class OrderHistory
     /// <summary>Returns the reports of the refunds that have neither failed nor been removed.</summary>
     public IEnumerable<RefundReport> GetCounted()
     {
-        return Refunds.Where(one => !one.IsFailed && !(one.IsCumulative ? IsStale(one) : IsRemoved(one)));
+        return Refunds.Where(
+            one => !one.IsFailed && !Waits(one) && !(one.IsCumulative ? IsStale(one) : IsRemoved(one)));
+
+        // Its amount came from an order whose import has been undone.
+        bool Waits(RefundReport report) => WasUndone && !WasPlaced && report.FromOrder is { NeedsOrder: true };
 
         // A running total may include the failed refund, so its system's single refunds count instead.
         bool IsStale(RefundReport total) => Refunds.Exists(

@@ -78,6 +78,7 @@ internal sealed class OrderMessages(ReadEvent cause)
             Version = ++history.Version,
             Previous = history.Published,
             Current = next,
+            Removed = history is { WasUndone: true, WasPlaced: false },
             ReceivedAt = cause.ReceivedAt,
             Backfill = cause.Backfill,
             PartitionKey = owner.Customer ?? owner.Browser ?? history.OrderId,

@@ -28,6 +28,15 @@ internal sealed class OrderStore(NpgsqlDataSource database)
     public static async Task<OrderBook> LockAsync(
         NpgsqlConnection connection, IReadOnlyList<ReadEvent> events, CancellationToken cancellation)
     {
+        var needed = events.Where(OrderBook.NeedsHistory).SelectMany(OrderBook.GetIds).ToHashSet();
+        string[] ids = [.. events.SelectMany(OrderBook.GetIds).Distinct()];
+        return new OrderBook(await LockAsync(connection, ids, needed, cancellation));
+    }
+
+    /// <summary>Locks orders. Those without a stored history are returned only if they are needed.</summary>
+    public static async Task<Dictionary<string, OrderHistory>> LockAsync(
+        NpgsqlConnection connection, string[] ids, HashSet<string> needed, CancellationToken cancellation)
+    {
         const string Sql = """
             insert into orders (order_id)
             select id from unnest(@ids) as id order by id
@@ -36,8 +45,6 @@ internal sealed class OrderStore(NpgsqlDataSource database)
             """;
 
         var histories = new Dictionary<string, OrderHistory>();
-        var needed = events.Where(OrderBook.NeedsHistory).SelectMany(OrderBook.GetIds).ToHashSet();
-        string[] ids = [.. events.SelectMany(OrderBook.GetIds).Distinct()];
         while (ids.Length > 0)
         {
             var rows = await connection.QueryAsync<(string Id, string? Json)>(Sql, new { ids }, cancellation);
@@ -53,7 +60,7 @@ internal sealed class OrderStore(NpgsqlDataSource database)
         }
 
         await ResolveCustomersAsync(connection, histories.Values, cancellation);
-        return new OrderBook(histories);
+        return histories;
     }
 
     /// <summary>Writes the locked histories, and releases the events that waited for their orders.</summary>
@@ -81,7 +88,7 @@ internal sealed class OrderStore(NpgsqlDataSource database)
                 new
                 {
                     Ids = Array.ConvertAll(all, history => history.OrderId),
-                    Histories = Array.ConvertAll(all, history => JsonSerializer.Serialize(history, _json)),
+                    Histories = Array.ConvertAll(all, Serialize),
                     Owners = Array.ConvertAll(all, history => string.Join('\n', history.GetOwners())),
                     Times = Array.ConvertAll(all, history => history.Order?.PlacedAt.ToUniversalTime()),
                     EventIds = Array.ConvertAll(all, history => history.Published.Order?.EventId),
@@ -113,16 +120,20 @@ internal sealed class OrderStore(NpgsqlDataSource database)
         return connection.ExecuteAsync(Sql, scope, cancellation);
     }
 
-    /// <summary>Returns an order's history, which is empty if the order is unknown.</summary>
-    public async Task<OrderHistory> ReadAsync(string orderId, CancellationToken cancellation)
+    /// <summary>Returns the histories of orders by id. That of an unknown order is empty.</summary>
+    public async Task<Dictionary<string, OrderHistory>> ReadAsync(string[] ids, CancellationToken cancellation)
     {
+        const string Sql = "select history from orders where order_id = any(@ids) and history is not null";
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        var json = await connection.ExecuteScalarAsync<string?>(
-            "select history from orders where order_id = @orderId", new { orderId }, cancellation);
-        var history = json is null ? (await ReadLogAsync(connection, [orderId], cancellation)).Single() : Parse(json);
-        await ResolveCustomersAsync(connection, [history], cancellation);
-        return history;
+        var histories = (await connection.QueryAsync<string>(Sql, new { ids }, cancellation)).ConvertAll(Parse);
+        string[] logged = [.. ids.Except(histories.Select(history => history.OrderId))];
+        histories.AddRange(await ReadLogAsync(connection, logged, cancellation));
+        await ResolveCustomersAsync(connection, histories, cancellation);
+        return histories.ToDictionary(history => history.OrderId);
     }
+
+    public async Task<OrderHistory> ReadAsync(string orderId, CancellationToken cancellation) =>
+        (await ReadAsync([orderId], cancellation))[orderId];
 
     /// <summary>Returns the edits of an order that are still in the log, oldest first.</summary>
     public async Task<IReadOnlyList<OrderRevision>> ReadEditsAsync(string orderId, CancellationToken cancellation)
@@ -140,7 +151,7 @@ internal sealed class OrderStore(NpgsqlDataSource database)
     }
 
     // A customer may have been merged since the history was stored.
-    private static async Task ResolveCustomersAsync(
+    public static async Task ResolveCustomersAsync(
         NpgsqlConnection connection, IReadOnlyCollection<OrderHistory> histories, CancellationToken cancellation)
     {
         var merged = await MergedCustomers.FindAsync(
@@ -158,10 +169,12 @@ internal sealed class OrderStore(NpgsqlDataSource database)
         }
     }
 
-    private static OrderHistory Parse(string json) => JsonSerializer.Deserialize<OrderHistory>(json, _json)!;
+    public static string Serialize(OrderHistory history) => JsonSerializer.Serialize(history, _json);
+
+    public static OrderHistory Parse(string json) => JsonSerializer.Deserialize<OrderHistory>(json, _json)!;
 
     // An order's key points to its place in the log, and remains when the order is erased.
-    private static async Task<IEnumerable<OrderHistory>> ReadLogAsync(
+    public static async Task<IEnumerable<OrderHistory>> ReadLogAsync(
         NpgsqlConnection connection, string[] ids, CancellationToken cancellation)
     {
         const string Sql = """

@@ -14,11 +14,15 @@ internal static class OrderVersions
         : order.Charges is not null || order.Lines.Any(line => line is not { Discount: null, GiftCard: false }) ? 1
         : 0;
 
+    /// <summary>Returns false also for the id that imports and connectors give to an unknown buyer.</summary>
+    public static bool HasBrowser(OrderPlaced order) => order.AnonymousId is { } id && id != $"order-{order.OrderId}";
+
     /// <summary>Combines two complete versions.</summary>
     public static OrderPlaced Merge(OrderPlaced newer, OrderPlaced older)
     {
         // Changes come from the back office, which knows nothing of the customer's visit and may send the current time.
-        var isSameOwner = (newer.CustomerId ?? newer.AnonymousId) == (older.CustomerId ?? older.AnonymousId);
+        var isSameOwner = (newer.CustomerId ?? newer.AnonymousId) == (older.CustomerId ?? older.AnonymousId)
+            || ((newer.CustomerId ?? older.CustomerId) is null && !HasBrowser(newer));
         return AddDetails(newer, older) with
         {
             PlacedAt = newer.PlacedAt < older.PlacedAt ? newer.PlacedAt : older.PlacedAt,

@@ -1,4 +1,3 @@
-using Ecom.Ingestion.Customers;
 using Ecom.Storage.Postgres;
 using Npgsql;
 

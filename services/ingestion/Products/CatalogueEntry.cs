@@ -81,9 +81,13 @@ internal sealed record CatalogueEntry
     /// <summary>The time of the last change.</summary>
     public required DateTimeOffset ChangedAt { get; init; }
 
+    /// <summary>Other ids under which events and imports may name the product.</summary>
+    public IReadOnlyList<string>? Aliases { get; init; }
+
     public static CatalogueEntry From(ProductRow row) => new()
     {
         ProductId = row.ProductId,
+        Aliases = row.Aliases,
         Name = row.Name,
         Brand = row.Brand,
         Category = row.Category,

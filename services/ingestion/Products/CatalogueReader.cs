@@ -15,7 +15,8 @@ internal sealed class CatalogueReader(NpgsqlDataSource database)
 
     private const string HasWords = """
         (product_id = @Search or concat_ws(' ', product_id, name, brand, category, group_id, group_name,
-                array_to_string(other_categories, ' '), jsonb_path_query_array(names, '$.*'),
+                array_to_string(other_categories, ' '), array_to_string(aliases, ' '),
+                jsonb_path_query_array(names, '$.*'),
                 jsonb_path_query_array(options, '$.*'), jsonb_path_query_array(attributes, '$.*'))
             ilike all(@patterns))
         """;

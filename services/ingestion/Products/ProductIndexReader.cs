@@ -16,18 +16,19 @@ internal sealed class ProductIndexReader(
     {
         const int Limit = 5000;
         const string Sql = """
-            select product_id, version, group_id, type, index_position from products
+            select product_id, version, group_id, type, index_position, aliases from products
             where index_position > @after order by index_position limit @Limit
             """;
 
-        List<(string Id, long Version, string? Group, string Type, long Position)> rows;
+        List<(string Id, long Version, string? Group, string Type, long Position, string[]? Aliases)> rows;
         do
         {
-            rows = await database.QueryAsync<(string, long, string?, string, long)>(
+            rows = await database.QueryAsync<(string, long, string?, string, long, string[]?)>(
                 Sql, new { after = _position, Limit }, cancellation);
             foreach (var row in rows)
             {
                 index.Add(row.Id, row.Version, row.Group, row.Type);
+                index.AddAliases(row.Id, row.Aliases ?? []);
                 _position = row.Position;
             }
         }

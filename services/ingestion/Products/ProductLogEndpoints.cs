@@ -42,22 +42,8 @@ internal static class ProductLogEndpoints
             CaughtUp: paging.LinkNext(products, limit, product => product.ProductId) is null));
     }
 
-    private static PublishedMessage ToMessage(ProductRow product, MoneyConverter money, DateTimeOffset now)
-    {
-        var header = new ProductChanged
-        {
-            EventId = product.EventId,
-            ProductId = product.ProductId,
-            Version = product.Version,
-            Name = product.Name,
-            ChangedAt = product.ChangedAt,
-            ReceivedAt = now,
-            Backfill = true,
-            PartitionKey = product.ProductId,
-        };
-        return new PublishedMessage(
-            product.EventId,
-            typeof(ProductChanged).FullName!,
-            JsonElement.Parse(Outbox.Serialize(product.ToMessage(header, money))));
-    }
+    private static PublishedMessage ToMessage(ProductRow product, MoneyConverter money, DateTimeOffset now) => new(
+        product.EventId,
+        typeof(ProductChanged).FullName!,
+        JsonElement.Parse(Outbox.Serialize(product.ToMessage(now, money))));
 }

@@ -33,6 +33,10 @@ internal sealed class ProductMerge(ProductRow stored, ProductChanged sent, Produ
 
     private ProductRow Describe() => stored with
     {
+        IsUndone = false,
+        Aliases = update.Aliases is []
+            ? stored.Aliases
+            : [.. (stored.Aliases ?? []).Union(update.Aliases).TakeLast(ProductUpdates.MaxAliases)],
         Name = Pick("name", sent.Name, stored.Name),
         Names = PickKeys("names", sent.Names, stored.Names),
         Type = Pick("type", sent.Type, stored.Type),
@@ -50,7 +54,7 @@ internal sealed class ProductMerge(ProductRow stored, ProductChanged sent, Produ
         PriceCurrency = Pick("price", sent.Price?.Currency, stored.PriceCurrency),
         CostMinor = Pick("cost", sent.Cost?.Amount, stored.CostMinor),
         CostCurrency = Pick("cost", sent.Cost?.Currency, stored.CostCurrency),
-        Active = Pick("active", sent.Active, stored.Active),
+        Active = Pick("active", sent.Active, stored.Active || stored.IsUndone),
         AvailableFrom = Pick("available_from", sent.AvailableFrom, stored.AvailableFrom),
         AvailableUntil = Pick("available_until", sent.AvailableUntil, stored.AvailableUntil),
         Attributes = PickKeys("attributes", sent.TypedAttributes, stored.Attributes),

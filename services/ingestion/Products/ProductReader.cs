@@ -12,7 +12,7 @@ namespace Ecom.Ingestion.Products;
 /// Converts a catalogue product to <see cref="ProductChanged"/>. Its version is assigned when it is written.
 /// </summary>
 internal sealed class ProductReader(
-    MoneyConverter converter, PersonalData personal, int maxEventBytes, int maxDepth)
+    MoneyConverter converter, PersonalData personal, int maxEventBytes, int maxDepth, ProductIndex? catalogue = null)
 {
     private readonly MoneyReader _money = new(converter);
 
@@ -56,6 +56,7 @@ internal sealed class ProductReader(
 
         var fields = new Fields(json, "$", errors);
         var id = ProductFields.Id(fields, productId);
+        id = catalogue?.FindByAlias(id) ?? id;
         var name = ProductFields.Name(fields);
         var isMerged = fields.Flag("merge") ?? false;
         var backfill = fields.Flag("backfill") ?? false;
@@ -109,6 +110,7 @@ internal sealed class ProductReader(
             EventId = eventId,
             MessageId = eventId.ToString(),
             Client = receipt.Client,
+            ImportId = receipt.ImportId,
             Kind = nameof(ProductChanged),
             Message = isRejected ? null : product,
             // The path can contain the name of an attribute, and the database cannot store every character.

@@ -75,6 +75,11 @@ internal sealed record ProductRow
 
     public IReadOnlyDictionary<string, DateTimeOffset>? FieldTimes { get; init; }
 
+    public IReadOnlyList<string>? Aliases { get; init; }
+
+    /// <summary>Whether only an undone import has listed the product.</summary>
+    public bool IsUndone { get; init; }
+
     public static ProductRow Parse((string Json, DateTime? From, DateTime? Until) row)
     {
         static DateTimeOffset? ToTime(DateTime? utc) =>
@@ -88,6 +93,15 @@ internal sealed record ProductRow
         JsonSerializer.SerializeToElement(left, Json), JsonSerializer.SerializeToElement(right, Json));
 
     public IReadOnlyList<string>? GetCategories() => Category is null ? null : [Category, .. OtherCategories ?? []];
+
+    /// <summary>Returns the complete product as a message of history.</summary>
+    public ProductChanged ToMessage(DateTimeOffset now, MoneyConverter money) => ToMessage(
+        new ProductChanged
+        {
+            EventId = EventId, ProductId = ProductId, Version = Version, Name = Name, ChangedAt = ChangedAt,
+            ReceivedAt = now, Backfill = true, PartitionKey = ProductId,
+        },
+        money);
 
     /// <summary>Returns the complete product as the message of the event <paramref name="sent"/>.</summary>
     public ProductChanged ToMessage(ProductChanged sent, MoneyConverter money)

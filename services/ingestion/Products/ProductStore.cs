@@ -16,7 +16,8 @@ internal static class ProductStore
     private const string Columns = """
         version, event_id, name, names, type, group_id, group_name, options, brand, category, other_categories,
         description, image_url, url, price_minor, price_currency, cost_minor, cost_currency, stock, stock_told_at,
-        stock_reports, active, available_from, available_until, attributes, components, changed_at, field_times
+        stock_reports, active, available_from, available_until, attributes, components, changed_at, field_times,
+        is_undone, aliases
         """;
 
     private const string Upsert = $"""
@@ -24,7 +25,9 @@ internal static class ProductStore
         select product_id, {Columns} from jsonb_populate_recordset(null::products, @rows::jsonb)
         on conflict (product_id) do update
         set ({Columns}) = (select {Columns} from (select excluded.*) as sent),
-            index_position = case when (p.group_id, p.type) is distinct from (excluded.group_id, excluded.type)
+            index_position = case
+                when (p.group_id, p.type, p.aliases)
+                    is distinct from (excluded.group_id, excluded.type, excluded.aliases)
                 then excluded.index_position else p.index_position end
         """;
 
@@ -48,7 +51,9 @@ internal static class ProductStore
             return written;
         }
 
-        var products = await LockAsync(connection, changes.Select(change => change.Sent), cancellation);
+        var ids = changes.Select(change => change.Sent)
+            .SelectMany(sent => (sent.Components ?? []).Select(part => part.ProductId).Append(sent.ProductId));
+        var products = await LockAsync(connection, ids, cancellation);
         var modified = new HashSet<string>();
         foreach (var (index, sent, update) in changes)
         {
@@ -78,15 +83,21 @@ internal static class ProductStore
             }
         }
 
-        var rows = JsonSerializer.Serialize(modified.Select(id => products[id]), ProductRow.Json);
-        await connection.ExecuteAsync(Upsert, new { rows }, cancellation);
+        await SaveAsync(connection, modified.Select(id => products[id]), cancellation);
         return written;
+    }
+
+    public static Task SaveAsync(
+        NpgsqlConnection connection, IEnumerable<ProductRow> products, CancellationToken cancellation)
+    {
+        var rows = JsonSerializer.Serialize(products, ProductRow.Json);
+        return connection.ExecuteAsync(Upsert, new { rows }, cancellation);
     }
 
     // Reads the products and everything that they contain. The lock covers the whole catalogue, because row locks
     // protect neither a new product nor two bundles that are put into each other.
-    private static async Task<Dictionary<string, ProductRow>> LockAsync(
-        NpgsqlConnection connection, IEnumerable<ProductChanged> sent, CancellationToken cancellation)
+    public static async Task<Dictionary<string, ProductRow>> LockAsync(
+        NpgsqlConnection connection, IEnumerable<string> ids, CancellationToken cancellation)
     {
         const string Lock = "select pg_advisory_xact_lock('products'::regclass::oid::bigint)";
         const string Sql = $"""
@@ -100,7 +111,6 @@ internal static class ProductStore
             """;
 
         await connection.ExecuteAsync(Lock, null, cancellation);
-        var ids = sent.SelectMany(p => (p.Components ?? []).Select(part => part.ProductId).Append(p.ProductId));
         var rows = await connection.QueryAsync<(string, DateTime?, DateTime?)>(
             Sql, new { ids = ids.ToArray() }, cancellation);
         return rows.Select(ProductRow.Parse).ToDictionary(row => row.ProductId);

@@ -8,6 +8,8 @@ namespace Ecom.Ingestion.Products;
 /// <summary>Determines which fields a request changes, and reports those that a product does not have.</summary>
 internal static class ProductUpdates
 {
+    public const int MaxAliases = 50;
+
     private const int MaxUnknownFields = 50;
 
     // The fields that identify the product or describe the update without changing the product.
@@ -18,7 +20,7 @@ internal static class ProductUpdates
     [
         "name", "names", "type", "group", "group_name", "options", "brand", "category", "description", "image_url",
         "url", "price", "cost", "stock", "location", "stock_by_location", "active", "available_from",
-        "available_until", "attributes", "components",
+        "available_until", "attributes", "components", "aliases",
     ];
 
     private static readonly FrozenDictionary<string, string> _bySpelling = _metadata.Concat(_content)
@@ -68,11 +70,24 @@ internal static class ProductUpdates
         string[] byKey = fields.Flag("merge_attributes") is true ? ["names", "attributes", "options"] : ["names"];
         return new ProductUpdate(isPartial, valid, locations)
         {
+            Aliases = ReadAliases(fields.Lenient),
             IsOrdered = isMerge && !fields.IsMissing("changed_at"),
             MergedByKey = byKey.Where(name => isPartial && fields.IsObject(name)).ToDictionary(
                 name => name,
                 name => fields.Object(name).Names(withNulls: true).Except(fields.Object(name).Names()).ToArray()),
         };
+    }
+
+    private static string[] ReadAliases(Fields fields)
+    {
+        var sent = fields.Array("aliases")?.EnumerateArray().Select(id => CleanText.Clean(Fields.ToText(id))) ?? [];
+        string[] valid = [.. sent.OfType<string>().Where(id => id.Length <= CleanText.MaxIdLength).Take(MaxAliases)];
+        if (valid.Length < sent.Count())
+        {
+            fields.Fail(Reasons.OutOfRange, "aliases", $"up to {MaxAliases} ids of {CleanText.MaxIdLength} characters");
+        }
+
+        return valid;
     }
 
     private static Dictionary<string, int?> ReadLocations(Fields fields)

@@ -40,7 +40,7 @@ internal static class DataClasses
                 Setting = "Ingestion:KeepUploadsHours",
             });
         builder.AddRetention<IngestionOptions>(options =>
-            new DataClass("rejected-rows", "Rejected rows of imports")
+            new DataClass("rejected-rows", "Rejected rows of imports, and what undoing them needs")
             {
                 Days = options.KeepImportsDays,
                 Setting = "Ingestion:KeepImportsDays",

@@ -17,10 +17,6 @@ internal sealed class InactiveCustomerStore(
     ReinstatementStore reinstatements,
     IServiceProvider services)
 {
-    /// <summary>Deletes the rows of a <see cref="PersonScope"/>.</summary>
-    public const string Erase =
-        "delete from customer_activity where customer_id = any(@Ids || @Exclusive) and not is_expiring";
-
     private const int MaxPending = 500;
     private const int MaxFailures = 20;
 

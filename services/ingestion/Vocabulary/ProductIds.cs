@@ -15,12 +15,18 @@ internal static class ProductIds
 
     /// <summary>Like <see cref="Find"/>, for events in which <c>id</c> can mean something else.</summary>
     public static string? FindNamed(Fields fields, ProductIndex? catalogue) =>
-        fields.Id("product_id") is not { } id ? fields.Id("sku")
-        : catalogue is not null && Fields.ToText(fields.Value("sku")) is { Length: <= CleanText.MaxIdLength } sku
-            && !Placeholders.Contains(sku) ? catalogue.Choose(id, sku)
-        : id;
+        FindSent(fields, catalogue) is not { } id ? null
+        : Fields.ToText(fields.Value("variant_id")) is { } variant
+            && catalogue?.FindByAlias(ProductIndex.GetVariantAlias(variant)) is { } known ? known
+        : catalogue?.FindByAlias(id) ?? id;
 
     /// <summary>Returns the id, or records an error if it is missing.</summary>
     public static string Read(Fields fields, ProductIndex? catalogue) => Find(fields, catalogue) ?? fields.RequiredId(
         fields.IsMissing("product_id") && !fields.IsMissing("sku") ? "sku" : "product_id", Reasons.ProductIdMissing);
+
+    private static string? FindSent(Fields fields, ProductIndex? catalogue) =>
+        fields.Id("product_id") is not { } id ? fields.Id("sku")
+        : catalogue is not null && Fields.ToText(fields.Value("sku")) is { Length: <= CleanText.MaxIdLength } sku
+            && !Placeholders.Contains(sku) ? catalogue.Choose(id, sku)
+        : id;
 }

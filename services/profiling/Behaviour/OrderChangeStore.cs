@@ -1,4 +1,5 @@
 using Ecom.Contracts.Orders;
+using Ecom.Ledger;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
@@ -16,11 +17,13 @@ internal static class OrderChangeStore
         ), old_cancellations as (
             delete from cancelled_orders where order_id = any(@Complete)
         ), old_refunds as (
-            delete from refunds where order_id = any(@Ids) returning order_id, customer_id, anonymous_id
+            delete from refunds where order_id = any(@Ids) or (order_id is null and refund_id = any(@Notes))
+            returning order_id, customer_id, anonymous_id
         )
         insert into changed_customers (customer_id, live, visit, imported_at)
-        select distinct owner, order_id = any(@Live), false, case when order_id <> all(@Live) then now() end
+        select distinct owner, live, false, case when not live then now() end
         from (table old_orders union all table old_refunds) as gone
+        cross join lateral (select (order_id = any(@Live)) is true) as l (live)
         cross join lateral (
             select gone.customer_id
             union all select customer_id from customer_browsers where anonymous_id = gone.anonymous_id) as o (owner)
@@ -46,7 +49,9 @@ internal static class OrderChangeStore
                 new
                 {
                     Ids = changes.Select(one => one.OrderId).ToArray(),
-                    Complete = changes.Where(one => one.Current.Order is not null).Select(one => one.OrderId).ToArray(),
+                    Complete = changes.Where(one => one.Current.Order is not null || one.Removed)
+                        .Select(one => one.OrderId).ToArray(),
+                    Notes = changes.SelectMany(one => one.Previous.Refunds, (_, refund) => refund.RefundId).ToArray(),
                     Live = changes.Where(one => !one.Backfill).Select(one => one.OrderId).ToArray(),
                 },
                 cancellation);
@@ -83,7 +88,7 @@ internal static class OrderChangeStore
         OrderPlaced placed => placed.OrderId,
         OrderChanged changed => changed.OrderId,
         OrderCancelled cancelled => cancelled.OrderId,
-        OrderRefunded refunded => refunded.OrderId,
+        OrderRefunded refunded => refunded.GetChangeId(),
         _ => null,
     };
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Ecom.Contracts.Orders;
 
 /// <summary>Corrects what earlier messages said about an order. Published by ingestion.</summary>
@@ -22,6 +24,10 @@ public sealed record OrderChanged
 
     /// <summary>The new state. An unchanged part keeps its event id, and a changed part has a new one.</summary>
     public required OrderState Current { get; init; }
+
+    /// <summary>True if the order no longer exists, because its import was undone; otherwise absent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Removed { get; init; }
 
     /// <summary>When ingestion received the change, UTC.</summary>
     public required DateTimeOffset ReceivedAt { get; init; }

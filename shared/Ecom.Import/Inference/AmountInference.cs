@@ -73,14 +73,15 @@ internal static class AmountInference
     /// <summary>
     /// Returns whether one formula, rather than another, gives each product a steady price; null if that is unclear.
     /// </summary>
-    public static bool? IsSteadier(MappingDraft draft, Func<int, double?> one, Func<int, double?> other)
+    public static bool? IsSteadier(
+        MappingDraft draft, Func<int, double?> one, Func<int, double?> other, int minEvidence = MinEvidence)
     {
         // Only pairs of rows in which the formulas change differently can tell them apart.
         var changes = draft.Sample.GroupRows(draft.Product).SelectMany(rows => rows.Zip(rows.Skip(1)))
             .Select(pair => (One: one(pair.First) / one(pair.Second), Other: other(pair.First) / other(pair.Second)))
             .Where(change => double.IsNormal(change.One / change.Other ?? 0) && !IsSteady(change.One / change.Other))
             .ToArray();
-        var needed = Math.Max(MinEvidence, (changes.Length / 2) + 1);
+        var needed = Math.Max(minEvidence, (changes.Length / 2) + 1);
         return changes.Count(change => IsSteady(change.One)) >= needed ? true
             : changes.Count(change => IsSteady(change.Other)) >= needed ? false : null;
 
@@ -110,14 +111,15 @@ internal static class AmountInference
             || !column.Terms.Overlaps(["id", "discount", "other", "entity", "tax", "shipping", "rating"]))).ToArray();
         var numbers = totals.Union(unknown).Take(MaxCandidates).ToArray();
         var (count, price) = (
-            from pieces in draft[Targets.Quantity] is { } known ? [known] : numbers.Where(one => one.IsInteger)
+            from pieces in draft[Targets.Quantity] is { } known ? [known] :
+                numbers.Where(one => one.IsInteger && one.Numbers.Sum() >= one.Filled.Length)
             from each in draft[Targets.Price] is { } known ? [known] : numbers
             where each != pieces && numbers.Except([each, pieces])
                 .Any(total => Agrees(total, row => pieces.Numbers[row] * each.Numbers[row]))
             orderby pieces.Numbers.Average()
             select (pieces, each)).FirstOrDefault();
         count ??= draft.Find(Targets.Quantity, isLoose: true) ?? (draft.Lacks(Targets.Price) ? unknown : numbers)
-            .Where(one => one.IsInteger && one.Numbers.Average() is >= 1 and < 100).MinBy(one => one.Numbers.Average());
+            .Where(one => one.MayBeCount).MinBy(one => one.Numbers.Average());
         if (draft.Lacks(Targets.Quantity) && count is not null)
         {
             draft.AskColumn(Targets.Quantity, count, hint: "Without one, each row is one piece.");
@@ -166,7 +168,8 @@ internal static class AmountInference
 
     private static void AskForAmount(MappingDraft draft, SampledColumn? suggested, SampledColumn? price)
     {
-        var columns = draft.Unused.Append(draft[Targets.Price]).OfType<SampledColumn>().Where(one => one.IsNumber)
+        var columns = draft.Unused.Append(draft[Targets.Price]).OfType<SampledColumn>()
+            .Where(one => one.IsNumber && (one.Suits(Targets.Price) || one == suggested || IsAmountAnswered(draft)))
             .OrderBy(one => one != suggested).ToArray();
         var answer = draft.Ask(AmountQuestion, "Which column says what the customer paid for the goods?",
             suggested?.Name,
@@ -192,6 +195,7 @@ internal static class AmountInference
                 before, row => paid.Numbers[row] + refunded.Numbers[row], row => refunded.Numbers[row] > 0)))
         {
             draft.Set("refunded", null);
+            draft.Explained.Add(refunded);
             draft.Notes.Add($"{refunded.Name} is already taken off {paid.Name}.");
         }
     }
@@ -215,8 +219,8 @@ internal static class AmountInference
         }
     }
 
-    private static bool? IsPerUnit(MappingDraft draft, SampledColumn column) =>
-        IsSteadier(draft, row => column.Numbers[row], row => column.Numbers[row] / GetQuantity(draft, row));
+    public static bool? IsPerUnit(MappingDraft draft, SampledColumn column, int evidence = MinEvidence) =>
+        IsSteadier(draft, row => column.Numbers[row], row => column.Numbers[row] / GetQuantity(draft, row), evidence);
 
     private static void CheckPerUnit(MappingDraft draft)
     {
@@ -263,14 +267,10 @@ internal static class AmountInference
 
         var charges =
             draft.Sample.Columns.Where(one => one.Terms.Overlaps(["tax", "shipping"]) && one.IsNumber).ToArray();
-        if (totals is [var best, ..] && !reduced.Append(Gross).Any(one => Agrees(best, one)
+        if (draft.Recognised is null && totals is [var best, ..] && !reduced.Append(Gross).Any(one => Agrees(best, one)
             || Agrees(best, row => one(row) + charges.Sum(charge => charge.Numbers[row]))))
         {
-            draft.Notes.Add($"{best.Name} differs from {price.Name} times the quantity.");
-            if (draft.Recognised is null)
-            {
-                AskForAmount(draft, best, price);
-            }
+            AskForAmount(draft, best, price);
         }
 
         return false;

@@ -87,17 +87,9 @@ internal static class ColumnInference
         }
     }
 
-    /// <summary>Points out a column of customers that a preset does not read.</summary>
-    public static void ReportUnreadCustomer(MappingDraft draft)
-    {
-        if (draft.Recognised is not null && draft.Lacks(Targets.Customer, Targets.Email, Targets.CustomerKey)
-            && (FindPerson(draft) ?? FindIds(draft).FirstOrDefault(one => one.IsUnknown && one.Terms.Contains("id")))
-                is { } person)
-        {
-            draft.Notes.Add($"The orders have no customer. If {person.Name} identifies one, choose it as the customer "
-                + "id (the answer column.customer).");
-        }
-    }
+    /// <summary>Returns an unread column that may identify the buyers.</summary>
+    public static SampledColumn? FindCustomer(MappingDraft draft) =>
+        FindPerson(draft) ?? FindIds(draft).FirstOrDefault(one => one.IsUnknown && one.Terms.Contains("id"));
 
     // Ids in files that a preset recognises stay as they are, because earlier imports have stored them.
     private static string GetFields(MappingDraft draft) => draft.Kind switch
@@ -185,7 +177,7 @@ internal static class ColumnInference
         if (parts.All(part => part.Product is null) && (parts.Count == 1 || draft[Targets.Time] is null))
         {
             AskIfLikely(draft, Targets.Product, product ?? draft["category"] ?? (draft.Lacks(Targets.Quantity) ? null
-                : FindIds(draft).FirstOrDefault()));
+                : FindIds(draft).FirstOrDefault(column => MayBeProduct(draft, column))));
         }
     }
 
@@ -209,6 +201,11 @@ internal static class ColumnInference
     private static SampledColumn? FindRelated(MappingDraft draft, string term) => draft.Unused.FirstOrDefault(
         column => column.Terms.Contains(term) && column.Terms.Overlaps(["id", "name"])
             && !column.Terms.Overlaps(["other", "type", "status", "category"]));
+
+    // A postcode is the same in all rows of an order, and a product is not.
+    private static bool MayBeProduct(MappingDraft draft, SampledColumn column) =>
+        draft.Sample.GroupRows(draft[Targets.Order]) is var orders
+        && (orders is [] || orders.Any(rows => rows.DistinctBy(row => column.Values[row]).Count() > 1));
 
     private static bool HasOneTimeEach(MappingDraft draft, SampledColumn column) =>
         draft[Targets.Time] is not { } time || (draft.Sample.GroupRows(column) is var groups

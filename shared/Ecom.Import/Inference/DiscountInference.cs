@@ -25,6 +25,7 @@ internal static class DiscountInference
     public static void MarkIncluded(MappingDraft draft, SampledColumn discount, SampledColumn? amount)
     {
         Array.ForEach(_targets, target => draft.Set(target, null));
+        draft.Explained.Add(discount);
         draft.Notes.Add($"{discount.Name} is already taken off {amount?.Name ?? "the prices"}.");
     }
 

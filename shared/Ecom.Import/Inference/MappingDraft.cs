@@ -31,6 +31,9 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
 
     public List<string> Notes { get; } = [];
 
+    /// <summary>The unread columns whose amounts are already part of another column.</summary>
+    public HashSet<SampledColumn> Explained { get; } = [];
+
     /// <summary>The columns that no field reads.</summary>
     public IEnumerable<SampledColumn> Unused => sample.Columns.Except(Used.SelectMany(one => one.Parts.Append(one)));
 
@@ -65,7 +68,7 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     /// <summary>Assigns the columns that the user has chosen. Inference does not change them.</summary>
     public void ApplyAnswers()
     {
-        foreach (var target in questions.FindIds(Name, MappingProposal.GetQuestionId("")))
+        foreach (var target in FindAnswerIds(MappingProposal.GetQuestionId("")))
         {
             if (!Targets.IsKnown(target))
             {
@@ -81,6 +84,20 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
             }
         }
     }
+
+    /// <summary>Returns the fields that read a column first.</summary>
+    public string[] GetFields(SampledColumn column) =>
+        [.. _assigned.Keys.Where(target => _assigned[target].FirstOrDefault(one => one.Filled is not []) == column)];
+
+    /// <summary>Assigns a column to a field, or removes the field, even if an earlier answer chose otherwise.</summary>
+    public void Replace(string target, SampledColumn? column)
+    {
+        _answered.Remove(target);
+        Set(target, column);
+    }
+
+    /// <summary>Returns what follows a prefix in the ids of the answers about this table.</summary>
+    public string[] FindAnswerIds(string prefix) => questions.FindIds(Name, prefix);
 
     public bool IsAnswered(string target) => _answered.Contains(target);
 
@@ -173,8 +190,8 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     {
         var id = MappingProposal.GetQuestionId(target);
         var fitting = Unused.Append(this[target]).Append(suggested).OfType<SampledColumn>()
-            .Where(column => column.Fits(target)).ToArray();
-        var columns = fitting.Length > 0 && FindAnswer(id) is null ? fitting
+            .Where(column => column == suggested ? column.Fits(target) : column.Suits(target)).ToArray();
+        var columns = (fitting.Length > 0 || isOptional) && FindAnswer(id) is null ? fitting
             : [.. sample.Columns, .. FindJoined(FindAnswer(id))];
         var choices = columns.OrderBy(column => column != suggested).Select(one => (one.Name, Describe(one)));
         var answer = Ask(id, $"Which column holds the {FieldLabels.Get(target).ToLowerInvariant()}? {hint}".TrimEnd(),

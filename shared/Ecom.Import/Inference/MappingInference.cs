@@ -6,8 +6,6 @@ namespace Ecom.Import.Inference;
 /// <summary>Finds a mapping for each table of an import: a known one, or one inferred from names and values.</summary>
 internal sealed class MappingInference
 {
-    private const int ExampleRows = 20;
-
     // Different tables often share a header as short as "id,name".
     private const int MaxShortHeader = 3;
 
@@ -20,6 +18,11 @@ internal sealed class MappingInference
     public MappingInference(
         IReadOnlyList<IReadOnlyList<Table>> files, IReadOnlyList<Mapping> userMappings, Questions questions)
     {
+        foreach (var file in files.Where(file => file.Count == 1))
+        {
+            RequireColumns(file[0]);
+        }
+
         var byFile =
             files.Select(file => file.Select(table => Add(table, userMappings, questions)).ToArray()).ToArray();
         foreach (var draft in _drafts)
@@ -46,6 +49,8 @@ internal sealed class MappingInference
         }
     }
 
+    public IReadOnlyList<MappingDraft> Drafts => _drafts;
+
     /// <summary>One proposal for each layout. Tables with the same header share that of the first.</summary>
     public IReadOnlyList<MappingProposal> Proposals => [.. _drafts.Select(draft => draft.ToProposal())];
 
@@ -61,6 +66,7 @@ internal sealed class MappingInference
                 + "payments or behaviour. If there is, say which with an answer such as holds=orders.")
             : [.. read.Select((one, number) => new MappedTable(one.Table, one.Draft.Mapping, one.HeaderRow, number)
             {
+                LastSampledLine = one.Table == one.Draft.Sample.Table ? one.Draft.Sample.Lines.LastOrDefault() : 0,
                 Notes =
                 [
                     .. one.Table == one.Draft.Sample.Table ? one.Draft.Notes.Distinct() : [],
@@ -83,7 +89,7 @@ internal sealed class MappingInference
         if (draft is null)
         {
             var isFixed = found?.Mapping is { } mapping && (!mapping.IsCommon || userMappings.Contains(mapping));
-            draft = new MappingDraft(isFixed ? new(table, row, ExampleRows) : new TableSample(table, row), questions);
+            draft = new MappingDraft(new TableSample(table, row), questions);
             _drafts.Add(draft);
             if (found is not null)
             {
@@ -97,6 +103,19 @@ internal sealed class MappingInference
 
         _tables.Add((table, row, draft));
         return draft;
+    }
+
+    // A spreadsheet that expects another separator opens each row as one cell, and saves it in quotes.
+    private static void RequireColumns(Table table)
+    {
+        var rows = table.Head.Select(row => Array.FindAll(row, cell => cell.Length > 0)).Where(row => row is not []);
+        var joined = rows.Count(row => row is [var only] && ",;\t".Any(sign => only.Count(sign) >= MaxShortHeader));
+        if (joined * 2 > rows.Count())
+        {
+            throw new SetupException($"{table.Name}: each row is in one cell. A spreadsheet does this when it opens "
+                + "and saves a file with another separator than it expects. Import the original export, or split the "
+                + "cells with Data > Text to Columns.");
+        }
     }
 
     // A misspelt column must not silently replace the user's mapping with an inferred one.
@@ -144,7 +163,6 @@ internal sealed class MappingInference
             AmountInference.AddShipping(draft, parts);
             WordInference.ResolveStatuses(draft);
             UnreadColumns.AskForUnpaid(draft, parts);
-            ColumnInference.ReportUnreadCustomer(draft);
         }
         else if (draft is { IsFixed: false, Kind: RecordKind.Events })
         {
@@ -155,6 +173,7 @@ internal sealed class MappingInference
             StockInference.Resolve(draft);
         }
 
+        ColumnRoles.Apply(draft);
         if (ReferenceEquals(draft.Mapping, draft.Recognised))
         {
             return;

@@ -12,6 +12,10 @@ internal sealed class SampledColumn
     private const int MaxExampleLength = 40;
     private const int MaxTested = 200;
     private const int MinPhoneDigits = 6;
+    private const int MaxStates = 30;
+
+    private static readonly string[] _notIds =
+        NameTerms.SplitWords("price amount total tax discount quantity status currency country region city other");
 
     public SampledColumn(int index, string name, string?[] values)
     {
@@ -48,9 +52,19 @@ internal sealed class SampledColumn
 
     public bool IsUnique => Filled.Length > 0 && Distinct.Count >= Values.Length * UniqueShare;
 
-    public bool IsNumber => Filled.Length > 0 && Numbers.Count(one => one is not null) >= Filled.Length * MinShare;
+    public bool IsNumber => Filled.Any(value => value.AsSpan().ContainsAnyInRange('0', '9'))
+        && Numbers.Count(one => one is not null) >= Filled.Length * MinShare;
 
     public bool IsInteger => IsNumber && Numbers.Count(one => one % 1 == 0) >= Filled.Length * UniqueShare;
+
+    /// <summary>Whether the values are small whole numbers, and the name is not that of something else.</summary>
+    public bool MayBeCount => IsInteger && Numbers.Average() is >= 1 and < 100
+        && Numbers.Count(one => one > 0) >= Values.Length * MinShare
+        && (Terms.Contains("quantity") || !Terms.Overlaps(["customer", "paid", "price", "discount", "tax", "fee"]));
+
+    /// <summary>Whether the name is that of an id, a time, a place or a contact, which is never an amount.</summary>
+    public bool IsLabel => !Terms.Overlaps(["price", "amount", "total", "subtotal", "discount"])
+        && Terms.Overlaps(["id", "sku", "phone", "date", "time", "created", "status", "type", "flag"]);
 
     public bool IsFlag => Mostly(value => RecordValues.ParseFlag(value) is not null);
 
@@ -95,6 +109,18 @@ internal sealed class SampledColumn
 
     public bool Mostly(Func<string, bool> test) =>
         Filled.Length > 0 && Filled.Take(MaxTested).Count(test) >= Math.Min(Filled.Length, MaxTested) * MinShare;
+
+    /// <summary>Returns whether the column is worth offering for a field.</summary>
+    public bool Suits(string target) => Filled.Length > 0 && Fits(target) && target switch
+    {
+        Targets.Quantity =>
+            Terms.Contains("quantity") || MayBeCount || (IsUnknown && Numbers.All(one => one is not (0 or > 1e4))),
+        Targets.Order or Targets.Product or Targets.Customer or Targets.Visitor => Terms.Contains("id")
+            || ((IsNumber ? IsInteger : !IsTime && !IsClock && !IsFlag) && !Terms.Overlaps(_notIds)),
+        Targets.Status => Distinct.Count <= MaxStates && !IsTime && (IsInteger || !IsNumber),
+        _ when Targets.IsMoney(target) => !IsLabel && Numbers.Any(one => one is not (null or 0)),
+        _ => true,
+    };
 
     /// <summary>Returns whether the values are of the type that a field needs.</summary>
     public bool Fits(string target) => target switch

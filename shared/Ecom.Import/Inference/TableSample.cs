@@ -11,13 +11,15 @@ internal sealed class TableSample
     private const int MaxColumns = 1000;
     private const int MaxValueLength = 120;
 
-    public TableSample(Table table, int headerRow, int maxRows = MaxRows)
+    public TableSample(Table table, int headerRow)
     {
         (Table, HeaderRow, Header) = (table, headerRow, TableHeader.GetNames(table, headerRow));
         var width = Math.Min(Header.Length, MaxColumns);
-        var limit = Math.Min(maxRows, MaxCells / Math.Max(1, width));
+        var limit = Math.Min(MaxRows, MaxCells / Math.Max(1, width));
         var rows = ReadRows((table, headerRow)).Take(limit)
-            .Select(row => Enumerable.Range(0, width).Select(column => GetCell(row, column)).ToArray()).ToArray();
+            .Select(row => (row.Line, Cells: Enumerable.Range(0, width).Select(at => GetCell(row, at)).ToArray()))
+            .ToArray();
+        Lines = Array.ConvertAll(rows, row => row.Line);
         (RowCount, IsComplete) = (rows.Length, rows.Length < limit);
         var names = new HashSet<string> { "" };
         Columns =
@@ -29,7 +31,7 @@ internal sealed class TableSample
                select new SampledColumn(
                    column.Index,
                    isUsable ? column.Item : TableHeader.GetNumberedName(column.Index),
-                   Array.ConvertAll(rows, row => row[column.Index])),
+                   Array.ConvertAll(rows, row => row.Cells[column.Index])),
         ];
     }
 
@@ -40,6 +42,9 @@ internal sealed class TableSample
     public string[] Header { get; }
 
     public IReadOnlyList<SampledColumn> Columns { get; }
+
+    /// <summary>The line of each row in its file.</summary>
+    public int[] Lines { get; }
 
     public int RowCount { get; }
 

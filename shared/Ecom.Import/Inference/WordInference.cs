@@ -50,6 +50,26 @@ internal static class WordInference
 
     public static bool IsStatus(string? meaning) => meaning is OrderState.Sale or OrderState.None or OrderState.Refund;
 
+    /// <summary>Returns the state that a word of any column suggests, or null.</summary>
+    public static string? FindState(string word)
+    {
+        var known = word.Equals(OrderState.None, StringComparison.OrdinalIgnoreCase) ? null : _statuses.Translate(word);
+        var isDenied = word == NoAfterSales || word.Split(' ', '_')[0].ToLowerInvariant() is "no" or "not";
+        var terms = isDenied ? [] : NameTerms.Parse(word);
+        return IsStatus(known) ? known
+            : terms.Contains(Targets.Cancelled) ? OrderState.None
+            : terms.Contains(OrderState.Refund) ? OrderState.Refund
+            : null;
+    }
+
+    /// <summary>Reads a column as the status, and asks about its unknown words.</summary>
+    public static void SetStatus(MappingDraft draft, SampledColumn column)
+    {
+        draft.Set(Targets.Status, column);
+        var words = FieldWords.Create(draft.Mapping, Targets.Status)!;
+        AskStatuses(draft, Targets.Status, ReadWords(draft, column).Where(word => !IsStatus(words.Translate(word))));
+    }
+
     public static void ResolveEvents(MappingDraft draft)
     {
         (string, string)[] choices = [.. _events.Select(one => (one.Meaning, one.Label))];
@@ -91,11 +111,6 @@ internal static class WordInference
         if (draft.Recognised is null)
         {
             FindStatusColumns(draft);
-        }
-        else if (draft.Lacks(Targets.Status) && FindLikelyStatus(draft) is { } unread)
-        {
-            draft.Notes.Add($"{unread.Name} is not read, but seems to mark orders that are no sales. If it does, "
-                + "choose it as the status (the answer column.status).");
         }
 
         var target = draft[Targets.Status] is null ? Targets.PaymentStatus : Targets.Status;
@@ -166,7 +181,7 @@ internal static class WordInference
         }
     }
 
-    private static string[] ReadWords(MappingDraft draft, SampledColumn column) =>
+    public static string[] ReadWords(MappingDraft draft, SampledColumn column) =>
         [.. draft.Sample.ReadAll(column).Distinct(StringComparer.OrdinalIgnoreCase).Take(MaxWords)];
 
     private static string? FindEvent(string word) => _meanings.GetValueOrDefault(ColumnName.Normalise(word));

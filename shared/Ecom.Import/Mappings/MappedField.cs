@@ -124,14 +124,17 @@ public sealed class MappedField
         {
             // The date may already include the time that the adjacent column holds.
             var isClock = IsTime && row[column].Contains(':');
-            if (!row[column].IsEmpty && !(isClock && hasClock))
+            if (!(IsMoney ? CellValues.IsMissing(row[column]) : row[column].IsEmpty) && !(isClock && hasClock))
             {
                 hasClock |= isClock;
                 parts.Add(row[column].ToString());
             }
         }
 
-        return string.Join(' ', parts);
+        // A column may also hold the currency of the amount beside it.
+        var isSum = (IsMoney || Target is OptionalFields.Tax or "includedLineTax")
+            && parts.TrueForAll(part => part.Any(char.IsDigit));
+        return string.Join(isSum ? Columns.Join : " ", parts);
     }
 
     private static Regex? CreateRegex(IReadOnlyDictionary<string, string> expressions, string target) =>

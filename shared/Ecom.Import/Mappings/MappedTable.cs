@@ -108,6 +108,9 @@ public sealed class MappedTable
     /// <summary>Sentences for the summary about what was inferred from the table.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>The last line whose cells the proof compares with the reading; 0 if there is none.</summary>
+    internal int LastSampledLine { get; init; }
+
     /// <summary>Whether identical rows of an order count.</summary>
     public RepeatedRows RepeatedRows { get; set; }
 
@@ -270,7 +273,7 @@ public sealed class MappedTable
 
             if (field.IsNumber)
             {
-                Formats.ObserveNumber(value);
+                Formats.ObserveNumber(value.IndexOf(Columns.Join) is > 0 and var end ? value[..end] : value);
                 unit ??= field.IsMoney ? FindUnit(value) : null;
             }
             else if (field.IsTime || field.Target == "birthday")

@@ -59,7 +59,7 @@ public static class OptionalFields
     /// <summary>Writes affiliation, tax and shipping into the open properties of an order.</summary>
     public static void WriteOrder(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<Record> rows, decimal? tax)
     {
-        var shipping = order.Shipping is null ? ReadAmount(rows, Shipping) : null;
+        var shipping = order.Shipping is null ? ReadShipping(rows) : null;
         EventJson.Write(to, "affiliation", rows.First(Affiliation));
         EventJson.Write(to, "tax", tax);
         EventJson.Write(to, "shipping", shipping);
@@ -71,12 +71,15 @@ public static class OptionalFields
         }
     }
 
+    /// <summary>Reads the shipping that an order's total includes; null if the rows have none.</summary>
+    public static decimal? ReadShipping(IReadOnlyList<Record> rows) => ReadAmount(rows, Shipping);
+
     /// <summary>Reads the tax that an order's total includes; null if the rows have none.</summary>
     public static decimal? ReadTax(ShopOrder order, IReadOnlyList<Record> rows) =>
         ReadAmount(rows, Tax) ?? ReadLineTax(order);
 
     /// <summary>Reads a non-negative number; null if the row has none.</summary>
-    public static decimal? ReadNumber(Record row, string target, bool isCounted = true)
+    public static decimal? ReadNumber(Record row, string target)
     {
         if (row[target] is not { } text)
         {
@@ -85,18 +88,14 @@ public static class OptionalFields
 
         // A file with only integer prices does not reveal its decimal separator.
         var point = row.Table.DecimalSeparator;
-        if ((NumberText.TryRead(text, point, out var number)
+        if ((RecordValues.TryReadSum(text, point, out var number)
                 || NumberText.TryRead(text, point == '.' ? ',' : '.', out number))
             && number is >= 0 and <= int.MaxValue)
         {
             return number * row.Table.Mapping.Scale.GetValueOrDefault(target, 1);
         }
 
-        if (isCounted)
-        {
-            row.Table.Ignore(target);
-        }
-
+        row.Ignore(target);
         return null;
     }
 

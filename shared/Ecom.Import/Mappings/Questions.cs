@@ -83,7 +83,8 @@ public sealed class Questions(IReadOnlyDictionary<string, string> answers, Func<
         }
     }
 
-    private static string Describe(FormatPrompt question)
+    /// <summary>Returns a question with its choices and the option that answers it.</summary>
+    public static string Describe(FormatPrompt question)
     {
         if (question.Option != FormatPrompt.AnswerOption)
         {
@@ -91,7 +92,8 @@ public sealed class Questions(IReadOnlyDictionary<string, string> answers, Func<
         }
 
         // The user pastes this into a shell, and it contains text from the file.
-        var answer = $"{question.Id}={question.Suggested ?? "CHOICE"}".Replace("'", @"'\''", StringComparison.Ordinal);
+        var answer = $"{question.Id}={question.Suggested ?? (question.Choices is [var only] ? only : "CHOICE")}"
+            .Replace("'", @"'\''", StringComparison.Ordinal);
         var choices = question.Choices.Select(choice => question.Labels.GetValueOrDefault(choice, choice) is var label
             && label.StartsWith(choice, StringComparison.Ordinal) ? label : $"{choice}: {label}");
         return $"{question.Text}\n    {string.Join("\n    ", choices)}\n  Say {question.Option} '{answer}'.";

@@ -8,6 +8,8 @@ namespace Ecom.Import.Mappings;
 /// <param name="values">The values by field; null where missing.</param>
 public sealed class Record(MappedTable table, int line, RecordKind kind, string key, string?[] values)
 {
+    private HashSet<string>? _ignored;
+
     public MappedTable Table => table;
 
     public int Line => line;
@@ -26,6 +28,15 @@ public sealed class Record(MappedTable table, int line, RecordKind kind, string 
 
     /// <summary>The translated value of a field; null if the field is unmapped or empty.</summary>
     public string? this[string target] => table.GetValue(target, values).Translated;
+
+    /// <summary>Counts an unreadable value once, however often it is read.</summary>
+    public void Ignore(string target)
+    {
+        if ((_ignored ??= []).Add(target))
+        {
+            table.Ignore(target);
+        }
+    }
 
     /// <summary>Returns the raw value of a field.</summary>
     public string? Raw(string target) => table.GetValue(target, values).Raw;

@@ -27,13 +27,30 @@ public static class RecordValues
             return null;
         }
 
-        if (NumberText.TryRead(text, row.Table.DecimalSeparator, out var number) && Math.Abs(number) < MaxNumber)
+        if (TryReadSum(text, row.Table.DecimalSeparator, out var number))
         {
             return row.Table.Mapping.Scale.TryGetValue(target, out var factor) ? number * factor : number;
         }
 
         errors.Add(row, $"{target} '{text}' is not a number");
         return null;
+    }
+
+    /// <summary>Parses a number, or the amounts of joined columns, such as "2.50 + 1.00".</summary>
+    public static bool TryReadSum(ReadOnlySpan<char> text, char point, out decimal sum)
+    {
+        sum = 0;
+        foreach (var part in text.Split(Columns.Join))
+        {
+            if (!NumberText.TryRead(text[part], point, out var number) || Math.Abs(number) >= MaxNumber)
+            {
+                return false;
+            }
+
+            sum += number;
+        }
+
+        return true;
     }
 
     /// <summary>Parses a time; null if it is missing or invalid.</summary>

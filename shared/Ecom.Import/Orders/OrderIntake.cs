@@ -41,7 +41,7 @@ public sealed class OrderIntake(
         else if (ListedReturns.AddTo(_reader.ReadAbsent(returns, errors), returns, errors) is var order
             && errors.Found.Count == 0)
         {
-            figures.Add(order, 0);
+            figures.Add(order, returns, 0);
             AddEvents(order, returns);
         }
     }
@@ -136,7 +136,7 @@ public sealed class OrderIntake(
             return;
         }
 
-        figures.Add(order, lines);
+        figures.Add(order, rows, lines);
         figures.IdenticalLines += lines - rows.Where(OrderReader.IsLine).Distinct(Record.SameContent).Count();
         figures.AssumedDiscounts += ReducedPrices.IsAssumed(rows, order) ? 1 : 0;
         catalogue.AddSale(order);

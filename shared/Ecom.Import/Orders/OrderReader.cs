@@ -25,7 +25,7 @@ public sealed class OrderReader(People people, Catalogue catalogue)
         var order = ReadOrder(rows, state, errors);
         // If the file has no line prices, a single line takes its amount from the order.
         return order is { HasPrices: false, Sold: [{ Amount: 0 } only], Goods: > 0 }
-            ? order with { Sold = [only with { Amount = order.Goods }] } : order;
+            ? order with { Sold = [only with { Amount = order.Goods + (order.Discount ?? 0) }] } : order;
     }
 
     /// <summary>Creates the empty order of returns whose sale is not in the import.</summary>
@@ -57,7 +57,8 @@ public sealed class OrderReader(People people, Catalogue catalogue)
         var beforeTax = paid - rows.Amount("tax", errors);
         var discount = Discounts.GetOrderDiscount(
             rows, sold, beforeTax == sold.Sum(line => line.Amount) ? beforeTax : paid, errors);
-        var listedRefunds = ShopRefund.Read(rows, errors);
+        var listedRefunds =
+            Array.ConvertAll(ShopRefund.Read(rows, errors), refund => refund.WithProducts(catalogue.IdsByVariant));
         return new ShopOrder
         {
             Id = first.Key,
@@ -84,8 +85,8 @@ public sealed class OrderReader(People people, Catalogue catalogue)
             Discount = sold.Any(line => line.Amount < 0)
                 ? (discount ?? 0) - sold.Sum(line => Math.Min(0, line.Amount))
                 : discount,
-            Shipping = rows.Amount("shipping", errors) ?? Sum(rows, "lineShipping", errors),
-            Tax = rows.Amount("tax", errors) ?? Sum(rows, "lineTax", errors),
+            Shipping = rows.Amount("shipping", errors) ?? Sum(rows, state, "lineShipping", errors),
+            Tax = rows.Amount("tax", errors) ?? Sum(rows, state, "lineTax", errors),
         };
     }
 
@@ -159,6 +160,6 @@ public sealed class OrderReader(People people, Catalogue catalogue)
         return earliest ?? default;
     }
 
-    private static decimal? Sum(IReadOnlyList<Record> rows, string target, RowErrors errors) =>
-        rows.Any(row => row[target] is not null) ? rows.Sum(row => row.Number(target, errors) ?? 0) : null;
+    private static decimal? Sum(IReadOnlyList<Record> rows, OrderState state, string target, RowErrors errors) =>
+        rows.With(target) is null ? null : rows.Sum(row => state.IsVoid(row) ? 0 : row.Number(target, errors) ?? 0);
 }

@@ -69,6 +69,10 @@ public sealed partial class OrderState
             || _cancelled.Contains(ColumnName.Normalise(FieldWords.TrimNumber(GetRawStatus(row)))));
     }
 
+    /// <summary>Returns whether a status means that an order will never become a sale.</summary>
+    public static bool IsFinal(string word) =>
+        ColumnName.Normalise(word) is var key && (_cancelled.Contains(key) || _failed.Contains(key));
+
     /// <summary>Returns whether the rows show an entire order as pending, on hold or failed at a known time.</summary>
     /// <remarks>The time of an export is an estimate, which suffices only for a status that is final.</remarks>
     public static bool AreUnpaid(IReadOnlyList<Record> rows) =>
@@ -80,8 +84,11 @@ public sealed partial class OrderState
 
     /// <summary>Returns whether a row is neither a sale nor a return, such as postage or a cancelled line.</summary>
     public bool IsIgnored(Record row) =>
-        row[Targets.Type] == None || StatedFacts.IsCharge(row) || (_isByLine && GetStatus(row) == None)
-        || (IsCancelled(row) && GetStatus(row) != Refund);
+        row[Targets.Type] == None || StatedFacts.IsCharge(row) || IsVoid(row);
+
+    /// <summary>Returns whether a line was cancelled or never paid.</summary>
+    public bool IsVoid(Record row) =>
+        (_isByLine && GetStatus(row) == None) || (IsCancelled(row) && GetStatus(row) != Refund);
 
     /// <summary>Returns whether a line was returned while other lines of its order were not.</summary>
     public bool IsReturned(Record row) => _isByLine && GetStatus(row) == Refund;

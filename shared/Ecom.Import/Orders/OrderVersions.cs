@@ -21,7 +21,8 @@ public static class OrderVersions
     /// <summary>Returns whether the rows have all lines of the order. Those of a filtered export do not.</summary>
     public static bool IsComplete(IReadOnlyList<Record> rows) =>
         rows[0].Table.Mapping.Holds == RecordKind.Orders && rows.First(Targets.Product) is not null
-        && (rows[0].Table.Export.ReplacesOrders || IsObject(rows[0]) || (HasBuyerColumn(rows) && AddsUp(rows)));
+        && (rows[0].Table.Export.ReplacesOrders || IsObject(rows[0])
+            || (rows.First(Targets.Product) != OrderEvents.UnnamedGoods && HasBuyerColumn(rows) && AddsUp(rows)));
 
     /// <summary>Returns the newest complete version of an order that several exports or objects describe.</summary>
     public static IReadOnlyList<Record> SelectNewest(IReadOnlyList<Record> rows)

@@ -31,6 +31,9 @@ public sealed record ShopRefund(string? Id, DateTimeOffset? Time, decimal Amount
     /// <summary>The part of the amount that was paid back as money; null if all of it was.</summary>
     public decimal? PaidBack { get; init; }
 
+    /// <summary>The system whose refunds add up with this one; null for the order's source.</summary>
+    public string? ReportedBy { get; init; }
+
     /// <summary>Whether it does not count, although an earlier report may have said so.</summary>
     public bool IsFailed { get; init; }
 
@@ -62,6 +65,16 @@ public sealed record ShopRefund(string? Id, DateTimeOffset? Time, decimal Amount
         }
     }
 
+    /// <summary>Gives the goods the product ids of their variants.</summary>
+    public ShopRefund WithProducts(IReadOnlyDictionary<string, string> idsByVariant) => this with
+    {
+        Lines =
+        [
+            .. Lines.OfType<RefundedLine>().Select(
+                line => line with { Product = idsByVariant.GetValueOrDefault(line.VariantId ?? "", line.Product) }),
+        ],
+    };
+
     /// <summary>Creates the event of the refund.</summary>
     public PreparedEvent ToEvent(
         EventJson json, string source, string orderId, string? currency, Actor actor, DateTimeOffset defaultTime)
@@ -75,7 +88,7 @@ public sealed record ShopRefund(string? Id, DateTimeOffset? Time, decimal Amount
         {
             to.WriteString("refund_id", $"{source}-{Id}");
             to.WriteString("order_id", orderId);
-            to.WriteString("reported_by", source);
+            to.WriteString("reported_by", ReportedBy ?? source);
             EventJson.Write(to, "currency", currency);
             to.WriteNumber("total", Amount);
             EventJson.Write(to, "tax", Tax);
@@ -100,6 +113,8 @@ public sealed record RefundedLine(string Product, decimal Quantity, decimal Pric
 
     /// <summary>The kind of a line that is not goods, such as a tip.</summary>
     public string? Kind { get; init; }
+
+    public string? VariantId { get; init; }
 
     public bool? Restocked { get; init; }
 

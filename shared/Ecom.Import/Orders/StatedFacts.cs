@@ -32,7 +32,7 @@ internal static class StatedFacts
         }
 
         EventJson.Write(to, "shipping_tax", Read(rows, "shippingTax"));
-        EventJson.Write(to, "gift_card_deducted", Read(rows, "giftCardDeducted"));
+        EventJson.Write(to, "gift_card_deducted", ReadDeductedGiftCards(rows));
         if (rows[0].Flag("listsAllRefunds") is true && order.RefundSource is null)
         {
             to.WriteString("reported_by", order.Source);
@@ -59,42 +59,39 @@ internal static class StatedFacts
             to.WriteString(Kind, GiftCard);
         }
 
-        if (row.Time("exchangeTime", new RowErrors()) is { } at)
+        if ((row.Time("addedTime", new RowErrors()) ?? row.Time("exchangeTime", new RowErrors())) is { } at)
         {
             to.WriteString("added_at", (at + shift).UtcDateTime);
-            to.WriteBoolean("estimated", true);
+            to.WriteBoolean("estimated", row["addedTime"] is null);
         }
     }
 
     /// <summary>Writes the tips, fees and shipping lines into the open array of products.</summary>
     public static void WriteCharges(Utf8JsonWriter to, IReadOnlyList<Record> rows)
     {
-        var ignored = new RowErrors();
-        foreach (var row in rows.Where(IsCharge))
+        foreach (var (kind, amount, tax) in ListCharges(rows))
         {
-            var amount = row.Number(Targets.LinePrice, ignored)
-                ?? (row.Number(Targets.Price, ignored) * (row.Number(Targets.Quantity, ignored) ?? 1));
-            Write(row[Kind]!, amount, GetTax(row));
-        }
-
-        Write("tip", Read(rows, "tip"), null);
-        Write("fee", Read(rows, "fee"), Read(rows, "feeTax"));
-
-        void Write(string kind, decimal? amount, decimal? tax)
-        {
-            if (amount > 0)
-            {
-                to.WriteStartObject();
-                to.WriteString(Kind, kind);
-                EventJson.Write(to, "price", amount);
-                EventJson.Write(to, "line_tax", tax);
-                to.WriteEndObject();
-            }
+            to.WriteStartObject();
+            to.WriteString(Kind, kind);
+            EventJson.Write(to, "price", amount);
+            EventJson.Write(to, "line_tax", tax);
+            to.WriteEndObject();
         }
     }
 
+    public static IEnumerable<(string Kind, decimal? Amount, decimal? Tax)> ListCharges(IReadOnlyList<Record> rows) =>
+        rows.Where(IsCharge).Select(row => (row[Kind]!, Amount: GetAmount(row), GetTax(row)))
+            .Concat(
+                [("tip", Amount: Read(rows, "tip"), null), ("fee", Amount: Read(rows, "fee"), Read(rows, "feeTax"))])
+            .Where(charge => charge.Amount > 0);
+
+    public static decimal? GetAmount(Record row) => row.Number(Targets.LinePrice, new RowErrors())
+        ?? (row.Number(Targets.Price, new RowErrors()) * (row.Number(Targets.Quantity, new RowErrors()) ?? 1));
+
+    public static decimal? ReadDeductedGiftCards(IReadOnlyList<Record> rows) => Read(rows, "giftCardDeducted");
+
     // A line below its list price states a discount of 0, which tells the two reductions apart.
-    private static decimal? GetDiscount(ShopLine line)
+    public static decimal? GetDiscount(ShopLine line)
     {
         var before = line.IsReduced ? line.ListPrice * line.Quantity : Read([line.Row], "lineSubtotal");
         var discount = before - line.Amount ?? Math.Max(line.IncludedDiscount, line.ColumnDiscount);
@@ -102,7 +99,7 @@ internal static class StatedFacts
     }
 
     private static decimal? GetTax(Record row) =>
-        row.Number("lineTax", new RowErrors()) ?? OptionalFields.ReadNumber(row, "includedLineTax", isCounted: false);
+        row.Number("lineTax", new RowErrors()) ?? OptionalFields.ReadNumber(row, "includedLineTax");
 
     private static decimal? Read(IReadOnlyList<Record> rows, string field) =>
         rows.With(field) is { } row ? OptionalFields.ReadNumber(row, field) : null;

@@ -9,6 +9,7 @@ public sealed class Catalogue
 {
     private readonly Dictionary<string, CatalogueItem> _items = new(StringComparer.Ordinal);
     private readonly Dictionary<string, decimal> _prices = new(StringComparer.Ordinal);
+    private readonly List<(Dictionary<string, object?> Fields, string Variants)> _parents = [];
     private bool _hasUnnamedGoods;
 
     /// <summary>The prices from product files, used for orders without prices.</summary>
@@ -50,16 +51,22 @@ public sealed class Catalogue
         var added = 0;
         foreach (var row in product.Variants)
         {
-            var id = product.GetId(row);
+            var id = IdsByVariant.GetValueOrDefault(row[Targets.VariantId] ?? "") ?? product.GetId(row);
             if (id.Length == 0)
             {
                 errors.Add(row, "the product has no code");
                 continue;
             }
 
-            var listed = product.Read(row, errors);
+            var listed = product.Read(row, id, errors);
             if (errors.Found.Count > 0)
             {
+                continue;
+            }
+
+            if (row["variants"] is { } variants)
+            {
+                _parents.Add((listed, variants));
                 continue;
             }
 
@@ -85,6 +92,23 @@ public sealed class Catalogue
         if (errors.Found.Count == 0 && added > 0)
         {
             Listed = (Listed.Products + 1, Listed.Variants + added);
+        }
+    }
+
+    /// <summary>Turns the parents that list their variants into groups. Call this after the last listing.</summary>
+    public void ApplyParents()
+    {
+        foreach (var (parent, variants) in _parents)
+        {
+            Listed = (Listed.Products + 1, Listed.Variants);
+            foreach (var (id, options) in ProductDetails.ParseVariants(variants))
+            {
+                var item = GetOrAdd(id);
+                Listed = item.Listed is null ? (Listed.Products, Listed.Variants + 1)
+                    : item.Listed.ContainsKey("group") ? Listed
+                    : (Listed.Products - 1, Listed.Variants);
+                item.JoinGroup(id, parent, options);
+            }
         }
     }
 

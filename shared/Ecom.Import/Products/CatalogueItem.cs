@@ -68,6 +68,23 @@ public sealed class CatalogueItem
         return true;
     }
 
+    /// <summary>Makes the product a variant, which inherits the descriptions that it lacks.</summary>
+    public void JoinGroup(string id, Dictionary<string, object?> parent, Dictionary<string, string> options)
+    {
+        Listed ??= new() { ["product_id"] = id, ["merge"] = true, ["backfill"] = true };
+        (Listed["group"], Listed["group_name"]) = (parent["product_id"], parent.GetValueOrDefault("name"));
+        Listed["options"] = options;
+        foreach (var field in parent.Keys.Intersect(["brand", "category", "description", "image_url", "url"]))
+        {
+            Listed.TryAdd(field, parent[field]);
+        }
+
+        if (parent.GetValueOrDefault("active") is false)
+        {
+            Listed["active"] = false;
+        }
+    }
+
     /// <summary>Adds the information in an order line.</summary>
     public void AddSale(ShopOrder order, ShopLine line)
     {

@@ -38,11 +38,11 @@ public sealed class ListedProduct
     };
 
     /// <summary>Reads the fields of a variant. Missing columns and empty cells are omitted.</summary>
-    public Dictionary<string, object?> Read(Record row, RowErrors errors)
+    public Dictionary<string, object?> Read(Record row, string id, RowErrors errors)
     {
-        var (id, name) = (GetId(row), ProductDetails.GetName(row, _rows));
+        var name = ProductDetails.GetName(row, _rows);
         var group = _parent?[Targets.Product] ?? row[Targets.Group];
-        var isVariant = group is not null && (group != id || Variants.Any(other => GetId(other) != id));
+        var isVariant = group is not null && Variants.Any(other => GetId(other) != group);
         var description = ProductDetails.ToPlainText(Inherit("description"));
         var product = new Dictionary<string, object?>
         {

@@ -34,6 +34,17 @@ internal static partial class ProductDetails
         return options.Count > 0 ? options : null;
     }
 
+    /// <summary>Parses a list such as "sku=TEE-S,size=S|sku=TEE-M,size=M" or "TEE-S|TEE-M".</summary>
+    public static IEnumerable<(string Id, Dictionary<string, string> Options)> ParseVariants(string list)
+    {
+        foreach (var variant in list.Split('|', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+        {
+            var options = variant.Split(',').Select(pair => pair.Split('=', 2, StringSplitOptions.TrimEntries))
+                .Where(pair => pair.Length == 2).DistinctBy(pair => pair[0]).ToDictionary(one => one[0], one => one[1]);
+            yield return (options.Remove("sku", out var sku) ? sku : variant, options);
+        }
+    }
+
     /// <summary>Returns the values of fields such as "attribute.colour" by name; null if there are none.</summary>
     public static Dictionary<string, T>? GetByPrefix<T>(Record row, string prefix, Func<string, T> read) => row.Table
         .Fields.Where(field => field.StartsWith(prefix, StringComparison.Ordinal) && row[field] is not null)

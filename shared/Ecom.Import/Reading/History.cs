@@ -3,6 +3,7 @@ using Ecom.Import.Events;
 using Ecom.Import.Mappings;
 using Ecom.Import.Orders;
 using Ecom.Import.Products;
+using Ecom.Import.Proofs;
 
 namespace Ecom.Import.Reading;
 
@@ -32,6 +33,9 @@ public sealed class History : IDisposable
     public People People { get; } = new();
 
     public HistoryTotals Figures { get; } = new();
+
+    /// <summary>Whether the files agree with this reading; null if they have no sales.</summary>
+    public ImportProof? Proof { get; internal set; }
 
     /// <summary>The event serializer, which also holds the time shift.</summary>
     public EventJson Json { get; }
@@ -91,6 +95,7 @@ public sealed class History : IDisposable
             history.Add(person);
         }
 
+        history.Catalogue.ApplyParents();
         history.Cancellations = orders.Cancellations;
         return history;
     }

@@ -20,6 +20,32 @@ public static class HistoryDisplay
         RawLines(history, report, shop)
             .Select(line => string.Concat(line.Select(letter => char.IsControl(letter) ? ' ' : letter)));
 
+    /// <summary>Returns the sums and months that an owner can compare with the shop, and the proof's result.</summary>
+    public static IEnumerable<string> ProofLines(ImportReport report)
+    {
+        if (report is not { Sums: { } sums, Proof: { } proof })
+        {
+            yield break;
+        }
+
+        yield return $"  goods {Money(sums.Goods)} − discounts {Money(sums.Discounts)}"
+            + $" + shipping {Money(sums.Shipping)} + tax {Money(sums.Tax)}{Part("fees", sums.Fees)}"
+            + $"{Part("unexplained", sums.Unexplained)} = total {Money(sums.Total)}";
+        yield return "  " + Joined(
+            string.Create(_english, $"units: {sums.Units:#,0.##}"),
+            sums.IncludedTax > 0 ? $"the prices include {Money(sums.IncludedTax)} of tax" : null);
+        foreach (var year in report.Months.GroupBy(month => month.Month.Year))
+        {
+            yield return $"  orders in {year.Key}: "
+                + Joined([.. year.Select(month => string.Create(_english, $"{month.Month:MMM} {month.Orders:N0}"))]);
+        }
+
+        yield return "  " + proof.Summary;
+
+        static string Part(string name, decimal amount) => Math.Abs(amount) < 0.005m ? ""
+            : $" {(amount > 0 ? '+' : '−')} {name} {Money(Math.Abs(amount))}";
+    }
+
     private static IEnumerable<string> RawLines(History history, ImportReport report, ShopSettings shop)
     {
         foreach (var table in history.Tables)

@@ -1,5 +1,6 @@
 using Ecom.Import.Inference;
 using Ecom.Import.Mappings;
+using Ecom.Import.Proofs;
 using Ecom.Import.Tables;
 
 namespace Ecom.Import.Reading;
@@ -16,6 +17,7 @@ public sealed class HistoryReader(ReadOptions options, Func<FormatPrompt, string
     private readonly Questions _questions = new(options.Answers, prompt);
     private readonly Dictionary<MappedTable, GroupedIds[]> _ids = [];
     private IReadOnlyList<MappedTable> _tables = [];
+    private IReadOnlyList<MappingDraft> _drafts = [];
     private DiskSort<Record>? _records;
     private bool _isResolved;
 
@@ -41,7 +43,7 @@ public sealed class HistoryReader(ReadOptions options, Func<FormatPrompt, string
     public void Read(IReadOnlyList<ByteSource> files, IReadOnlyList<Mapping> userMappings, Action<int> progress)
     {
         var inference = new MappingInference([.. files.Select(Open)], userMappings, _questions);
-        Proposals = inference.Proposals;
+        (Proposals, _drafts) = (inference.Proposals, inference.Drafts);
         _questions.RequireAnswers();
         _tables = inference.CreateTables();
         _records = NewSort();
@@ -120,11 +122,15 @@ public sealed class HistoryReader(ReadOptions options, Func<FormatPrompt, string
     public DateTimeOffset? FindLast() =>
         _records!.Sorted().Max(record => record.IsRejected ? null : record.Time(Targets.Time, new RowErrors()));
 
-    /// <summary>Converts the records to events.</summary>
+    /// <summary>Converts the records to events, and checks them against the files.</summary>
     /// <param name="shift">Added to every time.</param>
     /// <param name="now">The time for records without one.</param>
-    public History Build(TimeSpan shift, DateTimeOffset now) =>
-        History.Create(_records!.Sorted(), _tables, _rejected, shift, now);
+    public History Build(TimeSpan shift, DateTimeOffset now)
+    {
+        var history = History.Create(_records!.Sorted(), _tables, _rejected, shift, now);
+        history.Proof = ImportProof.Create(history, _drafts, now);
+        return history;
+    }
 
     public void Dispose() => _records?.Dispose();
 

@@ -1,3 +1,4 @@
+using Ecom.Import.Mappings;
 using Ecom.Import.Orders;
 
 namespace Ecom.Import.Reading;
@@ -5,7 +6,9 @@ namespace Ecom.Import.Reading;
 /// <summary>The totals of an import, counted while the files are read.</summary>
 public sealed class HistoryTotals
 {
-    private const string WithoutGoods = "without goods";
+    internal const string WithoutGoods = "without goods";
+
+    private const int MaxSamples = 10_000;
 
     private readonly Dictionary<string, Money> _byCurrency = new(StringComparer.Ordinal);
 
@@ -55,6 +58,12 @@ public sealed class HistoryTotals
     public IReadOnlyList<KeyValuePair<string, Money>> Currencies =>
         [.. _byCurrency.OrderByDescending(one => one.Value.Sales).ThenBy(one => one.Key, StringComparer.Ordinal)];
 
+    /// <summary>The sales by the first day of their month, and then by the day of the month.</summary>
+    internal SortedDictionary<DateOnly, int[]> SalesByDay { get; } = [];
+
+    /// <summary>The sales in the first rows of each table.</summary>
+    internal List<(ShopOrder Order, OrderSums Sums, IReadOnlyList<Record> Rows)> Samples { get; } = [];
+
     public void AddUnsold(string word, int lines)
     {
         Orders++;
@@ -65,7 +74,7 @@ public sealed class HistoryTotals
     /// <summary>Counts the lines of an order that cannot be read.</summary>
     public void AddUnread(int lines) => Lines += lines;
 
-    public void Add(ShopOrder order, int lines)
+    public void Add(ShopOrder order, IReadOnlyList<Record> rows, int lines)
     {
         Lines += lines;
         SentLines += order.Sold.Count + order.ReturnedLines;
@@ -87,6 +96,7 @@ public sealed class HistoryTotals
             Orders++;
             money.Sales++;
             money.Revenue += order.Goods;
+            AddSums(money, order, rows);
             Example = Example is null || order.PlacedAt < Example.PlacedAt ? order : Example;
         }
 
@@ -113,6 +123,21 @@ public sealed class HistoryTotals
         Events[name] = Events.GetValueOrDefault(name) + 1;
     }
 
+    private void AddSums(Money money, ShopOrder order, IReadOnlyList<Record> rows)
+    {
+        var sums = OrderSums.From(order, rows);
+        var day = TimeZoneInfo.ConvertTime(order.PlacedAt, rows[0].Table.Zone);
+        var month = new DateOnly(day.Year, day.Month, 1);
+        var (orders, total) = money.Months.GetValueOrDefault(month);
+        money.Months[month] = (orders + 1, total + sums.Total);
+        money.Sums = money.Sums.Add(sums);
+        (SalesByDay[month] = SalesByDay.GetValueOrDefault(month) ?? new int[31])[day.Day - 1]++;
+        if (Samples.Count < MaxSamples && rows.Any(row => row.Line <= row.Table.LastSampledLine))
+        {
+            Samples.Add((order, sums, rows));
+        }
+    }
+
     private void ExtendPeriod(DateTimeOffset at)
     {
         First = First is null || at < First ? at : First;
@@ -133,5 +158,10 @@ public sealed class HistoryTotals
 
         /// <summary>The amount refunded, in major units.</summary>
         public decimal Refunded { get; set; }
+
+        /// <summary>How the total of the sales comes about.</summary>
+        public OrderSums Sums { get; set; } = new();
+
+        internal SortedDictionary<DateOnly, (int Orders, decimal Total)> Months { get; } = [];
     }
 }

@@ -63,6 +63,21 @@ public sealed class ImportClient(IngestionGateway gateway)
             import.Error ?? string.Join('\n', import.Preview?.Questions.Select(question => question.Text) ?? []));
     }
 
+    /// <summary>Undoes an import, and waits until ingestion has published all corrections.</summary>
+    /// <exception cref="SetupException">Ingestion rejects the request.</exception>
+    public async Task<UndoResult> UndoAsync(Guid id, CancellationToken cancellation)
+    {
+        var path = $"v1/imports/{id}";
+        var import = await gateway.SendAsync<ImportStatus>(HttpMethod.Post, $"{path}/undo", () => null, cancellation);
+        while (import.State == ImportStates.Undoing)
+        {
+            await Task.Delay(_pollInterval, cancellation);
+            import = await gateway.SendAsync<ImportStatus>(HttpMethod.Get, path, () => null, cancellation);
+        }
+
+        return import.State == ImportStates.Undone ? import.Undo! : throw new SetupException(import.Error!);
+    }
+
     /// <summary>Returns the rejected rows of an import, with their reasons.</summary>
     public async Task<IReadOnlyList<(SourceRow Row, string Reason)>> ListRejectedAsync(
         Guid id, CancellationToken cancellation)

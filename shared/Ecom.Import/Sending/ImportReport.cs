@@ -1,5 +1,7 @@
 using System.Text.Json.Serialization;
+using Ecom.Import.Orders;
 using Ecom.Import.Products;
+using Ecom.Import.Proofs;
 using Ecom.Import.Reading;
 
 namespace Ecom.Import.Sending;
@@ -58,6 +60,18 @@ public sealed record ImportReport
 
     /// <summary>The value of the goods sold, after discounts and without shipping.</summary>
     public decimal Revenue { get; init; }
+
+    /// <summary>How the total of the sales comes about; null without sales.</summary>
+    public OrderSums? Sums { get; init; }
+
+    /// <summary>The sales of each month that has any.</summary>
+    public IReadOnlyList<MonthOfSales> Months { get; init; } = [];
+
+    /// <summary>Whether the files agree with how they are read; null without sales.</summary>
+    public ImportProof? Proof { get; init; }
+
+    /// <summary>The id with which the import can be undone; null if nothing was imported.</summary>
+    public Guid? ImportId { get; init; }
 
     /// <summary>The number of orders whose discount was applied to prices that may already be discounted.</summary>
     public int AssumedDiscounts { get; init; }
@@ -152,6 +166,9 @@ public sealed record ImportReport
             Currency = currencies.Length > 0 ? currencies[0].Key : shopCurrency,
             Sales = main.Sales,
             Revenue = decimal.Round(main.Revenue, 4),
+            Sums = main.Sales > 0 ? main.Sums : null,
+            Months = [.. main.Months.Select(one => new MonthOfSales(one.Key, one.Value.Orders, one.Value.Total))],
+            Proof = history.Proof,
             AssumedDiscounts = figures.AssumedDiscounts,
             Refunds = main.Refunds,
             Refunded = decimal.Round(main.Refunded, 4),
@@ -165,3 +182,9 @@ public sealed record ImportReport
         };
     }
 }
+
+/// <summary>The sales of one month in an import's files.</summary>
+/// <param name="Month">The first day of the month.</param>
+/// <param name="Orders">The number of sales.</param>
+/// <param name="Total">Their total before refunds, in major units.</param>
+public sealed record MonthOfSales(DateOnly Month, int Orders, decimal Total);

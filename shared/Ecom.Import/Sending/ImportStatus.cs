@@ -9,7 +9,8 @@ public sealed record ImportStatus
     public required Guid Id { get; init; }
 
     /// <summary>
-    /// "uploading", "reading", "needs-input", "ready", "importing", "completed", "failed" or "cancelled".
+    /// "uploading", "reading", "needs-input", "ready", "importing", "completed", "failed", "cancelled", "undoing" or
+    /// "undone".
     /// </summary>
     public required string State { get; init; }
 
@@ -40,6 +41,12 @@ public sealed record ImportStatus
     /// <summary>The totals of the preview, or the result once the import is completed.</summary>
     public ImportReport? Report { get; init; }
 
+    /// <summary>Whether the import has ended and can be undone.</summary>
+    public bool CanUndo { get; init; }
+
+    /// <summary>What has been undone so far; null unless that was requested.</summary>
+    public UndoResult? Undo { get; init; }
+
     /// <summary>Whether the first training is waiting until the services have processed the history.</summary>
     public bool TrainingPending { get; init; }
 }
@@ -55,6 +62,18 @@ public static class ImportStates
     public const string Completed = "completed";
     public const string Failed = "failed";
     public const string Cancelled = "cancelled";
+    public const string Undoing = "undoing";
+    public const string Undone = "undone";
+}
+
+/// <summary>The effect of undoing an import.</summary>
+/// <param name="Orders">The orders and credit notes that were removed or restored.</param>
+/// <param name="Products">The products that were taken off sale or restored.</param>
+/// <param name="Skipped">The orders that could not be changed, because they were erased or have left the log.</param>
+public sealed record UndoResult(int Orders = 0, int Products = 0, int Skipped = 0)
+{
+    /// <summary>What undoing leaves in place.</summary>
+    public string Kept { get; } = "Customers' details and consents, payments, visits and trained models are kept.";
 }
 
 /// <summary>A file of an import.</summary>

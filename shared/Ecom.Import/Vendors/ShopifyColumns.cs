@@ -9,7 +9,9 @@ internal static class ShopifyColumns
     public static void AddOrder(JsonElement order, ComputedColumns columns)
     {
         var lines = order.Items("line_items");
-        var refunds = new ShopifyRefunds(order);
+        var guessed = order.Items("agreements") is [] ? new ShopifyRefunds(order) : null;
+        var refunds = guessed?.All ?? ShopifyAgreements.ReadRefunds(order);
+        var added = ShopifyAgreements.FindAddedLines(order);
         columns.RowCount = lines.Length;
         foreach (var (row, line) in lines.Index())
         {
@@ -19,7 +21,8 @@ internal static class ShopifyColumns
             columns.Set("lineDiscount", GetDiscount(line), row);
             columns.Set("lineTax", SumTax(line), row);
             columns.Set("taxRate", GetRate(line), row);
-            columns.Set("exchanged", refunds.FindExchangeTime(line), row);
+            columns.Set("exchanged", guessed?.FindExchangeTime(line), row);
+            columns.Set("added", added.GetValueOrDefault(line.Text("id") ?? ""), row);
         }
 
         // The discounts of the order include those on its lines and on shipping.
@@ -37,8 +40,8 @@ internal static class ShopifyColumns
 
         // A cancellation that paid nothing back lists the restocked goods as a refund.
         var isVoid = order.Time("cancelled_at") is not null
-            && refunds.All.TrueForAll(one => one.IsFailed || one.PaidBack == 0);
-        columns.Set("refunds", isVoid ? null : ShopRefund.ToJson(refunds.All));
+            && refunds.TrueForAll(one => one.IsFailed || one.PaidBack == 0);
+        columns.Set("refunds", isVoid ? null : ShopRefund.ToJson(refunds));
         columns.Set("browser", order.Items("note_attributes")
             .FirstOrDefault(note => note.Text("name") == "__ecom_anonymous_id").Text("value"));
     }
@@ -55,8 +58,8 @@ internal static class ShopifyColumns
         columns.RowCount = variants.Length;
         foreach (var (row, variant) in variants.Index())
         {
-            columns.Set("image", images[variant.Text("image_id")].FirstOrDefault() ?? product.Text("image.src")
-                ?? images.FirstOrDefault()?.First(), row);
+            columns.Set("image", variant.Text("image.src") ?? images[variant.Text("image_id")].FirstOrDefault()
+                ?? product.Text("image.src") ?? images.FirstOrDefault()?.First(), row);
 
             // The quantity of an untracked variant means nothing, and is usually 0.
             var isUntracked = variant.At("inventory_management").ValueKind == JsonValueKind.Null;

@@ -179,6 +179,7 @@ internal sealed class ShopifyRefunds
         return new RefundedLine(ShopLine.ToProductId(id), units, price)
         {
             Tax = GetMoney(item, "total_tax"),
+            VariantId = line.Text("variant_id"),
             Kind = IsTip(line) ? "tip" : null,
             Restocked = item.Text("restock_type") is { } type ? type != "no_restock" : null,
         };

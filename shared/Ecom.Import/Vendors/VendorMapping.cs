@@ -99,7 +99,7 @@ public static class VendorMapping
 
     private static VendorEvents ReadProducts(Record[] rows, VendorOptions options, RowErrors errors)
     {
-        var catalogue = new Catalogue();
+        var catalogue = new Catalogue { IdsByVariant = options.ProductIds.ToDictionary() };
         catalogue.AddListing(rows, errors);
         var products = new List<ReadOnlyMemory<byte>>();
         foreach (var product in catalogue.Listings)
@@ -167,7 +167,7 @@ public static class VendorMapping
             return new VendorEvents { Skipped = ["The refund is read from the update of its order."] };
         }
 
-        refund = refund with { Shipping = null, ShippingTax = null };
+        refund = refund.WithProducts(options.ProductIds) with { Shipping = null, ShippingTax = null };
         var actor = new Actor { Visitor = $"order-{id}" };
         return new VendorEvents { Events = [refund.ToEvent(writer, "shopify", id, currency, actor, options.Now).Json] };
     }

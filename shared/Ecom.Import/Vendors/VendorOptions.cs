@@ -40,7 +40,7 @@ public sealed record VendorOptions
     /// <summary>The parent product of a WooCommerce variation.</summary>
     public JsonElement? Parent { get; init; }
 
-    /// <summary>The product ids of the variations in a WooCommerce order, by variation id.</summary>
+    /// <summary>The product ids that are already known, by the vendor's id of the variant.</summary>
     public IReadOnlyDictionary<string, string> ProductIds { get; init; } = new Dictionary<string, string>();
 
     /// <summary>The currency of product prices; null for the shop's currency.</summary>

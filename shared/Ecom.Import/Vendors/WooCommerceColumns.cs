@@ -94,6 +94,7 @@ internal static class WooCommerceColumns
                    where product is not null && units > 0
                    select new RefundedLine(product, units, Math.Abs(line.Number("total") ?? 0) / units)
                    {
+                       VariantId = GetProductId(line),
                        Tax = -line.Number("total_tax"),
                    },
             ],

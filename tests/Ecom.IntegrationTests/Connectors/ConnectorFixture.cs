@@ -1,5 +1,7 @@
 using System.Net.Http.Json;
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Connectors.Pulls;
 using Ecom.IntegrationTests.Ingestion;
 using Ecom.Storage.Postgres;
@@ -27,7 +29,8 @@ public sealed class ConnectorFixture : IAsyncLifetime
     public async Task InitializeAsync()
     {
         await Ingestion.InitializeAsync();
-        (Service, Database) = await Ingestion.StartAtAsync(Clock, (TestConnector.AllowLoopback, "true"));
+        (Service, Database) = await Ingestion.StartAtAsync(
+            Clock, (TestConnector.AllowLoopback, "true"), ("Proxy:PublicUrl", "https://events.shop.example"));
     }
 
     public async Task DisposeAsync()
@@ -84,6 +87,21 @@ public abstract class ConnectorTest<TMock>(ConnectorFixture fixture) : IAsyncLif
     }
 
     protected Task<JsonNode> ReadOrderAsync(string id) => ReadAsync($"/v1/orders/{Uri.EscapeDataString(id)}");
+
+    /// <summary>Shows each entry of an order's ledger as its day, item, quantity, net and tax.</summary>
+    protected async Task<string> ReadLedgerAsync(string id) => string.Join(
+        "; ",
+        (await ReadOrderAsync(id))["ledger"].Deserialize<LedgerEntry[]>(JsonSerializerOptions.Web)!
+            .Select(one => $"{one.At.Day} {one.ProductId ?? one.Kind} {one.Quantity:0} {one.Base.Net} {one.Base.Tax}")
+            .Order(StringComparer.Ordinal));
+
+    /// <summary>Returns the values of each month and each difference of the comparison.</summary>
+    protected async Task<string[]> ReadComparisonAsync()
+    {
+        var comparison = await ReadAsync($"{Connector.Path}/comparison");
+        var rows = comparison["months"]!.AsArray().Concat(comparison["differences"]!.AsArray());
+        return [.. rows.Select(row => string.Join(' ', row!.AsObject().Select(field => field.Value ?? "-")))];
+    }
 
     /// <summary>Returns the state and detail of each delivery, oldest first.</summary>
     protected async Task<string[]> ReadOutcomesAsync() =>

@@ -1,7 +1,7 @@
 using Ecom.Ingestion;
 using Ecom.Ingestion.Connectors;
 using Ecom.Ingestion.Connectors.Deliveries;
-using Ecom.Ingestion.Customers;
+using Ecom.Ingestion.Privacy;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Testing.Infrastructure;
 using Xunit;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using Ecom.Import.Customers;
-using Ecom.Ingestion.RawLog;
+using Ecom.Ingestion.Retention;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;

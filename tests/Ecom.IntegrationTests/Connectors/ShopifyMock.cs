@@ -1,16 +1,27 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Text;
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using Ecom.Cli.Infrastructure;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.WebUtilities;
 
 namespace Ecom.IntegrationTests.Connectors;
 
 /// <summary>
-/// Shopify's REST Admin API, with the lists orders, products, customers, locations, inventory_levels, inventory_items
-/// and events.
+/// Shopify's GraphQL Admin API, which validates and runs each query on the published schema. It has the lists orders,
+/// products, customers, locations, inventory_levels, inventory_items and events.
 /// </summary>
 public sealed class ShopifyMock : VendorMock
 {
+    // The process ends when its input closes.
+    private static readonly Lazy<Process> _engine = new(() => Process.Start(
+        new ProcessStartInfo("node", [Path.Combine(Repository.Root, "tests", "libraries", "shopify-api.js")])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        })!);
+
     public ShopifyMock() => ApiKey = "client-id";
 
     public override string Vendor => "shopify";
@@ -21,6 +32,21 @@ public sealed class ShopifyMock : VendorMock
 
     /// <summary>The token that the client credentials are exchanged for. Changing it expires the last one.</summary>
     public string Token { get; set; } = "token-1";
+
+    public string BulkStatus { get; set; } = "COMPLETED";
+
+    /// <summary>The error message for each field that the app may not read.</summary>
+    public Dictionary<string, string> Denied { get; } = [];
+
+    /// <summary>The points in the bucket, which is full again after a throttled query. Null means no limit.</summary>
+    public int? Points { get; set; }
+
+    public int Throttled { get; private set; }
+
+    public ConcurrentQueue<string> Queries { get; } = [];
+
+    /// <summary>Returns a response that replaces that to a query, or null.</summary>
+    public Func<string, HttpResponse, IResult?>? InterceptQuery { get; set; }
 
     public override SignedWebhook CreateWebhook(string topic, JsonNode item) => new(item.ToJsonString(), new()
     {
@@ -43,53 +69,59 @@ public sealed class ShopifyMock : VendorMock
                 : Results.BadRequest(new { error = "invalid_client" });
         }
 
+        if (request.Path.Value!.Split('/') is ["", "bulk", var id]
+            && !request.Headers.ContainsKey("X-Shopify-Access-Token"))
+        {
+            var content = Encoding.UTF8.GetBytes($"{List("bulk")[ParseNumber(id, 0)]["content"]}");
+            return Results.Bytes(content, enableRangeProcessing: true);
+        }
+
         if (request.Headers["X-Shopify-Access-Token"] != (ApiKey is null ? ApiSecret : ApiSecret + Token))
         {
             return Results.Json(new { errors = "[API] Invalid API key or access token" }, statusCode: 401);
         }
 
-        return request.Path.Value!.Split('/') switch
-        {
-            ["", "admin", "oauth", "access_scopes.json"] => Results.Json(
-                new { access_scopes = new[] { new { handle = CanReadAllOrders ? "read_all_orders" : "" } } }),
-            ["", "admin", "api", _, "shop.json"] => Results.Json(new { shop = new { id = 1, currency = Currency } }),
-            ["", "admin", "api", _, var file] => GetPage(http, Path.GetFileNameWithoutExtension(file)),
-            _ => Results.NotFound(),
-        };
+        var sent = JsonNode.Parse(body)!;
+        Queries.Enqueue($"{sent["query"]}");
+        return request.Path != "/admin/api/2026-10/graphql.json" ? Results.NotFound()
+            : InterceptQuery?.Invoke($"{sent["query"]}", http.Response) ?? Run(sent["query"], sent["variables"]);
     }
 
-    private IResult GetPage(HttpContext http, string list)
+    private static JsonNode Execute(object request)
     {
-        // The cursor contains the filters, which must not be sent again.
-        var request = http.Request;
-        var cursor = (string?)request.Query["page_info"];
-        var parts = cursor is null
-            ? ["0", $"{request.QueryString}"]
-            : Encoding.UTF8.GetString(Convert.FromHexString(cursor)).Split(' ', 2);
-        var query = new QueryCollection(QueryHelpers.ParseQuery(parts[1]));
-        if ((cursor is not null && request.Query.Count > 2) || ParseNumber(query["limit"], 50) > 250
-            || (list == "inventory_levels" && query["location_ids"].Count == 0)
-            || (list == "inventory_items" && ((string?)query["ids"])?.Split(',').Length is null or > 100))
+        lock (_engine)
         {
-            return Results.BadRequest(new { errors = "Invalid parameters" });
+            _engine.Value.StandardInput.WriteLine(JsonSerializer.Serialize(request, JsonSerializerOptions.Web));
+            return JsonNode.Parse(_engine.Value.StandardOutput.ReadLine()!)!;
+        }
+    }
+
+    private IResult Run(JsonNode? query, JsonNode? variables)
+    {
+        var lists = "orders products customers locations inventory_levels inventory_items events bulk webhooks"
+            .Split(' ').ToDictionary(name => name, List);
+        var result =
+            Execute(new { query, variables, lists, Url, PageSize, Currency, CanReadAllOrders, BulkStatus, Denied });
+        if ((string?)result["invalid"] is { } message)
+        {
+            InvalidRequests.Enqueue($"{message} {query}");
+            return Results.Json(new { errors = new[] { new { message } } });
         }
 
-        bool IsListed(string name, JsonNode? id) => ((string?)query[name])?.Split(',').Contains($"{id}") ?? true;
-        var items = List(list)
-            .Where(item => ParseTime(item["updated_at"]) >= ParseTime(query["updated_at_min"])
-                && ParseTime(item["created_at"]) >= ParseTime(query["created_at_min"])
-                && IsListed("ids", item["id"]) && IsListed("location_ids", item["location_id"])
-                && (query["status"] == "any" || (item["cancelled_at"] ?? item["closed_at"]) is null))
-            .ToArray();
-        var (offset, size) = (ParseNumber(parts[0], 0), Math.Min(PageSize, ParseNumber(query["limit"], 50)));
-        string Link(int start, string relation) => $"<{Url}{request.Path}?limit={size}&page_info="
-            + $"{Convert.ToHexString(Encoding.UTF8.GetBytes($"{start} {parts[1]}"))}>; rel=\"{relation}\"";
-        string?[] links =
-        [
-            offset > 0 ? Link(offset - size, "previous") : null,
-            offset + size < items.Length ? Link(offset + size, "next") : null,
-        ];
-        http.Response.Headers.Link = string.Join(", ", links.OfType<string>());
-        return Results.Json(new JsonObject { [list] = new JsonArray([.. items.Skip(offset).Take(size)]) });
+        var requestedQueryCost = (int)result["cost"]!;
+        if (requestedQueryCost > Points)
+        {
+            var throttleStatus = new { currentlyAvailable = Points, restoreRate = 20_000 };
+            (Points, Throttled) = (1_000, Throttled + 1);
+            return Results.Json(new
+            {
+                errors = new[] { new { message = "Throttled", extensions = new { code = "THROTTLED" } } },
+                extensions = new { cost = new { requestedQueryCost, throttleStatus } },
+            });
+        }
+
+        Points -= requestedQueryCost;
+        result["added"]!.AsArray().ToList().ForEach(one => Put($"{one!["list"]}", one["item"]!));
+        return Results.Json(result["body"]);
     }
 }

@@ -35,13 +35,13 @@ public sealed class ShopifyPullTests(ConnectorFixture fixture) : ConnectorTest<S
         Mock.Token = "token-2";
         Mock.Put("orders", ShopifyOrder(Id + 5).With("updated_at", now));
         Mock.Put("events", new JsonObject { ["id"] = 1, ["subject_id"] = Id, ["created_at"] = now });
-        Mock.Requests.Clear();
+        Mock.Queries.Clear();
         Advance(TimeSpan.FromMinutes(5));
 
         var backfill = await ReadLogAsync("OrderPlaced", "backfill");
         Assert.Equal([true, true, true, true, true, false], backfill.Select(value => value == "true"));
         Assert.False((bool)(await ReadAsync($"/v1/products/s{Id}"))["active"]!);
-        Assert.Equal(1, CountRequests("orders.json"));
+        Assert.Equal((1, 1, 0), (CountQueries("orders("), CountQueries("order("), CountQueries("bulk")));
     }
 
     [Fact]
@@ -64,10 +64,11 @@ public sealed class ShopifyPullTests(ConnectorFixture fixture) : ConnectorTest<S
     {
         PutOrders();
         var times = new List<DateTimeOffset>();
-        Mock.Intercept = http =>
+        Mock.BulkStatus = "FAILED";
+        Mock.InterceptQuery = (query, response) =>
         {
-            times.AddRange(http.Request.Query.ContainsKey("page_info") ? [Fixture.Clock.Now] : []);
-            http.Response.Headers.RetryAfter = "2.0";
+            times.AddRange(HasCursor(query) ? [Fixture.Clock.Now] : []);
+            response.Headers.RetryAfter = "2.0";
             return times.Count == 1 ? Results.StatusCode(status) : null;
         };
         await Connector.ChangeAsync(new { Mock.Url, Mock.ApiKey, Mock.ApiSecret });
@@ -77,7 +78,8 @@ public sealed class ShopifyPullTests(ConnectorFixture fixture) : ConnectorTest<S
 
         await Eventually.ReadAsync(() => ReadLogAsync("OrderPlaced", "orderId"), orders => orders.Count == 5);
         Assert.Equal(TimeSpan.FromSeconds(2), times[1] - times[0]);
-        Assert.Equal(4, CountRequests("orders.json"));
+        Assert.Equal(4, CountQueries("orders(first: 250"));
+        Assert.Matches("bulk export of orders failed .FAILED TIMEOUT", await ReadWarningsAsync());
     }
 
     [Theory]
@@ -91,10 +93,14 @@ public sealed class ShopifyPullTests(ConnectorFixture fixture) : ConnectorTest<S
                 .With("updated_at", $"{Day(1)}Z"));
         }
 
-        Mock.Intercept = http =>
-            http.Request.Query.ContainsKey("page_info") && failures-- > 0 ? Results.StatusCode(400) : null;
+        Mock.BulkStatus = "FAILED";
+        Mock.InterceptQuery = (query, _) => HasCursor(query) && failures-- > 0
+            ? Results.Json(new { errors = new[] { new { message = "Invalid cursor" } } })
+            : null;
 
-        Assert.Equal(warnings, (await Connector.PullAsync())["pull"]!["warnings"]!.AsArray().Count);
+        await Connector.PullAsync();
+
+        Assert.Equal(warnings, (await ReadWarningsAsync()).Split("Shopify says: Invalid cursor").Length - 1);
         Assert.Equal(read, (await ReadLogAsync("CustomerIdentified", "customerId")).Count);
     }
 
@@ -121,11 +127,11 @@ public sealed class ShopifyPullTests(ConnectorFixture fixture) : ConnectorTest<S
     public async Task Missing_scopes_are_named_and_the_history_can_be_loaded_again()
     {
         Mock.CanReadAllOrders = false;
-        Mock.Intercept = http =>
-            Path.GetFileName(http.Request.Path) == "customers.json" ? Results.StatusCode(403) : null;
+        Mock.Denied["customers"] = "Access denied for customers field.";
         Assert.Matches("60 days.*read customers", (await Connector.PullAsync())["pull"]!["warnings"]!.ToJsonString());
 
-        (Mock.CanReadAllOrders, Mock.Intercept) = (true, null);
+        Mock.CanReadAllOrders = true;
+        Mock.Denied.Clear();
         PutOrders();
         await Connector.PostAsync("/pull", new { from = "2026-01-01" });
 
@@ -151,7 +157,164 @@ public sealed class ShopifyPullTests(ConnectorFixture fixture) : ConnectorTest<S
         Assert.Empty(other.Requests);
     }
 
-    private int CountRequests(string text) => Mock.Requests.Count(one => one.Contains(text, StringComparison.Ordinal));
+    [Fact]
+    public async Task A_running_bulk_operation_is_awaited_and_its_result_is_read_in_parts()
+    {
+        Mock.BulkStatus = "RUNNING";
+        for (var i = 0; i < 501; i++)
+        {
+            Mock.Put("orders", ShopifyOrder((Id * 10) + i).With("name", $"№{Id}-{i}"));
+        }
+
+        await Connector.ChangeAsync(new { Mock.Url, Mock.ApiKey, Mock.ApiSecret });
+        await Eventually.ReadAsync(() => Connector.GetAsync(), one => one["pull"]!["nextAt"] is not null);
+        Mock.BulkStatus = "COMPLETED";
+        Advance(TimeSpan.FromSeconds(3));
+
+        Assert.Equal(["2026-03-01 GBP 501 501 501000 501000"], await ReadComparisonAsync());
+        Assert.Equal(("", 0), (await ReadWarningsAsync(), CountQueries("order(")));
+        Assert.Equal(2, Mock.Requests.Count(path => path == "/bulk/2"));
+    }
+
+    [Fact]
+    public async Task Sales_agreements_date_an_exchange_and_a_refund_despite_paging_and_throttling()
+    {
+        // Prices include 20% tax. M is exchanged for L on the 3rd. The cap and the shipping are refunded on the 5th.
+        Mock.Points = 0;
+        Mock.Put("orders", JsonNode.Parse($$"""
+            {"id":{{Id}},"name":"#{{Id}}","created_at":"{{Day(1)}}Z","updated_at":"{{Day(5)}}Z","test":false,
+             "financial_status":"partially_refunded","currency":"GBP","taxes_included":true,"total_tax":"23.00",
+             "subtotal_price":"132.00","total_price":"138.00","total_discounts":"6.00",
+             "shipping_lines":[{"price":"6.00","tax_lines":[{"rate":0.2,"price":"1.00"}]}],
+             "line_items":[
+               {"id":1,"sku":"M","name":"M","quantity":1,"price":"60.00","tax_lines":[{"rate":0.2,"price":"10.00"}]},
+               {"id":2,"sku":"cap","name":"Cap","quantity":1,"price":"18.00","tax_lines":[{"rate":0.2,"price":"2.00"}],
+                "discount_allocations":[{"amount":"6.00"}]},
+               {"id":3,"sku":"L","name":"L","quantity":1,"price":"60.00","tax_lines":[{"rate":0.2,"price":"10.00"}]}],
+             "refunds":[{"id":9,"transactions":[{"amount":"18.00"}]}],
+             "agreements":[
+               {"reason":"ORDER","at":"{{Day(1)}}Z","sales":[["SHIPPING",1,6,1],[1,1,60,10],[2,1,12,2]]},
+               {"reason":"RETURN","at":"{{Day(3)}}Z","sales":[[1,-1,-60,-10],[3,1,60,10]]},
+               {"reason":"REFUND","at":"{{Day(5)}}Z",
+                "sales":[["ADJUSTMENT",null,0,0],["SHIPPING",null,-6,-1],[2,-1,-12,-2]]}]}
+            """)!);
+
+        await Connector.PullAsync();
+
+        Assert.Equal(
+            "1 M 1 5000 1000; 1 cap 1 1000 200; 1 shipping 0 500 100; 3 L 1 5000 1000; 3 M -1 -5000 -1000; "
+            + "5 cap -1 -1000 -200; 5 shipping 0 -500 -100",
+            await ReadLedgerAsync($"#{Id}"));
+        Assert.Equal(["2026-03-01 GBP 1 1 12000 12000"], await ReadComparisonAsync());
+        Assert.True(Mock.Throttled > 1);
+    }
+
+    [Fact]
+    public async Task Webhooks_are_registered_once_and_only_trigger_a_fetch()
+    {
+        await Connector.PullAsync();
+        await Connector.PullAsync();
+        Assert.Equal(
+            Enumerable.Repeat($"https://events.shop.example{Connector.Path}/webhook", 13),
+            Mock.List("webhooks").Select(one => $"{one["uri"]}"));
+
+        Mock.WebhookSecret = Mock.ApiSecret;
+        Mock.Put("orders", ShopifyOrder(Id, quantity: 3));
+        Mock.Put("products", ShopifyProduct(Id));
+        Mock.Put("inventory_levels", ShopifyLevel(Id, location: 1, units: 4, day: 2));
+        Mock.Put("customers", JsonNode.Parse($$"""
+            {"id":{{Id}},"email":"buyer{{Id}}@shop.example","updated_at":"{{Day(2)}}Z",
+             "email_marketing_consent":{"state":"unsubscribed","consent_updated_at":"{{Day(2)}}Z"} }
+            """)!);
+        await Connector.SendAsync("orders/create", ShopifyOrder(Id, quantity: 1, day: 9));
+        await Connector.SendAsync("products/update", Deletion(Id));
+        await Connector.SendAsync("inventory_levels/update", ShopifyLevel(Id, location: 1, units: 70, day: 9));
+        await Connector.SendAsync("customers_email_marketing_consent/update", new JsonObject { ["customer_id"] = Id });
+
+        Assert.Equal("1 mug 3 3000 0", await ReadLedgerAsync($"#{Id}"));
+        Assert.Equal(4, (int)(await ReadAsync($"/v1/products/s{Id}"))["stock"]!);
+        Assert.Equal([false], await Fixture.Database.QueryAsync<bool>(
+            "select granted from consents where customer_id = @id", new { id = $"{Id}" }, default));
+    }
+
+    [Fact]
+    public async Task The_comparison_fetches_what_pulls_missed_and_explains_the_rest()
+    {
+        PutOrders();
+        await Connector.PullAsync();
+
+        // Their update times are too old for a pull to see them.
+        Mock.Put("orders", ShopifyOrder(Id + 1, quantity: 3, day: 2));
+        Mock.Put("orders", ShopifyOrder(Id + 2).With("deleted", true));
+        Mock.Put("orders", ShopifyOrder(Id + 5));
+        Mock.Put("orders", ShopifyOrder(Id + 6).With("financial_status", "pending"));
+        Mock.Put("orders", ShopifyOrder(Id + 7).With("test", true));
+        await Connector.PostAsync("/pull");
+
+        Assert.Equal(
+            ["2026-03-01 GBP 6 5 8000 7000",
+                $"#{Id + 6} 2026-03-01 GBP 1000 - It is not paid, so Ecom does not count it."],
+            await ReadComparisonAsync());
+        Assert.Equal([$"#{Id + 2}"], await ReadLogAsync("OrderCancelled", "orderId"));
+    }
+
+    [Fact]
+    public async Task Errors_quote_shopify_and_name_the_true_next_step()
+    {
+        PutOrders();
+        Mock.Intercept = _ => Results.Text("<title>400 - Oauth error shop_not_permitted</title>", statusCode: 400);
+        await Connector.ChangeAsync(new { Mock.Url, Mock.ApiKey, Mock.ApiSecret });
+        Assert.Matches("another organization.*says: 400", (string?)(await Connector.WaitAsync())["pull"]!["error"]);
+
+        (Mock.Intercept, Mock.Denied["email"]) = (null, "Access to PII is only available on higher plans.");
+        await Connector.PullAsync();
+
+        Assert.Matches("Change the plan.*says: Access to PII", await ReadWarningsAsync());
+        Assert.Equal(5, (await ReadLogAsync("OrderPlaced", "orderId")).Count);
+    }
+
+    [Fact]
+    public async Task A_pull_that_was_begun_with_the_rest_api_finishes_and_counts_no_refund_twice()
+    {
+        const string Sql = """
+            update connectors set revision = revision + 1, pull = '{"Range": {"Since": "2026-01-01T00:00:00Z",
+                "StartedAt": "2026-04-01T00:00:00Z", "IsFull": true},
+                "Requests": [{"List": "orders", "Path": "admin/api/2026-07/orders.json", "IsRequired": true}]}'
+            where connector_id = @Id
+            """;
+        var refunded = ShopifyOrder(Id, quantity: 3, day: 3).With("refunds", new JsonArray(ShopifyRefund(Id)));
+        await Connector.SendAsync("orders/updated", refunded);
+        await Connector.PullAsync();
+        Mock.Put("orders", refunded);
+        Mock.Put("orders", ShopifyOrder(Id + 1));
+
+        await Fixture.Database.ExecuteAsync(Sql, new { Connector.Id }, default);
+        Advance(TimeSpan.Zero);
+
+        Assert.Equal("1 mug 1 1000 0", await ReadLedgerAsync($"#{Id + 1}"));
+        Assert.Equal("1 mug 3 3000 0; 3 mug -1 -1000 0", await ReadLedgerAsync($"#{Id}"));
+    }
+
+    [Theory]
+    [InlineData("bulkOperationRunQuery")]
+    [InlineData("download")]
+    public async Task A_bulk_operation_that_cannot_start_or_be_downloaded_is_replaced_by_pages(string failing)
+    {
+        PutOrders();
+        Mock.Denied[failing] = "This token is not supported.";
+        Mock.Intercept = http => http.Request.Method == "GET" ? Results.StatusCode(503) : null;
+
+        await Connector.PullAsync();
+
+        Assert.Equal(["2026-03-01 GBP 5 5 5000 5000"], await ReadComparisonAsync());
+    }
+
+    private static bool HasCursor(string query) => query.Contains("after: \"", StringComparison.Ordinal);
+
+    private int CountQueries(string text) => Mock.Queries.Count(one => one.Contains(text, StringComparison.Ordinal));
+
+    private async Task<string> ReadWarningsAsync() =>
+        string.Join(' ', (await Connector.WaitAsync())["pull"]!["warnings"]!.AsArray());
 
     private void PutOrders()
     {

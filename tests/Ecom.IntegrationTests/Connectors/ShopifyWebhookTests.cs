@@ -1,5 +1,8 @@
 using System.Net;
+using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Ecom.Storage.Postgres;
+using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Connectors.VendorSamples;
 
@@ -99,9 +102,9 @@ public sealed class ShopifyWebhookTests(ConnectorFixture fixture) : ConnectorTes
     }
 
     [Fact]
-    public async Task A_product_goes_off_sale_when_it_is_deleted_or_loses_its_sku_but_not_when_its_copy_does()
+    public async Task A_product_goes_off_sale_when_it_is_deleted_but_not_when_its_copy_is()
     {
-        await Connector.SendAsync("products/create", ShopifyProduct(Id, sku: $"old{Id}"));
+        await Connector.SendAsync("products/create", ShopifyProduct(Id));
         await Connector.SendAsync("products/update", ShopifyProduct(Id, day: 3));
         await Connector.SendAsync("products/update", ShopifyProduct(Id, day: 2, sku: $"old{Id}"));
         await Connector.SendAsync("products/create", ShopifyProduct(Id + 10, 4, $"s{Id}").With("status", "draft"));
@@ -110,7 +113,73 @@ public sealed class ShopifyWebhookTests(ConnectorFixture fixture) : ConnectorTes
         await Connector.SendAsync("products/create", ShopifyProduct(Id + 20));
 
         Assert.True((bool)(await ReadAsync($"/v1/products/s{Id}"))["active"]!);
-        Assert.False((bool)(await ReadAsync($"/v1/products/old{Id}"))["active"]!);
         Assert.False((bool)(await ReadAsync($"/v1/products/s{Id + 20}"))["active"]!);
     }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_variant_keeps_its_id_through_a_new_name_and_sku(bool isFromEarlierRelease)
+    {
+        const string Earlier = """
+            delete from connector_objects where connector_id = @connector and key like 'variant:%';
+            update connector_objects set value = case when key like 'seller:%' then '"' || @Id || '"'
+                else (value::jsonb - 'Variants')::text end
+            where connector_id = @connector and key ~ '^(seller|product):'
+            """;
+        var (first, order) = ($"Shirt{Id} - M", ShopifyOrder(Id, quantity: 2));
+        await Connector.SendAsync("products/create", ShopifyProduct(Id, sku: "").With("title", $"Shirt{Id}"));
+        await Connector.WaitAsync();
+        await Fixture.Database.ExecuteAsync(
+            Earlier, new { Id, connector = isFromEarlierRelease ? Connector.Id : "" }, default);
+
+        await Connector.SendAsync("products/update", ShopifyProduct(Id, 2, sku: "").With("title", "Linen Shirt"));
+        await Connector.SendAsync("products/update", ShopifyProduct(Id, 3).With("title", "Linen Shirt"));
+        order["line_items"]![0]!["variant_id"] = Id + 1;
+        await Connector.SendAsync("orders/create", order.With("refunds", new JsonArray(ShopifyRefund(Id))));
+
+        var product = await ReadAsync($"/v1/products/{first}");
+        Assert.Equal("Linen Shirt - M true", $"{product["name"]} {product["active"]}");
+        Assert.Equal($"1 {first} 2 2000 0; 3 {first} -1 -1000 0", await ReadLedgerAsync($"#{Id}"));
+        await TrackAsync("Product Viewed", new { product_id = $"s{Id}" });
+        await TrackAsync("Product Viewed", new { product_id = "Leinenhemd", variant_id = $"{Id + 1}" });
+        Assert.Equal([first, first], await Fixture.Database.QueryAsync<string>(
+            "select subject from events where anonymous_id = @id", new { id = $"browser-{Id}" }, default));
+    }
+
+    [Fact]
+    public async Task Two_variants_with_one_sku_keep_their_own_stock()
+    {
+        var product = ShopifyProduct(Id);
+        product["variants"]!.AsArray().Add(product["variants"]![0]!.DeepClone().With("id", Id + 3).With("title", "L")
+            .With("inventory_item_id", Id + 4).With("inventory_quantity", 2));
+
+        await Connector.SendAsync("products/create", product);
+
+        Assert.Equal(9, (int)(await ReadAsync($"/v1/products/s{Id}"))["stock"]!);
+        Assert.Equal(2, (int)(await ReadAsync($"/v1/products/s{Id}-{Id + 3}"))["stock"]!);
+        Assert.Matches("Another variant has the SKU", Assert.Single(await ReadOutcomesAsync()));
+    }
+
+    [Fact]
+    public async Task The_pixel_gives_a_recent_order_its_browser_without_joining_it_with_the_customer()
+    {
+        var now = Fixture.Clock.Now;
+        await TrackAsync("Checkout Completed", new { shopify_order = $"Order/{Id}" });
+        await TrackAsync("Checkout Completed", new { shopify_order = $"Order/{Id + 1}" });
+        await Connector.SendAsync("orders/create", ShopifyOrder(Id + 1));
+        await Connector.SendAsync("orders/create", ShopifyOrder(Id).With("created_at", now));
+        await Eventually.ReadAsync(() => ReadOrderAsync($"#{Id}"), order => order["anonymousId"] is not null);
+
+        await Connector.SendAsync("orders/updated", ShopifyOrder(Id, 2, day: 2).With("created_at", now));
+
+        Assert.Equal($"browser-{Id}", (string?)(await ReadOrderAsync($"#{Id}"))["anonymousId"]);
+        Assert.Null((await ReadOrderAsync($"#{Id + 1}"))["anonymousId"]);
+        Assert.Empty(await Fixture.Database.QueryAsync<string>(
+            "select customer_id from identities where anonymous_id = @id", new { id = $"browser-{Id}" }, default));
+    }
+
+    private async Task TrackAsync(string @event, object properties) =>
+        (await Admin.PostAsJsonAsync("/v1/track", new { @event, anonymousId = $"browser-{Id}", properties }))
+        .EnsureSuccessStatusCode();
 }

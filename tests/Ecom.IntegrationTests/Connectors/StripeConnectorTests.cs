@@ -85,4 +85,15 @@ public sealed class StripeConnectorTests(ConnectorFixture fixture) : ConnectorTe
         Assert.Equal(charges.Select(one => $"{one["id"]}"), await ReadLogAsync("PaymentAttempted", "paymentId"));
         Assert.Equal([$"ch_{Id}", $"ch_{Id + 1}", $"ch_{Id + 2}"], await ReadLogAsync("PaymentDisputed", "paymentId"));
     }
+
+    [Fact]
+    public async Task The_comparison_fetches_a_charge_that_no_pull_has_seen()
+    {
+        await Connector.PullAsync();
+        Mock.Put("charges", Charge(Id));
+
+        await Connector.PostAsync("/pull");
+
+        Assert.Equal(["2026-02-01 GBP 1 1 1000 1000"], await ReadComparisonAsync());
+    }
 }

@@ -42,6 +42,11 @@ public sealed class StripeMock : VendorMock
             return Results.BadRequest();
         }
 
+        if (path.Value!.Split('/') is ["", "charges", var id])
+        {
+            return Results.Json(List("charges").Single(charge => (string?)charge["id"] == id));
+        }
+
         var items = List(path.Value![1..])
             .Where(item => (long)item["created"]! >= ParseNumber(query["created[gte]"], 0))
             .Where(item => query["types[]"].Count == 0 || query["types[]"].Contains((string?)item["type"]))

@@ -6,6 +6,7 @@ using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
+using Xunit;
 
 namespace Ecom.IntegrationTests.Connectors;
 
@@ -34,6 +35,9 @@ public abstract class VendorMock : IAsyncDisposable
 
     /// <summary>Returns a response that replaces the normal one, or null.</summary>
     public Func<HttpContext, IResult?>? Intercept { get; set; }
+
+    /// <summary>The requests that break the vendor's schema. They fail the test when it ends.</summary>
+    protected ConcurrentQueue<string> InvalidRequests { get; } = [];
 
     public static async Task<T> StartAsync<T>()
         where T : VendorMock, new()
@@ -70,6 +74,7 @@ public abstract class VendorMock : IAsyncDisposable
     {
         await (_app?.DisposeAsync() ?? ValueTask.CompletedTask);
         GC.SuppressFinalize(this);
+        Assert.True(InvalidRequests.IsEmpty, InvalidRequests.FirstOrDefault());
     }
 
     protected static DateTimeOffset ParseTime(object? time) => $"{time}" is { Length: > 0 } text
@@ -84,7 +89,7 @@ public abstract class VendorMock : IAsyncDisposable
     protected byte[] Sign(string text) =>
         HMACSHA256.HashData(Encoding.UTF8.GetBytes(WebhookSecret), Encoding.UTF8.GetBytes(text));
 
-    protected JsonNode[] List(string list)
+    public JsonNode[] List(string list)
     {
         lock (_lists)
         {

@@ -105,4 +105,28 @@ public sealed class WooCommerceConnectorTests(ConnectorFixture fixture) : Connec
 
         Assert.Matches("Check the address", (string?)(await Connector.WaitAsync())["pull"]!["error"]);
     }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Refund_records_have_their_day_and_items_even_if_the_host_drops_the_header(bool drops)
+    {
+        var order = WooOrder(Id).With("date_modified_gmt", Day(9))
+            .With("refunds", JsonNode.Parse($$"""[{"id":{{Id + 1}},"total":"-5.00"}]"""));
+        (order["line_items"]![0]!["quantity"], Mock.DropsAuthorization) = (2, drops);
+        await Connector.SendAsync("order.updated", order);
+        Mock.Put("orders", order);
+        Mock.Put($"orders/{Id}/refunds", JsonNode.Parse($$"""
+            {"id":{{Id + 1}},"date_created_gmt":"{{Day(4)}}","amount":"5.00",
+             "line_items":[{"product_id":7,"sku":"coat","quantity":-1,"total":"-5.00","total_tax":"0.00"}]}
+            """)!);
+
+        await Connector.PullAsync();
+
+        Assert.Equal("1 coat 2 1000 0; 4 coat -1 -500 0", await ReadLedgerAsync($"W{Id}"));
+        Assert.Equal(["2026-03-01 GBP 1 1 500 500"], await ReadComparisonAsync());
+        await Connector.ChangeAsync(new { apiSecret = "mistyped" });
+        Assert.Matches("says: Consumer secret is invalid", (string?)(await Connector.WaitAsync())["pull"]!["error"]);
+        Assert.Equal(drops, Mock.Requests.Any(one => one.Contains("consumer_secret", StringComparison.Ordinal)));
+    }
 }

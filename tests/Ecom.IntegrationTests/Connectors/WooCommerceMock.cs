@@ -13,6 +13,9 @@ public sealed class WooCommerceMock : VendorMock
 
     public string Currency { get; set; } = "GBP";
 
+    /// <summary>Whether the host removes the Authorization header before WordPress sees it.</summary>
+    public bool DropsAuthorization { get; set; }
+
     // All deliveries of one second have the same delivery id.
     public override SignedWebhook CreateWebhook(string topic, JsonNode item) => new(item.ToJsonString(), new()
     {
@@ -31,9 +34,21 @@ public sealed class WooCommerceMock : VendorMock
         }
 
         var credentials = Convert.ToBase64String(Encoding.UTF8.GetBytes($"{ApiKey}:{ApiSecret}"));
-        if (http.Request.Headers.Authorization != $"Basic {credentials}")
+        var header = DropsAuthorization ? null : (string?)http.Request.Headers.Authorization;
+        if (header != $"Basic {credentials}"
+            && (query["consumer_key"] != ApiKey || query["consumer_secret"] != ApiSecret))
         {
-            return Results.Json(new { code = "woocommerce_rest_cannot_view" }, statusCode: 401);
+            var error = (header ?? (string?)query["consumer_key"]) is null
+                ? new { code = "woocommerce_rest_cannot_view", message = "Sorry, you cannot list resources." }
+                : new { code = "woocommerce_rest_authentication_error", message = "Consumer secret is invalid." };
+            return Results.Json(error, statusCode: 401);
+        }
+
+        if (path.Value!.Split('/') is ["", "orders", var id])
+        {
+            return Array.Find(List("orders"), one => $"{one["id"]}" == id) is { } order
+                ? Results.Json(order)
+                : Results.NotFound(new { code = "woocommerce_rest_shop_order_invalid_id" });
         }
 
         if (path == "/data/currencies/current")

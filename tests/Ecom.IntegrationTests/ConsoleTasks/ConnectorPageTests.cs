@@ -17,7 +17,7 @@ public sealed class ConnectorPageTests(DemoShop shop)
     public async Task A_shop_is_connected_repaired_and_disconnected()
     {
         await using var mock = await VendorMock.StartAsync<WooCommerceMock>();
-        mock.Put("orders", WooOrder(_id).With("status", "pending"));
+        mock.Put("orders", WooOrder(_id).With("status", "on-hold").With("date_created_gmt", DateTime.UtcNow.Date));
         using var ingestion = new HttpClient { BaseAddress = shop.GetAddress("ingestion") };
         await using var tab = await shop.OpenAsync(Roles.Admin, "/connectors");
 
@@ -30,6 +30,10 @@ public sealed class ConnectorPageTests(DemoShop shop)
         await tab.Button("Enter credentials").ClickAsync();
         await EnterCredentialsAsync(mock.ApiSecret);
         await tab.SeeAsync($"W{_id}");
+        await tab.GoToAsync("/data-health");
+        await tab.SeeAsync("It is not paid", tab.Row($"W{_id}"));
+        await tab.CheckLayoutAsync("comparison");
+        await tab.GoToAsync($"/connectors/{_name}");
 
         await tab.Button("Set signing secret").ClickAsync();
         mock.WebhookSecret = await tab.Dialog.Locator("input").InputValueAsync();

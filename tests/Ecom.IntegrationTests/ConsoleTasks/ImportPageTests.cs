@@ -34,6 +34,7 @@ public sealed class ImportPageTests(DemoShop shop)
         await tab.Page.GetByLabel("More files will follow").CheckAsync();
         await tab.Button("Start import").ClickAsync();
         await tab.SeeAsync("Already known");
+        var result = tab.Page.Url;
         var rejected = await tab.DownloadAsync(tab.Button("Download all"));
         Assert.Contains("<b>free</b>,21,", rejected, StringComparison.Ordinal);
 
@@ -47,6 +48,10 @@ public sealed class ImportPageTests(DemoShop shop)
         await tab.SubmitAsync();
         await tab.Button("Delete", tab.Row(id)).ClickAsync();
         await tab.SubmitAsync();
+        await tab.GoToAsync(new Uri(result).AbsolutePath);
+        await tab.Button("Undo import").ClickAsync();
+        await tab.SubmitAsync();
+        await tab.SeeAsync("19", tab.Card("The import is undone"));
         await shop.As(Roles.Ops).AssertAuditedAsync(
             "ingestion", operation => operation.Path.StartsWith("/v1/import", StringComparison.Ordinal));
     }
@@ -72,5 +77,23 @@ public sealed class ImportPageTests(DemoShop shop)
         await tab.SeeAsync("£2,000.00");
         await Expect(tab.Page).ToHaveURLAsync(page);
         await api.DeleteAsync("ingestion", $"/v1{page}");
+    }
+
+    [Fact]
+    public async Task A_warning_leads_to_a_reading_that_the_file_confirms()
+    {
+        var text = "Order,Date,Customer ID,SKU,Quantity,Price,Delivery,Order Total\n"
+            + "1,2024-03-14,k,MUG,2,10.00,4.50,24.50\n2,2024-04-15,k,JUG,1,7.00,3.00,10.00\n";
+        await using var tab = await shop.OpenAsync(Roles.Ops, "/imports");
+        await tab.Page.Locator("[type=file]").SetInputFilesAsync(
+            new FilePayload { Name = "delivery.csv", MimeType = "text/csv", Buffer = Encoding.UTF8.GetBytes(text) });
+        await tab.SeeAsync("contradict this reading");
+        await tab.CheckLayoutAsync("import-warnings");
+
+        await tab.Button("Continue", tab.Card("Warnings")).ClickAsync();
+
+        await tab.SeeAsync("own totals confirm this reading");
+        await tab.SeeAsync("£24.50", tab.Row("March 2024"));
+        await shop.As(Roles.Ops).DeleteAsync("ingestion", $"/v1{new Uri(tab.Page.Url).AbsolutePath}");
     }
 }

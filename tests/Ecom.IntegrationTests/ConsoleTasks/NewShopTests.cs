@@ -1,8 +1,12 @@
 using System.Globalization;
 using System.Text;
+using System.Text.Json.Nodes;
+using Ecom.Cli.Services;
 using Ecom.Cli.Verify;
 using Ecom.Hosting.Keys;
 using Ecom.Import.Mappings;
+using Ecom.Import.Sending;
+using Ecom.IntegrationTests.Connectors;
 using Ecom.IntegrationTests.Connectors.Months;
 using Ecom.Testing;
 using Microsoft.Playwright;
@@ -26,6 +30,8 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
         await ReadOldSalesAsync();
         await ImportUnknownFileAsync();
         await ReadImportedSalesAsync();
+        await CorrectWrongImportAsync();
+        await LinkVisitByPixelAsync();
         await Assert.AllAsync(MonthDelivery.RunAll(shop).ToArray(), month => month);
 
         var verification = new Verification(shop.Instance, TimeProvider.System)
@@ -167,5 +173,67 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
         Assert.InRange(sizes.Count, 2, 20);
         Assert.Equal(Buyers, sizes.Sum(size => int.Parse(size, CultureInfo.InvariantCulture)));
         await Expect(tab.Card("Segments")).Not.ToContainTextAsync("No segment");
+    }
+
+    // The wrong file has other numbers, days, buyers and quantities. The final verification covers every service.
+    private async Task CorrectWrongImportAsync()
+    {
+        var (day, api) = (DateOnly.FromDateTime(DateTime.UtcNow).AddDays(-20), shop.WithKey("admin"));
+        var client = new ImportClient(IngestionGateway.Connect(
+            shop.GetAddress("ingestion"), ApiKeyFile.Read(shop.Instance)["admin"], TimeProvider.System));
+        var wrong = await ImportAsync($"""
+            U-1,{day.AddDays(-5):O},undo-a,vase,9,10.00,refunded
+            row-2,{day:O},undo-b,vase,4,10.00,paid
+            C-1,{day:O},undo-a,vase,-3,10.00,paid
+            row-4,{day:O},undo-b,vase,-1,10.00,paid
+            """);
+        await AssertBuyerAsync("undo-a", "1 9000 12000");
+
+        await client.UndoAsync(wrong, default);
+        await AssertBuyerAsync("undo-a", "0 0 0");
+        await ImportAsync($"U-1,{day:O},undo-a,vase,2,10.00,paid\nC-1,{day:O},undo-a,vase,-1,10.00,paid");
+
+        await AssertBuyerAsync("undo-a", "1 2000 1000");
+        await AssertBuyerAsync("undo-b", "0 0 0");
+        await Eventually.ReadAsync(
+            () => api.GetAsync("analytics", "/v1/stats?metrics=orders,net_sales&from=2021-01-01"),
+            stats => $"{stats["totals"]!["orders"]} {stats["totals"]!["net_sales"]}" == "601 1531000");
+
+        async Task<Guid> ImportAsync(string rows)
+        {
+            string[] paths = [Path.Combine(shop.Instance.Root, "orders.csv")];
+            await File.WriteAllTextAsync(paths[0], $"Order,Date,Customer ID,SKU,Quantity,Price,Status\n{rows}");
+            var import = await client.CreateAsync(paths, new ImportOptions(), default);
+            await client.RunAsync(import, paths, train: false, (_, _, _) => { }, default);
+            return import.Id;
+        }
+
+        Task AssertBuyerAsync(string id, string expected) => Eventually.ReadAsync(
+            async () =>
+            {
+                using var response = await api.SendAsync(HttpMethod.Get, "profiling", $"/v1/customers/{id}/profile");
+                var profile = JsonNode.Parse(await response.Content.ReadAsStringAsync())!;
+                return $"{profile["orders"]} {profile["spent"]} {profile["refunded"]}";
+            },
+            actual => actual == expected);
+    }
+
+    private async Task LinkVisitByPixelAsync()
+    {
+        var (api, at, id) = (shop.WithKey("admin"), DateTimeOffset.UtcNow.AddHours(-2), VendorSamples.NewId());
+        await using var mock = new ShopifyMock();
+        using var admin = new HttpClient { BaseAddress = shop.GetAddress("ingestion") };
+        admin.DefaultRequestHeaders.Add("X-Api-Key", ApiKeyFile.Read(shop.Instance)["admin"]);
+        var connector = await TestConnector.CreateAsync(admin, mock);
+        await connector.SendAsync("orders/create", VendorSamples.ShopifyOrder(id).With("created_at", at));
+        var properties = new { product_id = "mug", shopify_order = $"Order/{id}" };
+        var batch = ((string[])["Product Viewed", "Checkout Completed"])
+            .Select(@event => new { type = "track", @event, anonymousId = "pixel", timestamp = at, properties });
+
+        await api.PostAsync("ingestion", "/v1/batch", new { batch });
+
+        await Eventually.ReadAsync(
+            () => api.GetAsync("analytics", "/v1/stats?metrics=conversion&from=2021-01-01"),
+            stats => (decimal?)stats["totals"]!["conversion"] == 1);
     }
 }

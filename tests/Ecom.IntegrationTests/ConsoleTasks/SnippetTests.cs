@@ -85,7 +85,7 @@ public sealed partial class SnippetTests(DemoShop shop) : IAsyncLifetime
               publish("page_viewed", {});
               publish("product_viewed", { productVariant: variant("", "M") });
               publish("product_viewed", { productVariant: variant(null, "Default Title") });
-              publish("checkout_completed", {});
+              publish("checkout_completed", { checkout: { order: { id: "gid://shopify/OrderIdentity/71" } } });
               publish("product_added_to_cart", { cartLine: { merchandise: variant("LS-L", "L"), quantity: 2 } });
             }
             """);
@@ -93,7 +93,7 @@ public sealed partial class SnippetTests(DemoShop shop) : IAsyncLifetime
         await AssertReceivedAsync(
             "0a1b2c3d-shopify-visitor",
             "PageViewed /checkouts 1", "ProductViewed Linen Shirt - M 1", "ProductViewed Linen Shirt 1",
-            "ProductAdded LS-L 2");
+            "ProductAdded LS-L 2", "CustomEvent Order/71");
         await Eventually.BeTrueAsync(() => Task.FromResult(_cartIds.Contains("0a1b2c3d-shopify-visitor")));
         await _visitor.Frames[1].EvaluateAsync("consent(false)");
         await Eventually.BeTrueAsync(() => Task.FromResult(_cartIds.Last() == ""));
@@ -175,7 +175,8 @@ public sealed partial class SnippetTests(DemoShop shop) : IAsyncLifetime
     private async Task AssertReceivedAsync(string visitor, params string[] expected)
     {
         const string Sql = """
-            select concat_ws(' ', kind, event ->> 'productId', event ->> 'pagePath', event ->> 'quantity')
+            select concat_ws(' ', kind, event ->> 'productId', event ->> 'pagePath', event ->> 'quantity',
+                event #>> '{properties,shopify_order}')
             from ingestion.events, cast(body as json) as event
             where client = @client and anonymous_id = @visitor
             """;

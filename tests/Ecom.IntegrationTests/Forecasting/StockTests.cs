@@ -50,6 +50,12 @@ public sealed class StockTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(50, await RefreshStockAsync(shop));
         Assert.Equal([null, 20, 50], await ReadDaysAsync(shop));
 
+        // Undoing an import restores the earlier report.
+        await shop.PublishAsync(
+            shop.Product("tea", stock: 20) with { StockReportedAt = sent.AddHours(2), Backfill = true });
+        await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where stock = 20") == 1);
+        Assert.Equal([null, 20, 20], await ReadDaysAsync(shop));
+
         var client = shop.Service.CreateClient("read");
         using var unknown = await client.GetAsync("/v1/products/tee/stock");
         Assert.Equal(HttpStatusCode.NotFound, unknown.StatusCode);

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Dapper;
 using Ecom.Import.Customers;
-using Ecom.Ingestion.Customers;
+using Ecom.Ingestion.Privacy;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;

@@ -48,7 +48,10 @@ internal sealed class ImportApi(ServiceHost service, string scope = "ingest") : 
         (await Http.GetFromJsonAsync<ImportStatus>($"/v1/imports/{id}"))!;
 
     public Task<ImportStatus> WaitAsync(Guid id) => Eventually.ReadAsync(
-        () => GetAsync(id), import => import.State is not (ImportStates.Reading or ImportStates.Importing));
+        () => GetAsync(id),
+        import => import.State is not (ImportStates.Reading or ImportStates.Importing or ImportStates.Undoing));
+
+    public async Task<UndoResult> UndoAsync(Guid? id) => (await WaitAsync((await PostAsync($"/{id}/undo")).Id)).Undo!;
 
     public async Task<ImportStatus> PostAsync(string path, object? body = null)
     {

@@ -4,7 +4,7 @@ using Ecom.Cli.Import;
 using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
 using Ecom.Import.Sending;
-using Ecom.Ingestion.RawLog;
+using Ecom.Ingestion.Retention;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;

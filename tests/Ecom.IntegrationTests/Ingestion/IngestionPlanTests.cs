@@ -14,6 +14,7 @@ using Ecom.Ingestion.Privacy;
 using Ecom.Ingestion.Products;
 using Ecom.Ingestion.RawLog;
 using Ecom.Ingestion.Restores;
+using Ecom.Ingestion.Retention;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Messaging.Failures;
 using Ecom.Storage.Jobs;

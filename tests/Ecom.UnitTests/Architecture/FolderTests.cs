@@ -1,6 +1,6 @@
 namespace Ecom.UnitTests.Architecture;
 
-/// <summary>A payment flows one way through fraud's folders.</summary>
+/// <summary>The folders of a service depend on each other in one direction.</summary>
 public sealed class FolderTests
 {
     // Each folder may use only those before it.
@@ -11,6 +11,12 @@ public sealed class FolderTests
             "Api", "Payments", "Rings", "Features", "Counters", "Decisions", "Imports", "Behaviour", "Clearances",
             "Labels", "Scoring", "Lists", "Rules", "Alerts", "Cases", "Reports", "Screening", "Replay", "Recovery",
             "Privacy",
+        ],
+        ["Ingestion"] =
+        [
+            "Cleaning", "Envelopes", "Vocabulary", "Lookups", "RawLog", "Products", "Customers", "Orders", "Undo",
+            "DataHealth", "Events", "Formats", "Imports", "Connectors", "Privacy", "Retention", "Operations",
+            "Restores", "Scripts",
         ],
         ["Analytics"] =
         [

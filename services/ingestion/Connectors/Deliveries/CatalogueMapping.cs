@@ -1,9 +1,8 @@
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Import.Vendors;
 using Ecom.Ingestion.Connectors.Protocols;
+using Ecom.Ingestion.Vocabulary;
 
 namespace Ecom.Ingestion.Connectors.Deliveries;
 
@@ -12,7 +11,12 @@ namespace Ecom.Ingestion.Connectors.Deliveries;
 /// the vendor's id and arrive in any order, so the newest version of each product is kept.
 /// </summary>
 internal sealed class CatalogueMapping(
-    Vendor vendor, VendorOptions options, VendorObjectCache objects, Delivery delivery, CancellationToken cancellation)
+    Vendor vendor,
+    VendorOptions options,
+    VendorObjectCache objects,
+    ProductIdentities identities,
+    Delivery delivery,
+    CancellationToken cancellation)
 {
     private const int MaxVariants = 100;
 
@@ -50,9 +54,9 @@ internal sealed class CatalogueMapping(
             ? stored with { Json = json, UpdatedAt = at }
             : stored with { DeletedAt = at };
         await PublishAsync(id, product);
-        if (json.Items("variants").Length == MaxVariants)
+        if (IsCutOff(json))
         {
-            delivery.Details.Add($"Shopify sends at most {MaxVariants} variants. Import an export for any others.");
+            delivery.Details.Add($"A webhook has at most {MaxVariants} variants. Pulls read any others.");
         }
 
         // WooCommerce's variations take their name, categories and status from the parent.
@@ -64,14 +68,21 @@ internal sealed class CatalogueMapping(
         }
     }
 
-    /// <summary>Returns the product ids of the known WooCommerce variations in an order.</summary>
-    public async Task<Dictionary<string, string>> FindVariationsAsync()
+    /// <summary>Returns the product ids of the known variants in an order or refund.</summary>
+    public async Task<Dictionary<string, string>> FindProductsAsync()
     {
         Dictionary<string, string> ids = [];
-        foreach (var line in delivery.Json.Items("line_items"))
+        var refunded = delivery.Json.Items("refund_line_items").Select(item => item.At("line_item"));
+        foreach (var line in delivery.Json.Items("line_items").Concat(refunded))
         {
-            if (line.Integer("variation_id") is { } id and > 0
-                && await FindAsync(id) is { ProductIds: [var productId] })
+            var variant = vendor == Vendor.Shopify ? line.Integer("variant_id")
+                : line.Integer("variation_id") is > 0 and var variation ? variation
+                : line.Integer("product_id");
+
+            // In WooCommerce, each variant is stored as a product, also by earlier releases.
+            if (variant is { } id && (vendor == Vendor.Shopify
+                ? await identities.FindAsync($"{id}")
+                : (await FindAsync(id)).ProductIds.FirstOrDefault()) is { } productId)
             {
                 ids[$"{id}"] = productId;
             }
@@ -80,8 +91,12 @@ internal sealed class CatalogueMapping(
         return ids;
     }
 
+    private static bool IsCutOff(JsonElement product) =>
+        product.Items("variants").Length == MaxVariants && !product.IsTrue("has_all_variants");
+
     private async Task PublishAsync(long id, KnownProduct product)
     {
+        var stored = await FindAsync(id);
         objects.Set($"product:{id}", product);
         if (product.Json is not { } json)
         {
@@ -90,58 +105,83 @@ internal sealed class CatalogueMapping(
 
         var parent = json.Integer("parent_id") is { } parentId and > 0 ? await FindAsync(parentId) : null;
         var currency = await objects.FindAsync<string>("currency", cancellation);
-        var mapped = VendorMapping.Read(
-            vendor, VendorResource.Product, json, options with { Parent = parent?.Json, Currency = currency });
+        var complete = options with { Parent = parent?.Json, Currency = currency };
+        var mapped = VendorMapping.Read(vendor, VendorResource.Product, json, complete);
         delivery.Report(mapped with { Skipped = [] });
         var deletedAt = product.GetDeletion() ?? parent?.GetDeletion();
-        List<string> published = [];
-        foreach (var update in mapped.Products)
+        var isForSale = deletedAt is null && mapped.Products.All(one => (bool?)Parse(one)["active"] != false);
+        var ids = new Dictionary<string, string>(stored.Variants ?? AdoptIds(stored, complete));
+
+        // A variation that came before its parent could not tell that the SKU was the parent's.
+        if (parent?.Json?.Text("sku") is { } inherited && ids.GetValueOrDefault($"{id}") is { } early
+            && (early == inherited || early == $"{inherited}-{id}"))
         {
-            var fields = JsonNode.Parse(update.Span)!.AsObject();
-            var isForSale = deletedAt is null && (bool?)fields["active"] != false;
-            if ((string?)fields["product_id"] is { } productId && await ClaimAsync(productId, id, isForSale))
-            {
-                published.Add(productId);
-                delivery.UpdateProduct(productId, product.UpdatedAt, fields);
-                if (parent?.UpdatedAt > product.UpdatedAt)
-                {
-                    delivery.UpdateProduct(productId, parent.UpdatedAt, new() { ["active"] = isForSale });
-                }
-            }
+            delivery.UpdateProduct(early, product.UpdatedAt, new() { ["active"] = false });
+            identities.Set($"{id}", $"{id}");
         }
 
         // A variant that was cut off or could not be read has not been removed.
-        var removed = deletedAt is not null ? product.ProductIds.Union(published)
-            : mapped.Errors.Count > 0 || json.Items("variants").Length == MaxVariants ? []
-            : product.ProductIds.Except(published);
-        foreach (var productId in removed)
+        var removed = deletedAt is null && (mapped.Errors.Count > 0 || IsCutOff(json)) ? [] : ids.Keys.ToArray();
+        foreach (var variant in removed.Except(mapped.ProductIds.Keys))
         {
-            if (await ClaimAsync(productId, id, isForSale: false))
+            if (ids.Remove(variant, out var code) && await identities.ClaimAsync(variant, id, code, false) is { } gone)
             {
-                delivery.UpdateProduct(productId, deletedAt ?? product.UpdatedAt, new() { ["active"] = false });
+                delivery.UpdateProduct(gone, deletedAt ?? product.UpdatedAt, new() { ["active"] = false });
             }
         }
 
-        objects.Set($"product:{id}", product with { ProductIds = [.. published] });
+        await AssignIdsAsync(id, mapped.ProductIds, ids, isForSale);
+        var updates = VendorMapping.Read(vendor, VendorResource.Product, json, complete with { ProductIds = ids })
+            .Products.Select(Parse).ToDictionary(fields => $"{fields["product_id"]}");
+        var changedAt = deletedAt ?? (parent?.UpdatedAt > product.UpdatedAt ? parent.UpdatedAt : null);
+        foreach (var (variant, productId) in ids.Where(one => mapped.ProductIds.ContainsKey(one.Key)))
+        {
+            // Only Shopify's variant ids cannot be mistaken for those of another system.
+            var code = mapped.ProductIds[variant];
+            string[] aliases = vendor == Vendor.Shopify ? [ProductIndex.GetVariantAlias(variant), code] : [code];
+            var own = aliases.Where(alias => productId != alias && productId != $"{alias}-{variant}");
+            updates[productId]["aliases"] = JsonSerializer.SerializeToNode(own);
+            delivery.UpdateProduct(productId, product.UpdatedAt, updates[productId]);
+            if (changedAt is { } at)
+            {
+                delivery.UpdateProduct(productId, at, new() { ["active"] = isForSale });
+            }
+        }
+
+        objects.Set($"product:{id}", product with { ProductIds = [.. ids.Values], Variants = ids });
         foreach (var variant in json.Items("variants"))
         {
-            var productId = mapped.ProductIds.GetValueOrDefault(variant.Text("id") ?? "");
-            await _inventory.LinkAsync(variant, published.Find(one => one == productId));
+            await _inventory.LinkAsync(variant, ids.GetValueOrDefault(variant.Text("id") ?? ""));
+        }
+
+        static JsonObject Parse(ReadOnlyMemory<byte> update) => JsonNode.Parse(update.Span)!.AsObject();
+    }
+
+    private async Task AssignIdsAsync(
+        long id, IReadOnlyDictionary<string, string> codes, Dictionary<string, string> ids, bool isForSale)
+    {
+        // The variants that have an id come first, so that a new one cannot take it.
+        foreach (var (variant, code) in codes.OrderBy(one => !ids.ContainsKey(one.Key)).ToArray())
+        {
+            if (await identities.ClaimAsync(variant, id, code, isForSale) is not { } productId)
+            {
+                ids.Remove(variant);
+                delivery.Details.Add($"{code} was not changed, because another product with this SKU is for sale.");
+            }
+            else if ((ids[variant] = productId) != code && productId.EndsWith($"-{variant}", StringComparison.Ordinal))
+            {
+                delivery.Details.Add($"Another variant has the SKU or name {code}, so this has the id {productId}.");
+            }
         }
     }
 
-    // A draft or deleted copy of a product must not change the product that is for sale under the same SKU.
-    private async Task<bool> ClaimAsync(string productId, long id, bool isForSale)
+    // An earlier release stored only the ids, so they are matched with the variants of the stored version.
+    private Dictionary<string, string> AdoptIds(KnownProduct stored, VendorOptions complete)
     {
-        var key = $"seller:{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(productId)))}";
-        if (!isForSale && await objects.FindAsync<string>(key, cancellation) is [_, ..] seller && seller != $"{id}")
-        {
-            delivery.Details.Add($"{productId} was not changed, because another product with this SKU is for sale.");
-            return false;
-        }
-
-        objects.Set(key, isForSale ? $"{id}" : "");
-        return true;
+        var ids = VendorMapping.Read(vendor, VendorResource.Product, stored.Json ?? default, complete).ProductIds
+            .IntersectBy(stored.ProductIds, one => one.Value).ToDictionary();
+        ids.ToList().ForEach(one => identities.Set(one.Key, one.Value));
+        return ids;
     }
 
     private async Task<KnownProduct> FindAsync(long id) =>
@@ -150,6 +190,9 @@ internal sealed class CatalogueMapping(
     private sealed record KnownProduct(
         JsonElement? Json, DateTimeOffset UpdatedAt, DateTimeOffset? DeletedAt, string[] ProductIds)
     {
+        /// <summary>The product ids by variant; null if an earlier release stored the product.</summary>
+        public Dictionary<string, string>? Variants { get; init; }
+
         // A product that has changed since its deletion was restored.
         public DateTimeOffset? GetDeletion() => DeletedAt >= UpdatedAt ? DeletedAt : null;
 

@@ -1,4 +1,6 @@
 using System.Data.Common;
+using System.Diagnostics;
+using Ecom.Ingestion.Connectors.Pulls;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Events;
 using Ecom.Storage.Jobs;
@@ -11,6 +13,7 @@ internal sealed class DeliveryJob(
     DeliveryStore deliveries,
     DeliveryMapping mapping,
     LocalIntake intake,
+    VendorClient vendors,
     Leases leases,
     ILogger<DeliveryJob> logger)
     : LeasedJob("connector-deliveries", TimeSpan.FromSeconds(5), leases, logger)
@@ -19,6 +22,9 @@ internal sealed class DeliveryJob(
 
     // Lets a steady stream of webhooks form batches.
     private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(50);
+
+    // The other connectors wait meanwhile.
+    private static readonly TimeSpan _maxFetchTime = TimeSpan.FromSeconds(30);
 
     /// <summary>Looks for pending deliveries now.</summary>
     public void Notify() => Wake();
@@ -40,7 +46,7 @@ internal sealed class DeliveryJob(
     private async Task ProcessAsync(Connector connector, List<Delivery> batch, CancellationToken cancellation)
     {
         var objects = deliveries.CreateCache(connector.Id);
-        foreach (var delivery in batch)
+        foreach (var delivery in batch.Except(await FetchAsync(connector, batch, cancellation)))
         {
             try
             {
@@ -58,6 +64,36 @@ internal sealed class DeliveryJob(
         await WriteAsync(batch, one => one.Events, json => intake.WriteEventsAsync(client, json, cancellation));
         batch.FindAll(one => one.IsErased).ForEach(one => one.MarkErased());
         await deliveries.FinishAsync(batch, objects, cancellation);
+    }
+
+    // Fetches the objects that webhooks name, and returns those webhooks. If that fails, their bodies are used.
+    private async Task<List<Delivery>> FetchAsync(
+        Connector connector, List<Delivery> batch, CancellationToken cancellation)
+    {
+        var (protocol, fetched) = (connector.Protocol, new List<Delivery>());
+        var requests = batch
+            .Where(one => one.Source == Sources.Webhook && connector is { CanPull: true, Pull.Error: null })
+            .GroupBy(one => protocol.PlanFetch(one.Topic, one.Json)).Where(same => same.Key is not null);
+        var watch = Stopwatch.StartNew();
+        foreach (var same in requests.TakeWhile(_ => watch.Elapsed < _maxFetchTime))
+        {
+            try
+            {
+                var api = new VendorApi(vendors, connector, cancellation);
+                var page = await protocol.ReadAsync(api, same.Key!, new PullRange(default, default, IsFull: true));
+                await deliveries.AddAsync(connector, Sources.Pull, page.Items, cancellation);
+                fetched.AddRange(page.Items is [] ? [] : same);
+            }
+            catch (Exception error) when (VendorErrors.IsExpected(error))
+            {
+                same.First().Details.Add(
+                    $"Its body was used. {VendorErrors.Describe(connector, same.Key!.List, error)}");
+                break;
+            }
+        }
+
+        fetched.ForEach(webhook => webhook.Details.Add("The current version was fetched."));
+        return fetched;
     }
 
     private static async Task WriteAsync(

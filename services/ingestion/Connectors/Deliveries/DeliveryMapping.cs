@@ -1,13 +1,13 @@
 using System.Text.Json;
 using Ecom.Import.Vendors;
 using Ecom.Ingestion.Connectors.Protocols;
-using Ecom.Ingestion.Customers;
+using Ecom.Ingestion.Vocabulary;
 using Ecom.Storage.Audit;
 
 namespace Ecom.Ingestion.Connectors.Deliveries;
 
 /// <summary>Decides what a delivery means, and adds the resulting events and products to it.</summary>
-internal sealed class DeliveryMapping(CustomerDataStore customers, IServiceProvider services)
+internal sealed class DeliveryMapping(IBuyerErasure erasure, ProductIndex products, IServiceProvider services)
 {
     public async Task MapAsync(
         Connector connector, Delivery delivery, VendorObjectCache objects, CancellationToken cancellation)
@@ -22,20 +22,21 @@ internal sealed class DeliveryMapping(CustomerDataStore customers, IServiceProvi
             CashOnDelivery = connector.Settings.CashOnDelivery,
             ShopUrl = connector.Settings.Url is { } url ? new Uri(url) : null,
         };
-        var catalogue = new CatalogueMapping(vendor, options, objects, delivery, cancellation);
+        var identities = new ProductIdentities(objects, products, cancellation);
+        var catalogue = new CatalogueMapping(vendor, options, objects, identities, delivery, cancellation);
         switch (kind)
         {
             case var _ when CatalogueMapping.Handles(kind):
                 await catalogue.MapAsync(kind);
                 break;
             case ItemKind.Order:
-                Read(options with { ProductIds = await catalogue.FindVariationsAsync() });
+                Read(options with { ProductIds = await catalogue.FindProductsAsync() });
                 SaveOrderNumber(delivery, objects);
                 break;
             case ItemKind.Refund when vendor == Vendor.Shopify:
                 if (await FindOrderAsync(delivery, "order_id", objects, cancellation) is { } refunded)
                 {
-                    Read(options with { OrderId = refunded });
+                    Read(options with { OrderId = refunded, ProductIds = await catalogue.FindProductsAsync() });
                 }
 
                 break;
@@ -129,7 +130,7 @@ internal sealed class DeliveryMapping(CustomerDataStore customers, IServiceProvi
     private async Task EraseAsync(Connector connector, Delivery delivery, CancellationToken cancellation)
     {
         var owner = DeliveryOwner.Find(ItemKind.ErasureRequest, delivery.Json);
-        if (owner.GetIds() is not { Length: > 0 } ids)
+        if (owner.GetIds() is [])
         {
             throw new JsonException("It names no customer.");
         }
@@ -143,13 +144,6 @@ internal sealed class DeliveryMapping(CustomerDataStore customers, IServiceProvi
             Services = services,
             Reason = $"{connector.Protocol.Vendor} sent {delivery.Topic}.",
         };
-        foreach (var id in ids)
-        {
-            // The named account is erased first, so an account that still has its address is another one.
-            if (owner.Account is null || id == owner.Account || !await customers.HasAccountAsync(id, cancellation))
-            {
-                await customers.EraseAsync(id, cancellation);
-            }
-        }
+        await erasure.EraseBuyerAsync(owner, cancellation);
     }
 }

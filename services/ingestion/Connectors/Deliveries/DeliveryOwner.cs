@@ -52,3 +52,9 @@ internal sealed record DeliveryOwner(string? Account, string? Email, string? Pho
         .. CustomerKey.From(personal, Email, Phone, null).Select(key => key.ValueHash),
     ];
 }
+
+/// <summary>Carries out a vendor's request to erase a buyer.</summary>
+internal interface IBuyerErasure
+{
+    Task EraseBuyerAsync(DeliveryOwner buyer, CancellationToken cancellation);
+}

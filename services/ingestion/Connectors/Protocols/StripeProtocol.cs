@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Ecom.Import.Vendors;
+using Ecom.Ingestion.Connectors.Comparisons;
 using Ecom.Ingestion.Connectors.Pulls;
 
 namespace Ecom.Ingestion.Connectors.Protocols;
@@ -79,15 +80,33 @@ internal sealed class StripeProtocol : VendorProtocol
             : [events];
     }
 
+    public override PageRequest PlanTotals(DateTimeOffset since) =>
+        new(Totals, $"v1/charges?limit=100&created[gte]={since.ToUnixTimeSeconds()}");
+
+    public override PageRequest PlanOrder(string id) =>
+        new("charges", $"v1/charges/{Uri.EscapeDataString(id)}") { Id = id };
+
     // Lists start with the newest object, but a payment's fraud features depend on the payments before it. So the pull
     // pages to the end of a list and reads it on the way back.
-    public override PulledPage ReadPage(PageRequest request, ApiResponse response, PullRange range)
+    public override async Task<PulledPage> ReadAsync(VendorApi api, PageRequest request, PullRange range)
     {
+        var response = await api.SendAsync(request.Path);
+        if (request.Id is not null)
+        {
+            return new PulledPage([new VendorItem(request.List, response.Body)], []);
+        }
+
         var items = RequireList(response.Body.At("data"));
         var hasMore = items.Length > 0 && response.Body.At("has_more").ValueKind == JsonValueKind.True;
         var first = request.Path.Split([Older, Newer], StringSplitOptions.None)[0];
         PageRequest Continue(string direction, JsonElement item) =>
             request with { Path = first + direction + Uri.EscapeDataString(item.Text("id") ?? "") };
+        if (request.List == Totals)
+        {
+            var taken = items.Where(item => item.Text("status") == "succeeded" && item.IsTrue("livemode"));
+            return new([], hasMore ? [Continue(Older, items[^1])] : []) { Totals = [.. taken.Select(ToTotal)] };
+        }
+
         if (hasMore && !request.Path.Contains(Newer, StringComparison.Ordinal))
         {
             return new PulledPage([], [Continue(Older, items[^1])]);
@@ -98,6 +117,13 @@ internal sealed class StripeProtocol : VendorProtocol
             [.. items.Select(item => ReadItem(request.List, item)).Reverse()],
             !hasMore && !isAtEnd ? [] : [items.Length > 0 ? Continue(Newer, items[0]) : request with { Path = first }]);
     }
+
+    private static VendorOrder ToTotal(JsonElement charge) => new(
+        charge.Text("id"),
+        charge.Text("id"),
+        DateTimeOffset.FromUnixTimeSeconds(charge.Integer("created") ?? 0),
+        charge.Text("currency"),
+        charge.Number("amount") / StripeColumns.GetUnit(charge));
 
     private static VendorItem ReadEvent(JsonElement body) =>
         new(body.Text("type") ?? "", body.At("data.object"), body.At("livemode").ValueKind == JsonValueKind.False);

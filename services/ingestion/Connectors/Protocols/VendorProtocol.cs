@@ -3,12 +3,16 @@ using System.Text;
 using System.Text.Json;
 using Ecom.Import.Vendors;
 using Ecom.Ingestion.Connectors.Pulls;
+using Ecom.Ingestion.Connectors.Shopify;
 
 namespace Ecom.Ingestion.Connectors.Protocols;
 
 /// <summary>How a vendor signs its webhooks and pages its API.</summary>
 internal abstract class VendorProtocol
 {
+    /// <summary>The name of the list that has the figures for the comparison.</summary>
+    public const string Totals = "totals";
+
     private static readonly VendorProtocol[] _all =
         [new ShopifyProtocol(), new WooCommerceProtocol(), new StripeProtocol()];
 
@@ -41,8 +45,18 @@ internal abstract class VendorProtocol
     /// <summary>Returns the first page of each list that a pull reads.</summary>
     public abstract IReadOnlyList<PageRequest> Plan(PullRange range);
 
+    /// <summary>Returns the first page of the figures of all orders since a time.</summary>
+    public abstract PageRequest PlanTotals(DateTimeOffset since);
+
+    /// <summary>Returns the request for one order, or for one charge.</summary>
+    public abstract PageRequest PlanOrder(string id);
+
+    /// <summary>Returns the request that replaces the body of a webhook, or null if the body is used.</summary>
+    public virtual PageRequest? PlanFetch(string topic, JsonElement body) => null;
+
+    /// <exception cref="VendorException">The vendor responds with an error.</exception>
     /// <exception cref="JsonException">The response is not the expected list.</exception>
-    public abstract PulledPage ReadPage(PageRequest request, ApiResponse response, PullRange range);
+    public abstract Task<PulledPage> ReadAsync(VendorApi api, PageRequest request, PullRange range);
 
     protected static byte[] Sign(string secret, ReadOnlySpan<byte> content) =>
         HMACSHA256.HashData(Encoding.UTF8.GetBytes(secret), content);
@@ -58,7 +72,11 @@ internal abstract class VendorProtocol
 /// <param name="Topic">The webhook's topic, or the name of the pulled list.</param>
 /// <param name="Json">The object, without an envelope.</param>
 /// <param name="IsTest">Whether it is a test notification or comes from a sandbox.</param>
-internal sealed record VendorItem(string Topic, JsonElement Json, bool IsTest = false);
+internal sealed record VendorItem(string Topic, JsonElement Json, bool IsTest = false)
+{
+    public static VendorItem Create(string topic, object? value) =>
+        new(topic, JsonSerializer.SerializeToElement(value));
+}
 
 /// <summary>What an object from a vendor describes.</summary>
 internal enum ItemKind

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Import.Vendors;
+using Ecom.Ingestion.Connectors.Comparisons;
 using Ecom.Ingestion.Connectors.Pulls;
 
 namespace Ecom.Ingestion.Connectors.Protocols;
@@ -11,6 +12,9 @@ namespace Ecom.Ingestion.Connectors.Protocols;
 internal sealed class WooCommerceProtocol : VendorProtocol
 {
     private const string Api = "wp-json/wc/v3";
+
+    private const string TotalFields =
+        "id,number,status,date_created_gmt,currency,total,refunds,gift_cards,pw_gift_cards_redeemed";
 
     public override Vendor Vendor => Vendor.WooCommerce;
 
@@ -47,17 +51,29 @@ internal sealed class WooCommerceProtocol : VendorProtocol
         new("currency", $"{Api}/data/currencies/current"),
         List("products", ChangedSince(range.CatalogueSince)),
         List("products", $"&status=trash{ChangedSince(range.CatalogueSince)}"),
-        .. range.IsFull ? [List("customers", "")] : Array.Empty<PageRequest>(),
+        .. range.IsFull ? [List("customers", "&role=all")] : Array.Empty<PageRequest>(),
         List("orders", ChangedSince(range.Since)) with { IsRequired = true },
         List("orders", $"&status=trash{ChangedSince(range.Since)}"),
     ];
 
-    public override PulledPage ReadPage(PageRequest request, ApiResponse response, PullRange range)
+    public override PageRequest PlanTotals(DateTimeOffset since) =>
+        List("orders", $"&dates_are_gmt=true&after={since.AddSeconds(-1):s}&_fields={TotalFields}")
+            with { List = Totals };
+
+    public override PageRequest PlanOrder(string id) =>
+        new("orders", $"{Api}/orders/{Uri.EscapeDataString(id)}", IsRequired: true) { Id = id };
+
+    public override async Task<PulledPage> ReadAsync(VendorApi api, PageRequest request, PullRange range)
     {
+        if (request.Id is not null)
+        {
+            return await ReadOrderAsync(api, request);
+        }
+
+        var response = await api.SendAsync(request.Path);
         if (request.List == "currency")
         {
-            var shop = JsonSerializer.SerializeToElement(new { currency = response.Body.Text("code") });
-            return new PulledPage([new VendorItem(request.List, shop)], []);
+            return new PulledPage([VendorItem.Create(request.List, new { currency = response.Body.Text("code") })], []);
         }
 
         var items = RequireList(response.Body);
@@ -68,12 +84,60 @@ internal sealed class WooCommerceProtocol : VendorProtocol
         var hasMore = int.TryParse(response.GetHeader("X-WP-TotalPages"), CultureInfo.InvariantCulture, out var pages)
             ? page < pages
             : items.Length > 0;
-        var next = items.Where(item => item.Items("variations").Length > 0)
+        PageRequest[] more = hasMore ? [request with { Path = $"{path[0]}&page={page + 1}" }] : [];
+        if (request.List == Totals)
+        {
+            return new PulledPage([], more) { Totals = [.. items.Select(ToTotal)] };
+        }
+
+        var hasRefunds = items.ToLookup(item => item.Items("refunds") is not []);
+        var variations = items.Where(item => item.Items("variations").Length > 0)
             .Select(item => item.Integer("id"))
             .Select(id => List($"products/{id}/variations", "") with { ParentId = id });
         return new PulledPage(
-            [.. items.Select(item => new VendorItem(request.List, WithParent(item, request.ParentId)))],
-            hasMore ? [.. next, request with { Path = $"{path[0]}&page={page + 1}" }] : [.. next]);
+            [.. hasRefunds[false].Select(item => new VendorItem(request.List, WithParent(item, request.ParentId)))],
+            [.. variations, .. hasRefunds[true].Select(order => PlanOrder($"{order.Integer("id")}")), .. more]);
+    }
+
+    // An order lists only the amounts of its refunds. Their own records have the dates and items.
+    private static async Task<PulledPage> ReadOrderAsync(VendorApi api, PageRequest request)
+    {
+        JsonElement order = default;
+        try
+        {
+            order = (await api.SendAsync(request.Path)).Body;
+            var records = RequireList((await api.SendAsync($"{request.Path}/refunds?per_page=100")).Body);
+            var complete = JsonSerializer.SerializeToNode(order) as JsonObject ?? throw new JsonException();
+            complete["refunds"] =
+                JsonSerializer.SerializeToNode(records.UnionBy(order.Items("refunds"), refund => refund.Text("id")));
+            return new PulledPage([VendorItem.Create(request.List, complete)], []);
+        }
+        catch (VendorException error)
+            when (error.Response.Body.Text("code") == "woocommerce_rest_shop_order_invalid_id")
+        {
+            return new(request.MayBeDeleted ? [VendorItem.Create("order.deleted", new { id = request.Id })] : [], []);
+        }
+        catch (VendorException error)
+            when (error.Response.Status is not (429 or > 500) && order.Text("id") is not null)
+        {
+            var warning =
+                $"Refunds lack their dates and items. {VendorErrors.Describe(api.Connector, "refunds", error)}";
+            return new PulledPage([new VendorItem(request.List, order)], []) { Warning = warning };
+        }
+    }
+
+    // WooCommerce's reports leave out these statuses by default. Gift cards pay for a part of the total.
+    private static VendorOrder ToTotal(JsonElement order)
+    {
+        var cards = order.Items("gift_cards").Concat(order.Items("pw_gift_cards_redeemed"));
+        var amount = order.Number("total") + cards.Sum(card => card.Number("amount"))
+            - order.Items("refunds").Sum(refund => Math.Abs(refund.Number("total") ?? 0));
+        return new(
+            order.Text("id"), order.Text("number"), order.Time("date_created_gmt"), order.Text("currency"), amount)
+        {
+            Counts = order.Text("status") is not ("pending" or "failed" or "cancelled" or "checkout-draft"),
+            IsUnpaid = order.Text("status") == "on-hold",
+        };
     }
 
     // In the order of ids, an object that changes during the pull does not move others to a page that has been read.

@@ -1,5 +1,5 @@
 using System.Globalization;
-using System.Text.Json;
+using Ecom.Ingestion.Connectors.Comparisons;
 using Ecom.Ingestion.Connectors.Deliveries;
 using Ecom.Ingestion.Imports;
 using Ecom.Storage.Jobs;
@@ -13,6 +13,7 @@ internal sealed partial class PullJob(
     DeliveryStore deliveries,
     DeliveryJob processing,
     VendorClient client,
+    ComparisonSteps comparison,
     FirstTrainingStore training,
     IOptions<IngestionOptions> options,
     TimeProvider clock,
@@ -22,6 +23,7 @@ internal sealed partial class PullJob(
 {
     // A webhook waits behind the pulled objects that are pending.
     private const int MaxPending = 2_000;
+    private const int MaxSingleFailures = 3;
     private const int MaxRetrySeconds = 3_600;
 
     /// <summary>Looks for due pulls now.</summary>
@@ -66,60 +68,51 @@ internal sealed partial class PullJob(
             }
         }
 
+        var request = pull.Requests[0];
         try
         {
-            var response = await client.GetAsync(connector, pull.Requests[0].Path, cancellation);
-            if (response is not { Status: 200, Body.ValueKind: not JsonValueKind.Undefined })
-            {
-                return HandleError(connector, pull, response);
-            }
+            var api = new VendorApi(client, connector, cancellation);
+            var page = await (request.IsComparison
+                ? comparison.RunAsync(api, request, pull)
+                : protocol.ReadAsync(api, request, pull.Range!));
 
-            var page = protocol.ReadPage(pull.Requests[0], response, pull.Range!);
-            var source = pull.IsHistory ? Sources.History : Sources.Pull;
+            // History is processed even if it has been delivered before.
+            var source = pull.IsHistory || request.IsComparison ? Sources.History : Sources.Pull;
             await deliveries.AddAsync(connector, source, page.Items, cancellation);
             processing.Notify();
             return Advance(pull, page);
         }
-        catch (Exception error) when (error is JsonException or FormatException or ArgumentException)
+        catch (Exception error) when (VendorErrors.IsExpected(error))
         {
-            return pull.Fail(DescribeWrongAddress(connector), clock.GetUtcNow());
-        }
-        catch (Exception error) when (error is HttpRequestException or IOException or InvalidDataException
-            or TaskCanceledException { InnerException: TimeoutException })
-        {
-            return pull.Fail($"{protocol.Vendor} cannot be reached. {error.Message}", clock.GetUtcNow());
+            var text = VendorErrors.Describe(connector, request.List, error);
+            return HandleError(pull, (error as VendorException)?.Response, text);
         }
     }
 
-    private PullState HandleError(Connector connector, PullState pull, ApiResponse response)
+    private PullState HandleError(PullState pull, ApiResponse? response, string error)
     {
-        var (vendor, request, now) = (connector.Protocol.Vendor, pull.Requests[0], clock.GetUtcNow());
-        var denied = $"{vendor} does not allow these credentials to read {request.List}. Grant the permission";
-        var failed = $"{vendor} responded with status {response.Status} when asked for {request.List}.";
-        return response.Status switch
+        var (request, now) = (pull.Requests[0], clock.GetUtcNow());
+        var retryAfter = response is null ? null : GetRetryAfter(response, now);
+        return response?.Status switch
         {
-            429 => pull.Fail(pull.Failures < 5 ? null : failed, now, GetRetryAfter(response, now)),
-            401 => pull.Fail($"{vendor} rejected the credentials. They are wrong or revoked. Enter new ones.", now),
-            403 when request.IsRequired => pull.Fail($"{denied}.", now),
-            403 => Advance(pull, new([], []) { Warning = $"{denied}, and then load the history again." }),
-            400 when request is { IsRequired: false, IsRestarted: false, FirstPath: { } first } =>
-                Advance(pull, new([], [request with { Path = first, IsRestarted = true }])),
-            400 or 404 when !request.IsRequired => Advance(pull, new([], []) { Warning = failed }),
-            >= 300 and < 400 => pull.Fail(
-                "The address redirects to another one. Enter the final address, for example with or without www.", now),
-            200 or 404 => pull.Fail(DescribeWrongAddress(connector), now),
+            429 => pull.Fail(pull.Failures < 5 ? null : error, now, retryAfter),
+            _ when request.IsComparison => Advance(
+                pull with { Requests = [request] }, new([], []) { Warning = $"The comparison failed. {error}" }),
+            200 or 400 or 404 or 500 when request.Id is not null => pull.Failures < MaxSingleFailures
+                ? pull.Fail(error, now)
+                : Advance(pull, new([], []) { Warning = $"One of the {request.List} was skipped. {error}" }),
+            400 when request is { IsRequired: false, IsRestarted: false, Cursor: not null } =>
+                Advance(pull, new([], [request with { Cursor = null, IsRestarted = true }])),
+            400 or 403 or 404 when !request.IsRequired => Advance(pull, new([], []) { Warning = error }),
 
             // A cursor may have expired, so the next attempt starts from the checkpoint.
-            400 => pull.Fail(failed, now, options.Value.Connectors.PullInterval) with { Requests = [] },
-            _ => pull.Fail(failed, now, GetRetryAfter(response, now)),
+            400 => pull.Fail(error, now, options.Value.Connectors.PullInterval) with { Requests = [] },
+            _ => pull.Fail(error, now, retryAfter),
         };
     }
 
     private PullState Advance(PullState pull, PulledPage page) =>
         pull.Advance(page, clock.GetUtcNow(), options.Value.Connectors.PullInterval);
-
-    private static string DescribeWrongAddress(Connector connector) =>
-        $"The API of {connector.Protocol.Vendor} was not found at {connector.Settings.Url}. Check the address.";
 
     // Shopify sends seconds with a fraction, which the standard does not allow.
     private static TimeSpan? GetRetryAfter(ApiResponse response, DateTimeOffset now)

@@ -1,3 +1,4 @@
+using Ecom.Ingestion.Connectors.Comparisons;
 using Ecom.Ingestion.Connectors.Protocols;
 
 namespace Ecom.Ingestion.Connectors.Pulls;
@@ -13,6 +14,9 @@ internal sealed record PullState
 
     /// <summary>The time up to which all changes have been read.</summary>
     public DateTimeOffset Checkpoint { get; init; } = _earliest;
+
+    /// <summary>The start of the history that was asked for; null for a connector of an earlier release.</summary>
+    public DateTimeOffset? HistoryFrom { get; init; }
 
     /// <summary>Whether the current or next pull loads history, which raises no alerts.</summary>
     public bool IsHistory { get; init; } = true;
@@ -40,9 +44,11 @@ internal sealed record PullState
 
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
-    public static PullState From(DateOnly? day) => day is { } first && first.Year >= _earliest.Year
-        ? new() { Checkpoint = new DateTimeOffset(first, TimeOnly.MinValue, TimeSpan.Zero) }
-        : new();
+    public static PullState From(DateOnly? day)
+    {
+        var start = day?.Year >= _earliest.Year ? new(day.Value, TimeOnly.MinValue, TimeSpan.Zero) : _earliest;
+        return new PullState { Checkpoint = start, HistoryFrom = start };
+    }
 
     /// <summary>Makes a full pull due. An unfinished load of history continues, unless a day is given.</summary>
     public PullState StartNow(DateOnly? from = null)
@@ -54,7 +60,12 @@ internal sealed record PullState
         }
 
         var start = From(from).Checkpoint;
-        return new PullState { Checkpoint = start < Checkpoint ? start : Checkpoint, FinishedAt = FinishedAt };
+        return new PullState
+        {
+            Checkpoint = start < Checkpoint ? start : Checkpoint,
+            HistoryFrom = HistoryFrom < start ? HistoryFrom : start,
+            FinishedAt = FinishedAt,
+        };
     }
 
     public PullState Begin(VendorProtocol protocol, DateTimeOffset now)
@@ -63,7 +74,8 @@ internal sealed record PullState
         var overlap = IsHistory ? TimeSpan.Zero : isFull ? _fullOverlap : _overlap;
         var range = new PullRange(Checkpoint - overlap, now, isFull);
         var warnings = isFull ? [] : Warnings;
-        return this with { Range = range, Requests = protocol.Plan(range), Objects = 0, Warnings = warnings };
+        PageRequest[] requests = [.. protocol.Plan(range), .. isFull ? ComparisonSteps.Plan : []];
+        return this with { Range = range, Requests = requests, Objects = 0, Warnings = warnings };
     }
 
     /// <summary>Records that the first request has returned a page.</summary>
@@ -109,18 +121,31 @@ internal sealed record PullRange(DateTimeOffset Since, DateTimeOffset StartedAt,
 
 /// <summary>A request for one page of a list.</summary>
 /// <param name="List">The name of the list.</param>
-/// <param name="Path">The path and query, relative to the connector's address.</param>
+/// <param name="Path">The path and query, relative to the connector's address, or the name of a step.</param>
 /// <param name="IsRequired">Whether the pull stops if it may not read the list. Otherwise it warns.</param>
-/// <param name="ParentId">The product whose variations are listed.</param>
+/// <param name="ParentId">The product whose variations are listed, or the location whose stock is.</param>
 internal sealed record PageRequest(string List, string Path, bool IsRequired = false, long? ParentId = null)
 {
-    /// <summary>The path of the list's first page, if this one has a cursor that can expire.</summary>
-    public string? FirstPath { get; init; }
+    /// <summary>The vendor's id of the only object to fetch, or null for a list.</summary>
+    public string? Id { get; init; }
+
+    /// <summary>The cursor after which the page starts, or the id of a bulk operation.</summary>
+    public string? Cursor { get; init; }
+
+    /// <summary>The bytes of a bulk operation's result that have been read.</summary>
+    public long Offset { get; init; }
+
+    /// <summary>How often the step has waited for pending deliveries.</summary>
+    public int Waits { get; init; }
+
+    /// <summary>Whether the request is part of the comparison, whose failure does not stop the pull.</summary>
+    public bool IsComparison { get; init; }
+
+    /// <summary>Whether an order that the vendor does not find has been deleted.</summary>
+    public bool MayBeDeleted { get; init; }
 
     /// <summary>Whether the list has been restarted. That happens only once, because other lists wait for it.</summary>
     public bool IsRestarted { get; init; }
-
-    public PageRequest WithCursor(string path) => this with { Path = path, FirstPath = FirstPath ?? Path };
 }
 
 /// <summary>The objects on a page, and the requests that follow from it.</summary>
@@ -128,6 +153,9 @@ internal sealed record PulledPage(IReadOnlyList<VendorItem> Items, IReadOnlyList
 {
     /// <summary>How long to wait in order to stay within the rate limit.</summary>
     public TimeSpan Pause { get; init; }
+
+    /// <summary>The figures that the vendor lists for the comparison.</summary>
+    public IReadOnlyList<VendorOrder> Totals { get; init; } = [];
 
     public string? Warning { get; init; }
 }

@@ -73,7 +73,7 @@ export function startTheme(settings: Settings, cartUpdateUrl: string): Shop {
   return shop;
 }
 
-// Orders are not sent, because they come from the connector.
+// The amounts of an order come from the connector. The pixel only says in which browser it was placed.
 function send(shop: Shop, event: PixelEvent): void {
   switch (event.name) {
     case "page_viewed":
@@ -97,15 +97,21 @@ function send(shop: Shop, event: PixelEvent): void {
     case "checkout_started":
       return shop.track(
         "Checkout Started", { products: toList(event.data.checkout.lineItems.flatMap((line) => line.variant ?? [])) });
+    case "checkout_completed": {
+      // A bare id of 14 digits could be taken for a card number and masked.
+      const id = event.data.checkout.order?.id?.split("/").pop();
+      return id ? shop.track("Checkout Completed", { shopify_order: `Order/${id}` }) : undefined;
+    }
   }
 }
 
-// The id must equal the one in orders: the SKU, or else the name of the order line.
+// A connector knows the variant's id. Exports have only the SKU, or else the name of the order line.
 function toProduct(variant: ProductVariant): Product {
   const option = variant.untranslatedTitle || variant.title;
   const title = variant.product.untranslatedTitle || variant.product.title;
   return {
     product_id: variant.sku || (option && option !== "Default Title" ? `${title} - ${option}` : title),
+    variant_id: variant.id?.split("/").pop(),
     price: variant.price.amount,
     currency: variant.price.currencyCode,
   };

@@ -1,0 +1,144 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Ecom.Import.Vendors;
+using Ecom.Ingestion.Connectors.Comparisons;
+using Ecom.Ingestion.Connectors.Protocols;
+
+namespace Ecom.Ingestion.Connectors.Shopify;
+
+/// <summary>Gives the objects of the GraphQL API the form of webhooks, so that one mapping reads both.</summary>
+internal static class ShopifyObjects
+{
+    private const string GlobalId = "gid://shopify/";
+
+    public static string? GetId(string? globalId) => globalId?.Split('?')[0].Split('/')[^1];
+
+    public static IEnumerable<VendorItem> ToItems(string list, JsonElement node, List<JsonElement> children) =>
+        list switch
+        {
+            "orders" => [VendorItem.Create(list, ToOrder(node, children))],
+            "products" => [VendorItem.Create(list, ToProduct(node, children)), .. children.Select(ToCost)],
+            "customers" => [VendorItem.Create(list, ToCustomer(node))],
+            "inventory_levels" => [VendorItem.Create(list, ToLevel(node))],
+
+            // Shopify ignores a filter that it does not understand.
+            "events" when (node.Text("action"), node.Text("subjectType")) is not ("destroy", "PRODUCT") => [],
+            "events" => [VendorItem.Create("products/delete", new { id = GetId(node.Text("subjectId")) })],
+            _ => [VendorItem.Create(list, Convert(node))],
+        };
+
+    public static JsonNode ToOrder(JsonElement node, List<JsonElement> lines)
+    {
+        var order = Convert(node)!;
+        order["line_items"] = ToArray(lines, (line, json) => line["variant_id"] = GetId(json.Text("variant.id")));
+        order["shipping_lines"] = Convert(node.At("shippingLine")) is { } line ? new JsonArray(line) : [];
+        order["customer"] = ToCustomer(node.At("customer"));
+        order["landing_site"] = node.Text("customerJourneySummary.lastVisit.landingPage");
+        order["referring_site"] = node.Text("customerJourneySummary.lastVisit.referrerUrl");
+        order["discount_codes"] =
+            JsonSerializer.SerializeToNode(node.Items("discountCodes").Select(code => new { code }));
+        if (node.Text("fulfillmentStatus") == "PARTIALLY_FULFILLED")
+        {
+            order["fulfillment_status"] = "partial";
+        }
+
+        return order;
+    }
+
+    public static void AddChanges(
+        JsonNode order, JsonElement changes, List<(JsonElement Node, List<JsonElement> Sales)> agreements)
+    {
+        order["shipping_lines"] = Convert(changes.At("shippingLines"));
+        order["refunds"] = Convert(changes.At("refunds"));
+        order["agreements"] = ToArray(agreements.Select(one => one.Node));
+        foreach (var (index, (_, sales)) in agreements.Index())
+        {
+            order["agreements"]![index]!["sales"] = ToArray(sales);
+        }
+    }
+
+    // A cancelled order that was paid back stays in Shopify's reports, as a sale and its return.
+    public static VendorOrder ToTotal(JsonElement order)
+    {
+        var refunded = order.Number("totalRefundedSet.shopMoney.amount") ?? 0;
+        var amount = order.Number("totalPriceSet.shopMoney.amount") - refunded;
+        var id = GetId(order.Text("id"));
+        return new VendorOrder(id, order.Text("name"), order.Time("processedAt"), order.Text("currency"), amount)
+        {
+            Counts = !order.IsTrue("test") && (order.Text("cancelledAt") is null || refunded > 0),
+            IsUnpaid = order.Text("financialStatus") is "PENDING" or "EXPIRED" or "VOIDED",
+        };
+    }
+
+    private static JsonNode ToProduct(JsonElement node, List<JsonElement> variants)
+    {
+        var product = Convert(node)!;
+        (product["image"], product["has_all_variants"]) = (Convert(node.At("featuredMedia.preview.image")), true);
+        product["variants"] = ToArray(variants, (variant, json) =>
+        {
+            variant["inventory_item_id"] = GetId(json.Text("inventoryItem.id"));
+            variant["inventory_management"] = json.IsTrue("inventoryItem.tracked") ? "shopify" : null;
+            foreach (var (index, option) in json.Items("selectedOptions").Index())
+            {
+                variant[$"option{index + 1}"] = option.Text("value");
+            }
+        });
+        return product;
+    }
+
+    private static JsonNode? ToCustomer(JsonElement node)
+    {
+        var customer = Convert(node);
+        customer?["email"] = node.Text("emailMarketingConsent.emailAddress");
+        customer?["phone"] = node.Text("defaultPhoneNumber.phoneNumber");
+        return customer;
+    }
+
+    private static VendorItem ToCost(JsonElement variant) => VendorItem.Create("inventory_items", new
+    {
+        id = GetId(variant.Text("inventoryItem.id")),
+        cost = variant.Text("inventoryItem.unitCost.amount"),
+        updated_at = variant.Text("inventoryItem.updatedAt"),
+    });
+
+    private static object ToLevel(JsonElement level) => new
+    {
+        inventory_item_id = GetId(level.Text("item.id")),
+        location_id = GetId(level.Text("location.id")),
+        available = level.Items("quantities").FirstOrDefault().Integer("quantity"),
+        updated_at = level.Text("updatedAt"),
+    };
+
+    private static JsonArray ToArray(IEnumerable<JsonElement> items, Action<JsonNode, JsonElement>? complete = null)
+    {
+        var array = new JsonArray();
+        foreach (var item in items)
+        {
+            array.Add(Convert(item));
+            complete?.Invoke(array[^1]!, item);
+        }
+
+        return array;
+    }
+
+    // Names get underscores, connections become arrays, and "priceSet" becomes the "price" in the shop's currency.
+    private static JsonNode? Convert(JsonElement json, string name = "") => json.ValueKind switch
+    {
+        JsonValueKind.Object when json.TryGetProperty("edges", out _) =>
+            ToArray(json.Items("edges").Select(edge => edge.At("node"))),
+        JsonValueKind.Object => new JsonObject(
+            from member in json.EnumerateObject()
+            where member.Name is not ("__parentId" or "lineItems" or "variants")
+            let key = JsonNamingPolicy.SnakeCaseLower.ConvertName(member.Name)
+            select key.EndsWith("_set", StringComparison.Ordinal)
+                ? KeyValuePair.Create(key[..^"_set".Length], Convert(member.Value.At("shopMoney.amount")))
+                : KeyValuePair.Create(key, Convert(member.Value, key))),
+        JsonValueKind.Array => ToArray(json.EnumerateArray()),
+        JsonValueKind.String when name == "id" && $"{json}".StartsWith(GlobalId, StringComparison.Ordinal) =>
+            GetId($"{json}"),
+        JsonValueKind.String when name is "status" or "financial_status" or "fulfillment_status" or "state" or "reason"
+            or "action_type" or "line_type" or "restock_type" => $"{json}".ToLowerInvariant(),
+        JsonValueKind.Undefined or JsonValueKind.Null => null,
+        _ => JsonValue.Create(json),
+    };
+}

@@ -1,0 +1,60 @@
+using Ecom.Import.Vendors;
+using Ecom.Ingestion.Connectors.Protocols;
+using Ecom.Ingestion.Connectors.Pulls;
+
+namespace Ecom.Ingestion.Connectors.Shopify;
+
+/// <summary>Checks what an app may read, and registers its webhooks.</summary>
+internal static class ShopifySetup
+{
+    private const string RecentOrdersOnly =
+        "Shopify returns only the orders of the last 60 days, because the app lacks the scope read_all_orders. "
+        + "Add the scope and load the history again, or import an export of the older orders.";
+
+    private static readonly string[] _topics =
+    [
+        "ORDERS_CREATE", "ORDERS_UPDATED", "ORDERS_DELETE", "PRODUCTS_CREATE", "PRODUCTS_UPDATE", "PRODUCTS_DELETE",
+        "INVENTORY_LEVELS_UPDATE", "INVENTORY_LEVELS_DISCONNECT", "CUSTOMERS_CREATE", "CUSTOMERS_UPDATE",
+        "CUSTOMERS_DELETE", "CUSTOMERS_EMAIL_MARKETING_CONSENT_UPDATE", "APP_UNINSTALLED",
+    ];
+
+    public static async Task<PulledPage> ReadShopAsync(ShopifyApi api)
+    {
+        var data = await api.QueryAsync("{ shop { currencyCode } currentAppInstallation { accessScopes { handle } } }");
+        var scopes = data.Items("currentAppInstallation.accessScopes").Select(scope => scope.Text("handle"));
+        return new PulledPage([VendorItem.Create("shop", new { currency = data.Text("shop.currencyCode") })], [])
+        {
+            Warning = scopes.Contains("read_all_orders") ? null : RecentOrdersOnly,
+        };
+    }
+
+    // Shopify removes a webhook that keeps failing, so this runs daily. It signs them with the app's client secret.
+    public static async Task<PulledPage> RegisterWebhooksAsync(ShopifyApi api)
+    {
+        const string List = "query($uri: String!) { webhookSubscriptions(first: 100, uri: $uri) { nodes { topic } } }";
+        const string Create = """
+            mutation($topic: WebhookSubscriptionTopic!, $uri: String!) {
+                webhookSubscriptionCreate(topic: $topic, webhookSubscription: { uri: $uri }) { userErrors { message } }
+            }
+            """;
+        var (client, connector, _) = api.Vendor;
+        var uri = connector.GetWebhookUrl(client.PublicUrl);
+        if (connector.Secrets.ApiKey is null || !uri.StartsWith("https:", StringComparison.Ordinal))
+        {
+            return new PulledPage([], []);
+        }
+
+        string? warning = null;
+        var existing = (await api.QueryAsync(List, new { uri })).Items("webhookSubscriptions.nodes");
+        foreach (var topic in _topics.Except(existing.Select(one => one.Text("topic"))))
+        {
+            var result = await api.QueryAsync(Create, new { topic, uri });
+            warning ??= result.Items("webhookSubscriptionCreate.userErrors") is [var error, ..]
+                ? $"The webhook {topic} is not registered, so its changes arrive with the pulls. Shopify says: "
+                    + error.Text("message")
+                : null;
+        }
+
+        return new PulledPage([], []) { Warning = warning };
+    }
+}

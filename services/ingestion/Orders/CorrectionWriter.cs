@@ -1,0 +1,55 @@
+using Ecom.Ingestion.Envelopes;
+using Ecom.Ingestion.RawLog;
+using Ecom.Messaging;
+using Ecom.Storage.Erasure;
+using Npgsql;
+
+namespace Ecom.Ingestion.Orders;
+
+/// <summary>Logs and publishes changes that no new event causes, such as undoing an import.</summary>
+internal sealed class CorrectionWriter(
+    NpgsqlDataSource database, Outbox outbox, EventPartitionStore partitions, TimeProvider clock)
+{
+    /// <summary>Stores locked histories, and returns the events that report their changes.</summary>
+    public static async Task<List<ReadEvent>> SaveAsync(
+        NpgsqlConnection connection,
+        Dictionary<string, OrderHistory> histories,
+        ReadEvent cause,
+        CancellationToken cancellation)
+    {
+        var messages = new OrderMessages(cause);
+        foreach (var history in histories.Values)
+        {
+            messages.Publish(history);
+        }
+
+        await OrderStore.SaveAsync(connection, new OrderBook(histories), cancellation);
+        return messages.Events;
+    }
+
+    /// <summary>Makes a change and publishes its events in one transaction.</summary>
+    /// <param name="client">The sender in the log.</param>
+    /// <param name="change">Receives an event without a message, which stands for the cause.</param>
+    /// <param name="cancellation">Cancels the transaction.</param>
+    public async Task WriteAsync(
+        string client, Func<NpgsqlConnection, ReadEvent, Task<List<ReadEvent>>> change, CancellationToken cancellation)
+    {
+        var now = EventClock.ToMicrosecond(clock.GetUtcNow());
+        var id = Guid.CreateVersion7(now);
+        var cause = new ReadEvent
+        {
+            EventId = id, MessageId = $"{id}", Client = client, Kind = "", OccurredAt = now, ReceivedAt = now,
+            Backfill = true,
+        };
+        await partitions.EnsureAsync(DateOnly.FromDateTime(now.UtcDateTime), cancellation);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.ShareAsync(connection, cancellation);
+        var events = await change(connection, cause);
+        await LogWriter.AppendAsync(
+            connection, events.ConvertAll(one => new LogEntry(one, one.Message!, one.EventId, null)), cancellation);
+        await outbox.AddAsync(
+            connection, events.ConvertAll(one => new OutboxMessage(one.EventId, one.Message!)), cancellation);
+        await transaction.CommitAsync(cancellation);
+    }
+}

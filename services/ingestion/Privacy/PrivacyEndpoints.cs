@@ -1,0 +1,78 @@
+using System.Text.Json;
+using Ecom.Contracts.Customers;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Ingestion.Connectors.Deliveries;
+using Ecom.Ingestion.Customers;
+using Ecom.Ingestion.Imports;
+using Ecom.Ingestion.Orders;
+using Ecom.Shops.Cleaning;
+using Ecom.Storage.Audit;
+using Ecom.Storage.Erasure;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Ingestion.Privacy;
+
+/// <summary>Maps the endpoints for exporting and erasing a customer's data.</summary>
+internal static class PrivacyEndpoints
+{
+    public static void MapPrivacy(this IEndpointRouteBuilder app)
+    {
+        var group = app.MapGroup("/v1/customers/{customerId}").RequireScope(Scopes.Privacy).WithTags("Privacy");
+        group.MapGet("/export", ExportCustomer).WithName(nameof(ExportCustomer)).Audited()
+            .ProducesErrors(404)
+            .WithSummary("Exports all data that ingestion stores about a customer.");
+        group.MapPost("/erase", EraseCustomer).WithName(nameof(EraseCustomer)).Audited()
+            .WithSummary("Erases a customer in every service.")
+            .WithDescription(
+                "Later events of this customer are rejected. A person must give a reason in the header "
+                + $"{AuditContext.ReasonHeader}, and a key may.");
+        app.MapErasureStatus();
+    }
+
+    private static async Task<Results<Ok<CustomerResponse>, ProblemHttpResult>> ExportCustomer(
+        string customerId, CustomerDataStore customers, CancellationToken cancellation) =>
+        CleanText.Clean(customerId) is { } id && await customers.ExportAsync(id, cancellation) is { } export
+            ? TypedResults.Ok(CustomerResponse.From(export))
+            : TypedResults.Problem(
+                title: "No data is stored about this customer", statusCode: StatusCodes.Status404NotFound);
+
+    private static async Task<Results<Accepted<Erasure>, ProblemHttpResult>> EraseCustomer(
+        string customerId, CustomerDataStore customers, CancellationToken cancellation) =>
+        AuditContext.Current is { IsPerson: true } audit && string.IsNullOrWhiteSpace(audit.Reason)
+            ? TypedResults.Problem(
+                title: "No reason",
+                detail: "Give a reason for the erasure.",
+                statusCode: StatusCodes.Status400BadRequest)
+        : CleanText.Clean(customerId) is { Length: <= CleanText.MaxIdLength } id
+            ? TypedResults.Accepted((string?)null, await customers.EraseAsync(id, cancellation))
+            : TypedResults.Problem(
+                title: "Not a customer id",
+                detail: "1 to 100 characters.",
+                statusCode: StatusCodes.Status400BadRequest);
+}
+
+/// <summary>All data that ingestion stores about a customer.</summary>
+internal sealed record CustomerResponse(
+    string CustomerId,
+    IReadOnlyList<string> MergedIds,
+    IReadOnlyList<HashedKey> Keys,
+    IReadOnlyList<UploadedRow> UploadedRows,
+    ExportedCustomer? Customer,
+    IReadOnlyList<Consent> Consents,
+    IReadOnlyList<ExportedDelivery> Deliveries,
+    IReadOnlyList<string> AnonymousIds,
+    IReadOnlyList<OrderResponse> Orders,
+    IReadOnlyList<ExportedRejection> Rejections,
+    IReadOnlyList<JsonElement> Events)
+{
+    public static CustomerResponse From(CustomerExport export) => new(
+        export.Person.CustomerId, export.Person.Ids[1..], HashedKey.From(export.Person), export.UploadedRows,
+        export.Customer, export.Consents, export.Deliveries, export.AnonymousIds, export.Orders, export.Rejections,
+        [.. export.Events.Select(e => JsonSerializer.SerializeToElement(
+            new
+            {
+                e.EventId, e.Kind, e.OccurredAt, e.ReceivedAt, Body = JsonSerializer.Deserialize<JsonElement>(e.Body),
+            },
+            JsonSerializerOptions.Web))]);
+}

@@ -1,0 +1,49 @@
+using Ecom.Import.Reading;
+
+namespace Ecom.Import.Proofs;
+
+/// <summary>Finds dates that a shop is unlikely to have, and that a spreadsheet may have changed.</summary>
+internal static class DateSigns
+{
+    private const int FirstYear = 1990;
+    private const int MaxGapMonths = 18;
+    private const int MonthsPerYear = 12;
+    private const int MinOrders = 10;
+    private const int MinMonths = 4;
+
+    /// <summary>Returns the warning, or null if the dates are plausible.</summary>
+    public static string? Describe(HistoryTotals figures, DateTimeOffset now) => Find(figures, now) is { } doubt
+        ? $"{FormattableString.Invariant(doubt)} Check the date column, the order of day and month, and whether a "
+            + "spreadsheet has changed the dates."
+        : null;
+
+    private static FormattableString? Find(HistoryTotals figures, DateTimeOffset now)
+    {
+        var months = figures.SalesByDay;
+        if (figures.Last > now.AddDays(2) || figures.First?.Year < FirstYear)
+        {
+            return $"The dates run from {figures.First:d MMMM yyyy} to {figures.Last:d MMMM yyyy}.";
+        }
+
+        var (before, after) =
+            months.Keys.Zip(months.Keys.Skip(1)).LastOrDefault(gap => gap.First.AddMonths(MaxGapMonths) < gap.Second);
+        if (months.Where(month => month.Key < after).Sum(month => month.Value.Sum()) is > 0 and var early)
+        {
+            return $"The dates have a gap from {before:MMMM yyyy} to {after:MMMM yyyy}. Orders before it: {early}.";
+        }
+
+        // A date whose day and month are swapped is never after the 12th.
+        var cut = months.Values.Where(days => days.Skip(MonthsPerYear).Sum() == 0).ToArray();
+        if (cut.Length >= MinMonths && cut.Length * 2 >= months.Count && cut.Sum(days => days.Sum()) >= MinOrders)
+        {
+            return $"{cut.Length} of {months.Count} months have no order with a date after the 12th.";
+        }
+
+        if (figures.First == figures.Last && figures.Orders >= MinOrders)
+        {
+            return $"All orders have the same date and time.";
+        }
+
+        return null;
+    }
+}

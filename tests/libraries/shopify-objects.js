@@ -1,0 +1,108 @@
+// Turns a mock shop's data, which has the form of webhooks, into the objects of Shopify's GraphQL schema.
+const gid = (type, id) => `gid://shopify/${type}/${id}`;
+const money = (amount = 0) => ({ shopMoney: { amount: `${amount}` } });
+const sum = (items, read) => items.reduce((total, item) => total + Number(read(item)), 0).toFixed(2);
+const paid = (refund) => sum(refund.transactions ?? [], (one) => one.amount);
+const reference = (type, id) => (id ? { id: gid(type, id) } : null);
+
+const toCharges = (line) => ({
+  taxLines: (line.tax_lines ?? []).map((tax) => ({ rate: tax.rate, priceSet: money(tax.price) })),
+  discountAllocations: (line.discount_allocations ?? []).map((part) => ({ allocatedAmountSet: money(part.amount) })),
+});
+
+const toCustomer = ({ id, email, updated_at, email_marketing_consent: consent }) => ({
+  id: gid("Customer", id), createdAt: updated_at, updatedAt: updated_at,
+  defaultEmailAddress: email ? {
+    emailAddress: email, marketingState: consent?.state.toUpperCase() ?? "NOT_SUBSCRIBED",
+    marketingUpdatedAt: consent?.consent_updated_at,
+  } : null,
+});
+
+// A sale is the id of a line or else a line type, a signed quantity, a total and the tax in it.
+const toSale = ([line, quantity, total, tax]) => ({
+  __typename: { SHIPPING: "ShippingLineSale", ADJUSTMENT: "AdjustmentSale" }[line] ?? "ProductSale",
+  lineType: typeof line === "string" ? line : "PRODUCT", actionType: quantity > 0 ? "ORDER" : "RETURN",
+  lineItem: reference("LineItem", line), quantity, totalAmount: money(total), totalTaxAmount: money(tax),
+});
+
+// Unless an order states its agreements, it has one for its lines and one for each refund.
+const listAgreements = (order) => order.agreements ?? [
+  { reason: "ORDER", at: order.created_at, sales: order.line_items.map((one) => [one.id, one.quantity]) },
+  ...order.refunds.map((refund) => ({
+    reason: "REFUND", at: refund.created_at,
+    sales: [
+      ...refund.refund_line_items.map((item) => [item.line_item_id, -item.quantity, -item.subtotal]),
+      ["ADJUSTMENT", null, (sum(refund.refund_line_items, (item) => item.subtotal) - paid(refund)).toFixed(2)],
+    ],
+  })),
+];
+
+function toOrder(order) {
+  const shipping = (order.shipping_lines ?? [{ price: order.total_shipping_price_set?.shop_money.amount }])
+    .map((line) => ({ originalPriceSet: money(line.price), ...toCharges(line) }));
+  return {
+    id: gid("Order", order.id), name: order.name, email: order.email, phone: order.phone, test: order.test,
+    createdAt: order.created_at, processedAt: order.created_at, updatedAt: order.updated_at,
+    cancelledAt: order.cancelled_at, currencyCode: order.currency, taxesIncluded: order.taxes_included ?? false,
+    displayFinancialStatus: order.financial_status.toUpperCase(), edited: "agreements" in order,
+    displayFulfillmentStatus: order.fulfillment_status?.toUpperCase() ?? "UNFULFILLED",
+    customerAcceptsMarketing: false, customAttributes: [], paymentGatewayNames: [],
+    discountCodes: order.discount_codes?.map((one) => one.code) ?? [],
+    subtotalPriceSet: money(order.subtotal_price), totalPriceSet: money(order.total_price),
+    totalTaxSet: money(order.total_tax), totalDiscountsSet: money(order.total_discounts),
+    currentTotalPriceSet: money(order.total_price), totalRefundedSet: money(sum(order.refunds, paid)),
+    customer: order.customer && toCustomer(order.customer), shippingLine: shipping[0], shippingLines: shipping,
+    lineItems: order.line_items.map((line) => ({
+      ...line, id: gid("LineItem", line.id), title: line.name, isGiftCard: line.gift_card ?? false,
+      variant: reference("ProductVariant", line.variant_id), originalUnitPriceSet: money(line.price),
+      ...toCharges(line),
+    })),
+    refunds: order.refunds.map((refund) => ({
+      id: gid("Refund", refund.id),
+      refundLineItems: refund.refund_line_items?.map((item) => ({
+        restockType: item.restock_type.toUpperCase(), lineItem: reference("LineItem", item.line_item_id),
+      })),
+    })),
+    agreements: listAgreements(order).map(({ reason, at, sales }, index) => ({
+      __typename: { ORDER: "OrderAgreement", RETURN: "ReturnAgreement" }[reason] ?? "RefundAgreement",
+      id: gid("SalesAgreement", `${order.id}${index}`), reason, happenedAt: at, sales: sales.map(toSale),
+    })),
+  };
+}
+
+const toProduct = (product, items) => ({
+  ...product, id: gid("Product", product.id), status: product.status.toUpperCase(), updatedAt: product.updated_at,
+  vendor: "", productType: "", descriptionHtml: "",
+  variants: product.variants.map((variant) => ({
+    ...variant, id: gid("ProductVariant", variant.id), updatedAt: product.updated_at,
+    inventoryQuantity: variant.inventory_quantity, selectedOptions: [{ value: variant.option1 }],
+    inventoryItem: {
+      id: gid("InventoryItem", variant.inventory_item_id), tracked: !!variant.inventory_management,
+      updatedAt: product.updated_at,
+      unitCost: items.filter((one) => one.id === variant.inventory_item_id).map(({ cost }) => ({ amount: cost }))[0],
+    },
+  })),
+});
+
+export function createRoot({ lists, currency, canReadAllOrders }) {
+  const list = (name) => (lists[name] ?? []).filter((item) => !item.deleted);
+  const find = (all) => ({ id }) => all.find((one) => one.id === id);
+  const [orders, customers] = [list("orders").map(toOrder), list("customers").map(toCustomer)];
+  const products = list("products").map((product) => toProduct(product, list("inventory_items")));
+  const levels = list("inventory_levels").map((level) => ({
+    item: reference("InventoryItem", level.inventory_item_id), location: reference("Location", level.location_id),
+    updatedAt: level.updated_at, quantities: [{ quantity: level.available }],
+  }));
+  return {
+    shop: { currencyCode: currency },
+    currentAppInstallation: { accessScopes: canReadAllOrders ? [{ handle: "read_all_orders" }] : [] },
+    orders, customers, products, order: find(orders), customer: find(customers), product: find(products),
+    locations: list("locations").map(({ id, name }) => ({ id: gid("Location", id), name })),
+    location: ({ id }) => ({ inventoryLevels: levels.filter((level) => level.location.id === id) }),
+    inventoryItem: ({ id }) => ({ inventoryLevels: levels.filter((level) => level.item.id === id) }),
+    events: list("events").map((event) => ({
+      __typename: "BasicEvent", action: "destroy", subjectType: "PRODUCT", createdAt: event.created_at,
+      subjectId: gid("Product", event.subject_id),
+    })),
+  };
+}
