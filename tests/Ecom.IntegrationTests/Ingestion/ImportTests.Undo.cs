@@ -65,7 +65,7 @@ public sealed partial class ImportTests
     [Fact]
     public async Task The_refund_of_a_payment_moves_to_the_corrected_order()
     {
-        var properties = new { payment_id = _id, refund_id = _id, total = 3, currency = "GBP", requires_order = true };
+        var properties = new { payment_id = _id, refund_id = _id, total = 3, currency = "GBP", reported_by = "stripe" };
         await _api.Http.PostAsJsonAsync("/v1/track", new { @event = "Order Refunded", userId = _id, properties });
         var order = VendorSamples.WooOrder(VendorSamples.NewId()).With("transaction_id", _id);
         var wrong = await _api.ImportAsync(order.With("number", $"{_id}-1").ToJsonString());
