@@ -99,11 +99,13 @@ public sealed class WooCommerceConnectorTests(ConnectorFixture fixture) : Connec
     [Fact]
     public async Task A_web_page_in_place_of_the_api_is_explained()
     {
-        Mock.Intercept = _ => Results.Content("<h1>Coming soon</h1>", "text/html");
+        Mock.Intercept = _ => Results.Content("<title>Coming soon</title>", "text/html");
 
         await Connector.ChangeAsync(new { Mock.Url, Mock.ApiKey, Mock.ApiSecret });
 
-        Assert.Matches("Check the address", (string?)(await Connector.WaitAsync())["pull"]!["error"]);
+        Assert.Matches(
+            "a web page.*maintenance.*Check the address.*says: Coming soon",
+            (string?)(await Connector.WaitAsync())["pull"]!["error"]);
     }
 
     [Theory]

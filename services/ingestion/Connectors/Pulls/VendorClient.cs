@@ -99,6 +99,7 @@ internal sealed class VendorClient(IOptions<IngestionOptions> options, IOptions<
         var grant = await SendAsync($"{shop}/admin/oauth/access_token", credentials, [], cancellation);
         return grant.Body.Text("access_token") is { } token
             ? await SendWithAsync(_tokens[(shop, secrets)] = token)
+            : grant is { Status: 200, Body.ValueKind: JsonValueKind.Undefined } ? grant
             : grant with { Status = grant.Status is 200 or 400 or 403 ? 401 : grant.Status };
 
         Task<ApiResponse> SendWithAsync(string token) =>

@@ -64,6 +64,9 @@ internal static partial class VendorErrors
                 + "history again.",
             >= 300 and < 400 =>
                 "The address redirects to another one. Enter the final address, for example with or without www.",
+            200 when response.Body.ValueKind == JsonValueKind.Undefined =>
+                $"{connector.Settings.Url} sent a web page instead of data. The shop may be under maintenance or "
+                + "behind a password. Ecom will try again. Check the address if this goes on.",
             200 or 404 => notFound,
             _ => $"{vendor} responded with status {response.Status} when asked for {list}. Ecom will try again.",
         };
