@@ -73,11 +73,7 @@ internal static class Sections
             new("Overview", "/customer-reports", Access.View),
             new("Customers", "/customers", Access.Customers),
             new("Audiences", "/audiences", Access.View),
-            new("Campaigns", "/campaigns", Access.View),
-            new("Destinations", "/destinations", Access.Marketing),
-            new("Privacy", "/privacy", Access.Privacy),
-            new("Retention", "/privacy/retention", Access.Privacy)),
-
+            new("Campaigns", "/campaigns", Access.View)),
         new(
             "Recommendations",
             Icons.Material.Outlined.AutoAwesome,
@@ -101,6 +97,7 @@ internal static class Sections
             new("Get started", "/connect", Access.System),
             new("Imports", "/imports", Access.System),
             new("Connectors", "/connectors", Access.System),
+            new("Destinations", "/destinations", Access.Marketing),
             new("Data health", "/data-health", Access.System)),
 
         new(
@@ -119,6 +116,8 @@ internal static class Sections
             new("People", "/settings/people", Access.Admin),
             new("API keys", "/settings/keys", Access.Admin),
             new("Webhooks", "/settings/webhooks", Access.Admin),
+            new("Privacy", "/privacy", Access.Privacy),
+            new("Data retention", "/privacy/retention", Access.Privacy),
             new("Audit log", "/settings/audit", Access.Admin)),
     ];
 

@@ -7,7 +7,7 @@ namespace Ecom.Ingestion.Customers;
 /// <summary>Rejects the events that an erasure covers.</summary>
 internal static class ErasedEventCheck
 {
-    private const string Remedy = "if they have returned, reinstate them under Customers > Privacy, or send their";
+    private const string Remedy = "if they have returned, reinstate them under Settings > Privacy, or send their";
     private const string Route = "POST /v1/privacy/reinstatements";
 
     /// <summary>The rejection of an event from before an erasure, whose ids are otherwise in use.</summary>

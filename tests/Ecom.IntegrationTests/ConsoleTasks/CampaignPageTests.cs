@@ -57,6 +57,22 @@ public sealed class CampaignPageTests(DemoShop shop)
         }
     }
 
+    [Fact]
+    public async Task An_audience_with_a_control_group_is_not_offered_a_second_one()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Marketer, "/audiences/new");
+        await tab.FillAsync("Name", _customers.City);
+        await tab.FillAsync("Control group", "10");
+        await tab.Button("Save audience").ClickAsync();
+        await tab.SeeAsync("own control group measures its mails");
+        var audience = new Uri(tab.Page.Url).AbsolutePath;
+
+        await Expect(tab.Link("New campaign")).ToHaveCountAsync(0);
+        await tab.GoToAsync("/campaigns/new");
+        await Expect(tab.Page.Locator("main")).Not.ToContainTextAsync(_customers.City);
+        await shop.As(Roles.Marketer).PostAsync("profiling", $"/v1{audience}/retire");
+    }
+
     private async Task<string> ConnectAsync(ConsoleTab tab, MailToolMock tool)
     {
         await tab.Button("Connect a tool").ClickAsync();
