@@ -42,6 +42,12 @@ public sealed class DiskSort<T>(
     /// <summary>Returns all items in order. It can be enumerated again once an enumeration has finished.</summary>
     public IEnumerable<T> Sorted()
     {
+        // Otherwise the last part would stay in memory while the next stage fills its own buffers.
+        if (_parts.Count > 0 && _buffer.Count > 0)
+        {
+            Spill();
+        }
+
         if (!_isSorted)
         {
             _buffer.Sort(compare);
@@ -68,7 +74,7 @@ public sealed class DiskSort<T>(
 
     private IEnumerable<T> Merge()
     {
-        var sources = _parts.Select(Read).Append(_buffer).Select(part => part.GetEnumerator()).ToArray();
+        var sources = _parts.Select(Read).Select(part => part.GetEnumerator()).ToArray();
         try
         {
             var next = new PriorityQueue<IEnumerator<T>, T>(Comparer<T>.Create(compare));

@@ -10,7 +10,7 @@ namespace Ecom.Import.Reading;
 /// <summary>The events from a shop's files in time order, ready to be sent.</summary>
 public sealed class History : IDisposable
 {
-    private const int MaxEventsInMemory = 50_000;
+    private const int MaxEventsInMemory = 20_000;
     private const int MaxLines = 100_000;
 
     private readonly DiskSort<PreparedEvent> _events =

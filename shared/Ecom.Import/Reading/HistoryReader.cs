@@ -10,7 +10,7 @@ namespace Ecom.Import.Reading;
 /// <param name="prompt">Prompts the user; null if the import is not interactive.</param>
 public sealed class HistoryReader(ReadOptions options, Func<FormatPrompt, string>? prompt = null) : IDisposable
 {
-    private const int MaxRecordsInMemory = 100_000;
+    private const int MaxRecordsInMemory = 50_000;
     private const int RowsPerReport = 500_000;
 
     private readonly RejectedRows _rejected = new();
