@@ -7,7 +7,7 @@ namespace Ecom.Import.Customers;
 /// <summary>Collects customer traits until all files have been read.</summary>
 public sealed class KnownFacts : IDisposable
 {
-    private const int MaxFactsInMemory = 100_000;
+    private const int MaxFactsInMemory = 20_000;
 
     // The fields that justify an identify event. The country alone does not, since it is already in the order.
     private static readonly string[] _traitFields =
@@ -31,11 +31,17 @@ public sealed class KnownFacts : IDisposable
             .Select(field => (Field: field, Value: GetValue(rows, field)))
             .Where(fact => fact.Value is not null)
             .ToDictionary(fact => fact.Field, fact => fact.Value!);
+        var withdrawnAt = FindWithdrawal(rows);
+        if (withdrawnAt is not null)
+        {
+            traits["marketing"] = "no";
+        }
+
         var table = rows[0].Table;
         var isUnsubscribed = rows[0].Kind == RecordKind.Customers && traits.GetValueOrDefault("marketing") == "no";
         _facts.Add(new PersonFacts(id, at, table.Mapping.Source ?? table.Mapping.Name, traits)
         {
-            UnsubscribedAt = !isUnsubscribed ? default : rows.Time("marketingTime", new RowErrors())
+            UnsubscribedAt = !isUnsubscribed ? default : withdrawnAt ?? rows.Time("marketingTime", new RowErrors())
                 ?? rows.Time(Targets.Updated, new RowErrors()) ?? table.Table.ModifiedAt,
         });
     }
@@ -64,6 +70,20 @@ public sealed class KnownFacts : IDisposable
     }
 
     public void Dispose() => _facts.Dispose();
+
+    // A date alone counts from its end, so that a grant of the same day does not outlast the withdrawal.
+    private static DateTimeOffset? FindWithdrawal(IReadOnlyList<Record> rows)
+    {
+        if (rows.FirstOrDefault(one => one.Flag("unsubscribed") == true) is not { } row)
+        {
+            return null;
+        }
+
+        var (stated, exportedAt) = (row.Time("unsubscribedTime", new RowErrors()), row.Table.Table.ModifiedAt);
+        return stated is not null && row["unsubscribedTime"]!.Contains(':') ? stated
+            : stated < exportedAt.AddDays(-1) ? stated.Value.AddDays(1)
+            : exportedAt;
+    }
 
     private static bool IsTrait(string field) =>
         _traitFields.Contains(field) || field.StartsWith(Targets.Trait, StringComparison.Ordinal);

@@ -90,6 +90,7 @@ public static class MappingFile
         var other = mapping.Like is not { } like ? null : known.FirstOrDefault(one => one.Name == like)
             ?? throw new SetupException($"{path}, {mapping.Name}: there is no mapping '{like}' to be like. There are "
                 + $"{string.Join(", ", known.Select(one => one.Name))}.");
+        other = other?.Like is null ? other : Complete(other, known, path);
         var hasEvents = mapping.Holds is not (RecordKind.Products or RecordKind.Customers);
         var fields = other?.Fields.Where(one => hasEvents || !OptionalFields.All.Contains(one.Key)).ToDictionary()
             ?? [];

@@ -92,7 +92,7 @@ public static class Targets
         Refunds, Test, VariantId, PaymentCustomer, "paymentMethod", "paymentReference", "captured", "refund", "shipped",
         "browser", "categories", "description", "image", "link", "tracked", "groupName", "groupImage",
         "option1", "option2", "option3", "option1Name", "option2Name", "option3Name", "buyerName", IsReturn, Location,
-        "variants",
+        "variants", "unsubscribed",
     ];
 
     private static readonly HashSet<string> _numbers = new(StringComparer.Ordinal)
@@ -107,7 +107,7 @@ public static class Targets
     private static readonly HashSet<string> _times = new(StringComparer.Ordinal)
     {
         Time, "refundTime", "disputeTime", "registered", "from", "until", Updated, CancelTime, "paidTime",
-        "shippedTime", "marketingTime", "exchangeTime", "addedTime",
+        "shippedTime", "marketingTime", "exchangeTime", "addedTime", "unsubscribedTime",
     };
 
     private static readonly HashSet<string> _ids = new(StringComparer.Ordinal)

@@ -32,6 +32,39 @@ public sealed class ImportedConsentTests : IDisposable
         Assert.NotEqual(ReadId(WriteOrder("2026-02-01", "no")), ReadId(WriteOrder("2026-02-20", "no")));
     }
 
+    [Theory]
+    [InlineData("SUBSCRIBED,2026-03-01 10:00:00,[],", "True 03-01 10:00")]
+    [InlineData("UNSUBSCRIBED,2026-03-01 10:00:00,,", "False 03-01 10:00")]
+    [InlineData("UNSUBSCRIBED,,,", "False 06-01 00:00")]
+    [InlineData("NEVER_SUBSCRIBED,,,", null)]
+    [InlineData("Never subscribed,,['USER_SUPPRESSED'],2026-04-02 09:00:00", null)]
+    [InlineData("SUBSCRIBED,2026-03-01 10:00:00,['HARD_BOUNCE'],2026-04-02 09:00:00", "True 03-01 10:00")]
+    [InlineData("SUBSCRIBED,2026-03-01 10:00:00,['SPAM_COMPLAINT'],['2026-04-02 09:00:00']", "False 04-02 09:00")]
+    public void Klaviyos_export_states_only_the_persons_own_choice(string row, string? expected) => Assert.Equal(
+        expected,
+        ShowConsent("Email,Email Marketing Consent,Email Marketing Consent Timestamp,Email Suppressions,"
+            + $"Email Suppressions Timestamp\na@x.example,{row}\n"));
+
+    [Theory]
+    [InlineData(";['sms_marketing', 'email_marketing'];", "True 03-01 00:00")]
+    [InlineData("Yes;['email_marketing'];['sms_marketing']", "True 03-01 00:00")]
+    [InlineData("Yes;;['email_marketing']", "False 04-03 00:00")]
+    [InlineData("No;['email_marketing'];", null)]
+    [InlineData(";['sms_marketing'];", null)]
+    public void Brevos_export_states_the_consent_to_mail(string row, string? expected) => Assert.Equal(
+        expected,
+        ShowConsent("EMAIL;ADDED_TIME;MODIFIED_TIME;DOUBLE_OPT-IN;_SUBSCRIBED;_BLOCKLISTED\n"
+            + $"a@x.example;01-03-2026;02-04-2026;{row}\n"));
+
+    private string? ShowConsent(string text)
+    {
+        var path = _files.Write("contacts.csv", text);
+        File.SetLastWriteTimeUtc(path, ShopFiles.Now.UtcDateTime);
+        return ReadIdentify(path).GetProperty("traits").TryGetProperty("consents", out var all)
+            ? $"{all[0].GetProperty("granted")} {all[0].GetProperty("at").GetDateTimeOffset():MM-dd HH:mm}"
+            : null;
+    }
+
     private string WriteList(string day)
     {
         var path = _files.Write(
