@@ -45,7 +45,7 @@ public sealed record ImportTable(
 
 public sealed record ImportColumn(string Name, IReadOnlyList<string> Examples, IReadOnlyList<string> Fields);
 
-public sealed record ImportField(string Label, string? Column, string AnswerId);
+public sealed record ImportField(string Label, string? Column, string AnswerId, IReadOnlyList<string>? Choices);
 
 public sealed record ImportReport(
     int Rows,

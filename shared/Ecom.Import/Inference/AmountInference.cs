@@ -15,33 +15,19 @@ internal static class AmountInference
     private const int MinEvidence = 5;
     private const int MaxCandidates = 12;
 
-    /// <param name="draft">A table of orders or lines.</param>
-    /// <param name="parts">The table and those that hold other parts of the same orders.</param>
-    /// <param name="hasPriceList">Whether a table of products has prices.</param>
-    public static void Resolve(MappingDraft draft, IReadOnlyList<MappingDraft> parts, bool hasPriceList)
+    /// <summary>Finds the total and discount of orders whose lines are in another of the parts.</summary>
+    public static void FindOrderAmounts(MappingDraft draft, IReadOnlyList<MappingDraft> parts)
     {
-        if (draft.Product is null && parts.Any(part => part.Product is not null))
+        draft.Fill(Total, draft[Targets.Time] is null ? null : draft.Find(Total));
+        if (!parts.Any(part => part != draft && DiscountInference.FindColumn(part) is not null))
         {
-            draft.Fill(Total, draft[Targets.Time] is null ? null : draft.Find(Total));
-            if (!parts.Any(part => part != draft && DiscountInference.FindColumn(part) is not null))
-            {
-                DiscountInference.Resolve(draft);
-            }
-
-            return;
+            DiscountInference.Resolve(draft);
         }
+    }
 
-        if (draft.Recognised is null || IsAmountAnswered(draft))
-        {
-            FindAmounts(draft, hasPriceList);
-            CheckRefunds(draft);
-        }
-
-        if (draft.Product is null && draft.Recognised is null)
-        {
-            ResolveWithoutProducts(draft);
-        }
-
+    /// <summary>Decides whether a line's price is for one unit, and whether it includes the discount.</summary>
+    public static void ResolvePrices(MappingDraft draft)
+    {
         if (draft[Total] is null || draft.Product is not null)
         {
             CheckPerUnit(draft);
@@ -55,7 +41,7 @@ internal static class AmountInference
     /// <summary>Adds the shipping charge to orders without a total, unless line totals may include it.</summary>
     public static void AddShipping(MappingDraft draft, IReadOnlyList<MappingDraft> parts)
     {
-        if (draft.Recognised is null && draft[Targets.LinePrice] is null && parts.All(part => part[Total] is null)
+        if (draft[Targets.LinePrice] is null && parts.All(part => part[Total] is null)
             && draft[OptionalFields.Shipping] is { } charge
             && charge.Numbers.Count(one => one >= 0) == charge.Filled.Length)
         {
@@ -88,7 +74,7 @@ internal static class AmountInference
         static bool IsSteady(double? ratio) => ratio is > 0.998 and < 1.002;
     }
 
-    private static bool IsAmountAnswered(MappingDraft draft) => draft.FindAnswer(AmountQuestion) is not null;
+    public static bool IsAmountAnswered(MappingDraft draft) => draft.FindAnswer(AmountQuestion) is not null;
 
     private static bool IsNear(double? one, double? other) =>
         one is { } a && other is { } b
@@ -103,7 +89,7 @@ internal static class AmountInference
         return rows.Length > 0 && rows.Count(row => IsNear(row.Item, formula(row.Index))) >= rows.Length * MinAgreement;
     }
 
-    private static void FindAmounts(MappingDraft draft, bool hasPriceList)
+    public static void FindAmounts(MappingDraft draft, bool hasPriceList)
     {
         var totals = MappingDraft.Match(draft.Unused, Targets.LinePrice).Union(MappingDraft.Match(draft.Unused, Total))
             .Where(column => column.Filled.Length > 0).ToArray();
@@ -188,7 +174,7 @@ internal static class AmountInference
     }
 
     // Some marketplaces report what was paid after refunds, which must not be taken off again.
-    private static void CheckRefunds(MappingDraft draft)
+    public static void CheckRefunds(MappingDraft draft)
     {
         if (draft["refunded"] is { } refunded && (draft[Targets.LinePrice] ?? draft[Total]) is { } paid
             && !draft.IsAnswered("refunded") && draft.Unused.Any(before => Agrees(
@@ -205,8 +191,13 @@ internal static class AmountInference
             .Any(rows => rows.DistinctBy(row => draft.Product?.Values[row]).Count() > 1);
 
     // An order's total counts once, but the amounts of its lines add up.
-    private static void ResolveWithoutProducts(MappingDraft draft)
+    public static void ResolveWithoutProducts(MappingDraft draft)
     {
+        if (draft.Product is not null)
+        {
+            return;
+        }
+
         if (draft[Targets.Order] is not null && draft[Targets.Price] is null && draft.Lacks(Total)
             && draft[Targets.LinePrice] is { } amount && !VariesWithinOrders(draft, amount))
         {

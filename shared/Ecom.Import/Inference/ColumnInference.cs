@@ -117,7 +117,8 @@ internal static class ColumnInference
     {
         if (parts.All(part => part[Targets.Time] is null) && (draft == parts[0] || draft.Product is null))
         {
-            var suggested = draft.Find(Targets.Time, isLoose: true)
+            var suggested = MappingDraft.Match(draft.Unused, Targets.Time, isLoose: true)
+                .OrderBy(column => column.IsSparse).FirstOrDefault()
                 ?? draft.Unused.Where(column => column.IsTime).OrderBy(column => column.IsNumber).FirstOrDefault();
             draft.AskColumn(Targets.Time, suggested, isOptional: false,
                 suggested is null ? "No column seems to. If another file has the dates, import both together." : "");

@@ -17,8 +17,10 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     /// <summary>The preset or user's mapping that recognised the table; null if none did.</summary>
     public Mapping? Recognised { get; private set; }
 
-    /// <summary>Whether the mapping was made for this layout, so that only the user's answers change it.</summary>
-    public bool IsFixed { get; private set; }
+    public Guess Guess { get; private set; }
+
+    /// <summary>Whether only the user's answers change the mapping.</summary>
+    public bool IsFixed => Guess == Guess.Layout;
 
     /// <summary>What the table holds; null while that is unknown.</summary>
     public RecordKind? Kind { get; private set; }
@@ -30,6 +32,9 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     public bool IsReturns => Mapping.Always.ContainsKey(Targets.IsReturn);
 
     public List<string> Notes { get; } = [];
+
+    /// <summary>Open questions that don't stop the import.</summary>
+    public List<FormatPrompt> Warnings { get; } = [];
 
     /// <summary>The unread columns whose amounts are already part of another column.</summary>
     public HashSet<SampledColumn> Explained { get; } = [];
@@ -46,9 +51,9 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     public SampledColumn? Product => this[Targets.Product] ?? this[Targets.Name];
 
     /// <summary>Starts from a mapping that recognised the table.</summary>
-    public void Start(Mapping mapping, bool isFixed)
+    public void Start(Mapping mapping, Guess guess)
     {
-        (Mapping, Recognised, Kind, IsFixed) = (mapping, mapping, mapping.Holds, isFixed);
+        (Mapping, Recognised, Kind, Guess) = (mapping, mapping, mapping.Holds, guess);
         var table = new MappedTable(sample.Table, mapping, sample.HeaderRow, 0);
         foreach (var target in table.Fields)
         {
@@ -60,7 +65,7 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     /// <summary>Starts from an empty mapping.</summary>
     public void Start(RecordKind? kind)
     {
-        (Mapping, Recognised, Kind, IsFixed) = (CreateEmpty(kind ?? RecordKind.Other), null, kind, false);
+        (Mapping, Recognised, Kind, Guess) = (CreateEmpty(kind ?? RecordKind.Other), null, kind, Guess.Nothing);
         _assigned.Clear();
         _answered.Clear();
     }
@@ -185,10 +190,21 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     public string? Ask(string id, string text, string? suggested, params (string Choice, string Label)[] choices) =>
         questions.Ask(Name, FormatPrompt.Create(id, text, choices) with { Suggested = suggested }) ?? suggested;
 
+    /// <summary>Adds a warning, unless it is answered or was added before.</summary>
+    public void Warn(string id, string text, string? suggested, params (string Choice, string Label)[] choices)
+    {
+        var question = FormatPrompt.Create(Questions.GetId(Name, id), $"{Name}: {text}", choices);
+        if (FindAnswer(id) is null && !Warnings.Exists(other => other.Id == question.Id))
+        {
+            Warnings.Add(question with { Suggested = suggested });
+        }
+    }
+
     /// <summary>Asks which column holds a field, and assigns it.</summary>
     public void AskColumn(string target, SampledColumn? suggested, bool isOptional = true, string hint = "")
     {
         var id = MappingProposal.GetQuestionId(target);
+        suggested = suggested is null or { Filled: [] } || suggested.Allows(target) ? suggested : null;
         var fitting = Unused.Append(this[target]).Append(suggested).OfType<SampledColumn>()
             .Where(column => column == suggested ? column.Fits(target) : column.Suits(target)).ToArray();
         var columns = (fitting.Length > 0 || isOptional) && FindAnswer(id) is null ? fitting
@@ -206,7 +222,14 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
         .. sample.Columns.Union(Used).Select(column => new ProposedColumn(column.Name, column.Examples,
             [.. _assigned.Keys.Where(target => this[target] == column || (target == Targets.Time
                 && _assigned[target].Contains(column) && column.IsClock))])),
-    ]);
+    ])
+    {
+        Choices = (
+            from target in FieldLabels.GetFields(Mapping.Holds)
+            from column in sample.Columns.Union(Used)
+            where column == this[target] || column.Allows(target) || (column.Filled is [] && !sample.IsComplete)
+            select (target, column.Name)).ToLookup(one => one.target, one => one.Name),
+    };
 
     private SampledColumn[] FindJoined(string? answer)
     {

@@ -3,7 +3,7 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Import.Inference;
 
-/// <summary>Finds a mapping for each table of an import: a known one, or one inferred from names and values.</summary>
+/// <summary>Takes a first guess at each table's mapping, relates the tables, and completes the guesses.</summary>
 internal sealed class MappingInference
 {
     // Different tables often share a header as short as "id,name".
@@ -45,7 +45,9 @@ internal sealed class MappingInference
 
         foreach (var draft in _drafts)
         {
-            Complete(draft, joins.GetParts(draft));
+            var hasPriceList = _drafts.Exists(one => one.Kind == RecordKind.Products && one[Targets.Price] is not null);
+            DraftSteps.Run(draft, joins.GetParts(draft), hasPriceList);
+            BindToHeader(draft);
         }
     }
 
@@ -88,12 +90,11 @@ internal sealed class MappingInference
                 .SequenceEqual(TableSample.GetStem(table).Where(char.IsLetter))));
         if (draft is null)
         {
-            var isFixed = found?.Mapping is { } mapping && (!mapping.IsCommon || userMappings.Contains(mapping));
             draft = new MappingDraft(new TableSample(table, row), questions);
             _drafts.Add(draft);
-            if (found is not null)
+            if (found?.Mapping is { } mapping)
             {
-                draft.Start(found.Value.Mapping, isFixed);
+                draft.Start(mapping, mapping.IsCommon && !userMappings.Contains(mapping) ? Guess.Names : Guess.Layout);
             }
         }
         else
@@ -153,27 +154,9 @@ internal sealed class MappingInference
         }
     }
 
-    private void Complete(MappingDraft draft, MappingDraft[] parts)
+    // A mapping that differs from its first guess is saved for this header only.
+    private void BindToHeader(MappingDraft draft)
     {
-        if (draft is { IsFixed: false, IsReturns: false, Kind: RecordKind.Orders })
-        {
-            UnreadColumns.Resolve(draft, parts);
-            AmountInference.Resolve(draft, parts,
-                _drafts.Exists(other => other.Kind == RecordKind.Products && other[Targets.Price] is not null));
-            AmountInference.AddShipping(draft, parts);
-            WordInference.ResolveStatuses(draft);
-            UnreadColumns.AskForUnpaid(draft, parts);
-        }
-        else if (draft is { IsFixed: false, Kind: RecordKind.Events })
-        {
-            WordInference.ResolveEvents(draft);
-        }
-        else if (draft.Kind == RecordKind.Products)
-        {
-            StockInference.Resolve(draft);
-        }
-
-        ColumnRoles.Apply(draft);
         if (ReferenceEquals(draft.Mapping, draft.Recognised))
         {
             return;

@@ -11,11 +11,10 @@ internal sealed class SampledColumn
     private const int MaxExamples = 3;
     private const int MaxExampleLength = 40;
     private const int MaxTested = 200;
-    private const int MinPhoneDigits = 6;
-    private const int MaxStates = 30;
 
-    private static readonly string[] _notIds =
-        NameTerms.SplitWords("price amount total tax discount quantity status currency country region city other");
+    private bool? _isNumber;
+    private bool? _isFlag;
+    private bool? _mayBeTime;
 
     public SampledColumn(int index, string name, string?[] values)
     {
@@ -52,7 +51,9 @@ internal sealed class SampledColumn
 
     public bool IsUnique => Filled.Length > 0 && Distinct.Count >= Values.Length * UniqueShare;
 
-    public bool IsNumber => Filled.Any(value => value.AsSpan().ContainsAnyInRange('0', '9'))
+    public bool IsSparse => Filled.Length * 3 < Values.Length;
+
+    public bool IsNumber => _isNumber ??= Filled.Any(value => value.AsSpan().ContainsAnyInRange('0', '9'))
         && Numbers.Count(one => one is not null) >= Filled.Length * MinShare;
 
     public bool IsInteger => IsNumber && Numbers.Count(one => one % 1 == 0) >= Filled.Length * UniqueShare;
@@ -66,12 +67,12 @@ internal sealed class SampledColumn
     public bool IsLabel => !Terms.Overlaps(["price", "amount", "total", "subtotal", "discount"])
         && Terms.Overlaps(["id", "sku", "phone", "date", "time", "created", "status", "type", "flag"]);
 
-    public bool IsFlag => Mostly(value => RecordValues.ParseFlag(value) is not null);
+    public bool IsFlag => _isFlag ??= Mostly(value => RecordValues.ParseFlag(value) is not null);
 
     public bool IsClock => Mostly(value => value.Contains(':') && ClockText.TryRead(value, out _, out _));
 
     /// <summary>Whether the values can be read as times. Many ids can.</summary>
-    public bool MayBeTime => Mostly(value => Enum.GetValues<DateOrder>().Any(
+    public bool MayBeTime => _mayBeTime ??= Mostly(value => Enum.GetValues<DateOrder>().Any(
         order => TimeText.TryRead(value, order, TimeZoneInfo.Utc, out var time) && time.Year is > 1900 and < 2100));
 
     /// <summary>Whether the values look like times, whatever the name is.</summary>
@@ -109,34 +110,4 @@ internal sealed class SampledColumn
 
     public bool Mostly(Func<string, bool> test) =>
         Filled.Length > 0 && Filled.Take(MaxTested).Count(test) >= Math.Min(Filled.Length, MaxTested) * MinShare;
-
-    /// <summary>Returns whether the column is worth offering for a field.</summary>
-    public bool Suits(string target) => Filled.Length > 0 && Fits(target) && target switch
-    {
-        Targets.Quantity =>
-            Terms.Contains("quantity") || MayBeCount || (IsUnknown && Numbers.All(one => one is not (0 or > 1e4))),
-        Targets.Order or Targets.Product or Targets.Customer or Targets.Visitor => Terms.Contains("id")
-            || ((IsNumber ? IsInteger : !IsTime && !IsClock && !IsFlag) && !Terms.Overlaps(_notIds)),
-        Targets.Status => Distinct.Count <= MaxStates && !IsTime && (IsInteger || !IsNumber),
-        _ when Targets.IsMoney(target) => !IsLabel && Numbers.Any(one => one is not (null or 0)),
-        _ => true,
-    };
-
-    /// <summary>Returns whether the values are of the type that a field needs.</summary>
-    public bool Fits(string target) => target switch
-    {
-        _ when Filled.Length == 0 => !Targets.IsTime(target) && target != Targets.Event,
-        Targets.Order => IsNumber || !IsFlag,
-        Targets.Email => Filled.Any(CellValues.IsEmail),
-        Targets.Currency => !IsNumber && Mostly(value => value.Length <= "euro".Length),
-        Targets.Country or "region" or "city" => !IsNumber,
-        Targets.Time when !Terms.Overlaps(["date", "time", "created", NameTerms.Unknown]) => IsTime && !IsNumber,
-        "phone" => Filled.Any(value => value.Count(char.IsAsciiDigit) >= MinPhoneDigits),
-        "active" or "marketing" => IsFlag,
-        "refunded" => IsNumber && (Terms.Overlaps(["amount", "total"]) || !Numbers.All(one => one is null or 0 or 1)),
-        OptionalFields.Tax or OptionalFields.Shipping => IsNumber,
-        _ when Targets.IsNumber(target) => IsNumber,
-        _ when Targets.IsTime(target) => MayBeTime,
-        _ => true,
-    };
 }

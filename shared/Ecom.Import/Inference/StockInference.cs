@@ -7,18 +7,9 @@ internal static class StockInference
 {
     private const string Stock = "stock";
 
-    public static void Resolve(MappingDraft draft)
+    public static void AssignShopifyLocations(MappingDraft draft)
     {
-        if (!draft.IsFixed && draft.Lacks(Stock))
-        {
-            AssignStoreColumns(draft);
-        }
-
-        if (draft.Recognised is null)
-        {
-            FindStock(draft);
-        }
-        else if (draft.Recognised is { Name: "shopify-inventory", Header: null }
+        if (draft.Recognised is { Name: "shopify-inventory", Header: null }
             && draft.Lacks(Stock, Targets.Location))
         {
             // This layout ends with one column for each location.
@@ -31,9 +22,9 @@ internal static class StockInference
     }
 
     // Tills such as Loyverse have "Price [Leeds]" and "In stock [Leeds]" for each store.
-    private static void AssignStoreColumns(MappingDraft draft)
+    public static void AssignStoreColumns(MappingDraft draft)
     {
-        foreach (var column in draft.Unused.ToArray())
+        foreach (var column in draft.Lacks(Stock) ? draft.Unused.ToArray() : [])
         {
             if (column.Name.Split('[', ']') is ["In stock ", [_, ..] store, ""])
             {
@@ -44,7 +35,7 @@ internal static class StockInference
         }
     }
 
-    private static void FindStock(MappingDraft draft)
+    public static void FindStock(MappingDraft draft)
     {
         if (draft.Lacks(Stock, Targets.Price, "category") && draft.Unused.FirstOrDefault(
             column => column.IsInteger && column.IsUnknown && !column.Terms.Contains("id")) is { } count)

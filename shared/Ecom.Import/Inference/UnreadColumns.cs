@@ -9,16 +9,13 @@ internal static class UnreadColumns
     private const int MaxQuestions = 10;
     private const string Unpaid = "unpaid";
 
-    public static void Resolve(MappingDraft draft, IReadOnlyList<MappingDraft> parts)
-    {
-        if (parts.Count == 1)
-        {
-            AskForStore(draft);
-        }
-
+    public static void FindProductNames(MappingDraft draft) =>
         draft.Fill(Targets.Name, draft.Unused.FirstOrDefault(column => NamesProducts(draft, column)));
+
+    public static void AskMeanings(MappingDraft draft)
+    {
         foreach (var column in draft.Unused.Where(one => MayBeMark(one) || MayBeDiscount(draft, one))
-            .Take(draft.Recognised is null ? MaxQuestions : 0).ToArray())
+            .Take(MaxQuestions).ToArray())
         {
             AskMeaning(draft, column);
         }
@@ -27,7 +24,7 @@ internal static class UnreadColumns
     /// <summary>Asks whether orders count if they have neither a status nor a time of payment.</summary>
     public static void AskForUnpaid(MappingDraft draft, IReadOnlyList<MappingDraft> parts)
     {
-        if (draft.Recognised is null && parts.All(part => part.Lacks(Targets.Status, Targets.PaymentStatus))
+        if (parts.All(part => part.Lacks(Targets.Status, Targets.PaymentStatus))
             && draft.Unused.FirstOrDefault(one => one.Terms.Contains("paid") && one.IsTime && !one.IsNumber) is { } paid
             && paid.Values.Contains(null)
             && draft.Sample.GroupRows(draft[Targets.Order])
@@ -83,9 +80,9 @@ internal static class UnreadColumns
     }
 
     // Each store or till may count its receipts separately.
-    private static void AskForStore(MappingDraft draft)
+    public static void AskForStore(MappingDraft draft, IReadOnlyList<MappingDraft> parts)
     {
-        if (draft[Targets.Order] is not { } order || draft.IsAnswered(Targets.Order))
+        if (parts.Count > 1 || draft[Targets.Order] is not { } order || draft.IsAnswered(Targets.Order))
         {
             return;
         }

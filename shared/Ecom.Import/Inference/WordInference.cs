@@ -8,6 +8,7 @@ internal static class WordInference
 {
     private const int MaxWords = 200;
     private const int MaxQuestions = 20;
+    private const int MaxWarnings = 4;
     private const int MinUnknownRows = 5;
 
     // Pinduoduo's status of an order without a return.
@@ -35,6 +36,12 @@ internal static class WordInference
         .SelectMany(one => one.Words.Split(' ').Append(one.Meaning)
             .Select(word => (ColumnName.Normalise(word), one.Meaning)))
         .ToDictionary();
+
+    private static readonly (string, string)[] _states =
+    [
+        (OrderState.Sale, "A sale"), (OrderState.None, "No sale, such as unpaid or cancelled"),
+        (OrderState.Refund, "A sale that was refunded"),
+    ];
 
     private static readonly FieldWords _statuses = FieldWords.Create(MappingFile.CommonOrders, Targets.Status)!;
 
@@ -106,27 +113,40 @@ internal static class WordInference
         }
     }
 
+    /// <summary>Asks about unknown statuses, whose rows would be rejected.</summary>
     public static void ResolveStatuses(MappingDraft draft)
     {
-        if (draft.Recognised is null)
-        {
-            FindStatusColumns(draft);
-        }
-
         var target = draft[Targets.Status] is null ? Targets.PaymentStatus : Targets.Status;
-        if (draft[target] is { } column)
+        if (draft[target] is not { } column)
         {
-            var words = FieldWords.Create(draft.Mapping, target)!;
-            var unknown = column.Filled.Count(word => !IsStatus(words.Translate(word)));
-            // A preset rejects the rows of an unknown status, and the import succeeds if they are a tenth at most.
-            if (draft.Recognised is null || draft.IsAnswered(target)
-                || (unknown >= MinUnknownRows && unknown * 10 > draft.Sample.RowCount
-                    && (draft[Targets.PaymentStatus] ?? column) == column))
-            {
-                AskStatuses(draft, target, ReadWords(draft, column).Where(word => !IsStatus(words.Translate(word))));
-            }
+            return;
         }
 
+        var words = FieldWords.Create(draft.Mapping, target)!;
+        var unknown = Array.FindAll(column.Filled, IsUnknown);
+        var isOnlyStatus = (draft[Targets.PaymentStatus] ?? column) == column;
+
+        // An import succeeds if it rejects a tenth of the rows at most, and a question must not stop such a run.
+        var wouldFail = isOnlyStatus && unknown.Length >= MinUnknownRows && unknown.Length * 10 > draft.Sample.RowCount;
+        if (draft.Guess == Guess.Nothing || (draft.Guess == Guess.Names && (wouldFail || draft.IsAnswered(target))))
+        {
+            AskStatuses(draft, target, ReadWords(draft, column).Where(IsUnknown));
+            return;
+        }
+
+        AskStatuses(draft, target, draft.FindAnswerIds($"{target}.").Where(word => IsUnknown(word)
+            && draft.Sample.ReadAll(column).Contains(word, StringComparer.OrdinalIgnoreCase)));
+        foreach (var word in unknown.Where(word => isOnlyStatus && words.Translate(word) is not null
+            && !draft.Mapping.Extract.ContainsKey(target) && !word.Contains(':')).Distinct().Take(MaxWarnings))
+        {
+            draft.Warn($"{target}.{word}", $"'{word}' in {column.Name} is unknown. What does it mean?", null, _states);
+        }
+
+        bool IsUnknown(string word) => !IsStatus(words.Translate(word));
+    }
+
+    public static void FindReturnFlag(MappingDraft draft)
+    {
         if (draft.Lacks(Targets.PaymentStatus, "refunded", Targets.Returned)
             && draft.Unused.FirstOrDefault(IsReturnFlag) is { } returned)
         {
@@ -141,7 +161,7 @@ internal static class WordInference
         }
     }
 
-    private static void FindStatusColumns(MappingDraft draft)
+    public static void FindStatusColumns(MappingDraft draft)
     {
         // "Estado" and "Order State" may be parts of an address.
         if (draft[Targets.Status] is { Key: "estado" or "orderstate" or "etat" or "stato" } doubtful
@@ -164,9 +184,8 @@ internal static class WordInference
         column => !IsReturnFlag(column) && column.Distinct.Count <= MaxQuestions && column.Distinct.Any(
             word => word != OrderState.None && _statuses.Translate(word) is OrderState.None or OrderState.Refund));
 
-    private static void AskStatuses(MappingDraft draft, string target, IEnumerable<string> words) => AskMeanings(
-        draft, target, words, (OrderState.Sale, "A sale"), (OrderState.None, "No sale, such as unpaid or cancelled"),
-        (OrderState.Refund, "A sale that was refunded"));
+    private static void AskStatuses(MappingDraft draft, string target, IEnumerable<string> words) =>
+        AskMeanings(draft, target, words, _states);
 
     private static void AskMeanings(
         MappingDraft draft, string target, IEnumerable<string> words, params (string, string)[] choices)

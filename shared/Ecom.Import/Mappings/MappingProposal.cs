@@ -18,8 +18,14 @@ public sealed record MappingProposal(
             target,
             FieldLabels.Get(target),
             Columns.FirstOrDefault(column => column.Fields.Contains(target))?.Name,
-            Questions.GetId(Table, GetQuestionId(target)))),
+            Questions.GetId(Table, GetQuestionId(target)))
+        {
+            Choices = Choices?[target].ToArray(),
+        }),
     ];
+
+    /// <summary>The columns that each field can be read from.</summary>
+    internal ILookup<string, string>? Choices { get; init; }
 
     /// <summary>Returns the id of the question which column holds a field.</summary>
     public static string GetQuestionId(string target) => $"column.{target}";
@@ -36,4 +42,8 @@ public sealed record ProposedColumn(string Name, IReadOnlyList<string> Examples,
 /// <param name="Label">The display name, such as "Line total".</param>
 /// <param name="Column">The column; null if there is none.</param>
 /// <param name="AnswerId">The key in <see cref="ReadOptions.Answers"/> that selects another column, or "none".</param>
-public sealed record ProposedField(string Field, string Label, string? Column, string AnswerId);
+public sealed record ProposedField(string Field, string Label, string? Column, string AnswerId)
+{
+    /// <summary>The columns whose values fit the field. Null in a preview by an earlier release.</summary>
+    public IReadOnlyList<string>? Choices { get; init; }
+}

@@ -81,7 +81,7 @@ internal static class AmountSigns
             ColumnRoles.Tax when isRate => ("it does not grow with the goods, so it may be a rate", ColumnRoles.Unused),
             ColumnRoles.Tax when amounts.Sum * 2 > goods.Sum => ("it is more than half of the goods", null),
             ColumnRoles.Shipping when isSameShare && !isNamed => ("it is a fixed share of the goods", ColumnRoles.Tax),
-            Targets.Quantity when !isNamed && !column.MayBeCount => ("it has no small whole numbers", null),
+            Targets.Quantity when !isNamed && !column.MayBeCount => ("many rows have no small count", null),
             ColumnRoles.Refund or Targets.Discount or ColumnRoles.Shipping
                 when !isNamed && amounts.Sum >= goods.Sum && !table.Table.Has(Targets.Event) =>
                 ("it is as large as the goods", null),

@@ -68,7 +68,7 @@ public sealed record ImportProof(string Verdict, IReadOnlyList<FormatPrompt> War
             !addsUp || tables.Any(table => table.IsContradicted) ? Contradicted
                 : isChecked || tables.Any(table => table.IsConfirmed) ? Confirmed
                 : Unconfirmed,
-            [.. tables.SelectMany(table => table.Warnings)]);
+            [.. tables.SelectMany(table => table.Draft.Warnings)]);
     }
 
     private static string Describe(OrderSums sums, HistoryTotals figures)

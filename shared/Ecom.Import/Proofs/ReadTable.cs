@@ -11,13 +11,6 @@ internal sealed class ReadTable
     private const int MaxOrders = 1_000;
     private const int MaxWarnings = 8;
 
-    private static readonly string[] _lineRoles = [Targets.Quantity, Targets.Price, Targets.LinePrice];
-
-    private static readonly string[] _partRoles =
-        [Targets.Discount, ColumnRoles.Shipping, ColumnRoles.Tax, OptionalFields.Tax, "fee", ColumnRoles.Refunded];
-
-    private readonly OrderedDictionary<string, FormatPrompt> _warnings = [];
-
     public ReadTable(MappingDraft draft, MappedTable table, HistoryTotals figures)
     {
         (Draft, Table) = (draft, table);
@@ -60,8 +53,6 @@ internal sealed class ReadTable
 
     public bool IsContradicted { get; private set; }
 
-    public IEnumerable<FormatPrompt> Warnings => _warnings.Values;
-
     public bool IsAnswered(SampledColumn column) => Draft.FindAnswer(ColumnRoles.Prefix + column.Name) is not null;
 
     /// <summary>Returns the column of a field if it has numbers other than 0.</summary>
@@ -88,30 +79,29 @@ internal sealed class ReadTable
     public Series GetSeries(string name, Func<ReadOrder, double> read) =>
         new(name, Array.ConvertAll(Orders, order => Math.Abs(read(order))));
 
+    public Series Multiply(SampledColumn column) => GetSeries(
+        $"{column.Name} × quantity",
+        order => order.Rows.Sum(row => column.Numbers[row] * AmountInference.GetQuantity(Draft, row) ?? 0));
+
     /// <summary>Asks about a column of numbers that the file's arithmetic shows to be misread.</summary>
-    public void Contradict(SampledColumn column, string evidence, string? suggested)
+    public void Contradict(SampledColumn column, string evidence, string? suggested, bool isTerm = false)
     {
         IsContradicted |= !IsAnswered(column);
-        AskNumbers(column, evidence, suggested);
+        AskNumbers(column, evidence, suggested, isTerm);
     }
 
     /// <summary>Asks about a column of numbers, and offers the roles that its values allow.</summary>
-    public void AskNumbers(SampledColumn column, string evidence, string? suggested)
+    public void AskNumbers(SampledColumn column, string evidence, string? suggested, bool isTerm = false)
     {
-        var amounts = GetSeries(column);
-        var isAlwaysSet = amounts.Values.Count(value => value > 0) * 2 > Orders.Length;
-        var roles = new List<string>();
-        roles.AddRange(_lineRoles.Where(role => isAlwaysSet && CanHaveLines && column.Suits(role)));
-        roles.AddRange(isAlwaysSet && !AmountInference.VariesWithinOrders(Draft, column)
-            ? [ColumnRoles.Subtotal, ColumnRoles.Total] : []);
-        roles.AddRange(amounts.Sum < Orders.Sum(order => (double)order.Sums.Total) ? _partRoles : []);
-        roles.AddRange(Draft.GetFields(column) is [] ? [] : [ColumnRoles.Unused]);
-        Ask(column, evidence, suggested, [.. roles.Except(Draft.GetFields(column))]);
+        // A factor or a rate is no amount of money.
+        var roles = suggested is Targets.Quantity or ColumnRoles.Unused ? [] : AmountRoles.Find(this, column, isTerm);
+        var fields = Draft.GetFields(column);
+        Ask(column, evidence, suggested, [.. fields is [] ? roles : roles.Except(fields).Append(ColumnRoles.Unused)]);
     }
 
     public void Ask(SampledColumn column, string evidence, string? suggested, params string[] roles)
     {
-        if (_warnings.Count < MaxWarnings)
+        if (Draft.Warnings.Count < MaxWarnings)
         {
             Add(ColumnRoles.Prefix + column.Name, $"{evidence} What does {column.Name} hold?", suggested, roles);
         }
@@ -129,14 +119,7 @@ internal sealed class ReadTable
     private void Add(string id, string text, string? suggested, string[] roles)
     {
         var choices = roles.Prepend(suggested).Append(ColumnRoles.Keep).OfType<string>();
-        var question = FormatPrompt.Create(
-            Questions.GetId(Draft.Name, id),
-            $"{Draft.Name}: {text}",
-            [.. choices.Select(role => (role, ColumnRoles.Labels[role]))]);
-        if (Draft.FindAnswer(id) is null)
-        {
-            _warnings.TryAdd(id, question with { Suggested = suggested });
-        }
+        Draft.Warn(id, text, suggested, [.. choices.Select(role => (role, ColumnRoles.Labels[role]))]);
     }
 }
 

@@ -30,9 +30,9 @@ internal static class RowSigns
         var free = lines.Count(line => line is { Amount: 0, ColumnDiscount: 0 });
         table.Warn("free", free < Math.Max(MinFreeLines, lines.Length * MinFreeShare) ? null
             : $"{free} of {lines.Length} lines checked have the price 0 and count as sold. They may have been voided.");
-        if (draft.Recognised is { IsCommon: true, Header: null } && draft.Lacks(Targets.Customer, Targets.Email)
+        if (draft.Guess == Guess.Names && draft.Lacks(Targets.Customer, Targets.Email)
             && table.Orders.All(one => one.Order.Actor.Customer is null)
-            && ColumnInference.FindCustomer(draft) is { Filled: not [] } person)
+            && ColumnInference.FindCustomer(draft) is { } person && person.Allows(Targets.Customer))
         {
             table.Ask(person, "The orders have no customer.", null, Targets.Customer);
         }
@@ -86,19 +86,19 @@ internal static class RowSigns
             .Where(one => one.State == OrderState.Refund
                 || (one.State == OrderState.None && (!hasStatus || OrderState.IsFinal(one.Word))))
             .OrderBy(one => one.State != OrderState.None).FirstOrDefault();
-        string[] roles = [Targets.Cancelled, ColumnRoles.Refund, .. hasFewWords ? (string[])[Targets.Status] : []];
         if (word is not null)
         {
             var evidence = $"Rows with '{word}' in {column.Name} count as ordinary sales.";
             var suggested = state == OrderState.None ? Targets.Cancelled : hasStatus ? null : ColumnRoles.Refund;
-            table.Ask(column, evidence, suggested, roles);
+            table.Ask(column, evidence, suggested, GetStateRoles(column));
         }
         else if (WordInference.FindState(column.Name) is OrderState.None or OrderState.Refund
             && (!column.IsNumber || column.Numbers.All(one => one is null or 0 or 1))
             && words.Count(one => RecordValues.ParseFlag(one) != false) is > 0 and var marked
             && marked < table.Rows.Length)
         {
-            table.Ask(column, $"Rows with a value in {column.Name} count as ordinary sales.", null, roles);
+            var evidence = $"Rows with a value in {column.Name} count as ordinary sales.";
+            table.Ask(column, evidence, null, GetStateRoles(column));
         }
         else if (!hasStatus && hasFewWords && column.Distinct.Count > 1 && table.Draft.Lacks(Targets.Status)
             && words.Distinct().Any(one => WordInference.FindState(one) is null)
@@ -107,6 +107,19 @@ internal static class RowSigns
         {
             table.Ask(column, $"All rows count as sales, whatever {column.Name} says.", null, Targets.Status);
         }
+    }
+
+    // A mark that neither the name nor a word of the column stands for would apply to all of its rows.
+    private static string[] GetStateRoles(SampledColumn column)
+    {
+        var states = column.Distinct.Take(MaxWords).Append(column.Name).Select(WordInference.FindState).ToHashSet();
+        (string Role, bool IsPossible)[] roles =
+        [
+            (Targets.Cancelled, states.Contains(OrderState.None)),
+            (ColumnRoles.Refund, states.Contains(OrderState.Refund)),
+            (Targets.Status, column.Allows(Targets.Status)),
+        ];
+        return [.. roles.Where(one => one.IsPossible).Select(one => one.Role)];
     }
 
     // In any language, the orders of some status have no time of payment or shipment.

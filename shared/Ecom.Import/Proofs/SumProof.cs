@@ -103,7 +103,7 @@ internal sealed class SumProof(ReadTable table, bool hasConfirmedTotal)
     {
         var isCopy =
             table.Numbers.Any(other => !IsUnread(other) && other.Numbers.SequenceEqual(series.Column!.Numbers));
-        var sum = ((Series[])[series, Multiply(series.Column!)])
+        var sum = ((Series[])[series, table.Multiply(series.Column!)])
             .Select(one => SumSearch.Find(one, [_net, _gross], _parts)).FirstOrDefault(one => one.Holds);
         if (sum?.Terms.Any(term => term is ({ Name: IncludedTax }, > 0)) == true && !hasConfirmedTotal
             && table.FindNumbers(OptionalFields.Tax) is { } tax)
@@ -116,10 +116,6 @@ internal sealed class SumProof(ReadTable table, bool hasConfirmedTotal)
         return isCopy || sum is not null || _parts.Any(part => new Equation(series, part, []).Holds);
     }
 
-    private Series Multiply(SampledColumn column) => table.GetSeries(
-        $"{column.Name} × quantity",
-        order => order.Rows.Sum(row => column.Numbers[row] * AmountInference.GetQuantity(table.Draft, row) ?? 0));
-
     private void AskAboutTerms(Equation sum)
     {
         foreach (var (series, sign) in sum.Terms.Where(term => term.Series.Column is not null))
@@ -129,16 +125,17 @@ internal sealed class SumProof(ReadTable table, bool hasConfirmedTotal)
             switch (part, sign)
             {
                 case (Targets.Discount, > 0):
+                case (ColumnRoles.Refunded, > 0) when table.Draft.Explained.Contains(column):
                 case (_, < 0) when IsShopsOwn(column):
                     break;
                 case (ColumnRoles.Shipping, < 0) when _hasPrices && sum.Target.Column is { } goods:
                     table.Contradict(goods, $"The goods may include shipping, because {sum}", GetGoodsRole(goods));
                     break;
                 case (ColumnRoles.Tax, < 0):
-                    table.AskNumbers(column, evidence, _hasPrices ? OptionalFields.Tax : part);
+                    table.AskNumbers(column, evidence, _hasPrices ? OptionalFields.Tax : part, isTerm: true);
                     break;
                 default:
-                    table.Contradict(column, evidence, part);
+                    table.Contradict(column, evidence, part, isTerm: true);
                     break;
             }
         }
@@ -153,7 +150,7 @@ internal sealed class SumProof(ReadTable table, bool hasConfirmedTotal)
             return;
         }
 
-        var other = price is null ? Multiply(column) : table.GetSeries(column);
+        var other = price is null ? table.Multiply(column) : table.GetSeries(column);
 
         // Only orders with several units can tell, and they may be too few to spoil any sum.
         int[] orders = [.. table.Orders.Index().Where(one => one.Item.Order.Sold.Any(line => line.Quantity != 1))
@@ -189,19 +186,23 @@ internal sealed class SumProof(ReadTable table, bool hasConfirmedTotal)
             var role = part == ColumnRoles.Tax && _hasPrices ? OptionalFields.Tax
                 : column.Terms.Contains("percent") ? Targets.DiscountPercent
                 : part;
-            return (isProven || (isRead && table.IsConfirmed) ? null : unread, isRead ? null : role);
+
+            // A discount on shipping is none on the goods.
+            var isUnclear = isRead || column.Terms.IsSupersetOf([Targets.Discount, ColumnRoles.Shipping]);
+            return (isProven || (isRead && table.IsConfirmed) ? null : unread, isUnclear ? null : role);
         }
 
         // An amount that is sometimes that of the goods may be their true amount.
         var same = SumSearch.Find(series, [_net, _gross], []);
         var isAlwaysSet = series.Values.Count(value => value == 0) * 5 < series.Values.Length;
-        var multiplied = SumSearch.Find(Multiply(column), [_net, _gross], []);
+        var multiplied = SumSearch.Find(table.Multiply(column), [_net, _gross], []);
         var isUnitPrice = multiplied.Matches > same.Matches;
         same = isUnitPrice ? multiplied : same;
         var isPayment = column.Terms.Contains("paid") && isAlwaysSet && IsLarge(series);
         if (!hasConfirmedTotal && isAlwaysSet && same.Matches * 10 >= table.Orders.Length)
         {
-            var role = series.Sum > _gross.Sum ? null : isUnitPrice ? Targets.Price : GetGoodsRole(column);
+            var isUnlikely = series.Sum > _gross.Sum || (table.IsConfirmed && column.Is(NameTerms.Unknown));
+            var role = isUnlikely ? null : isUnitPrice ? Targets.Price : GetGoodsRole(column);
             return ($"{same} It differs in the others.", role);
         }
 

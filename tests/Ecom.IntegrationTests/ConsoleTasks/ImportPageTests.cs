@@ -27,7 +27,9 @@ public sealed class ImportPageTests(DemoShop shop)
         await tab.Page.Locator("[type=file]").SetInputFilesAsync(file);
         await tab.SeeAsync("£180.00");
         await tab.SeeAsync("i***@shop.example");
-        await tab.Page.GetByLabel("Unit price", new() { Exact = true }).SelectOptionAsync(id);
+        var price = tab.Page.GetByLabel("Unit price", new() { Exact = true });
+        Assert.Equal(["No column", "Quantity", "Price", id], await price.Locator("option").AllTextContentsAsync());
+        await price.SelectOptionAsync(id);
         await tab.Button("Update preview", tab.Card("Preview")).ClickAsync();
         await tab.SeeAsync("£76.00");
         await tab.CheckLayoutAsync("import-preview");

@@ -201,6 +201,46 @@ public sealed class ProofTests : IDisposable
         Assert.Equal(["Wibble", "none"], question.Choices);
     }
 
+    [Theory]
+    [InlineData(Marketplace, "Delivery", "shipping discount tax includedTax fee keep")]
+    [InlineData(CancelledRow, "Transaction Type", "cancelled status keep")]
+    [InlineData(LineAmount, "Price", "linePrice subtotal total none keep")]
+    public void A_warning_offers_only_roles_that_the_values_allow(string file, string column, string expected) =>
+        Assert.Equal(
+            expected.Split(' '),
+            _files.Read(file).Proof!.Warnings.Single(one => one.Id == $"shop.csv:role.{column}").Choices);
+
+    [Theory]
+    [InlineData("time", "Date")]
+    [InlineData("price", "Quantity,Price")]
+    [InlineData("email", "Email")]
+    [InlineData("currency", "Wibble")]
+    [InlineData("product", "Order,SKU,Quantity")]
+    public void A_field_offers_only_columns_whose_values_fit(string field, string expected)
+    {
+        using var reader = new HistoryReader(new ReadOptions());
+        var file = "Order,Date,Email,SKU,Quantity,Price,Blank,Wibble\nA-1x,2026-03-14,a@x.example,MUG,2,5.00,,EUR\n";
+
+        reader.Read([_files.Write("shop.csv", file)], [], _ => { });
+
+        Assert.Equal(expected.Split(','), reader.Proposals[0].Fields.Single(one => one.Field == field).Choices);
+    }
+
+    [Theory]
+    [InlineData("Order,Date,SKU,Quantity,Price,Status", "orders")]
+    [InlineData("amazon-order-id,purchase-date,sku,quantity,item-price,order-status", "amazon-orders")]
+    public void An_unknown_status_can_be_explained_whatever_the_first_guess_was(string header, string preset)
+    {
+        var file = $"{header}\n1,2026-03-14,MUG,1,5.00,Shipped\n2,2026-03-15,MUG,1,5.00,Engraving\n";
+        var first = _files.Read(file);
+        var answers = new Dictionary<string, string> { [Assert.Single(first.Proof!.Warnings).Id] = "sale" };
+
+        var second = _files.Read(file, new ReadOptions { Answers = answers });
+
+        Assert.Equal((preset, 1), (first.Tables[0].Mapping.Name, ShopFiles.Report(first).Sales));
+        Assert.Equal((2, 0), (ShopFiles.Report(second).Sales, second.Proof!.Warnings.Count));
+    }
+
     [Fact]
     public void A_configurable_product_becomes_the_group_of_its_variants()
     {
